@@ -13,12 +13,14 @@ import { ENTITIES } from './entities.ts';
 import { SystemClock } from './platform/clock/clock.ts';
 import { Loops } from './platform/clock/loops.ts';
 import type { Config } from './platform/config/config.ts';
+import { drawFrom, type RandomSource } from './platform/crypto/random.ts';
 import type { Secret } from './platform/crypto/secret.ts';
 import { lockDirectory } from './platform/database/directory-lock.ts';
 import { openDatabase } from './platform/database/open-database.ts';
 import { listenWithTls } from './platform/http/listen-with-tls.ts';
 import { serveHttp } from './platform/http/serve.ts';
 import { Log, openLog } from './platform/log/log.ts';
+import { Mailer } from './platform/mail/mailer.ts';
 import { SYSTEM_NETWORK, type Network } from './platform/outgoing/network.ts';
 import { PacedSsh } from './platform/ssh/paced-ssh.ts';
 import { Ssh2Connector } from './platform/ssh/ssh2-connector.ts';
@@ -34,6 +36,9 @@ export interface Overrides {
   readonly loops?: Loops;
   readonly ssh?: Ssh;
   readonly network?: Network;
+  readonly mailer?: Mailer;
+  /** Holds for the whole process, until the service is closed. */
+  readonly random?: RandomSource;
   readonly log?: DestinationStream;
 }
 
@@ -59,13 +64,15 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   // Closes everything again if the start fails.
   await using opened = new AsyncDisposableStack();
   const { clock = new SystemClock(), loops = new Loops(config), log = openLog(), network = SYSTEM_NETWORK } = overrides;
+  if (overrides.random) opened.use(drawFrom(overrides.random));
+  const mailer = overrides.mailer ?? new Mailer(config.smtp, config.publicUrl);
   const ssh = overrides.ssh ?? opened.use(new PacedSsh(new Ssh2Connector(clock)));
   if (config.databaseUrl === null) opened.adopt(lockDirectory(config.dataDirectory), (lock) => lock.release());
   const { dataDirectory, databaseUrl: url } = config;
   const database = await openDatabase({ url, dataDirectory, entities: ENTITIES, migrations: MIGRATIONS });
   opened.adopt(database, () => database.close());
   const { keyring, warning } = await sealingKey(config.kekFile, database);
-  const surroundings = { config, clock, loops, database, keyring, ssh, network };
+  const surroundings = { config, clock, loops, database, keyring, ssh, network, mailer };
   const logger = new Log(log);
   const options = { logger, bodyParser: false, abortOnError: false };
   const app = await NestFactory.create<NestExpressApplication>(AppModule.for(surroundings), options);

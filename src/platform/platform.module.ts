@@ -24,13 +24,14 @@ export interface PlatformDependencies {
   readonly keyring: Keyring;
   readonly ssh: Ssh;
   readonly network: Network;
+  readonly mailer: Mailer;
 }
 
 /** Provides them to every room. */
 @Global()
 @Module({})
 export class PlatformModule {
-  static for({ config, clock, loops, database, keyring, ssh, network }: PlatformDependencies): DynamicModule {
+  static for({ config, clock, loops, database, keyring, ssh, network, mailer }: PlatformDependencies): DynamicModule {
     const guard = new OutgoingGuard(config, network);
     return {
       module: PlatformModule,
@@ -44,7 +45,7 @@ export class PlatformModule {
         { provide: OutgoingGuard, useValue: guard },
         { provide: WebhookTargets, useValue: new WebhookTargets(guard, config.webhookAllow) },
         { provide: WebhookSender, useValue: new WebhookSender() },
-        { provide: Mailer, useValue: new Mailer(config.smtp, config.publicUrl) },
+        { provide: Mailer, useValue: mailer },
         { provide: SSH, useFactory: (metrics: Metrics) => new MeasuredSsh(ssh, metrics), inject: [Metrics] },
         Metrics,
         EventStreams,

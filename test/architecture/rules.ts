@@ -310,6 +310,15 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ],
   },
   {
+    says: 'only tests give the service another source of randomness',
+    breaches: (file) =>
+      file.path === 'src/create-app.ts' ? [] : places(file, /\bdrawFrom\(|\bcreateApp\(.*\brandom\b/),
+    wouldBreak: [
+      { path: 'src/changes/a.ts', text: `using source = drawFrom(seeded);` },
+      { path: 'src/main.ts', text: `await createApp(config, { log, random });` },
+    ],
+  },
+  {
     says: 'HTTP statuses appear only in controllers and platform/http',
     breaches: (file) =>
       file.path.endsWith('.controller.ts') || isIn('src/platform/http')(file.path)

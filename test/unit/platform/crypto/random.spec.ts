@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { parseSerialNumber } from '../../../../src/certificates/rules/serial.ts';
 import { loadKek } from '../../../../src/platform/crypto/kek.ts';
-import { randomKek, randomNonce, randomTokenSecret, randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
+import {
+  drawFrom,
+  randomKek,
+  randomNonce,
+  randomTokenSecret,
+  randomUUIDv7,
+} from '../../../../src/platform/crypto/random.ts';
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';
 
 const many = <T>(make: () => T): readonly T[] => Array.from({ length: 2_000 }, make);
@@ -28,6 +34,18 @@ describe('random values', () => {
       true,
     );
     expect((ids.at(0) ?? '').slice(0, 8) <= (ids.at(-1) ?? '').slice(0, 8)).toBe(true);
+  });
+
+  it('come from another source only until that is given back, and its ids do not follow earlier ones', () => {
+    const early = '00000000-0001-7000-8000-000000000000';
+    const before = randomUUIDv7();
+    {
+      using _ = drawFrom({ bytes: (size) => Buffer.alloc(size), int: (min) => min, uuid: () => early });
+      expect([randomUUIDv7(), randomUUIDv7()]).toEqual([early, early.replace(/0$/, '1')]);
+      expect(randomTokenSecret().reveal()).toBe('0'.repeat(64));
+    }
+    expect(randomUUIDv7().slice(0, 8) >= before.slice(0, 8)).toBe(true);
+    expect(new Set(many(() => randomTokenSecret().reveal())).size).toBe(2_000);
   });
 
   it('make token secrets of 256 bits, without the characters that separate the parts of a token', () => {
