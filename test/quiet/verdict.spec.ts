@@ -36,7 +36,12 @@ const closing = (at: number, what: string, to: string | null = null): Mail => ({
   text: `The problem is over. It was: ${what}`,
 });
 
-const verdicts = (conditions: Condition[], mails: Mail[], more: Partial<PlayedEvent> = {}): Verdict[] =>
+const verdicts = (
+  conditions: Condition[],
+  mails: Mail[],
+  more: Partial<PlayedEvent> = {},
+  ...others: PlayedEvent[]
+): Verdict[] =>
   verdictsOf(
     {
       customers: [ACME, BAKERY],
@@ -45,6 +50,7 @@ const verdicts = (conditions: Condition[], mails: Mail[], more: Partial<PlayedEv
       events: [
         { name: 'installation', customer: null, startedAt: -1, conditions: [] },
         { name: 'event', customer: ACME, startedAt: 0, conditions, ...more },
+        ...others,
       ],
       mails,
       samples: {},
@@ -164,6 +170,41 @@ describe('A quiet run counts as false', () => {
 
   it('a last word that is never taken back', () => {
     expect(counts(crash, alarm(40, DOWN))).toEqual({ ...CLEAN, false: 1 });
+  });
+});
+
+describe('With the qnetds of two customers stopped at once, a quiet run', () => {
+  const STOPPED = 'The arbiter fra-2 has a qnetd that is not running.';
+  const mail = (at: number, prefix: string, ...customers: string[]): Mail => ({
+    at: at * 1_000,
+    to: null,
+    subject: `${prefix} ${STOPPED}`,
+    text: `${STOPPED}\n${customers.join('\n')}`,
+  });
+  const countsWith = (from: number, ...mails: Mail[]): Counts => {
+    const conditions = [{ ...condition('qnetd-stopped', ['fra-2'], from, 600), customers: [BAKERY] }];
+    const second = { name: 'second', customer: BAKERY, startedAt: from * 1_000, conditions };
+    return countsOf(verdicts([condition('qnetd-stopped', ['fra-2'], 0, 400)], mails, {}, second));
+  };
+  const [aboutAcme, aboutBoth] = [mail(150, '[critical]', ACME), mail(150, '[critical]', ACME, BAKERY)];
+  const resolved = mail(700, 'Resolved:');
+
+  it('accepts one message about both, or an update about the second', () => {
+    expect(countsWith(5, aboutBoth, resolved)).toEqual(CLEAN);
+    expect(countsWith(200, aboutAcme, mail(350, '[critical] Update:', ACME, BAKERY), resolved)).toEqual(CLEAN);
+  });
+
+  it('misses the one that no message names', () => {
+    expect(countsWith(5, aboutAcme, resolved)).toEqual({ ...CLEAN, missed: 1 });
+  });
+
+  it('counts as false an update that names the repaired one', () => {
+    expect(countsWith(5, aboutBoth, mail(500, '[critical] Update:', ACME, BAKERY), resolved).false).toBe(1);
+  });
+
+  it('counts as false an end while one is still stopped, and no end at all', () => {
+    expect(countsWith(5, aboutBoth, mail(500, 'Resolved:'))).toEqual({ ...CLEAN, false: 1 });
+    expect(countsWith(5, aboutBoth)).toEqual({ ...CLEAN, false: 1 });
   });
 });
 

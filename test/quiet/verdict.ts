@@ -46,17 +46,30 @@ const eventOf = (message: Message, record: RunRecord): PlayedEvent | undefined =
   );
 };
 
-const closes = (closing: Message, alarm: Message): boolean =>
-  !alarm.isClosing &&
-  alarm.to === closing.to &&
-  alarm.sentences[0] === closing.sentences[0] &&
-  closing.customers.every((customer) => alarm.customers.includes(customer));
+const isSameAlarm = (later: Message, alarm: Message): boolean =>
+  !alarm.isClosing && alarm.to === later.to && alarm.sentences[0] === later.sentences[0];
+
+/**
+ * All stopped qnetds of an arbiter are one alarm. A second one arrives as an update, which belongs to another event than the alarm
+ * that its "Resolved" ends.
+ */
+const alarmEndedBy = (closing: Message, unended: readonly Message[]): Message | undefined => {
+  const same = unended.filter((one) => isSameAlarm(closing, one));
+  const last = same.findLast(({ customers }) => closing.customers.every((customer) => customers.includes(customer)));
+  if (!last?.isUpdate) return last;
+  const isUpdated = ({ isUpdate, customers }: Message): boolean =>
+    !isUpdate && customers.some((customer) => last.customers.includes(customer));
+  return same.findLast(isUpdated) ?? last;
+};
 
 const messagesByEvent = (record: RunRecord): Map<PlayedEvent | undefined, Message[]> => {
   const events = new Map<Message, PlayedEvent | undefined>();
+  const unended = new Set<Message>();
   for (const message of record.mails.map((mail) => messageOf(mail, record))) {
-    const alarm = message.endsAlarm ? [...events.keys()].findLast((one) => closes(message, one)) : undefined;
+    const alarm = message.endsAlarm ? alarmEndedBy(message, [...unended]) : undefined;
     events.set(message, alarm ? events.get(alarm) : eventOf(message, record));
+    if (alarm) unended.delete(alarm);
+    else unended.add(message);
   }
   return Map.groupBy(events.keys(), (message) => events.get(message));
 };
@@ -110,20 +123,14 @@ const whyNeedless = (
   return message.isQuiet ? undefined : 'it is not quiet';
 };
 
-const missedIn = (
-  event: PlayedEvent,
-  messages: readonly CheckedMessage[],
-  record: RunRecord,
-  now: number,
-): Condition[] => {
-  const alarms = messages.filter((one) => one.to === null && !one.isClosing && one.false === undefined);
-  return event.conditions.filter((condition) => {
+/** @param alarms the provider's true ones of all events, because one can tell of the faults of several */
+const missedIn = (event: PlayedEvent, alarms: readonly Message[], record: RunRecord, now: number): Condition[] =>
+  event.conditions.filter((condition) => {
     const { due } = BUDGET[condition.state];
     const isInTime = (alarm: Message): boolean => alarm.at <= condition.from + due * 1_000;
     if (condition.isUnseen) return false;
     return hasLasted(condition, due, now) && !alarms.some((one) => isInTime(one) && tellsOf(one, condition, record));
   });
-};
 
 const unclosedIn = ({ conditions }: PlayedEvent, messages: readonly Message[]): Mail['to'][] => {
   if (conditions.some(({ state }) => WARNINGS.includes(state))) return [];
@@ -141,7 +148,7 @@ const untoldIn = (event: PlayedEvent, messages: readonly CheckedMessage[], recor
   return [null, event.customer].filter((recipient) => !told.some(({ to }) => to === recipient));
 };
 
-const verdictOf = (event: PlayedEvent, arrived: readonly Message[], record: RunRecord, now: number): Verdict => {
+const checkMessages = (event: PlayedEvent, arrived: readonly Message[], record: RunRecord): CheckedMessage[] => {
   const messages: CheckedMessage[] = [];
   for (const message of arrived) {
     const fault = event.conditions.findLast((one) => isFault(one, message.at) && tellsOf(message, one, record));
@@ -152,20 +159,26 @@ const verdictOf = (event: PlayedEvent, arrived: readonly Message[], record: RunR
       false: falsehoodOf(message, record),
     });
   }
-  return {
-    event,
-    messages,
-    missed: missedIn(event, messages, record, now),
-    unclosed: unclosedIn(event, messages),
-    untold: untoldIn(event, messages, record),
-  };
+  return messages;
 };
 
 /** Compares what arrived with what the run did, and asks Umpire nothing. */
 export const verdictsOf = (played: RunRecord, now: number): Verdict[] => {
   const record = withUnseenStops(played);
   const arrived = messagesByEvent(record);
-  return record.events.map((event) => verdictOf(event, arrived.get(event) ?? [], record, now));
+  const checked = new Map(
+    record.events.map((event) => [event, checkMessages(event, arrived.get(event) ?? [], record)]),
+  );
+  const alarms = [...checked.values()]
+    .flat()
+    .filter((one) => one.to === null && !one.isClosing && one.false === undefined);
+  return [...checked].map(([event, messages]) => ({
+    event,
+    messages,
+    missed: missedIn(event, alarms, record, now),
+    unclosed: unclosedIn(event, messages),
+    untold: untoldIn(event, messages, record),
+  }));
 };
 
 /** A last word that says that a repaired fault lasts is false too. */
