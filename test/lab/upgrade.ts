@@ -1,4 +1,4 @@
-import type { LabHost } from './host.ts';
+import type { HostControls } from './controls.ts';
 
 /** Hosts have no network, so the next version is packed from the installed one, with Debian's own maintainer scripts. */
 const REPACK = `set -e
@@ -10,13 +10,13 @@ const REPACK = `set -e
   dpkg-deb -Znone --build $tree "/var/tmp/$name.deb"`;
 
 /** @returns the path on the host of a package that is one version ahead of the installed one */
-export async function nextVersionOf(host: LabHost, name: string): Promise<string> {
+export async function nextVersionOf(host: HostControls, name: string): Promise<string> {
   await host.run(['sh', '-c', REPACK, 'sh', name]);
   return `/var/tmp/${name}.deb`;
 }
 
 /** Upgrades packages in one run of apt. */
-export async function upgrade(host: LabHost, ...names: readonly string[]): Promise<void> {
+export async function upgrade(host: HostControls, ...names: readonly string[]): Promise<void> {
   const files: string[] = [];
   for (const name of names) files.push(await nextVersionOf(host, name));
   await host.run(['env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', 'install', '-qq', ...files], {

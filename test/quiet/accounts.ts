@@ -64,13 +64,7 @@ const eventsInHistory = (
 const interruptionsIn = (rows: readonly Timed[]): RecordedEvent[] =>
   rows.map((row) => ({ kind: 'interruption', ...timesOf(row) }));
 
-const accountsOfEveryVersion = ({
-  voteHistory,
-  outages,
-  nodes,
-  availability,
-  availabilityReport,
-}: Answers): Account[] => [
+const accountsOfVotes = ({ voteHistory, outages, nodes, availability, availabilityReport }: Answers): Account[] => [
   {
     source: 'vote-history',
     kinds: ['no_quorum', 'interruption'],
@@ -117,9 +111,8 @@ const accountsOfEvents = ({ events, history, summaryReport, availabilityReport }
   },
 ];
 
-/** @param hasEvents false for a release that had no list of events */
-export const accountsOf = (answers: Answers, hasEvents: boolean): Account[] =>
-  [...(hasEvents ? accountsOfEvents(answers) : []), ...accountsOfEveryVersion(answers)].map((account) => ({
+export const accountsOf = (answers: Answers): Account[] =>
+  [...accountsOfEvents(answers), ...accountsOfVotes(answers)].map((account) => ({
     ...account,
     events: account.events
       .filter(({ from, to }) => to > answers.from && from < answers.to)

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { INSTALL, PACKAGE } from '../e2e/unpacked-package.ts';
-import type { LabHost } from '../lab/host.ts';
+import type { HostControls } from '../lab/controls.ts';
 import { upgrade } from '../lab/upgrade.ts';
 import { BUDGET, TOO_MANY_BREAKS } from './budget.ts';
 import {
@@ -31,8 +31,8 @@ export interface Scene {
   readonly seconds: number;
   /** Events that concern all sites ignore this and the rest. */
   readonly site: Site;
-  readonly node: LabHost;
-  readonly peer: LabHost;
+  readonly node: HostControls;
+  readonly peer: HostControls;
   readonly hold: Hold;
 }
 

@@ -37,8 +37,7 @@ export interface Answers {
   readonly from: number;
   readonly to: number;
   readonly nodes: readonly { readonly name: string; readonly address: string }[];
-  /** An earlier release has none. */
-  readonly events?: readonly AnsweredEvent[] | undefined;
+  readonly events: readonly AnsweredEvent[];
   readonly history: { readonly events?: readonly AnsweredEvent[] };
   readonly voteHistory: readonly Transition[];
   readonly outages: readonly (Timed & { readonly address: string })[];
@@ -79,7 +78,6 @@ const askOnce = async (
   fleet: Fleet,
   site: Site,
   { from, to }: Pick<Answers, 'from' | 'to'>,
-  hasEvents: boolean,
 ): Promise<[Answers, Answers['availability']]> => {
   const clusters = await listOf<Cluster>(fleet, 'clusters');
   const { id, customerId, nodes } = clusters.find(({ customerName }) => customerName === site.customer) as Cluster;
@@ -93,7 +91,7 @@ const askOnce = async (
     from,
     to,
     nodes: nodes.map(({ name, address }) => ({ name, address })),
-    events: hasEvents ? await listOf(fleet, 'cluster-events', `clusterId=${id}`, ...period) : undefined,
+    events: await listOf(fleet, 'cluster-events', `clusterId=${id}`, ...period),
     history: JSON.parse(await fleet.umpire('history', site.cluster, '--since', '1d', '--json')) as Answers['history'],
     voteHistory: await listOf(fleet, `clusters/${id}/vote-history`),
     outages: await listOf(fleet, `clusters/${id}/outages`),

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { LabHost } from '../lab/host.ts';
+import type { HostControls } from '../lab/controls.ts';
 import { upgrade } from '../lab/upgrade.ts';
 import { until } from '../lab/waiting.ts';
 import type { State } from './budget.ts';
@@ -36,21 +36,21 @@ export const holdFor =
     condition.until = Date.now();
   };
 
-export const crash = (node: LabHost): Disturbance => ({
+export const crash = (node: HostControls): Disturbance => ({
   state: 'crashed',
   hosts: [node],
   begin: () => node.powerOff(),
   end: () => node.powerOn(),
 });
 
-const shutDown = async (host: LabHost): Promise<void> => {
+const shutDown = async (host: HostControls): Promise<void> => {
   await host.run('systemctl poweroff', { allowFailure: true });
   await until(`${host.name} has shut down`, async () => (await host.pid()) === null, { withinMs: 180_000 });
   // Its network namespace would still answer.
   await host.cut();
 };
 
-export const cleanShutdown = (node: LabHost): Disturbance => ({
+export const cleanShutdown = (node: HostControls): Disturbance => ({
   state: 'shut-down',
   hosts: [node],
   begin: () => shutDown(node),
@@ -64,18 +64,18 @@ export const arbiterOff = (arbiter: Arbiter): Disturbance => ({
   end: () => arbiter.host.powerOn(),
 });
 
-const stopped = (host: LabHost, unit: string): Pick<Disturbance, 'begin' | 'end'> => ({
+const stopped = (host: HostControls, unit: string): Pick<Disturbance, 'begin' | 'end'> => ({
   begin: () => host.run(['systemctl', 'stop', unit]),
   end: () => host.run(['systemctl', 'start', unit]),
 });
 
-export const stoppedCorosync = (node: LabHost): Disturbance => ({
+export const stoppedCorosync = (node: HostControls): Disturbance => ({
   state: 'corosync-stopped',
   hosts: [node],
   ...stopped(node, 'corosync'),
 });
 
-export const stoppedDevice = (node: LabHost): Disturbance => ({
+export const stoppedDevice = (node: HostControls): Disturbance => ({
   state: 'device-stopped',
   hosts: [node],
   ...stopped(node, 'corosync-qdevice'),
@@ -91,7 +91,7 @@ export const stoppedQnetd = async (site: Site): Promise<Disturbance> => ({
 });
 
 /** The device comes back by itself. */
-export const upgraded = ({ nodes }: Site, node: LabHost, ...packages: readonly string[]): Disturbance => ({
+export const upgraded = ({ nodes }: Site, node: HostControls, ...packages: readonly string[]): Disturbance => ({
   state: packages.includes('corosync') ? 'corosync-stopped' : 'device-stopped',
   hosts: [node],
   begin: () => upgrade(node, ...packages),
@@ -126,7 +126,7 @@ export const newAddress = ({ lab }: Fleet, { name, nodes }: Site): Disturbance =
 });
 
 /** Waits until the node has noticed: a node that has just died costs the quorum only some seconds later. */
-export const lostQuorum = async (node: LabHost): Promise<Disturbance> => {
+export const lostQuorum = async (node: HostControls): Promise<Disturbance> => {
   const isInquorate = async (): Promise<boolean> =>
     /^Quorate: +No$/m.test((await node.run('corosync-quorumtool -s', { allowFailure: true })).stdout);
   await until(`${node.name} has lost its quorum`, isInquorate, { withinMs: 90_000, everyMs: 500 });
@@ -134,7 +134,7 @@ export const lostQuorum = async (node: LabHost): Promise<Disturbance> => {
 };
 
 /** One node dials a second qnetd with the same CA, like the old host after a promotion. */
-export const secondQnetd = async (site: Site, node: LabHost): Promise<Disturbance> => {
+export const secondQnetd = async (site: Site, node: HostControls): Promise<Disturbance> => {
   const port = await portOf(site);
   const otherPort = String(Number(port) + 1_000);
   const unit = `second-qnetd-${port}`;

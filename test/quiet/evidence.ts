@@ -1,7 +1,7 @@
 import { cp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LabHost } from '../lab/host.ts';
-import type { Fleet } from './fleet.ts';
+import type { LabFleet } from './lab-fleet.ts';
 
 const JOURNAL = "journalctl --no-pager -o short-iso-precise | grep -v 'sshd\\['";
 
@@ -32,11 +32,11 @@ export const storeQuorumJournals = async (nodes: readonly LabHost[], directory: 
 };
 
 /** The incidents of the whole fleet since an event began. CI keeps no files, so this is printed. */
-export const incidentsSince = (fleet: Fleet, startedAt: number): Promise<string> =>
+export const incidentsSince = (fleet: LabFleet, startedAt: number): Promise<string> =>
   fleet.umpire('history', '--since', `${Math.ceil((Date.now() - startedAt) / 60_000)}m`).catch(String);
 
 /** It has every alert with its findings, every incident, and the history of each vote. */
-export const storeDatabase = async ({ server: { host } }: Fleet, directory: string): Promise<void> => {
+export const storeDatabase = async ({ server: { host } }: LabFleet, directory: string): Promise<void> => {
   await host.powerOn();
   await host.run(
     'systemctl stop umpire; mkdir /run/umpire-lab/data && cp /var/lib/umpire/*.sqlite* /run/umpire-lab/data',

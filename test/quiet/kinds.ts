@@ -101,7 +101,6 @@ export interface Selection {
   readonly kinds: readonly KindName[];
   /** Each of these plays at a site of its own, all at once, while the service is stopped. */
   readonly whileStopped: readonly KindName[];
-  readonly eventsPerSite: number;
   /** Shortens the events of a kind. */
   readonly longestSeconds: (kind: Kind) => number;
 }
@@ -123,10 +122,9 @@ export const SELECTIONS = {
     events: 100,
     kinds: Object.keys(KINDS) as KindName[],
     whileStopped: WHILE_STOPPED,
-    eventsPerSite: 7,
     longestSeconds: () => Infinity,
   },
-  /** What CI has time for. */
+  /** What a release has time for on real daemons. */
   quick: {
     events: 10,
     kinds: [
@@ -141,25 +139,7 @@ export const SELECTIONS = {
       'power is cut',
     ],
     whileStopped: ['UPS shuts both nodes down'],
-    eventsPerSite: 7,
     longestSeconds: ({ isUnseen }) => (isUnseen ? 40 : LONGEST_SHORT_SECONDS),
-  },
-  /** What leaves a trace in the record of a cluster. */
-  record: {
-    events: 30,
-    kinds: [
-      ...WHILE_STOPPED,
-      'power stays away',
-      'node reboots',
-      'corosync restarts',
-      'device restarts',
-      'qnetd restarts',
-      'quorum is lost',
-      'node crashes',
-    ],
-    whileStopped: WHILE_STOPPED,
-    eventsPerSite: 5,
-    longestSeconds: ({ isUnseen, seconds: [least] }) => (isUnseen ? Infinity : Math.max(least, 60)),
   },
 } as const satisfies Record<string, Selection>;
 

@@ -1,10 +1,6 @@
 import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
 import { startMailServer, type MailServer } from '../unit/platform/mail/mail-server.ts';
-import type { Mail, RunRecord } from './record.ts';
-
-/** @param customer null for the provider */
-export const addressOf = (customer: string | null): string =>
-  customer === null ? 'on-call@msp.example' : `it@${customer.toLowerCase().replace(' ', '-')}.example`;
+import type { Mail } from './record.ts';
 
 /** RFC 2045, 6.7 and 6.8. */
 const bytesOf = (encoded: string, isBase64: boolean): Buffer => {
@@ -29,13 +25,13 @@ export const readMail = (source: string): Pick<Mail, 'subject' | 'text'> => {
   return { subject: decodeHeader(header('Subject')), text: text.replaceAll('\r\n', '\n') };
 };
 
-/** Starts a mail server that adds what it gets to the record, except for the test that each new recipient gets first. */
-export const receiveMails = (record: RunRecord, onMail: () => void): Promise<MailServer> => {
+/** Starts a mail server that passes on what it gets, except for the test that each new recipient gets first. */
+export const receiveMails = (
+  onMail: (address: string, mail: Pick<Mail, 'subject' | 'text'>) => void,
+): Promise<MailServer> => {
   const tested = new Set<string>();
   return startMailServer({ disableReverseLookup: true }, CONTROLLER_ADDRESS, ({ to: [address = ''], source }) => {
     if (!tested.has(address)) return void tested.add(address);
-    const to = record.customers.find((customer) => addressOf(customer) === address) ?? null;
-    record.mails.push({ at: Date.now(), to, ...readMail(source) });
-    onMail();
+    onMail(address, readMail(source));
   });
 };

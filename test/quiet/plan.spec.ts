@@ -66,16 +66,4 @@ describe('The plan of a quiet run', () => {
     expect(kindsOf(eventsOf(plan)).toSorted()).toEqual([...kinds, ...whileStopped].toSorted());
     expect(minutesOf(plan)).toBeLessThan(7);
   });
-
-  it('has every unseen kind among 30 events for the record, also while Umpire is stopped, within 17 minutes', () => {
-    const unseen = (Object.keys(KINDS) as KindName[]).filter((kind) => KINDS[kind].isUnseen);
-    for (let seed = 1; seed <= 30; seed += 1) {
-      const plan = planOf({ seed, events: 30, selection: 'record' });
-      const whileStopped = kindsOf(plan.sites.flatMap((site) => site.whileStopped ?? []));
-      expect(eventsOf(plan)).toHaveLength(30);
-      expect(kindsOf(plan.sites.flatMap(({ events }) => events))).toEqual(expect.arrayContaining(unseen));
-      expect(whileStopped).toEqual(expect.arrayContaining(unseen.filter((kind) => kind !== 'power stays away')));
-      expect(minutesOf(plan)).toBeLessThan(17);
-    }
-  });
 });

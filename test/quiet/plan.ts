@@ -42,6 +42,7 @@ const SITE_NAMES = 'acme bakery clinic dental estate florist garage hotel inn jo
   ' ',
 );
 const FEWEST_SITES = 6;
+const EVENTS_PER_SITE = 7;
 export const MOST_EVENTS = 100;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((one, other) => one + other, 0);
@@ -98,7 +99,7 @@ export const planOf = (request: Request): Plan => {
   const drawn = drawKinds(request.events - unwatched.length, selection, chance).map((kind, index, kinds) =>
     drawEvent(kind, kinds.indexOf(kind) === index, selection, chance),
   );
-  const count = Math.max(FEWEST_SITES, Math.floor(request.events / selection.eventsPerSite));
+  const count = Math.max(FEWEST_SITES, Math.floor(request.events / EVENTS_PER_SITE));
   const names = SITE_NAMES.slice(0, count);
   const stoppedAt = shuffled(names, chance);
   const sites = names.map((name, index) => ({

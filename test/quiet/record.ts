@@ -37,6 +37,10 @@ export interface Mail {
   readonly text: string;
 }
 
+/** @param customer null for the provider */
+export const addressOf = (customer: string | null): string =>
+  customer === null ? 'on-call@msp.example' : `it@${customer.toLowerCase().replace(' ', '-')}.example`;
+
 /** What a node was from a moment on. */
 export interface NodeChange {
   readonly at: number;
@@ -54,8 +58,6 @@ export interface SampledSite {
 }
 
 export interface RunRecord {
-  /** The earlier version that was installed instead of this one. */
-  readonly release?: string | undefined;
   readonly customers: readonly string[];
   readonly nodes: readonly string[];
   readonly arbiters: readonly string[];

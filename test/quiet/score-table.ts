@@ -32,7 +32,7 @@ const mismatchLines = ({ accounts }: SiteScore): string[] => {
   );
 };
 
-const siteText = (score: SiteScore): string => {
+export const siteText = (score: SiteScore): string => {
   const { customer, truth, accounts, interruptions } = score;
   if (isTrueRecord([score])) return `ok      ${customer}`;
   const numbers = Object.entries(interruptions).map(([source, count]) => `${count} in ${source}`);

@@ -55,10 +55,7 @@ const scoreSite = (customer: string, record: RunRecord): SiteScore => {
   return {
     customer,
     truth,
-    accounts: [
-      ...accountsOf(answers, record.release === undefined).map(scoreAccount),
-      scoreDays(answers, truth, twoVotes.length > 0),
-    ],
+    accounts: [...accountsOf(answers).map(scoreAccount), scoreDays(answers, truth, twoVotes.length > 0)],
     interruptions: {
       availability: answers.availability.incidentCount,
       'availability report': answers.availabilityReport.summary.incidents,

@@ -29,7 +29,7 @@ const setWrongClock = async (node: LabHost, aheadSeconds: number): Promise<void>
 };
 
 /** @returns a condition that lasts to the end of the run. It names no host, so that a message which blames one is still false */
-export const setWrongClocks = async ({ customer, nodes }: Site): Promise<Condition> => {
+export const setWrongClocks = async ({ customer, nodes }: Site<LabHost>): Promise<Condition> => {
   const from = Date.now();
   for (const index of [0, 1] as const) await setWrongClock(nodes[index], CLOCKS_AHEAD_SECONDS[index]);
   return { state: 'wrong-clock', hosts: [], customers: [customer], from, until: null };
