@@ -1,8 +1,5 @@
-import type { LabHost } from '../lab/host.ts';
 import { Imposter } from './imposter.ts';
-import { lists, SOON, systemctl, visits, type Scene, type Situation } from './situation.ts';
-
-const arbiter = ({ arbiter: host }: Scene): LabHost => host;
+import { lists, SOON, visits, type Scene, type Situation } from './situation.ts';
 
 const OPTIONS = '/etc/default/corosync-qnetd';
 
@@ -15,25 +12,6 @@ const comeBack = async ({ arbiter: host, lab }: Scene, line: string): Promise<vo
 
 /** Situations that arise on the arbiter. */
 export const OF_THE_ARBITER: readonly Situation[] = [
-  {
-    name: 'qnetd is stopped',
-    cause: systemctl('stop', 'corosync-qnetd', arbiter),
-    heal: (scene) => comeBack(scene, 'systemctl start corosync-qnetd'),
-    states: ['at-risk'],
-    findings: ['qnetd_down'],
-    ofArbiter: ['qnetd_down'],
-    alerts: ['vote_absent', 'arbiter_degraded@arbiter'],
-    withinS: SOON,
-  },
-  {
-    name: 'the arbiter cannot be reached over ssh',
-    cause: ({ lab }) => lab.refuse('arbiter', 22),
-    heal: ({ lab }) => lab.heal(['arbiter']),
-    states: ['unknown'],
-    findings: ['arbiter_unreadable'],
-    alerts: ['vote_unknown', 'arbiter_unreachable@arbiter'],
-    withinS: SOON,
-  },
   {
     name: 'qnetd accepts clients without TLS again, and a stranger claims to be a node',
     ...plainly(),

@@ -1,19 +1,13 @@
 import type { LabHost } from '../lab/host.ts';
-import { reload } from './hand-edits.ts';
 import { Imposter } from './imposter.ts';
 import { lacks, lists, SILENT, SOON, stdoutOf, visits, type Scene, type Situation } from './situation.ts';
 
 const NETWORK = /check the network between the nodes/i;
 const NODE_TWO = /Node ID 2:/;
-const isAlone = lists(/Membership node list:\t[12]\n/);
 
 const startDevice = (scene: Scene) =>
   scene.two.run('systemctl reset-failed corosync-qdevice; systemctl start corosync-qdevice');
 const namesOf = ({ cluster }: Scene): string[] => cluster.nodes.map(({ name }) => name);
-
-const NODE_THREE = 'node {\n nodeid: 3\n ring0_addr: 10.77.99.3\n quorum_votes: 1\n }';
-const withThree = (text: string): string => text.replace('nodelist {\n', `nodelist {\n  ${NODE_THREE}\n`);
-const withoutThree = (text: string): string => text.replace(`  ${NODE_THREE}\n`, '');
 
 const foreigner = visits(({ two: node, cluster, arbiter: host }) =>
   Imposter.withCertificateOf(node, cluster.name, 3, host),
@@ -33,18 +27,8 @@ const parrot = (node: LabHost, line: string) => {
   );
 };
 
-/** Situations that arise in a cluster. Ordinary faults are in `fault-table`. */
+/** Situations that arise in a cluster. Ordinary faults are in `fault-table` and in the simulation. */
 export const OF_A_CLUSTER: readonly Situation[] = [
-  {
-    name: 'a node has no power',
-    cause: (scene) => scene.two.powerOff(),
-    heal: (scene) => scene.two.powerOn(),
-    fact: isAlone,
-    states: ['at-risk'],
-    findings: ['memberships_differ|node_offline@two'],
-    alerts: ['vote_at_risk', 'next_failure_fatal'],
-    withinS: SOON,
-  },
   {
     name: 'a stranger with a stolen certificate has the id of a node',
     ...double,
@@ -57,16 +41,6 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     findings: ['client_undecided@two'],
     ofArbiter: ['client_from_elsewhere'],
     alerts: ['imposter', 'imposter@arbiter'],
-    withinS: SOON,
-  },
-  {
-    name: 'a node was added by hand',
-    cause: (scene) => reload(scene.cluster.nodes, withThree),
-    heal: (scene) => reload(scene.cluster.nodes, withoutThree),
-    fact: lists(/Configured node list:\t3, 1, 2|Configured node list:\t1, 2, 3/),
-    states: ['at-risk'],
-    findings: ['configured_nodes_differ'],
-    alerts: ['membership_differs'],
     withinS: SOON,
   },
   {

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { inSlice } from '../runner/slice.ts';
 import { startMailServer } from '../unit/platform/mail/mail-server.ts';
 import { CLUSTER_FAULTS } from './fault-table/cluster-faults.ts';
 import { EXPIRY } from './fault-table/expiry.ts';
@@ -53,17 +54,17 @@ describeWorld('One cause is one incident, with one sentence and a command that e
   });
 
   describe.concurrent.each(Object.entries(CLUSTER_FAULTS))('in the cluster %s:', (name, faults) => {
-    for (const fault of faults)
+    for (const fault of inSlice(faults))
       it(fault.name, { concurrent: false, tags: tagsOf(fault) }, () =>
         run(new Trial(onCall, sceneOf(name), [sceneOf(name)]), fault),
       );
   });
 
   describe('beyond one cluster:', () => {
-    for (const fault of WIDE_FAULTS) it(fault.name, { tags: tagsOf(fault) }, () => run(trialOfAll(), fault));
+    for (const fault of inSlice(WIDE_FAULTS)) it(fault.name, { tags: tagsOf(fault) }, () => run(trialOfAll(), fault));
   });
 
-  it('no alert opens for a planned move and a planned off-boarding', { tags: ['thorough'] }, async () => {
+  const moveAndOffboard = async (): Promise<void> => {
     const { client, inventory } = world();
     const alerts = async () => (await client.get<{ items: unknown[] }>('/v1/alerts?limit=500')).items;
     const prepared = await inventory.prepareArbiter('shared');
@@ -79,7 +80,12 @@ describeWorld('One cause is one incident, with one sentence and a command that e
     await new Trial(onCall, sceneOf('duo'), [sceneOf('duo')]).run(later ?? expect.fail('duo has no fault'));
     const opened = (await alerts()).slice(0, -before.length || undefined);
     expect(opened).toEqual(opened.map(() => expect.objectContaining({ clusterId })));
-  });
+  };
 
-  it(EXPIRY.name, { tags: tagsOf(EXPIRY) }, () => run(new Trial(onCall, sceneOf('pve'), [sceneOf('pve')]), EXPIRY));
+  /** These leave the fleet changed. */
+  const lastRows = [
+    ['no alert opens for a planned move and a planned off-boarding', moveAndOffboard],
+    [EXPIRY.name, () => run(new Trial(onCall, sceneOf('pve'), [sceneOf('pve')]), EXPIRY)],
+  ] as const;
+  for (const [name, row] of inSlice(lastRows)) it(name, { tags: ['thorough'] }, row);
 });

@@ -53,9 +53,6 @@ const listed = async ({ arbiter, cluster }: Scene): Promise<string> => {
 export const lists = (pattern: RegExp) => async (scene: Scene) => pattern.test(await listed(scene));
 export const lacks = (pattern: RegExp) => async (scene: Scene) => !pattern.test(await listed(scene));
 
-export const systemctl = (verb: string, unit: string, host: (scene: Scene) => LabHost) => (scene: Scene) =>
-  host(scene).run(`systemctl ${verb} ${unit}`);
-
 /** A client that stays connected from the cause until it is healed. */
 export const visits = (come: (scene: Scene) => Promise<Imposter>): Pick<Situation, 'cause' | 'heal'> => {
   let guest: Imposter | undefined;

@@ -1,4 +1,3 @@
-import { mkdir, writeFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { until } from '../lab/waiting.ts';
@@ -10,32 +9,12 @@ import type { Scene, Situation } from './situation.ts';
 import { openAlerts, Tickets, withoutDelays, type AlertView } from './watched-alerts.ts';
 import { describeWorld, stepsOf } from './world.ts';
 
-/** How long a situation took to be seen, in seconds. */
-interface Measured {
-  readonly situation: string;
-  readonly state: string;
-  /** From the start of the cause until it takes effect, which depends on corosync and qnetd. The other times start there. */
-  readonly factS: number;
-  /** Until the state and the findings of the cluster and the arbiter were reported. */
-  readonly stateS: number | null;
-  /** Until the last of the alerts was open. */
-  readonly alertS: number | null;
-  /** Until the ticket system had verified the notices of all of them. */
-  readonly noticeS: number | null;
-  /** From healing until everything is reported healthy, with no alert left. */
-  readonly healedS: number;
-  readonly codes: readonly string[];
-  readonly alerts: readonly string[];
-}
-
 /** Everything the service reports about a cluster at one moment. */
 interface Said {
   readonly vote: VoteView;
   readonly ofArbiter: readonly Finding[];
   readonly alerts: readonly AlertView[];
 }
-
-const RESULTS = new URL('../../bench-results/situations.json', import.meta.url);
 
 /** A membership takes 6.5 s, and qnetd misses a client after some heartbeats. */
 const FACT_MS = 40_000;
@@ -75,7 +54,6 @@ const inWords = ({ vote, ofArbiter, alerts }: Said): string => {
 describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '127.0.0.0/8' } }, (world) => {
   let id = '';
   let scene: Scene;
-  const measured: Measured[] = [];
   let tickets: Tickets;
 
   const said = async (): Promise<Said> => {
@@ -125,27 +103,14 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
 
   const meet = async (situation: Situation): Promise<void> => {
     const { fact, advice, heal, withinS } = situation;
-    let seen: Omit<Measured, 'healedS'> | undefined;
     try {
-      const begun = performance.now();
       await situation.cause(scene);
       if (fact) await until('the cause has taken effect', () => fact(scene), { withinMs: FACT_MS, everyMs: 500 });
-      const factS = secondsFrom(begun);
       const { last, stateS, alertS, noticeS } = await told(situation);
-      seen = {
-        situation: situation.name,
-        state: last.vote.state,
-        factS,
-        stateS,
-        alertS,
-        noticeS,
-        codes: [...new Set([...last.vote.findings, ...last.ofArbiter].map(({ code }) => code))],
-        alerts: last.alerts.map(nameOf),
-      };
       expect(isTold(last, situation, scene), inWords(last)).toBe(true);
       for (const rule of situation.alerts)
         expect(
-          seen.alerts.some((name) => isOf(rule, name)),
+          last.alerts.some((alert) => isOf(rule, nameOf(alert))),
           `${rule}: ${inWords(last)}`,
         ).toBe(true);
       expect(stateS, inWords(last)).toBeLessThanOrEqual(withinS);
@@ -154,9 +119,7 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
       if (advice) await untilAdvised(async () => (await said()).vote.findings, advice);
     } finally {
       await heal(scene);
-      const healing = performance.now();
       await untilWell();
-      if (seen) measured.push({ ...seen, healedS: secondsFrom(healing) });
     }
   };
 
@@ -173,16 +136,7 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
     await untilWell();
   });
 
-  afterAll(async () => {
-    await tickets?.close();
-    const seconds = (value: number | null): string => (value === null ? 'never' : value.toFixed(1)).padStart(6);
-    const row = ({ factS, stateS, alertS, noticeS, healedS, ...one }: Measured): string =>
-      `${[factS, stateS, alertS, noticeS, healedS].map(seconds).join('')}  ${one.state.padEnd(8)} ${one.situation}: ${one.codes.join(', ')}; alerts ${one.alerts.join(', ')}\n`;
-    process.stdout.write('  fact state alert notice healed, seconds; all but the first and last from the fact on\n');
-    for (const one of measured) process.stdout.write(row(one));
-    await mkdir(new URL('.', RESULTS), { recursive: true });
-    await writeFile(RESULTS, JSON.stringify(measured, null, 2));
-  });
+  afterAll(() => tickets?.close());
 
   for (const situation of [...OF_A_CLUSTER, ...OF_THE_ARBITER])
     it(`${situation.name} (invariant 21)`, () => meet(situation));

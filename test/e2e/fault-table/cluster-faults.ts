@@ -2,22 +2,7 @@ import { expect } from 'vitest';
 import type { JobView } from '../client.ts';
 import { CONF, onEach, reload } from '../hand-edits.ts';
 import { stepsOf } from '../world.ts';
-import {
-  changedHostKey,
-  END_SSH_SESSIONS,
-  inTurn,
-  namesOf,
-  powerOff,
-  powerOn,
-  runs,
-  stoppedSshd,
-  type Act,
-  type Fault,
-  type Role,
-} from './fault.ts';
-
-const stopDevice = (role: Role): Act => runs(role, 'systemctl stop corosync-qdevice');
-const startDevice = (role: Role): Act => runs(role, 'systemctl reset-failed; systemctl enable --now corosync-qdevice');
+import { changedHostKey, END_SSH_SESSIONS, runs, stoppedSshd, type Act, type Fault } from './fault.ts';
 
 const reconcile: Act = ({ client, clusterId }) => client.run({ kind: 'reconcile', clusterId });
 
@@ -55,7 +40,7 @@ export const CLUSTER_FAULTS: Readonly<Record<string, readonly Fault[]>> = {
       name: 'the device is stopped and disabled on a node',
       quick: true,
       inject: runs('two', 'systemctl disable --now corosync-qdevice'),
-      restore: startDevice('two'),
+      restore: runs('two', 'systemctl reset-failed; systemctl enable --now corosync-qdevice'),
       cause: 'device_stopped',
       culprits: ['two'],
       incidents: ['cluster'],
@@ -70,14 +55,6 @@ export const CLUSTER_FAULTS: Readonly<Record<string, readonly Fault[]>> = {
       culprits: ['two'],
       incidents: ['cluster'],
       findings: ['device_not_alive'],
-    },
-    {
-      name: 'the device is stopped on both nodes',
-      inject: inTurn(stopDevice('one'), stopDevice('two')),
-      restore: inTurn(startDevice('one'), startDevice('two')),
-      cause: 'device_stopped',
-      culprits: ['one', 'two'],
-      incidents: ['cluster'],
     },
     {
       name: 'the device was removed from corosync.conf',
@@ -107,25 +84,6 @@ export const CLUSTER_FAULTS: Readonly<Record<string, readonly Fault[]>> = {
   ],
   pair: [
     {
-      name: 'a node has no power',
-      quick: true,
-      inject: powerOff('two'),
-      restore: powerOn('two'),
-      isPhysical: true,
-      cause: 'node_down',
-      culprits: ['two'],
-      incidents: ['cluster'],
-    },
-    {
-      name: 'the node with the lowest id is unplugged',
-      inject: ({ one }) => one.cut(),
-      restore: ({ one }) => one.plug(),
-      isPhysical: true,
-      cause: 'node_down',
-      culprits: ['one'],
-      incidents: ['cluster'],
-    },
-    {
       name: 'the link between the nodes is cut',
       inject: ({ lab, one, two }) => lab.partition([one.name], [two.name]),
       restore: ({ lab, one, two }) => lab.rejoin([one.name], [two.name]),
@@ -151,16 +109,6 @@ export const CLUSTER_FAULTS: Readonly<Record<string, readonly Fault[]>> = {
       cause: 'corosync_hung',
       culprits: ['two'],
       incidents: ['cluster'],
-    },
-    {
-      name: 'the device is stopped on one node, and the other has no power',
-      inject: inTurn(stopDevice('one'), powerOff('two')),
-      restore: inTurn(startDevice('one'), powerOn('two')),
-      isPhysical: true,
-      cause: 'node_down',
-      culprits: ['two'],
-      incidents: ['quorum', 'cluster'],
-      peers: ['one'],
     },
     {
       name: 'a node refuses the login',
@@ -190,15 +138,6 @@ export const CLUSTER_FAULTS: Readonly<Record<string, readonly Fault[]>> = {
       culprits: ['two'],
       incidents: ['cluster'],
       findings: ['vote_not_cast'],
-    },
-    {
-      name: 'no node can reach the arbiter',
-      inject: ({ lab, cluster }) => lab.partition(namesOf(cluster.nodes), ['arbiter']),
-      restore: ({ lab, cluster }) => lab.rejoin(namesOf(cluster.nodes), ['arbiter']),
-      isPhysical: true,
-      cause: 'port_blocked',
-      culprits: ['one', 'two'],
-      incidents: ['site'],
     },
     {
       name: 'sshd is stopped on a node',
