@@ -3,7 +3,7 @@ export const PROJECT_FILES = {
   unit: [
     'test/unit/**/*.spec.ts',
     'test/*.spec.ts',
-    'test/{runner,demo,machine,faults,chaos,fuzz,mutations,quiet}/**/*.spec.ts',
+    'test/{runner,demo,machine,faults,chaos,fuzz,mutations,quiet,simulation}/**/*.spec.ts',
   ],
   features: ['test/{features,released}/**/*.spec.ts'],
   package: ['test/package/**/*.spec.ts'],

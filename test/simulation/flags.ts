@@ -1,0 +1,64 @@
+import { Command, InvalidArgumentError } from 'commander';
+import { KINDS, type KindName } from '../quiet/kinds.ts';
+import { MOST_SEEDS, upTo } from '../quiet/whole-number.ts';
+import { isPlayable, MOST_SITES, type WantedKind } from './plans.ts';
+import type { Noise } from './readings.ts';
+
+/** `EX_USAGE` of sysexits.h. */
+const WRONG_USAGE = 64;
+
+export interface Flags extends Noise {
+  readonly seed: readonly number[];
+  readonly kinds?: readonly WantedKind[];
+  readonly events?: number;
+  readonly sites?: number;
+  readonly trace?: RegExp;
+  readonly keep?: string;
+}
+
+const PLAYABLE = (Object.keys(KINDS) as KindName[]).filter(isPlayable);
+
+const kindOf = (text: string): WantedKind => {
+  const [, name = text, seconds] = /^(.*)=(\d+)$/.exec(text) ?? [];
+  const kind = PLAYABLE.find((one) => one === name);
+  if (!kind)
+    throw new InvalidArgumentError(`There is no kind "${name}". These can be played:\n  ${PLAYABLE.join('\n  ')}`);
+  return { kind, ...(seconds !== undefined && { seconds: Number(seconds) }) };
+};
+
+const shareOf = (text: string): number => {
+  if (/^(0(\.\d+)?|1)$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('It must be a number from 0 to 1.');
+};
+
+const patternOf = (text: string): RegExp => {
+  try {
+    return new RegExp(text);
+  } catch (thrown) {
+    throw new InvalidArgumentError(`${(thrown as Error).message}.`);
+  }
+};
+
+/** Ends the process if they are wrong. */
+export const readFlags = (): Flags => {
+  const command = new Command('simulation')
+    .description(
+      'Plays ordinary events and faults on simulated hosts, and checks Umpire’s messages and its record of them.',
+    )
+    .requiredOption('--seed <numbers...>', 'each determines a whole run', (text, seeds: number[] | undefined) => [
+      ...(seeds ?? []),
+      upTo(MOST_SEEDS)(text),
+    ])
+    .option('--kinds <A,B=SECONDS>', 'plays only these kinds of event', (text) => text.split(',').map(kindOf))
+    .option('--events <number>', 'with --kinds; by default each kind once', upTo(10_000))
+    .option('--sites <number>', 'with --kinds; by default one for each kind', upTo(MOST_SITES))
+    .option('--slow <share>', 'of the readings take up to two seconds longer', shareOf, 0.1)
+    .option('--failing <share>', 'of the readings fail', shareOf, 0)
+    .option('--trace <pattern>', 'prints each reading and mail that matches', patternOf)
+    .option('--keep <directory>', 'for the record and the database of each seed')
+    .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : WRONG_USAGE))
+    .parse();
+  const flags = command.opts<Flags>();
+  if (!flags.kinds && (flags.events ?? flags.sites)) command.error('error: --events and --sites need --kinds');
+  return flags;
+};

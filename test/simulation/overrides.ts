@@ -1,0 +1,66 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { LoopName, ScheduleName, TimerName } from '../../src/platform/clock/loop-registry.ts';
+import type { Repeat, RepeatedWork } from '../../src/platform/clock/repeat.ts';
+import type { Config } from '../../src/platform/config/config.ts';
+import type { RandomSource } from '../../src/platform/crypto/random.ts';
+import type { MailAnswer } from '../../src/platform/mail/mail-answer.ts';
+import type { MailMessage } from '../../src/platform/mail/mailer.ts';
+import type { WorkQueue } from '../../src/platform/queue/queue.ts';
+import type { Chance } from '../faults/chance.ts';
+import { BUNDLE } from './bundle.ts';
+import { bytesFrom } from './chances.ts';
+
+/* What the simulation gives to `createApp`, besides its SSH. */
+
+/** The loops between a reading and a message. The others would ask the hosts for what the model lacks. */
+const RUNNING: ReadonlySet<LoopName> = new Set([
+  'look-at-arbiter',
+  'look-at-nodes',
+  'expire-views',
+  'start-overdue-checks',
+  'sweep-jobs',
+  'evaluate-alerts',
+  'update-incidents',
+  'report-outages',
+  'repeat-incidents',
+  'deliver-notices',
+  'reports',
+] as const);
+
+export class WatchingLoops extends BUNDLE.Loops {
+  override async schedule(name: ScheduleName, queue: WorkQueue, id: string): Promise<void> {
+    if (RUNNING.has(name)) await super.schedule(name, queue, id);
+  }
+
+  override async runEarly(name: ScheduleName, queue: WorkQueue, id: string): Promise<void> {
+    if (RUNNING.has(name)) await super.runEarly(name, queue, id);
+  }
+
+  protected override create(name: TimerName, work: RepeatedWork): Repeat {
+    return super.create(name, RUNNING.has(name) ? work : { ...work, everyMs: null });
+  }
+}
+
+export class SimulatedMailer extends BUNDLE.Mailer {
+  readonly #onMail: (mail: MailMessage) => void;
+
+  constructor({ smtp }: Config, onMail: (mail: MailMessage) => void) {
+    super(smtp);
+    this.#onMail = onMail;
+  }
+
+  override async send(mail: MailMessage): Promise<MailAnswer> {
+    await pause(50);
+    this.#onMail(mail);
+    return { kind: 'taken', reply: '250 OK' };
+  }
+}
+
+export const randomSourceOf = (chance: Chance): RandomSource => ({
+  bytes: (size) => bytesFrom(chance, size),
+  int: (min, max) => min + Math.floor(chance() * (max - min)),
+  uuid: () => {
+    const digits = Date.now().toString(16).padStart(12, '0') + bytesFrom(chance, 9).toString('hex');
+    return digits.replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-7$3-8$4-');
+  },
+});

@@ -1,0 +1,27 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+
+const RUN = join(import.meta.dirname, 'run.ts');
+
+const run = (...args: readonly string[]) =>
+  spawnSync(process.execPath, ['--single-threaded', RUN, ...args], { encoding: 'utf8' });
+
+describe('The simulation', () => {
+  it.each([
+    [['--seed', 'one'], /--seed .* 'one' is invalid. It must be a whole number/],
+    [['--seed', '1', '--kinds', 'line away,flood'], /There is no kind "flood". These can be played:\n {2}new address/],
+  ])('refuses %j', (args, message) => {
+    expect(run(...args)).toMatchObject({ status: 64, stderr: expect.stringMatching(message) });
+  });
+
+  it('repeats a seed exactly, in another process and after another seed', { tags: 'thorough' }, () => {
+    const digestsOf = (...seeds: readonly string[]): string[] =>
+      run('--kinds', 'node is reset=15,Umpire restarts', '--failing', '0.05', '--seed', ...seeds).stdout.match(
+        /(?<=digest )\w+/g,
+      ) ?? [];
+    const [first, second] = digestsOf('1', '2');
+    expect(second).not.toBe(first);
+    expect(digestsOf('2')).toEqual([second]);
+  });
+});
