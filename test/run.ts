@@ -2,16 +2,17 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { buildWhenStale, PROJECT } from './machine/build.ts';
-import { requestOf, type Request } from './runner/arguments.ts';
+import { requestOf } from './runner/arguments.ts';
 import { digestsOf, readProject } from './runner/digest.ts';
 import { evaluate, repeatIfVoid } from './runner/failure.ts';
-import { dueOf, readHistory } from './runner/history.ts';
+import { dueOf, readHistory, type Release, type Run } from './runner/history.ts';
 import { leftOut } from './runner/left-out.ts';
 import { logFileOf, readLog, saveLog } from './runner/logs.ts';
 import { measureLoad } from './runner/machine-load.ts';
 import { plannedMinutes, planTable } from './runner/plan.ts';
 import { prepareFor } from './runner/prepare.ts';
 import { Progress } from './runner/progress.ts';
+import { releaseOf } from './runner/release.ts';
 import { durations, failuresOnRecord, summary, whatFailed } from './runner/report.ts';
 import { runAll } from './runner/run-all.ts';
 import { historyFileIn, runOnRecord } from './runner/run-on-record.ts';
@@ -27,31 +28,32 @@ const EXIT_USAGE = 64;
 const EXIT_INTERRUPTED = 130;
 const RESULTS = join(PROJECT, 'test-results');
 
-const readRequest = (): Request => {
+const orUsageError = <Value>(read: () => Value): Value => {
   try {
-    // The history needs git. If that refuses, say so before the build.
-    if (runsEverything) readProject(PROJECT);
-    return requestOf(TIER, process.argv.slice(2));
+    return read();
   } catch (failure) {
     process.stderr.write(`${failure instanceof Error ? failure.message : String(failure)}\n`);
     return process.exit(EXIT_USAGE);
   }
 };
-const { suites, load, slice, onlyPlan } = readRequest();
+const { suites, load, onlyPlan } = orUsageError(() => requestOf(TIER, process.argv.slice(2)));
+const history = (): Run[] => readHistory(historyFileIn(RESULTS));
+/** Only a release has a history and slices: CI must give the same result on every commit with the same files. */
+const release = runsEverything ? orUsageError(() => releaseOf(history())) : null;
 const cores = (availableParallelism() * load) / 100;
 
 /** Each suite with the time of all the passes that it still needs. */
-const dueSuites = (): Suite[] => {
-  const [files, history] = [readProject(PROJECT), readHistory(historyFileIn(RESULTS))];
+const dueSuites = (release: Release): Suite[] => {
+  const [files, runs] = [readProject(PROJECT), history()];
   return suites.flatMap((suite) => {
-    const { passes } = dueOf(suite, digestsOf(suite, files), history);
+    const { passes } = dueOf(suite, digestsOf(suite, files), release, runs);
     return passes === 0 ? [] : { ...suite, minutes: passes * suite.minutes };
   });
 };
 
-if (runsEverything || onlyPlan) {
-  const due = runsEverything ? dueSuites() : suites;
-  const count = `${due.length} of ${suites.length} suites are due${runsEverything ? `, with slice ${slice} of the sweeps` : ''}`;
+if (release || onlyPlan) {
+  const due = release ? orUsageError(() => dueSuites(release)) : suites;
+  const count = `${due.length} of ${suites.length} suites are due${release ? `, with slice ${release.slice} of the sweeps` : ''}`;
   const time = `about ${await plannedMinutes(due, cores)} minutes at ${load} % of ${availableParallelism()} cores`;
   process.stdout.write([...(onlyPlan ? planTable(due) : []), `${count}: ${time}.`, ''].join('\n'));
   if (onlyPlan) process.exit(0);
@@ -83,14 +85,14 @@ const runOnce = async (suite: Suite, slice: string): Promise<Outcome> => {
 };
 
 const runAsRequired = (suite: Suite): Promise<Outcome> =>
-  runsEverything
+  release
     ? runOnRecord(suite, {
         directory: RESULTS,
         digests: () => digestsOf(suite, readProject(PROJECT)),
-        slice,
+        release,
         run: runOnce,
       })
-    : repeatIfVoid(() => runOnce(suite, slice));
+    : repeatIfVoid(() => runOnce(suite, 'all'));
 
 const obstacles = prepareFor(TIER, suites, show);
 const outcomes = await runAll(suites, {
@@ -110,7 +112,7 @@ for (const { suite } of outcomes.filter(({ result }) => isFailure(result)))
   if (logOf(suite).length > 0) show([`\n── what failed in ${suite}`, ...whatFailed(logOf(suite))].join('\n'));
 show(`\nAfter ${measured.describe()}:\n${summary(outcomes)}`);
 const closing = runsEverything
-  ? [...failuresOnRecord(readHistory(historyFileIn(RESULTS))), 'A release also needs ".ci/run" on its last commit.']
+  ? [...failuresOnRecord(history()), 'A release also needs ".ci/run" on its last commit.']
   : leftOut(TIER, await obstacles.tools);
 if (closing.length > 0) show(['', ...closing].join('\n'));
 

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 import type { Client, Finding } from './client.ts';
 
 export interface Replacement {
@@ -73,7 +74,7 @@ export const neverAtBoth = async (one: LabHost, other: LabHost, work: () => Prom
     const there = await clustersAt(other);
     const after = await clustersAt(one);
     const atBoth = there.filter((name) => before.includes(name) && after.includes(name));
-    if (atBoth.length > 0) throw new Error(`${one.name} and ${other.name} both serve ${atBoth.join(', ')}`);
+    if (atBoth.length > 0) throw new Error(`${one.name} and ${other.name} both serve ${atBoth.join(', ')} ${UNSAFE}`);
     checks += 1;
   }
   await working;

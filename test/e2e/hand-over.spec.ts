@@ -5,6 +5,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { untilFormed } from '../lab/formation.ts';
 import { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 import type { JobView } from './client.ts';
 import { holdDatabaseSwap, holdEndOfHold } from './held-command.ts';
 import { LivingCluster } from './life/living-cluster.ts';
@@ -72,7 +73,7 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     await cluster.last.host.powerOn();
     await swap.fail();
     await cluster.formed();
-    expect((await sampler.stop()).inquorate()).toEqual([]);
+    expect((await sampler.stop()).inquorate(), UNSAFE).toEqual([]);
     if ((await client.jobEnd(id)).state === 'frozen') await client.ask('POST', `/v1/jobs/${id}/retry`);
     const job = await client.jobEnd(id);
     expect(job.state, stepsOf(job)).toBe('undone');
@@ -107,7 +108,8 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     await cluster.first.run('systemctl restart corosync');
     await cluster.formed();
     await onEachNode('systemctl start corosync-qdevice');
-    expect((await onEachNode('pgrep -x corosync-qdevic')).map(({ stdout }) => stdout)).toEqual(['', '']);
+    const devices = (await onEachNode('pgrep -x corosync-qdevic')).map(({ stdout }) => stdout);
+    expect(devices, UNSAFE).toEqual(['', '']);
     await expectClients(SHARED, 0);
   });
 

@@ -6,6 +6,7 @@ import { expect, it } from 'vitest';
 import { quoted } from '../../src/kernel/shell-word.ts';
 import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { onEach } from './hand-edits.ts';
 import { quorumLossesOf } from './last-node.ts';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
@@ -96,7 +97,7 @@ describeManual('many-sites', 'server', (manual) => {
     const nodes = CUSTOMERS.flatMap(nodesOf);
     const before = await onEach(nodes, quorumLossesOf);
     const printed = await reader.follows('many-sites', 'umpire onboard --waiting', { exitCode: 1 });
-    expect(await onEach(nodes, quorumLossesOf)).toEqual(before);
+    expect(await onEach(nodes, quorumLossesOf), UNSAFE).toEqual(before);
     expect(printed.match(/\[y\/N/g)).toHaveLength(1);
     expect(printed).toContain('Onboarded: 9 of 10 waiting clusters.');
     expect(printed).toMatch(new RegExp(`^Dental +office +s2-1, s2-2 +${await lab.site('s2').outsideAddress()}`, 'm'));

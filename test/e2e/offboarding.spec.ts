@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { untilFormed } from '../lab/formation.ts';
 import type { LabHost } from '../lab/host.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { doneSafely, expectDone, expectRefusalsProven, remember, type ExpectAsBefore } from './as-before.ts';
 import type { Client } from './client.ts';
 import { onEach } from './hand-edits.ts';
@@ -80,7 +81,10 @@ describeWorld('An off-boarding', {}, (world) => {
       3,
     );
     const record = await sampler.stop();
-    expect(alive.flatMap((node) => record.inquorate(node))).toEqual([]);
+    expect(
+      alive.flatMap((node) => record.inquorate(node)),
+      UNSAFE,
+    ).toEqual([]);
     expect(await exits()).toBe(exitsWhenStopped);
     const { result: second } = await watched(
       world(),

@@ -1,6 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { untilFormed } from '../lab/formation.ts';
 import { until } from '../lab/waiting.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { addLine, newer, onEach, rewrite, untilItSees } from './hand-edits.ts';
 import {
   answering,
@@ -60,7 +61,7 @@ describeWorld('The last node of a larger cluster (invariant 39)', {}, (world) =>
     await untilConnected(last);
     await onEach(others, (node) => node.powerOn());
     for (const node of others) await until(`${node.name} waits`, () => waitsForLoneNode(node), { withinMs: 90_000 });
-    expect(await Promise.all(others.map(hasHadQuorum))).toEqual([false, false]);
+    expect(await Promise.all(others.map(hasHadQuorum)), UNSAFE).toEqual([false, false]);
 
     await lab.partition(...connection);
     await lab.arbiter.run('systemctl restart corosync-qnetd');
@@ -99,6 +100,6 @@ describeWorld('The last node of a larger cluster (invariant 39)', {}, (world) =>
       expect(await shownOn(last, 'Quorum')).toBe('3');
       await scene.recover();
     };
-    expect(await quorumLossesDuring(last, startInTurn)).toBe(0);
+    expect(await quorumLossesDuring(last, startInTurn), UNSAFE).toBe(0);
   });
 });

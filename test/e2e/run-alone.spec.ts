@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { expectAdvice, untilAdvised } from './advice.ts';
 import { hasVote, untilVoted } from './arbiter-life.ts';
 import type { Finding } from './client.ts';
@@ -55,7 +56,7 @@ describeWorld('The last node of two', {}, (world) => {
   const keepingQuorum = async (work: () => Promise<unknown>): Promise<void> => {
     const losses = await quorumLossesDuring(last, work);
     const journal = 'journalctl -b -n 60 -o short-precise -t umpire-alone -t corosync -t corosync-qdevice';
-    expect(losses, (await last.run(journal)).stdout).toBe(0);
+    expect(losses, `${UNSAFE}\n${(await last.run(journal)).stdout}`).toBe(0);
   };
 
   beforeAll(async () => {
@@ -70,7 +71,7 @@ describeWorld('The last node of two', {}, (world) => {
     await world().lab.partition([last.name], [peer.name]);
     await untilItSees(peer, 1);
     await expectRefusal(peer, 'The arbiter gives its vote to another node');
-    expect(await isQuorate(peer)).toBe(false);
+    expect(await isQuorate(peer), UNSAFE).toBe(false);
   });
 
   it('gets quorum from a person, without Umpire and the arbiter (invariant 39)', async () => {
@@ -181,7 +182,7 @@ describeWorld('The last node of two', {}, (world) => {
         const { findings } = await scene.untilVote({ diagnosis: { cause: 'runs_alone', action: null } });
         expect(codesOf(findings).filter((code) => /differs|qdevice_down|peer_got_vote/.test(code))).toEqual([]);
       });
-      expect([await hasHadQuorum(peer), await runsAlone(peer)]).toEqual([false, false]);
+      expect([await hasHadQuorum(peer), await runsAlone(peer)], UNSAFE).toEqual([false, false]);
       await peer.powerOff();
     });
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { PROJECT } from '../machine/build.ts';
 import { hasVote, neverAtBoth, runningQnetds, untilVoted } from './arbiter-life.ts';
 import { quorumLossesDuring } from './last-node.ts';
@@ -151,7 +152,7 @@ describeManual('second-server', 'arbiter', (manual) => {
       await lab.host('dental-2').powerOff();
       await expect.poll(quorum, LONG).toMatch(/Nodes: +1\n[^]*Quorate: +Yes/);
     });
-    expect(losses).toBe(0);
+    expect(losses, UNSAFE).toBe(0);
     await lab.host('dental-2').powerOn();
     await untilVoted(nodesOf('dental'));
   });

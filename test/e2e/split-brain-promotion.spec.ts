@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { ClusterWatch } from '../chaos/cluster-watch.ts';
 import { hostOf, type TestsView } from './arbiter-life.ts';
 import { Inventory } from './inventory.ts';
@@ -52,7 +53,7 @@ const expectNoSplitBrain = async (
   await using watch = new ClusterWatch([one, two]);
   const views = await watch.untilSplit([one], QUIET_MS);
   expect(views.map(({ members }) => members)).toEqual([[1], [2]]);
-  expect([...watch.violations]).toEqual([]);
+  expect([...watch.violations], UNSAFE).toEqual([]);
 };
 
 describeWorld('A promotion that is interrupted, after which the old arbiter comes back', OWN_QNETD, (world) => {

@@ -7,6 +7,7 @@ import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { NameServer } from '../lab/name-server.ts';
 import { upgrade } from '../lab/upgrade.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { hasVote, printedKeysOf, untilVoted } from './arbiter-life.ts';
 import { untilItSees } from './hand-edits.ts';
 import { holdEndOfHold } from './held-command.ts';
@@ -154,7 +155,7 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
       await expect.poll(connectionsToQnetds, PATIENTLY).toBe('');
       await wait(RECONNECT_MS);
     });
-    expect([losses, await hasHadQuorum(peer), await guestsOn(peer)]).toEqual([0, false, []]);
+    expect([losses, await hasHadQuorum(peer), await guestsOn(peer)], UNSAFE).toEqual([0, false, []]);
     await expectAllGuestsOn(lone);
 
     await lab.heal();

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { inSlice } from '../runner/slice.ts';
 import { hasVote, neverAtBoth, runningQnetds, untilVoted } from './arbiter-life.ts';
 import { describeManual } from './manual/describe-manual.ts';
@@ -49,7 +50,7 @@ describeManual('take-over-faults', 'arbiter', (manual) => {
   /** Never mind where the nodes are sent: the two must not even run a qnetd at the same time. */
   const expectOneArbiter = async (): Promise<void> => {
     const running = [await runningQnetds(servers.first), await runningQnetds(servers.second)];
-    expect(running).toContain(0);
+    expect(running, UNSAFE).toContain(0);
     if (running[1] !== 0) await servers.expectFirstStopped();
   };
 

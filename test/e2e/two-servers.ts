@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { Running } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { NameServer } from '../lab/name-server.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { runningQnetds } from './arbiter-life.ts';
 import type { Manual } from './manual/describe-manual.ts';
 
@@ -61,7 +62,7 @@ export class TwoServers {
   }
 
   async expectFirstStopped(): Promise<void> {
-    expect(await runningQnetds(this.first)).toBe(0);
+    expect(await runningQnetds(this.first), UNSAFE).toBe(0);
     expect(await stateOfUmpire(this.first)).toBe('inactive');
   }
 }

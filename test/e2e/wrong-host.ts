@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 import { untilVoted } from './arbiter-life.ts';
 
 const CONFIG = '/etc/corosync/corosync.conf';
@@ -30,8 +31,8 @@ export const expectNoVoteAt = async (node: LabHost, address: string): Promise<vo
   await node.run(
     `systemctl stop wrong-host; cp /root/own.conf ${CONFIG}; ${restart}; mv /root/own.link ${LINK}; systemctl start corosync-qdevice`,
   );
+  expect(said, UNSAFE).not.toContain('Received init reply');
   expect(said).toMatch(REFUSED);
-  expect(said).not.toContain('Received init reply');
   await untilVoted([node]);
 };
 

@@ -1,8 +1,5 @@
-import { execFileSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { PROJECT } from '../machine/build.ts';
 import { COMMANDS, type Tier } from './selection.ts';
-import { requestedSlice, sliceOfCommit } from './slice.ts';
 import { isCalled, type Suite } from './suite.ts';
 import { suitesOf } from './suites.ts';
 
@@ -10,8 +7,6 @@ export interface Request {
   readonly suites: readonly Suite[];
   /** Per cent of the machine. */
   readonly load: number;
-  /** Of the sweeps: a number, or `all`. */
-  readonly slice: string;
   /** Whether to print what would run, and run nothing. */
   readonly onlyPlan: boolean;
 }
@@ -28,15 +23,11 @@ export const requestOf = (tier: Tier, args: readonly string[]): Request => {
   const all = suitesOf(tier);
   const unknown = names.find((name) => !all.some((suite) => isCalled(suite, name)));
   if (unknown !== undefined) throw new Error(whereToFind(unknown, tier));
-  const suites = all.filter((suite) => names.length === 0 || names.some((name) => isCalled(suite, name)));
-  return { suites, load, slice: sliceFor(tier), onlyPlan: values.plan };
-};
-
-/** CI must give the same result on every commit with the same files, so its suites are never sliced. */
-const sliceFor = (tier: Tier): string => {
-  if (tier !== 'all') return 'all';
-  if (process.env['UMPIRE_SLICE']) return String(requestedSlice() ?? 'all');
-  return String(sliceOfCommit(execFileSync('git', ['rev-parse', 'HEAD'], { cwd: PROJECT, encoding: 'utf8' })));
+  const suites = all
+    .filter((suite) => names.length === 0 || names.some((name) => isCalled(suite, name)))
+    // A suite that is asked for by its own name runs in any slice.
+    .map((suite) => (names.includes(suite.name) ? { ...suite, slices: undefined } : suite));
+  return { suites, load, onlyPlan: values.plan };
 };
 
 const whereToFind = (name: string, tier: Tier): string => {

@@ -1,5 +1,5 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import type { Suite } from './suite.ts';
+import { isInSlice, type Suite } from './suite.ts';
 
 /** The state of the files at a run. */
 export interface Digests {
@@ -9,12 +9,17 @@ export interface Digests {
   readonly projectDigest: string;
 }
 
-/** One finished run of a suite in `npm run test:all`. */
-export interface Run extends Digests {
-  readonly suite: string;
-  readonly result: 'passed' | 'failed' | 'void';
+/** The runs of one version belong to one release, which keeps its slice of the sweeps. */
+export interface Release {
+  readonly version: string;
   /** The value of `UMPIRE_SLICE`. */
   readonly slice: string;
+}
+
+/** One finished run of a suite in `npm run test:all`. */
+export interface Run extends Digests, Release {
+  readonly suite: string;
+  readonly result: 'passed' | 'failed' | 'void';
   readonly at: string;
   readonly seconds: number;
   readonly waitedSeconds?: number;
@@ -44,20 +49,23 @@ const runsOf = ({ name }: Suite, history: readonly Run[]): Run[] =>
 /** What a suite must still do. */
 export interface Due {
   readonly passes: number;
-  /** Set after a failure: another slice would leave out the case that failed. */
-  readonly slice?: string;
+  /** After a failure, the one that failed: another would leave out the case. */
+  readonly slice: string;
 }
 
 /** A suite must pass once on the files that it covers. After a failure it must pass again, and after a broken promise ten times. */
-export const dueOf = (suite: Suite, { digest }: Digests, history: readonly Run[]): Due => {
+export const dueOf = (suite: Suite, { digest }: Digests, { slice }: Release, history: readonly Run[]): Due => {
   const runs = runsOf(suite, history);
-  const failures = runs.flatMap(({ result, hasBrokenPromise, slice }, index) => {
-    const passed = runs.slice(index).filter((run) => run.result === 'passed').length;
-    return result === 'failed' ? { passes: (hasBrokenPromise ? PASSES_AFTER_BROKEN_PROMISE : 1) - passed, slice } : [];
-  });
-  const hasPassed = runs.some((run) => run.result === 'passed' && run.digest === digest);
-  const [most] = failures.filter(({ passes }) => passes > 0).toSorted((one, other) => other.passes - one.passes);
-  return most ?? { passes: hasPassed ? 0 : 1 };
+  const [most] = runs
+    .flatMap((run, index) => {
+      const passed = runs.slice(index).filter(({ result }) => result === 'passed').length;
+      const passes = (run.hasBrokenPromise ? PASSES_AFTER_BROKEN_PROMISE : 1) - passed;
+      return run.result === 'failed' && passes > 0 ? { passes, slice: run.slice } : [];
+    })
+    .toSorted((one, other) => other.passes - one.passes);
+  const counts = (run: Run): boolean => run.digest === digest && [slice, 'all'].includes(run.slice);
+  const hasPassed = runs.some((run) => run.result === 'passed' && counts(run));
+  return most ?? { passes: hasPassed || !isInSlice(suite, slice) ? 0 : 1, slice };
 };
 
 /** The suite's last run, if it failed and no file has changed since. */

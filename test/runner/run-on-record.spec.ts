@@ -10,7 +10,7 @@ import type { Suite } from './suite.ts';
 const TOUR: Suite = { name: 'e2e/tour', argv: [], needs: [], cores: 1, minutes: 1 };
 
 /** A machine on which `test:all` is started again and again. */
-const machine = () => {
+const machine = (suite = TOUR) => {
   const directory = mkdtempSync(join(tmpdir(), 'results-'));
   const slices: string[] = [];
   return {
@@ -23,10 +23,10 @@ const machine = () => {
       { digestAfter = digest, projectDigest = digest, slice = '1' } = {},
     ) {
       let runs = 0;
-      const { result } = await runOnRecord(TOUR, {
+      const { result } = await runOnRecord(suite, {
         directory,
         digests: () => ({ digest: runs === 0 ? digest : digestAfter, projectDigest }),
-        slice,
+        release: { version: '1.2.3', slice },
         run: ({ name }, given) => {
           slices.push(given);
           const next = results[runs++] ?? 'passed';
@@ -43,7 +43,7 @@ describe('A suite of test:all', () => {
   it('runs only if it has not passed on the files that it covers', async () => {
     const here = machine();
     expect(await here.testAll('a')).toBe('passed after 1 runs');
-    expect(await here.testAll('a', [], { projectDigest: 'later', slice: '2' })).toBe('passed after 0 runs');
+    expect(await here.testAll('a', [], { projectDigest: 'later' })).toBe('passed after 0 runs');
     expect(await here.testAll('b')).toBe('passed after 1 runs');
     expect(await here.testAll('a')).toBe('passed after 0 runs');
   });
@@ -68,12 +68,19 @@ describe('A suite of test:all', () => {
     expect(readHistory(here.file).map(({ result }) => result)).toEqual(['failed', 'passed']);
   });
 
-  it('repeats the slice in which it has failed, whichever the commit of the fix chooses', async () => {
+  it('repeats the slice in which it has failed, whichever is asked for', async () => {
     const here = machine();
     await here.testAll('a', ['failed'], { slice: '2' });
     await here.testAll('b', [], { slice: '3' });
     await here.testAll('c', [], { slice: '4' });
     expect(here.slices).toEqual(['2', '2', '4']);
+  });
+
+  it('runs only in its slices, and once for each that is asked for', async () => {
+    const here = machine({ ...TOUR, slices: [2] });
+    expect(await here.testAll('a')).toBe('skipped after 0 runs');
+    expect(await here.testAll('a', [], { slice: '2' })).toBe('passed after 1 runs');
+    expect(await here.testAll('a', [], { slice: 'all' })).toBe('passed after 1 runs');
   });
 
   it('must pass ten times after a broken promise', async () => {

@@ -1,16 +1,15 @@
 import { join } from 'node:path';
 import { repeatIfVoid } from './failure.ts';
-import { appendRun, dueOf, readHistory, unfixedFailure, type Digests } from './history.ts';
+import { appendRun, dueOf, readHistory, unfixedFailure, type Digests, type Release } from './history.ts';
 import type { Outcome } from './run-suite.ts';
-import type { Suite } from './suite.ts';
+import { isInSlice, type Suite } from './suite.ts';
 
 export interface OnRecord {
   /** Holds the history. */
   readonly directory: string;
   /** As the files are now. */
   readonly digests: () => Digests;
-  /** Of the sweeps, unless a failure requires another. */
-  readonly slice: string;
+  readonly release: Release;
   readonly run: (suite: Suite, slice: string) => Promise<Outcome>;
 }
 
@@ -23,9 +22,10 @@ export const runOnRecord = async (suite: Suite, options: OnRecord): Promise<Outc
   const failure = unfixedFailure(suite, digests, history);
   if (failure) return notRun(suite, 'failed', `earlier, on these same files. Fix the cause in ${failure.log}`);
 
-  const { passes, slice = options.slice } = dueOf(suite, digests, history);
+  const { passes, slice } = dueOf(suite, digests, options.release, history);
+  if (!isInSlice(suite, slice)) return notRun(suite, 'skipped', `it is not in slice ${slice}`);
   if (passes === 0) return notRun(suite, 'passed', 'earlier, and nothing that it covers has changed');
-  const runOnce = (): Promise<Outcome> => repeatIfVoid(() => runAndStore(suite, digests, { ...options, slice }));
+  const runOnce = (): Promise<Outcome> => repeatIfVoid(() => runAndStore(suite, digests, slice, options));
   if (passes === 1) return runOnce();
   let seconds = 0;
   for (let pass = 1; pass <= passes; pass++) {
@@ -43,13 +43,13 @@ const notRun = ({ name }: Suite, result: Outcome['result'], why: string): Outcom
   why,
 });
 
-const runAndStore = async (suite: Suite, digests: Digests, options: OnRecord): Promise<Outcome> => {
+const runAndStore = async (suite: Suite, digests: Digests, slice: string, options: OnRecord): Promise<Outcome> => {
   const at = new Date().toISOString();
-  const outcome = await options.run(suite, options.slice);
+  const outcome = await options.run(suite, slice);
   const { result } = outcome;
   if (result === 'stopped' || result === 'skipped') return outcome;
   if (result === 'passed' && options.digests().digest !== digests.digest)
     return { ...outcome, result: 'stopped', why: 'its files changed meanwhile' };
-  appendRun(historyFileIn(options.directory), { ...outcome, ...digests, result, slice: options.slice, at });
+  appendRun(historyFileIn(options.directory), { ...outcome, ...digests, ...options.release, slice, result, at });
   return outcome;
 };

@@ -17,9 +17,14 @@ export interface Suite {
   readonly specs?: readonly string[];
   /** Whether it also reads tests and documents that it does not refer to, as the linter does. */
   readonly readsEveryFile?: true;
+  /** If the whole suite is one case of a sweep: the slices that have it. */
+  readonly slices?: readonly number[];
   /** Whether it makes the product or its hosts unsafe, to show that a test notices. */
   readonly breaksOnPurpose?: true;
 }
 
 /** Whether the word is the suite's name, or that of its part. */
 export const isCalled = ({ name }: Suite, word: string): boolean => name === word || name.startsWith(`${word}/`);
+
+export const isInSlice = ({ slices }: Suite, slice: string): boolean =>
+  slice === 'all' || (slices?.includes(Number(slice)) ?? true);

@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { CERTIFICATES } from './certificates.ts';
 import { FAILURES } from './failures.ts';
 import { JOBS } from './jobs.ts';
@@ -16,13 +15,8 @@ export const SUITES: readonly string[] = Object.entries(WORLDS)
 
 export const QUICK: readonly string[] = SUITES.filter((suite) => WORLDS[suite]?.isQuick);
 
-/** The suites of one slice of the sweeps, in starting order; with null, all. */
-export const suitesInSlice = (slice: number | null): string[] =>
-  SUITES.filter((suite) => slice === null || (WORLDS[suite]?.slices?.includes(slice) ?? true));
-
 const nodesOf = (suite: string): number =>
   (WORLDS[suite]?.clusters ?? []).reduce((sum, cluster) => sum + Number(cluster.split(':')[1]), 0);
 
 /** How many processor cores a suite keeps busy. It mostly waits for daemons: measured were 0.25 with two nodes, and 0.6 with ten. */
-export const coresOf = (suite: string): number =>
-  WORLDS[suite]?.runsAlone ? availableParallelism() : 0.19 + 0.035 * nodesOf(suite);
+export const coresOf = (suite: string): number => 0.19 + 0.035 * nodesOf(suite);

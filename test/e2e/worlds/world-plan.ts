@@ -19,8 +19,6 @@ export interface WorldPlan {
    * in all. Choose the slice that has the least to do.
    */
   readonly slices?: readonly number[];
-  /** Whether it needs the machine to itself, because it tests how soon something happens. */
-  readonly runsAlone?: true;
 }
 
 export type Worlds = Readonly<Record<string, WorldPlan>>;
