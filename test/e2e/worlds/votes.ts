@@ -5,7 +5,7 @@ export const VOTES: Worlds = {
   'what-if-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 7 },
   'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 6 },
   'changed-sites': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'stock', minutes: 6 },
-  situations: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2, runsAlone: true },
+  situations: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
   'split-alerts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   advice: { clusters: ['life:3'], arbiter: 'stock', minutes: 7, slices: [4] },
   'advice-device': { clusters: ['life:2'], arbiter: 'fresh', minutes: 16, slices: [3] },
