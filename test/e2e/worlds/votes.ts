@@ -1,8 +1,8 @@
 import type { Worlds } from './world-plan.ts';
 
 export const VOTES: Worlds = {
-  'what-if': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 7, isQuick: true },
-  'what-if-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 7 },
+  'what-if': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 5, isQuick: true },
+  'what-if-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 4 },
   'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 6 },
   'changed-sites': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'stock', minutes: 6 },
   situations: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
