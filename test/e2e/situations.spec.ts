@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { until } from '../lab/waiting.ts';
+import { unhinderedMs } from '../runner/cpu-time.ts';
 import { untilAdvised } from './advice.ts';
 import { OF_THE_ARBITER } from './arbiter-situations.ts';
 import type { Finding, VoteView } from './client.ts';
@@ -24,8 +25,6 @@ const HEALED_MS = 120_000;
 /** A notice is sent as soon as its alert is on record. */
 const NOTICE_S = 3;
 const EVERY_MS = 400;
-
-const secondsFrom = (begun: number, end = performance.now()): number => Math.round((end - begun) / 100) / 10;
 
 /** `code` of any host, `code@one` or `code@two` of that node; `a|b` is either. */
 const tells = ({ findings }: VoteView, wanted: string, { one, two }: Scene): boolean =>
@@ -84,6 +83,11 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
   /** Polls until everything is reported, or gives up. */
   const told = async (situation: Situation) => {
     const isFact = performance.now();
+    const { pid } = world().service;
+    const waitedMs = (): number => performance.now() - unhinderedMs(pid);
+    const waitedBefore = waitedMs();
+    // Without the time in which Umpire or this test waited for a processor.
+    const secondsUntil = (moment: number): number => (moment - isFact - (waitedMs() - waitedBefore)) / 1_000;
     const end = isFact + situation.withinS * 1_000 + GRACE_MS;
     let stateS: number | null = null;
     let alertS: number | null = null;
@@ -91,12 +95,12 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
       const last = await said();
       const wanted = last.alerts.filter((alert) => situation.alerts.some((rule) => isOf(rule, nameOf(alert))));
       const areOpen = situation.alerts.every((rule) => wanted.some((alert) => isOf(rule, nameOf(alert))));
-      if (isTold(last, situation, scene)) stateS ??= secondsFrom(isFact);
-      if (areOpen) alertS ??= secondsFrom(isFact);
+      if (isTold(last, situation, scene)) stateS ??= secondsUntil(performance.now());
+      if (areOpen) alertS ??= secondsUntil(performance.now());
       const at = areOpen ? noticedAt(wanted) : null;
       const isAll = stateS !== null && at !== null;
       if (isAll || performance.now() > end)
-        return { last, stateS, alertS, noticeS: at === null ? null : secondsFrom(isFact, at) };
+        return { last, stateS, alertS, noticeS: at === null ? null : secondsUntil(at) };
       await wait(EVERY_MS);
     }
   };
