@@ -9,7 +9,6 @@ export const CERTIFICATES: Worlds = {
     clusters: ['revoked', 'offboarded', 'onboarded', 'moved', 'new-ca', 'unheard-of'].map((name) => `${name}:2`),
     arbiter: 'fresh',
     minutes: 7,
-    slices: [3],
   },
   restore: { clusters: ['duo:2', 'pve:2:pve', 'quad:4'], arbiter: 'fresh', minutes: 5 },
   backup: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 6, isQuick: true },
