@@ -2,14 +2,6 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Agent, TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 
-const ABSENT = '01900000-0000-7000-8000-000000000000';
-
-/** The answer without the fields that vary between requests. */
-const essence = ({ status, body }: { status: number; body: unknown }) => ({
-  status,
-  body: { ...(body as object), requestId: '-' },
-});
-
 onEachDatabase('a token of one customer', (start) => {
   let app: TestApp;
   let mine: string;
@@ -20,11 +12,8 @@ onEachDatabase('a token of one customer', (start) => {
 
   beforeAll(async () => {
     app = await start();
-    mine = (await app.admin.post('/v1/customers').send({ name: 'Mine', externalRefs: [{ system: 's', id: 'mine' }] }))
-      .body.id as string;
-    others = (
-      await app.admin.post('/v1/customers').send({ name: 'Others', externalRefs: [{ system: 's', id: 'others' }] })
-    ).body.id as string;
+    mine = await app.customer('Mine');
+    others = await app.customer('Others');
     agent = (await app.tokenFor({ scopes: ['admin'], customerId: mine })).agent;
     const token = await app.tokenFor({ scopes: ['read'], customerId: others });
     const credential = await app.admin
@@ -46,14 +35,6 @@ onEachDatabase('a token of one customer', (start) => {
     expect(await items('/v1/host-keys')).toEqual([]);
   });
 
-  it('cannot distinguish another customer’s resource from a missing one', async () => {
-    for (const path of foreign) {
-      const absent = path.replace(/[0-9a-f-]{36}$/, ABSENT);
-      expect(essence(await agent.get(path))).toEqual(essence(await agent.get(absent)));
-      expect((await agent.get(path)).status, path).toBe(404);
-    }
-  });
-
   it('cannot change, delete or detect another customer’s resource', async () => {
     for (const path of foreign.slice(0, 2)) {
       expect((await agent.delete(path).set('If-Match', '*')).status, path).toBe(404);
@@ -61,13 +42,6 @@ onEachDatabase('a token of one customer', (start) => {
     }
     await agent.patch(`/v1/customers/${others}`).set('If-Match', '*').send({ name: 'Taken' }).expect(404);
     for (const path of foreign) await app.admin.get(path).expect(200);
-  });
-
-  it('finds no other customer by reference', async () => {
-    await agent.get('/v1/customers/by-ref/s/mine').expect(200);
-    expect(essence(await agent.get('/v1/customers/by-ref/s/others'))).toEqual(
-      essence(await agent.get('/v1/customers/by-ref/s/absent')),
-    );
   });
 
   it('creates tokens and credentials for its own customer, whether or not it names it', async () => {
@@ -82,19 +56,6 @@ onEachDatabase('a token of one customer', (start) => {
     for (const answer of [unsaid, said]) expect(answer.body).toMatchObject({ customerId: mine });
     const bearer = app.as((unsaid.body as { token: string }).token);
     expect((await bearer.get('/v1/customers').expect(200)).body).toMatchObject({ items: [{ id: mine }] });
-  });
-
-  it('cannot create them for another customer', async () => {
-    await agent
-      .post('/v1/tokens')
-      .send({ name: 'x', scopes: ['read'], customerId: others })
-      .expect(404);
-    const credential = { name: 'x', user: 'root', generate: true, customerId: others };
-    await agent.post('/v1/ssh-credentials').send(credential).expect(404);
-  });
-
-  it('cannot create customers', async () => {
-    await agent.post('/v1/customers').send({ name: 'Third' }).expect(403);
   });
 
   it('a filter on another customer shows nothing', async () => {

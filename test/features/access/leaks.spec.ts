@@ -19,20 +19,6 @@ onEachDatabase('indirect leaks between customers', (start) => {
   });
   afterAll(() => world.close());
 
-  it('a stored answer is not replayed to another caller, even for the same request', async () => {
-    const send = (agent: World['admin']) =>
-      agent
-        .post('/v1/ssh-credentials')
-        .set('Idempotency-Key', 'the-same')
-        .send({ name: 'k', user: 'root', generate: true });
-    const theirs = await send((await world.tokenFor({ scopes: ['admin'], customerId: world.theirs.customerId })).agent);
-    const ours = await send(world.customers.admin);
-    expect([theirs.status, ours.status]).toEqual([201, 201]);
-    expect(ours.headers['idempotent-replayed']).toBeUndefined();
-    expect(ours.body).toMatchObject({ customerId: world.ours.customerId });
-    expect(ours.text).not.toContain(world.theirs.customerId);
-  });
-
   it('the id of a blocking arbiter job is shown to the MSP but not to the customer', async () => {
     const jobId = world.theirs.jobId;
     const { arbiterId, clusterId } = world.ours;

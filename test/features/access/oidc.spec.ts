@@ -134,9 +134,12 @@ describe('a hostile token', () => {
     ['of a path for a key', { header: { kid: '../../../../etc/passwd' } }],
     ['of SQL for a key', { header: { kid: "' OR 1=1 --" } }],
   ];
-  it.each(hostile)('%s is refused', async (_, wishes) => {
-    await refused(await issuer.token('boss', ['admins'], wishes));
-    await ask(await issuer.token('boss', ['admins'])).expect(200);
+  it('with any of these claims or headers is refused, and a valid one still works', async () => {
+    for (const [what, wishes] of hostile) {
+      const { status, body } = await ask(await issuer.token('boss', ['admins'], wishes));
+      expect({ status, body }, what).toMatchObject({ status: 401, body: { code: 'token_invalid' } });
+      await ask(await issuer.token('boss', ['admins'])).expect(200);
+    }
   });
 
   it('signed with its own key is refused, even if it brings that key along', async () => {

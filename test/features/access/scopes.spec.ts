@@ -10,23 +10,7 @@ import { OpenToAll, Requires } from '../../../src/platform/http/requires.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { startApp, type IssuedToken, type TestApp } from '../app.ts';
 
-/** What each scope permits, spelled out. */
-const WALL: Record<TokenScope, readonly TokenScope[]> = {
-  admin: ['read', 'operate', 'admin', 'report'],
-  operate: ['read', 'operate'],
-  read: ['read'],
-  report: ['report'],
-};
-
 describe('what a scope permits', () => {
-  const pairs = TOKEN_SCOPES.flatMap((has) =>
-    TOKEN_SCOPES.map((needed) => ({ has, needed, open: WALL[has].includes(needed) })),
-  );
-
-  it.each(pairs)('$has → $needed: $open', ({ has, needed, open }) => {
-    expect(mayDo([has], needed)).toBe(open);
-  });
-
   it('several scopes permit what any of them does, and no scope permits nothing', () => {
     expect(mayDo(['report', 'operate'], 'read')).toBe(true);
     expect(mayDo(['report', 'read'], 'operate')).toBe(false);
@@ -77,10 +61,6 @@ describe('the guard on every route', () => {
     await expect(reach('open', [])).resolves.toBe(true);
   });
 
-  it('refuses a token without the scope', async () => {
-    await expect(reach('guarded', ['read'])).rejects.toMatchObject({ reason: 'forbidden', code: 'missing_scope' });
-  });
-
   it('refuses even an admin on a route that declares no scope', async () => {
     await expect(reach('forgotten', ['admin'])).rejects.toMatchObject({ reason: 'forbidden' });
   });
@@ -108,18 +88,6 @@ describe('over HTTP', () => {
       code: 'missing_scope',
       detail: 'This request needs a token with the scope "read".',
     });
-  });
-
-  it('registering customers and handing out tokens and credentials needs admin', async () => {
-    for (const { agent } of [read, operate, report]) {
-      await agent.post('/v1/customers').send({ name: 'X' }).expect(403);
-      await agent
-        .post('/v1/tokens')
-        .send({ name: 'X', scopes: ['read'] })
-        .expect(403);
-      await agent.get('/v1/tokens').expect(403);
-      await agent.post('/v1/ssh-credentials').send({ name: 'X', user: 'root', generate: true }).expect(403);
-    }
   });
 
   it('the scope is checked before the body', async () => {

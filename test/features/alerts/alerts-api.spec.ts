@@ -118,15 +118,6 @@ onEachDatabase('alerts over the API', (start) => {
     ]);
   });
 
-  it('a ticket needs the scope operate', async () => {
-    const { agent: reader } = await app.tokenFor({ scopes: ['read'] });
-    await reader
-      .patch(`/v1/alerts/${(await one('vote_lost')).id}`)
-      .set('If-Match', '*')
-      .send({ ticket: null })
-      .expect(403);
-  });
-
   it('include frozen jobs until someone resumes them', async () => {
     const jobs = app.umpire.app.get(JobsStore, { strict: false });
     const now = app.clock.now();

@@ -61,11 +61,13 @@ const onboarded = async (start?: Start): Promise<readonly Shown[]> => {
 };
 
 onEachDatabase('the inventory of certificates', (start) => {
-  it('records where our certificates are installed, and logs each sighting once', async () => {
+  it('records where our certificates are installed, changes no host, and logs each sighting once', async () => {
     const issued = await onboarded(start);
     expect(issued.map(({ issuer, key }) => [issuer, key])).toEqual(issued.map(() => [ISSUER, 'EC prime256v1']));
+    const before = app.hosts.changes.length;
     await scan();
     await scan();
+    expect(app.hosts.changes).toHaveLength(before);
     const items = await shown('?origin=ours');
     expect(items.map(({ id }) => id).toSorted()).toEqual(issued.map(({ id }) => id).toSorted());
     for (const { sightings } of items)
@@ -231,13 +233,6 @@ describe('the inventory of certificates', () => {
     expect(await places(1)).toEqual([FIRST, SECOND]);
     expect(await places(29)).toEqual([FIRST, SECOND]);
     expect(await places(2)).toEqual([SECOND]);
-  });
-
-  it('changes nothing on any host', async () => {
-    await onboarded();
-    const before = app.hosts.changes.length;
-    await scan();
-    expect(app.hosts.changes).toHaveLength(before);
   });
 });
 

@@ -211,10 +211,4 @@ describe('a job that a freeze has stopped', () => {
     });
     expect(devices()).toEqual([false, false]);
   });
-
-  it('can be undone only while it is frozen', async () => {
-    const id = await app.onboard();
-    expect(await app.ended(id)).toMatchObject({ state: 'done' });
-    expect((await app.admin.post(`/v1/jobs/${id}/undo`).expect(409)).body).toMatchObject({ code: 'job_not_frozen' });
-  });
 });

@@ -85,27 +85,15 @@ describe('an offboarding', () => {
     expect(stepsNamed(job, 'prove-refusal').map(({ finding }) => finding)).toEqual([null, null]);
   });
 
-  it('keeps the packages, unless their removal is requested', async () => {
+  it('keeps the packages unless their removal is requested, also after a second onboarding with new certificates', async () => {
     await onboarded();
     await app.ended(await app.offboard());
     expect(changes().filter((change) => change.endsWith('purge-packages.sh'))).toEqual([]);
     expect(app.hosts.cluster.nodes[0]?.packages).toContain('corosync-qdevice');
-  });
-
-  it('removes the packages that an onboarding installed, even an earlier one', async () => {
-    await onboarded();
-    await app.ended(await app.offboard());
-    expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
-    await app.ended(await app.offboard({ removePackages: true }));
-    expect(app.hosts.cluster.nodes.map(({ packages }) => [...packages])).toEqual([['corosync'], ['corosync']]);
-  });
-
-  it('lets the cluster be onboarded again, with new certificates', async () => {
-    await onboarded();
-    await app.ended(await app.offboard());
-    app.hosts.cluster.distrusted.clear();
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
     expect((await certificateStates()).toSorted()).toEqual(['installed', 'installed', 'revoked', 'revoked']);
+    await app.ended(await app.offboard({ removePackages: true }));
+    expect(app.hosts.cluster.nodes.map(({ packages }) => [...packages])).toEqual([['corosync'], ['corosync']]);
   });
 
   it('is refused if there is no device, or the device is not managed by Umpire', async () => {

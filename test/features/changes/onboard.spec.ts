@@ -1,14 +1,15 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { CLUSTER_NAME, versionIn } from '../fake-cluster.ts';
 import { startJobsApp, type JobsApp, type Wishes } from './jobs-app.ts';
 
 let app: JobsApp;
 const start = async (wishes: Wishes = {}) => (app = await startJobsApp(wishes));
-afterEach(() => app.close());
 
 const isOf = (script: string) => (call: { script: string }) => call.script === script;
 
 describe('an onboarding', () => {
+  afterEach(() => app.close());
+
   it.each([2, 3, 4])('of %i nodes ends done, with the vote confirmed and the cluster watched', async (nodeCount) => {
     await start({ nodeCount });
     const job = await app.ended(await app.onboard());
@@ -19,19 +20,6 @@ describe('an onboarding', () => {
     expect(cluster.nodes.map(({ nodeId }: { nodeId: number }) => nodeId)).toEqual(
       Array.from({ length: nodeCount }, (_, i) => i + 1),
     );
-  });
-
-  it('leaves all nodes with the same bytes, one version higher and running (invariant 12)', async () => {
-    await start();
-    await app.ended(await app.onboard());
-    const [first, second] = app.hosts.cluster.nodes;
-    expect(second?.config).toBe(first?.config);
-    expect(first?.config).toContain('tls: required');
-    expect(first?.config).not.toContain('two_node');
-    expect(app.hosts.cluster.nodes.map(({ config, runningVersion }) => [versionIn(config), runningVersion])).toEqual([
-      ['8', '8'],
-      ['8', '8'],
-    ]);
   });
 
   it('starts the device on one node at a time (invariant 7)', async () => {
@@ -46,52 +34,6 @@ describe('an onboarding', () => {
     await app.ended(await app.onboard());
     expect(most).toBe(1);
     expect(app.hosts.calls.filter(isOf('start-qdevice.sh'))).toHaveLength(4);
-  });
-
-  it('writes nothing and reloads nothing before every node has its certificate', async () => {
-    await start();
-    await app.ended(await app.onboard());
-    const scripts = app.hosts.changes.map(({ script }) => script);
-    expect(scripts.lastIndexOf('install-certificates.sh')).toBeLessThan(scripts.indexOf('write-config.sh'));
-    expect(scripts.lastIndexOf('write-config.sh')).toBeLessThan(scripts.indexOf('reload.sh'));
-    expect(scripts.filter((script) => script === 'reload.sh')).toHaveLength(1);
-  });
-
-  it('passes the cluster’s lease and fencing number to each changing script (invariant 6)', async () => {
-    await start();
-    await app.ended(await app.onboard());
-    expect(app.hosts.changes.length).toBeGreaterThan(8);
-    const shown = [...new Set(app.hosts.changes.map(({ args }) => args.slice(0, 2).join()))];
-    expect(shown).toEqual([expect.stringMatching(new RegExp(`^cluster-${app.clusterId},\\d+$`))]);
-  });
-
-  it('keeps every command in the transcript, and no private key or secret anywhere in it (invariant 16)', async () => {
-    await start();
-    const id = await app.onboard();
-    await app.ended(id);
-    const { items } = (await app.admin.get(`/v1/jobs/${id}/transcript?limit=500`).expect(200)).body;
-    const shown = items.map(
-      ({ host, command }: { host: string; command: string }) => `${host} ${command.split(' ')[1]}`,
-    );
-    for (const { address, script } of app.hosts.changes) expect(shown).toContain(`${address} ${script}`);
-    expect(shown).toContain('10.77.1.1 gather-node.sh');
-    expect(JSON.stringify(items)).not.toMatch(/PRIVATE KEY/);
-  });
-
-  it('issues one certificate per node, and marks them installed once it is done', async () => {
-    await start();
-    const id = await app.onboard();
-    await app.ended(id);
-    const { items } = (await app.admin.get(`/v1/clusters/${app.clusterId}/certificates`).expect(200)).body;
-    expect(items).toHaveLength(2);
-    for (const certificate of items)
-      expect(certificate).toMatchObject({
-        state: 'installed',
-        purpose: 'client',
-        subject: `CN=${CLUSTER_NAME}`,
-        jobId: id,
-      });
-    expect(new Set(items.map(({ serial }: { serial: string }) => serial)).size).toBe(2);
   });
 
   it('is refused once the cluster is onboarded, and verify then ends done', async () => {
@@ -123,11 +65,64 @@ describe('an onboarding', () => {
   });
 });
 
-describe('the audit log of an onboarding', () => {
-  it('records the requester, each step before it was done, each certificate before it was signed, and the end (invariant 22)', async () => {
+describe('an onboarding of two nodes', () => {
+  let id: string;
+  beforeAll(async () => {
     await start();
-    const id = await app.onboard();
-    const { steps } = await app.ended(id);
+    id = await app.onboard();
+    await app.ended(id);
+  });
+  afterAll(() => app.close());
+
+  it('leaves all nodes with the same bytes, one version higher and running (invariant 12)', () => {
+    const [first, second] = app.hosts.cluster.nodes;
+    expect(second?.config).toBe(first?.config);
+    expect(first?.config).toContain('tls: required');
+    expect(first?.config).not.toContain('two_node');
+    expect(app.hosts.cluster.nodes.map(({ config, runningVersion }) => [versionIn(config), runningVersion])).toEqual([
+      ['8', '8'],
+      ['8', '8'],
+    ]);
+  });
+
+  it('writes nothing and reloads nothing before every node has its certificate', () => {
+    const scripts = app.hosts.changes.map(({ script }) => script);
+    expect(scripts.lastIndexOf('install-certificates.sh')).toBeLessThan(scripts.indexOf('write-config.sh'));
+    expect(scripts.lastIndexOf('write-config.sh')).toBeLessThan(scripts.indexOf('reload.sh'));
+    expect(scripts.filter((script) => script === 'reload.sh')).toHaveLength(1);
+  });
+
+  it('passes the cluster’s lease and fencing number to each changing script (invariant 6)', () => {
+    expect(app.hosts.changes.length).toBeGreaterThan(8);
+    const shown = [...new Set(app.hosts.changes.map(({ args }) => args.slice(0, 2).join()))];
+    expect(shown).toEqual([expect.stringMatching(new RegExp(`^cluster-${app.clusterId},\\d+$`))]);
+  });
+
+  it('keeps every command in the transcript, and no private key or secret anywhere in it (invariant 16)', async () => {
+    const { items } = (await app.admin.get(`/v1/jobs/${id}/transcript?limit=500`).expect(200)).body;
+    const shown = items.map(
+      ({ host, command }: { host: string; command: string }) => `${host} ${command.split(' ')[1]}`,
+    );
+    for (const { address, script } of app.hosts.changes) expect(shown).toContain(`${address} ${script}`);
+    expect(shown).toContain('10.77.1.1 gather-node.sh');
+    expect(JSON.stringify(items)).not.toMatch(/PRIVATE KEY/);
+  });
+
+  it('issues one certificate per node, and marks them installed once it is done', async () => {
+    const { items } = (await app.admin.get(`/v1/clusters/${app.clusterId}/certificates`).expect(200)).body;
+    expect(items).toHaveLength(2);
+    for (const certificate of items)
+      expect(certificate).toMatchObject({
+        state: 'installed',
+        purpose: 'client',
+        subject: `CN=${CLUSTER_NAME}`,
+        jobId: id,
+      });
+    expect(new Set(items.map(({ serial }: { serial: string }) => serial)).size).toBe(2);
+  });
+
+  it('records in the audit log the requester, each step before it was done, each certificate before it was signed, and the end (invariant 22)', async () => {
+    const { steps } = await app.job(id);
     const { items } = (await app.admin.get('/v1/audit/events?limit=500').expect(200)).body;
     const kinds = (items as { kind: string; data: { jobId?: string } }[]).toReversed().map(({ kind }) => kind);
     expect(kinds.filter((kind) => kind === 'step.started')).toHaveLength(steps.length);

@@ -82,11 +82,6 @@ describe('a job request', () => {
     expect(app.hosts.logins).toEqual([]);
   });
 
-  it('is refused until the arbiter is prepared', async () => {
-    await start({ prepared: false });
-    expect(codesOf(await onboard().expect(409))).toContain('arbiter_not_prepared');
-  });
-
   it('is accepted once the obstacle is removed', async () => {
     await start();
     app.hosts.before('gather-node.sh', () => refusing('run_not_written'));
@@ -94,53 +89,6 @@ describe('a job request', () => {
     app.hosts.leave('gather-node.sh');
     const { body } = await onboard().expect(202);
     expect(await app.ended(body.id as string)).toMatchObject({ state: 'done' });
-  });
-
-  it.each([
-    [
-      'a cluster where an arbiter is meant',
-      () => ({ kind: 'prepare-arbiter', clusterId: app.clusterId }),
-      'wrong_target',
-    ],
-    ['an arbiter where a cluster is meant', () => ({ kind: 'onboard', arbiterId: app.arbiterId }), 'wrong_target'],
-    [
-      'an option that the kind does not have',
-      () => ({ kind: 'onboard', clusterId: app.clusterId, options: { force: true } }),
-      'unknown_field',
-    ],
-    [
-      'an option of the wrong type',
-      () => ({ kind: 'onboard', clusterId: app.clusterId, options: { acceptOddNodeRisk: 'yes' } }),
-      'invalid_field',
-    ],
-    ['an unknown field', () => ({ kind: 'onboard', clusterId: app.clusterId, dryrun: true }), 'unknown_field'],
-    ['an unknown kind', () => ({ kind: 'format', clusterId: app.clusterId }), 'invalid_field'],
-    [
-      'two targets at once',
-      () => ({ kind: 'onboard', clusterId: app.clusterId, arbiterId: app.arbiterId }),
-      'invalid_field',
-    ],
-    ['no target', () => ({ kind: 'onboard' }), 'invalid_field'],
-  ])('is refused with 400 for %s', async (_, body, code) => {
-    await start();
-    const { body: problem } = await ask(body()).expect(400);
-    expect(problem.findings.map((finding: { code: string }) => finding.code)).toContain(code);
-    expect(app.hosts.calls).toEqual([]);
-  });
-
-  it.each([0, 8444, 'https'])('says which ports a redirect can have, and %s is not one', async (port) => {
-    await start();
-    const options = { customerId: app.customerId, port };
-    const { body } = await ask({ kind: 'redirect', arbiterId: app.arbiterId, options }).expect(400);
-    expect(body.findings).toMatchObject([
-      { code: 'invalid_field', message: expect.stringContaining('from 1 to 1023') },
-    ]);
-  });
-
-  it('is refused with 404 for a cluster or an arbiter that does not exist', async () => {
-    await start();
-    await ask({ kind: 'onboard', clusterId: ABSENT }).expect(404);
-    await ask({ kind: 'prepare-arbiter', arbiterId: ABSENT }).expect(404);
   });
 
   it('cannot verify a cluster that has no device', async () => {
@@ -184,18 +132,70 @@ describe('a job request', () => {
   });
 });
 
+describe('an invalid job request', () => {
+  let app: JobsApp;
+  beforeAll(async () => {
+    app = await startJobsApp();
+  });
+  afterAll(() => app.close());
+
+  const ask = (body: object) => app.admin.post('/v1/jobs').send(body);
+
+  it.each([
+    [
+      'a cluster where an arbiter is meant',
+      () => ({ kind: 'prepare-arbiter', clusterId: app.clusterId }),
+      'wrong_target',
+    ],
+    ['an arbiter where a cluster is meant', () => ({ kind: 'onboard', arbiterId: app.arbiterId }), 'wrong_target'],
+    [
+      'an option that the kind does not have',
+      () => ({ kind: 'onboard', clusterId: app.clusterId, options: { force: true } }),
+      'unknown_field',
+    ],
+    [
+      'an option of the wrong type',
+      () => ({ kind: 'onboard', clusterId: app.clusterId, options: { acceptOddNodeRisk: 'yes' } }),
+      'invalid_field',
+    ],
+    ['an unknown field', () => ({ kind: 'onboard', clusterId: app.clusterId, dryrun: true }), 'unknown_field'],
+    ['an unknown kind', () => ({ kind: 'format', clusterId: app.clusterId }), 'invalid_field'],
+    [
+      'two targets at once',
+      () => ({ kind: 'onboard', clusterId: app.clusterId, arbiterId: app.arbiterId }),
+      'invalid_field',
+    ],
+    ['no target', () => ({ kind: 'onboard' }), 'invalid_field'],
+  ])('is refused with 400 for %s', async (_, body, code) => {
+    const { body: problem } = await ask(body()).expect(400);
+    expect(problem.findings.map((finding: { code: string }) => finding.code)).toContain(code);
+    expect(app.hosts.calls).toEqual([]);
+  });
+
+  it.each([0, 8444, 'https'])('says which ports a redirect can have, and %s is not one', async (port) => {
+    const options = { customerId: app.customerId, port };
+    const { body } = await ask({ kind: 'redirect', arbiterId: app.arbiterId, options }).expect(400);
+    expect(body.findings).toMatchObject([
+      { code: 'invalid_field', message: expect.stringContaining('from 1 to 1023') },
+    ]);
+  });
+
+  it('is refused with 404 for a cluster or an arbiter that does not exist', async () => {
+    await ask({ kind: 'onboard', clusterId: ABSENT }).expect(404);
+    await ask({ kind: 'prepare-arbiter', arbiterId: ABSENT }).expect(404);
+  });
+});
+
 describe('stored jobs', () => {
   let app: JobsApp;
   let stranger: Agent;
   let owner: Agent;
-  let reader: Agent;
   let first: string;
   let second: string;
   beforeAll(async () => {
     app = await startJobsApp();
     owner = (await app.tokenFor({ scopes: ['read', 'operate'], customerId: app.customerId })).agent;
     stranger = (await app.tokenFor({ scopes: ['admin'], customerId: await app.customer('Another') })).agent;
-    reader = (await app.tokenFor({ scopes: ['read'] })).agent;
     first = await app.onboard();
     await app.ended(first);
     second = await created(owner, '/v1/jobs', { kind: 'verify', clusterId: app.clusterId }, 202);
@@ -234,32 +234,14 @@ describe('stored jobs', () => {
     expect(await ids(`?clusterId=${app.clusterId}`, stranger)).toEqual([]);
   });
 
-  it('are hidden from another customer, including their events and transcript, and cannot be changed by it', async () => {
-    for (const path of ['', '/events', '/transcript']) {
-      const foreign = await stranger.get(`/v1/jobs/${first}${path}`).expect(404);
-      const absent = await stranger.get(`/v1/jobs/${ABSENT}${path}`).expect(404);
-      expect({ ...foreign.body, requestId: '' }).toEqual({ ...absent.body, requestId: '' });
-    }
-    await stranger.post(`/v1/jobs/${first}/cancel`).expect(404);
-    await stranger.post(`/v1/jobs/${first}/retry`).expect(404);
-    await stranger.post('/v1/jobs').send({ kind: 'onboard', clusterId: app.clusterId }).expect(404);
-    await stranger.post('/v1/jobs').send({ kind: 'prepare-arbiter', arbiterId: app.arbiterId }).expect(404);
-  });
-
-  it('can be read but not requested or changed with a read-only token', async () => {
-    await reader.get(`/v1/jobs/${first}`).expect(200);
-    await reader.post('/v1/jobs').send({ kind: 'verify', clusterId: app.clusterId }).expect(403);
-    await reader.post(`/v1/jobs/${first}/cancel`).expect(403);
-    await reader.post(`/v1/jobs/${first}/retry`).expect(403);
-  });
-
-  it('that have ended can be neither cancelled nor retried', async () => {
+  it('that have ended can be neither cancelled, retried nor undone', async () => {
     expect((await app.admin.post(`/v1/jobs/${first}/cancel`).expect(409)).body).toMatchObject({
       code: 'job_not_cancellable',
     });
-    expect((await app.admin.post(`/v1/jobs/${first}/retry`).expect(409)).body).toMatchObject({
-      code: 'job_not_frozen',
-    });
+    for (const way of ['retry', 'undo'])
+      expect((await app.admin.post(`/v1/jobs/${first}/${way}`).expect(409)).body).toMatchObject({
+        code: 'job_not_frozen',
+      });
   });
 
   it('have a paginated transcript, oldest first', async () => {

@@ -60,7 +60,7 @@ const refusals = async (id: string, body: object = {}): Promise<string[]> =>
   );
 
 describe('a revocation', () => {
-  it('publishes a list with the certificate, proves that it is refused, and records its history (invariant 27)', async () => {
+  it('only publishes a list with the certificate, proves that it is refused, and records its history (invariant 27)', async () => {
     const { id, serial, sha256 } = await onboarded();
     const job = await revoke(id, { reason: 'keyCompromise' });
     expect(job).toMatchObject({ state: 'done', finding: null });
@@ -71,6 +71,7 @@ describe('a revocation', () => {
       'record-revocation',
     ]);
     expect(job.steps.map(({ finding }) => finding)).toEqual([null, null, null, null]);
+    expect(changes()).toEqual(['publish-revocations.sh']);
     expect(app.hosts.cluster.revocations).toMatchObject({ number: 1, entries: [{ serial, reasonCode: 1 }] });
     const shown = await certificates();
     expect(shown.map(({ state }) => state).toSorted()).toEqual(['installed', 'revoked']);
@@ -87,14 +88,11 @@ describe('a revocation', () => {
     expect(life.slice(1).map(({ data }) => (data as { sha256?: string }).sha256)).toEqual(Array(4).fill(sha256));
   });
 
-  it('touches no node and restarts nothing, unless "now" is requested', async () => {
-    const { id } = await onboarded();
-    await revoke(id);
-    expect(changes()).toEqual(['publish-revocations.sh']);
-  });
-
   it('with "now" also ends that connection, once the arbiter distrusts the certificate (invariants 4, 7)', async () => {
     const { id } = await onboarded();
+    const plan = await app.admin.post(`/v1/certificates/${id}/revoke`).send({ now: true, dryRun: true }).expect(200);
+    expect(plan.body).toMatchObject({ allowed: true });
+    expect(changes(), 'after a dry run').toEqual([]);
     const job = await revoke(id, { now: true });
     expect(job).toMatchObject({ state: 'done', finding: null });
     expect(changes()).toEqual(['publish-revocations.sh', 'distrust-certificate.sh', 'end-connection.sh']);
@@ -110,13 +108,6 @@ describe('a revocation', () => {
     expect(await revoke(second?.id ?? '')).toMatchObject({ state: 'done' });
     expect(app.hosts.cluster.revocations?.number).toBe(2);
     expect(serialsListed()?.toSorted()).toEqual([first.serial, second?.serial].toSorted());
-  });
-
-  it('is planned by a dry run, which changes nothing', async () => {
-    const { id } = await onboarded();
-    const plan = await app.admin.post(`/v1/certificates/${id}/revoke`).send({ now: true, dryRun: true }).expect(200);
-    expect(plan.body).toMatchObject({ allowed: true });
-    expect(changes()).toEqual([]);
   });
 
   it('for an unreachable node still succeeds, and reports that it could not be tested', async () => {

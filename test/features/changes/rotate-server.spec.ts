@@ -90,19 +90,14 @@ describe('a rotation of an arbiter’s server certificate', () => {
     expect(app.hosts.changes.map(({ script }) => script)).not.toContain('hold-device.sh');
   });
 
-  it('replaces the first certificate with the second', async () => {
-    await onboarded();
-    await app.ended(await app.rotateServer());
-    await app.ended(await app.rotateServer());
-    expect((await serverCertificates()).map(({ state }) => state)).toEqual(['superseded', 'installed']);
-    expect((await instance())?.serverCertificateId).toBe((await serverCertificates())[1]?.id);
-  });
-
-  it('copies the live database: no revocation and no CA is forgotten', async () => {
+  it('replaces the first certificate with the second, in a copy of the live database, which has its revocations and CAs', async () => {
     await onboarded();
     await app.ended(await app.rotateServer());
     const [asked] = app.hosts.changes.filter(({ script }) => script === 'request-key.sh');
     expect(asked?.args.slice(5)).toEqual(['/etc/corosync/qnetd/nssdb', 'QNetd Cert']);
+    await app.ended(await app.rotateServer());
+    expect((await serverCertificates()).map(({ state }) => state)).toEqual(['superseded', 'installed']);
+    expect((await instance())?.serverCertificateId).toBe((await serverCertificates())[1]?.id);
   });
 
   it('is refused while a connected cluster depends on the arbiter’s vote, and says which, and what to do (invariant 5)', async () => {

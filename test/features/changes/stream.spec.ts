@@ -79,8 +79,4 @@ describe('the stream of a job’s events', () => {
       expect((await stream(after)).events).toEqual((await live).events);
     },
   );
-
-  it('requires access to the job', async () => {
-    expect((await fetch(`${app.url}/v1/jobs/${id}/events`)).status).toBe(401);
-  });
 });

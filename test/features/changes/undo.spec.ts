@@ -114,7 +114,7 @@ describe('a job that fails after the configuration is loaded', () => {
     ]);
   });
 
-  it('reports the outcome of each step, and skips those that never started', async () => {
+  it('reports the outcome of each step, skips those that never started, and discards its certificates', async () => {
     app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'), '10.77.1.1');
     const job = await app.ended(await app.onboard());
     expect(stateOf(job, 'start-qdevice', '10.77.1.1')).toBe('undone');
@@ -123,11 +123,6 @@ describe('a job that fails after the configuration is loaded', () => {
     expect(app.hosts.changes.map(({ script, address }) => `${address} ${script}`)).not.toContain(
       `${SECOND} stop-qdevice.sh`,
     );
-  });
-
-  it('discards the certificates that it had issued', async () => {
-    app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'));
-    await app.ended(await app.onboard());
     const { items } = (await app.admin.get(`/v1/clusters/${app.clusterId}/certificates`).expect(200)).body;
     expect(items.map(({ state }: { state: string }) => state)).toEqual(['discarded', 'discarded']);
   });

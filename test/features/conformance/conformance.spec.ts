@@ -208,33 +208,7 @@ describe('conformance', () => {
     expect(unmetIn(await app.checkNow('arbiters'))).toEqual(['failed no_customer_key']);
   });
 
-  it('of an arbiter is visible only to the MSP, and that of a cluster also to its customer', async () => {
-    await begin();
-    await app.checkNow('clusters');
-    await app.checkNow('arbiters');
-    const reader = (await app.tokenFor({ scopes: ['read'], customerId: app.customerId })).agent;
-    const other = (await app.tokenFor({ scopes: ['read', 'operate'], customerId: await app.customer('Another') }))
-      .agent;
-    expect((await app.shown('clusters', reader)).state).toBe('conformant');
-    const ofArbiter = `/v1/arbiters/${app.arbiterId}/conformance`;
-    const ofCluster = `/v1/clusters/${app.clusterId}/conformance`;
-    await reader.get(ofArbiter).expect(404);
-    await reader.post(ofCluster).send({}).expect(403);
-    for (const path of [ofArbiter, ofCluster]) {
-      await other.get(path).expect(404);
-      await other.post(path).send({}).expect(404);
-      await app.nobody.get(path).expect(401);
-    }
-  });
-
-  it('of a cluster without a device cannot be checked: 409', async () => {
-    await begin();
-    expect(await app.ended(await app.offboard())).toMatchObject({ state: 'done' });
-    const refused = await app.admin.post(`/v1/clusters/${app.clusterId}/conformance`).send({}).expect(409);
-    expect(refused.body).toMatchObject({ code: 'not_onboarded' });
-  });
-
-  it('results of an off-boarded cluster are deleted, and its alert is resolved', async () => {
+  it('results of an off-boarded cluster are deleted, its alert is resolved, and it cannot be checked', async () => {
     await begin();
     clockOf(addressOf(1), 20_000);
     await app.checkNow('clusters');
@@ -246,6 +220,8 @@ describe('conformance', () => {
     await app.turn();
     expect(await app.shown('clusters')).toMatchObject({ checkedAt: null, checks: [] });
     expect(await alerts()).toEqual([]);
+    const refused = await app.admin.post(`/v1/clusters/${app.clusterId}/conformance`).send({}).expect(409);
+    expect(refused.body).toMatchObject({ code: 'not_onboarded' });
   });
 
   it('alerts are evaluated after each check, but not in between', async () => {

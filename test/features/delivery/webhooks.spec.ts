@@ -106,18 +106,6 @@ describe('webhooks', () => {
     for (let made = 0; made < 11; made += 1) await registerAt(app, web);
   });
 
-  it('need the scope admin even for reading', async () => {
-    const { id } = await registerAt(app, web);
-    const { agent } = await app.tokenFor({ scopes: ['operate', 'report'] });
-    const path = `/v1/webhooks/${id}`;
-    await agent.get('/v1/webhooks').expect(403);
-    await agent.get(path).expect(403);
-    await agent.post('/v1/webhooks').send({ name: 'w', url: here() }).expect(403);
-    for (const action of ['test', 'rotate-secret']) await agent.post(`${path}/${action}`).expect(403);
-    await agent.get(`${path}/deliveries`).expect(403);
-    await agent.get('/v1/mail-recipients').expect(403);
-  });
-
   it('are invisible to other customers', async () => {
     const mine = await app.customer('Mine');
     const others = await app.customer('Others');

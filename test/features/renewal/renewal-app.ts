@@ -120,5 +120,4 @@ const replace = async (app: RenewalApp, jobId: string, clusterId: string): Promi
   });
 };
 
-export const DAYS_14 = 14 * 24 * 60;
 export const epoch = (text: string | null) => instant(Date.parse(text ?? ''));

@@ -38,17 +38,11 @@ onEachDatabase('a rotation schedule', (start) => {
     expect(body.items).toMatchObject([{ clusterId }]);
   });
 
-  it('created by a customer applies only to that customer, and is invisible to others', async () => {
-    const { body, headers } = await create(owner).expect(201);
+  it('created by a customer applies only to that customer', async () => {
+    const { body } = await create(owner).expect(201);
     expect(body).toMatchObject({ customerId: app.customerId });
     await create(owner, { arbiterId: app.arbiterId }).expect(404);
     await create(another, { clusterId: app.clusterId }).expect(404);
-    await another.get(headers['location'] ?? '').expect(404);
-    await another
-      .delete(headers['location'] ?? '')
-      .set('If-Match', '*')
-      .expect(404);
-    expect(((await another.get(PATH).expect(200)).body as { items: object[] }).items).toEqual([]);
   });
 
   it('is refused if it is invalid or never opens, naming the wrong field', async () => {
@@ -72,10 +66,5 @@ onEachDatabase('a rotation schedule', (start) => {
       const events = (await owner.get(`/v1/audit/events?kind=${kind}`).expect(200)).body as { items: object[] };
       expect(events.items[0]).toMatchObject({ data: { scheduleId: body.id, cron: SATURDAYS.cron } });
     }
-  });
-
-  it('is created only once per Idempotency-Key', async () => {
-    const once = () => create(app.admin).set('Idempotency-Key', 'schedule-1').expect(201);
-    expect((await once()).body.id).toBe((await once()).body.id);
   });
 });

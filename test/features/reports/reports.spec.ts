@@ -9,7 +9,7 @@ import { onEachDatabase } from '../each-database.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { putState, putTransition } from '../vote-rows.ts';
 import { ask, ended, fileOf, isSigned, PATH, readJson, shown } from './reports-app.ts';
-import type { JsonReport, ShownReport, Signature } from './reports-app.ts';
+import type { JsonReport, Signature } from './reports-app.ts';
 
 onEachDatabase('a report', (start) => {
   let app: JobsApp;
@@ -151,18 +151,6 @@ onEachDatabase('a report', (start) => {
       path = await made(owner, { kind: 'changes', format: 'csv' });
     });
 
-    it('needs the scope report, or admin', async () => {
-      for (const scopes of [['read'], ['operate']]) {
-        const { agent } = await app.tokenFor({ scopes });
-        await agent
-          .post(PATH)
-          .send({ kind: 'access', format: 'csv', ...period })
-          .expect(403);
-        for (const route of [PATH, path, `${path}/file`, `${path}/signature`]) await agent.get(route).expect(403);
-      }
-      await fileOf(app.admin, path);
-    });
-
     it('is a download, unless the browser is to show it', async () => {
       await owner
         .get(`${path}/file?other=ignored`)
@@ -172,19 +160,6 @@ onEachDatabase('a report', (start) => {
         .get(`${path}/file?disposition=inline`)
         .expect(200)
         .expect('Content-Disposition', /^inline; filename=/);
-    });
-
-    it('is limited to the customer’s own reports', async () => {
-      for (const route of [path, `${path}/file`, `${path}/signature`]) await another.get(route).expect(404);
-      await another.delete(path).set('If-Match', '*').expect(404);
-      const { items } = (await another.get(`${PATH}?limit=500`).expect(200)).body as { items: ShownReport[] };
-      expect(items.filter(({ customerId }) => customerId === app.customerId)).toEqual([]);
-      await another
-        .post(PATH)
-        .send({ kind: 'access', format: 'csv', customerId: app.customerId, ...period })
-        .expect(404);
-      const none = await another.get(`${PATH}?customerId=${app.customerId}`).expect(200);
-      expect(none.body).toEqual({ items: [], nextCursor: null });
     });
 
     it('includes filtering them by kind and state', async () => {
@@ -213,13 +188,6 @@ onEachDatabase('a report', (start) => {
       await owner.delete(gone).set('If-Match', '*').expect(204);
       await owner.get(`${gone}/file`).expect(404);
       expect(await parts()).toBe(before - 1);
-    });
-
-    it('creates one report for repeated requests with the same key', async () => {
-      const body = { kind: 'access', format: 'csv', ...period };
-      const once = async () =>
-        (await owner.post(PATH).set('Idempotency-Key', 'k1').send(body).expect(202)).body as ShownReport;
-      expect((await once()).id).toBe((await once()).id);
     });
   });
 

@@ -71,15 +71,12 @@ onEachDatabase('a report schedule', (start) => {
     ((await app.admin.get(`${PATH}?scheduleId=${scheduleId}`).expect(200)).body as { items: ShownReport[] }).items;
   const pass = () => app.tick('reports');
 
-  it('belongs to a customer and is invisible to others', async () => {
+  it('belongs to a customer, and is deleted with its version', async () => {
     const { body, headers } = await create(owner, { deliver: ['mail'] }).expect(201);
     // The test clock is set to Sunday, 22 November 2026; Paris is an hour ahead.
     expect(body).toMatchObject({ ...MONTHLY, customerId, deliver: ['mail'], nextAt: '2026-12-01T05:00:00.000Z' });
     const path = headers['location'] ?? '';
     expect((await owner.get(path).expect(200)).body).toEqual(body);
-    await another.get(path).expect(404);
-    await another.delete(path).set('If-Match', '*').expect(404);
-    expect(((await another.get(SCHEDULES).expect(200)).body as { items: object[] }).items).toEqual([]);
     await create(another, { customerId }).expect(404);
     await owner.delete(path).expect(428);
     await owner

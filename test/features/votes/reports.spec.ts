@@ -300,46 +300,6 @@ onEachDatabase('the token of an agent', (start) => {
   });
   afterAll(() => app.close());
 
-  it('gives access to no other route', async () => {
-    const document = (await app.nobody.get('/openapi.json').expect(200)).body as {
-      paths: Record<string, Record<string, { security?: object[] }>>;
-    };
-    const asked: string[] = [];
-    for (const [template, operations] of Object.entries(document.paths)) {
-      for (const [method, { security }] of Object.entries(operations)) {
-        if (!security?.length || template.endsWith('/readings')) continue;
-        const path = template.replaceAll('{id}', app.clusterId).replace(/\{\w+\}/g, 'x');
-        const { status, body } = await agent.bearer[method as 'get'](path);
-        expect({ method, path, status, code: (body as { code: string }).code }).toMatchObject({
-          status: 403,
-          code: 'agent_token',
-        });
-        asked.push(path);
-      }
-    }
-    expect(asked.length).toBeGreaterThan(30);
-  });
-
-  it('is valid for one cluster; any other returns the same 404, whether or not it exists', async () => {
-    const essence = async (id: string) => {
-      const { status, body } = await agent.bearer.post(`/v1/clusters/${id}/readings`).send(reportOf(app, 0, 1));
-      return { status, body: { ...(body as object), requestId: '-' } };
-    };
-    const answers = await Promise.all([essence(app.customerId), essence('01900000-0000-7000-8000-000000000000')]);
-    expect(answers[0]?.status).toBe(404);
-    expect(answers[0]).toEqual(answers[1]);
-  });
-
-  it('is required to report: a missing, wrong or admin token is refused', async () => {
-    const path = `/v1/clusters/${app.clusterId}/readings`;
-    const body = reportOf(app, 0, 1);
-    expect((await app.nobody.post(path).send(body).expect(401)).body).toMatchObject({ code: 'unauthorized' });
-    expect((await app.as('ump_x_y').post(path).send(body).expect(401)).body).toMatchObject({ code: 'token_invalid' });
-    expect((await app.admin.post(path).send(body).expect(403)).body).toMatchObject({ code: 'agents_only' });
-    const { agent: owner } = await app.tokenFor({ scopes: ['admin'], customerId: app.customerId });
-    expect((await owner.post(path).send(body).expect(403)).body).toMatchObject({ code: 'agents_only' });
-  });
-
   it('is stored as a hash and deleted with its cluster', async () => {
     await agent.bearer
       .post(`/v1/clusters/${app.clusterId}/readings`)

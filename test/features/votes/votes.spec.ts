@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { LocalQueue } from '../../../src/platform/queue/local-queue.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
@@ -46,24 +46,16 @@ describe('the vote of a cluster that was never read', () => {
     const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history`).expect(200);
     expect(body).toEqual({ items: [], nextCursor: null });
   });
-
-  it('does not exist for another customer', async () => {
-    const { agent } = await app.tokenFor({ scopes: ['read'], customerId: await app.customer('Another') });
-    await agent.get(`/v1/clusters/${app.clusterId}/vote`).expect(404);
-    await agent.get(`/v1/clusters/${app.clusterId}/vote-history`).expect(404);
-    const owner = await app.tokenFor({ scopes: ['read'], customerId: app.customerId });
-    await owner.agent.get(`/v1/clusters/${app.clusterId}/vote`).expect(200);
-  });
 });
 
 describe('the vote of an onboarded cluster', () => {
   let app: JobsApp;
-  beforeEach(async () => {
+  beforeAll(async () => {
     app = await startJobsApp();
     await app.ended(await app.onboard());
     expect((await voteOf(app)).since).not.toBeNull();
   });
-  afterEach(() => app.close());
+  afterAll(() => app.close());
 
   it('is ok, from the arbiter and every node, with the votes that are cast', async () => {
     const vote = await voteOf(app);
@@ -84,13 +76,6 @@ describe('the vote of an onboarded cluster', () => {
     ]);
   });
 
-  it('changes from ok to unknown after ten minutes without a reading (invariant 21)', async () => {
-    app.clock.advance(10 * MINUTE_MS);
-    const vote = await voteOf(app);
-    expect(vote).toMatchObject({ state: 'unknown', since: null });
-    expect(vote.sources.filter(({ fresh }) => fresh)).toEqual([]);
-  });
-
   it('has its first change in its history, and finds it by time', async () => {
     const history = async (query = '') =>
       (await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history${query}`).expect(200)).body.items as {
@@ -102,5 +87,12 @@ describe('the vote of an onboarded cluster', () => {
     expect(await history(`?from=${tomorrow}`)).toEqual([]);
     expect(await history(`?to=${tomorrow}`)).toHaveLength(1);
     await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history?from=yesterday`).expect(400);
+  });
+
+  it('changes from ok to unknown after ten minutes without a reading (invariant 21)', async () => {
+    app.clock.advance(10 * MINUTE_MS);
+    const vote = await voteOf(app);
+    expect(vote).toMatchObject({ state: 'unknown', since: null });
+    expect(vote.sources.filter(({ fresh }) => fresh)).toEqual([]);
   });
 });

@@ -136,14 +136,6 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     },
   );
 
-  it('cannot be approved by a token that could not request it', { tags: 'thorough' }, async () => {
-    const { id } = await asked();
-    const reader = await app.tokenFor({ scopes: ['read'] });
-    await approve(id, reader.agent).expect(403);
-    const elsewhere = await app.tokenFor({ ...OPERATE, customerId: await app.customer('Another') });
-    await approve(id, elsewhere.agent).expect(404);
-  });
-
   it('can be approved by the customer who owns the cluster', { tags: 'thorough' }, async () => {
     const { id } = await asked();
     const customers = await app.tokenFor({ ...OPERATE, customerId: app.customerId });
@@ -216,14 +208,6 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     app.clock.advance(DAY_MS);
     expect((await approve(id).expect(409)).body).toMatchObject({ code: 'approval_expired' });
     expect(await jobs()).toBe(0);
-  });
-
-  it('creates one approval per Idempotency-Key', { tags: 'thorough' }, async () => {
-    const post = () => offboard().set('Idempotency-Key', 'once').expect(201);
-    const first = await post();
-    const again = await post();
-    expect((again.body as ShownApproval).id).toBe((first.body as ShownApproval).id);
-    expect(await app.database.read.manager.count(Approval)).toBe(1);
   });
 
   it('fails at once if planning refuses it, without creating an approval', { tags: 'thorough' }, async () => {

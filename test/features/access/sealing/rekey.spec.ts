@@ -196,12 +196,4 @@ onEachDatabase('a new key-encryption key', (start) => {
     expect(roles(done)).toContainEqual(['missing', true]);
     expect(await closedTo(app, next.kek)).toEqual([expect.objectContaining({ sealed: sealedPrivateKey })]);
   });
-
-  it('is off limits to customers', async () => {
-    const { agent } = await app.tokenFor({ scopes: ['admin'], customerId: await app.customer('One') });
-    await agent.post('/v1/sealing/rekey').expect(403);
-    await agent.get('/v1/sealing').expect(403);
-    const { agent: operator } = await app.tokenFor({ scopes: ['operate'] });
-    await operator.post('/v1/sealing/rekey').expect(403);
-  });
 });

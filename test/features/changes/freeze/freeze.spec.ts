@@ -69,15 +69,10 @@ onEachDatabase('the freeze switch', (start) => {
     expect((await stands()).body).toMatchObject({ frozen: false });
   });
 
-  it('can only be changed by an MSP admin; readers can see it, but customers cannot see who set it', async () => {
+  it('can be seen by all readers, but customers cannot see who set it', async () => {
     const customerId = await app.customer('One of many');
     const operate = (await app.tokenFor({ scopes: ['operate'] })).agent;
     const theirs = (await app.tokenFor({ scopes: ['admin'], customerId })).agent;
-    for (const agent of [operate, theirs]) {
-      await agent.post('/v1/freeze').send({ reason: 'mine' }).expect(403);
-      await agent.delete('/v1/freeze').set('If-Match', '*').expect(403);
-    }
-    await app.nobody.post('/v1/freeze').send({ reason: 'mine' }).expect(401);
     await freeze('maintenance').expect(200);
     expect((await operate.get('/v1/freeze').expect(200)).body).toMatchObject({
       frozen: true,

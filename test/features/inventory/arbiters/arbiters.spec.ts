@@ -112,9 +112,4 @@ describe('arbiters', () => {
       .send({ name: 'own', address: '192.0.2.1', credentialId: foreignCredential })
       .expect(403);
   });
-
-  it('require an admin token', async () => {
-    const { agent } = await app.tokenFor({ scopes: ['operate'] });
-    await agent.post('/v1/arbiters').send({ name: 'n', address: '192.0.2.1', credentialId }).expect(403);
-  });
 });

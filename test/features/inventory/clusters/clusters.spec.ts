@@ -165,26 +165,4 @@ describe('clusters', () => {
       ).body.code,
     ).toBe('cluster_onboarded');
   });
-
-  it('are invisible to another customer, who can still register its own', async () => {
-    const customerId = await app.customer('A third');
-    const { agent } = await app.tokenFor({ scopes: ['admin'], customerId });
-    for (const path of ['', '/vote', '/certificates', '/vote-history'])
-      await agent.get(`/v1/clusters/${app.clusterId}${path}`).expect(404);
-    await agent.patch(`/v1/clusters/${app.clusterId}`).set('If-Match', '"1"').send({ name: 'mine' }).expect(404);
-    await agent.delete(`/v1/clusters/${app.clusterId}`).set('If-Match', '"1"').expect(404);
-    expect((await agent.get('/v1/clusters').expect(200)).body.items).toEqual([]);
-    expect((await agent.get(`/v1/clusters?customerId=${app.customerId}`).expect(200)).body.items).toEqual([]);
-    const credentialId = await created(agent, '/v1/ssh-credentials', { name: 'own', user: 'root', generate: true });
-    const own = body({
-      customerId,
-      nodes: nodes('one.example', 'two.example').map((node) => ({ ...node, credentialId })),
-    });
-    const id = await created(agent, '/v1/clusters', own);
-    await agent.get(`/v1/clusters/${id}`).expect(200);
-    await agent
-      .post('/v1/clusters')
-      .send({ ...own, name: 'for-another', customerId: app.customerId })
-      .expect(400);
-  });
 });

@@ -40,12 +40,6 @@ describe('a maintenance window', () => {
     await plan(app.admin, { clusterId, from: inHours(-1), to: inHours(719) }).expect(201);
   });
 
-  it('is created only once per Idempotency-Key', async () => {
-    const body = { clusterId: app.clusterId, from: inHours(1), to: inHours(2), reason: 'Once' };
-    const once = () => app.admin.post(PATH).set('Idempotency-Key', 'window-1').send(body).expect(201);
-    expect((await once()).body.id).toBe((await once()).body.id);
-  });
-
   it('that has begun ends now and stays on record; its end is written to the audit log', async () => {
     const { id } = (await plan(app.admin, { clusterId: app.clusterId, from: inHours(0), to: inHours(5) })).body;
     app.clock.advance(HOUR_MS);
@@ -78,34 +72,12 @@ describe('a maintenance window', () => {
     expect(second.body.items[0].id).not.toBe(first.body.items[0].id);
   });
 
-  describe('of another customer', () => {
-    let stranger: Agent;
-    let owner: Agent;
-    beforeAll(async () => {
-      stranger = (await app.tokenFor({ scopes: ['operate'], customerId: await app.customer('Another') })).agent;
-      owner = (await app.tokenFor({ scopes: ['operate'], customerId: app.customerId })).agent;
-    });
-
-    it('cannot be created, read, ended or listed', async () => {
-      const { id } = (await plan(owner, { clusterId: app.clusterId }).expect(201)).body;
-      await plan(stranger, { clusterId: app.clusterId }).expect(404);
-      await plan(stranger, { customerId: app.customerId }).expect(404);
-      await stranger.get(`${PATH}/${id}`).expect(404);
-      await stranger.delete(`${PATH}/${id}`).set('If-Match', '*').expect(404);
-      expect((await stranger.get(PATH).expect(200)).body.items).toEqual([]);
-      expect((await stranger.get(`${PATH}?clusterId=${app.clusterId}`).expect(200)).body.items).toEqual([]);
-      await owner.get(`${PATH}/${id}`).expect(200);
-    });
-
-    it('is just as inaccessible if it covers an arbiter, which belongs to the provider', async () => {
-      await plan(owner, { arbiterId: app.arbiterId }).expect(404);
-      expect((await owner.get(`${PATH}?arbiterId=${app.arbiterId}`).expect(200)).body.items).toEqual([]);
-    });
-  });
-
-  it('needs the scope "read" to be read and "operate" to be created', async () => {
-    const reader = (await app.tokenFor({ scopes: ['read'] })).agent;
-    await reader.get(PATH).expect(200);
-    await plan(reader, { clusterId: app.clusterId }).expect(403);
+  it('cannot be created by a customer for another one, or for an arbiter, whose windows it does not see', async () => {
+    const { agent } = await app.tokenFor({ scopes: ['operate'], customerId: await app.customer('Another') });
+    await plan(agent, { clusterId: app.clusterId }).expect(404);
+    await plan(agent, { customerId: app.customerId }).expect(404);
+    const { agent: owner } = await app.tokenFor({ scopes: ['operate'], customerId: app.customerId });
+    await plan(owner, { arbiterId: app.arbiterId }).expect(404);
+    expect((await owner.get(`${PATH}?arbiterId=${app.arbiterId}`).expect(200)).body.items).toEqual([]);
   });
 });

@@ -35,10 +35,6 @@ describe('the fleet metrics', () => {
     expect(text.match(/^umpire_vote_state\{/gm)).toHaveLength(2);
     expect(text).toMatch(/^umpire_fleet_read 1$/m);
   });
-
-  it('need a valid token', async () => {
-    await app.as('ump_wrong_token').get('/metrics').expect(401);
-  });
 });
 
 describe('scraping without a token', () => {

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, instant, iso, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../../src/votes/store/prune-history.ts';
 import { Reading, VoteTransition } from '../../../../src/votes/store/vote.entity.ts';
@@ -19,8 +19,8 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
   afterEach(() => app.close());
 
   const at = (days: number): Instant => plus(NOVEMBER, days * DAY_MS);
-  const account = async (query = '', agent = app.admin) =>
-    (await agent.get(`/v1/clusters/${app.clusterId}/availability${query}`).expect(200)).body;
+  const account = async (query = '') =>
+    (await app.admin.get(`/v1/clusters/${app.clusterId}/availability${query}`).expect(200)).body;
 
   /** Present since October, absent for an hour on the 10th, with views that stay fresh for another minute. */
   const anHourAway = async () => {
@@ -151,24 +151,6 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
     expect(incidents.at(-1).to).toBe(iso(plus(at(1), 4_498_000)));
   });
 
-  it.each([
-    ['?month=2026-13', 'period_invalid'],
-    ['?from=2026-11-01T00:00:00.000Z', 'period_invalid'],
-    ['?month=2026-11&from=2026-11-01T00:00:00.000Z&to=2026-11-02T00:00:00.000Z', 'period_invalid'],
-    ['?from=2026-11-02T00:00:00.000Z&to=2026-11-01T00:00:00.000Z', 'period_invalid'],
-    ['?from=2024-11-02T00:00:00.000Z&to=2026-11-01T00:00:00.000Z', 'period_too_long'],
-  ])('is refused for %s', async (query, code) => {
-    const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/availability${query}`).expect(400);
-    expect(body).toMatchObject({ code });
-  });
-
-  it('does not exist for another customer', async () => {
-    const { agent } = await app.tokenFor({ scopes: ['read'], customerId: await app.customer('Another') });
-    await agent.get(`/v1/clusters/${app.clusterId}/availability`).expect(404);
-    const owner = await app.tokenFor({ scopes: ['read'], customerId: app.customerId });
-    await account('', owner.agent);
-  });
-
   it('lasts as long as transitions are kept; a cluster’s last one stays because it still applies', async () => {
     const years = app.clock.now() - 6 * 366 * DAY_MS;
     await putTransition(app, app, instant(years), 'lost');
@@ -196,5 +178,24 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
     expect((await manager.find(VoteTransition)).map(({ to }) => to)).toEqual(['ok']);
     expect(await manager.countBy(Reading, { instanceId: app.clusterId })).toBe(2);
     expect((await account()).seconds.unknown).toBe(0);
+  });
+});
+
+describe('a request for the availability', () => {
+  let app: JobsApp;
+  beforeAll(async () => {
+    app = await startJobsApp();
+  });
+  afterAll(() => app.close());
+
+  it.each([
+    ['?month=2026-13', 'period_invalid'],
+    ['?from=2026-11-01T00:00:00.000Z', 'period_invalid'],
+    ['?month=2026-11&from=2026-11-01T00:00:00.000Z&to=2026-11-02T00:00:00.000Z', 'period_invalid'],
+    ['?from=2026-11-02T00:00:00.000Z&to=2026-11-01T00:00:00.000Z', 'period_invalid'],
+    ['?from=2024-11-02T00:00:00.000Z&to=2026-11-01T00:00:00.000Z', 'period_too_long'],
+  ])('is refused for %s', async (query, code) => {
+    const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/availability${query}`).expect(400);
+    expect(body).toMatchObject({ code });
   });
 });

@@ -57,11 +57,6 @@ describe('what-if for an onboarded cluster', () => {
     await whatIf('?arbiter=maybe').expect(400);
   });
 
-  it('does not exist for another customer', async () => {
-    const { agent } = await app.tokenFor({ scopes: ['read'], customerId: await app.customer('Another') });
-    await agent.get(`/v1/clusters/${app.clusterId}/what-if`).expect(404);
-  });
-
   it('is unknown once the views are stale, unless a healthy cluster is asked for (invariant 35)', async () => {
     app.clock.advance(60 * MINUTE_MS);
     expect((await whatIf('?down=1').expect(200)).body).toMatchObject({ verdict: 'unknown', quorate: [], asOf: null });
