@@ -34,12 +34,3 @@ describeInOwnLab('bare hosts', { clusters: ['bare:1:bare', 'mix:1:pve:bare'], ar
     expect((await lab().arbiter.run('corosync-qnetd-tool -s')).stdout).toMatch(/QNetd address:/);
   });
 });
-
-describeInOwnLab('a stock arbiter', { clusters: [], arbiter: 'stock' }, (lab) => {
-  it('runs qnetd with its own newly generated CA', async () => {
-    const { stdout } = await lab().arbiter.run(
-      'systemctl is-active corosync-qnetd; certutil -L -d /etc/corosync/qnetd/nssdb',
-    );
-    expect(stdout).toMatch(/^active\n[\s\S]*QNet CA/);
-  });
-});

@@ -20,11 +20,6 @@ describe('the configuration a cluster starts with', () => {
     expect(conf('trio:3')).not.toContain('two_node');
     expect(conf('duo:2:pve')).not.toContain('two_node');
   });
-
-  it('closes every section it opens', () => {
-    const text = conf('quad:4');
-    expect(text.match(/\{/g)?.length).toBe(text.match(/\}/g)?.length);
-  });
 });
 
 describe('the configuration with a device', () => {

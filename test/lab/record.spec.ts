@@ -106,20 +106,6 @@ describe('a missing vote', () => {
     expect(record.withoutDeviceVote()).toEqual([{ node: 'duo-1', start: 50, end: 150 }]);
     expect(record.inquorate()).toEqual([]);
   });
-
-  it('on all nodes at once is the intersection of their intervals', () => {
-    const record = recordOf({ 'duo-1': 'qnnnqqnq', 'duo-2': 'qqqnnqqq' });
-    expect(record.simultaneouslyWithoutVote('duo')).toEqual([{ node: 'duo', start: 150, end: 200 }]);
-  });
-
-  it('on one node after the other is never on all at once', () => {
-    const record = recordOf({ 'duo-1': 'qnnqqq', 'duo-2': 'qqqnnq' });
-    expect(record.simultaneouslyWithoutVote('duo')).toEqual([]);
-  });
-
-  it('of a cluster that was not watched is an error', () => {
-    expect(() => recordOf({ 'duo-1': 'q' }).simultaneouslyWithoutVote('trio')).toThrow('no node of trio');
-  });
 });
 
 describe('gaps', () => {

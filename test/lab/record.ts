@@ -121,14 +121,6 @@ export class SampleRecord {
     );
   }
 
-  /** When all nodes of a cluster were without the device's vote at once; each named by the cluster. */
-  simultaneouslyWithoutVote(cluster: string): Interval[] {
-    const nodes = this.series.filter((one) => one.cluster === cluster).map(({ node }) => node);
-    if (nodes.length === 0) throw new Error(`no node of ${cluster} was watched`);
-    const perNode = nodes.map((node) => this.withoutDeviceVote(node));
-    return perNode.reduce(overlaps).map(({ start, end }) => ({ node: cluster, start, end }));
-  }
-
   /** The longest time without a sample in milliseconds, including the record's edges. The whole record if there was no sample. */
   largestGapMs(node?: string): number {
     const gaps = this.select(node).map(({ samples }) => {
@@ -195,12 +187,4 @@ function badIntervals({ node, samples }: NodeSamples, bad: (sample: Sample) => b
   }
   if (start !== null) intervals.push({ node, start, end });
   return intervals;
-}
-
-function overlaps(some: Interval[], others: Interval[]): Interval[] {
-  return some.flatMap((one) =>
-    others
-      .map((other) => ({ ...one, start: Math.max(one.start, other.start), end: Math.min(one.end, other.end) }))
-      .filter(({ start, end }) => start < end),
-  );
 }

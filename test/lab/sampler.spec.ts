@@ -35,7 +35,12 @@ describeInOwnLab('the sampler on a cluster of three', { clusters: ['trio:3'], qu
       deviceVotes: 0,
     });
     // No cluster has a device here: its vote is missing all the time, on all nodes.
-    expect(record.simultaneouslyWithoutVote('trio')).toHaveLength(1);
+    expect(
+      record
+        .withoutDeviceVote()
+        .map(({ node }) => node)
+        .toSorted(),
+    ).toEqual(nodes);
   });
 
   it('costs a node about one per cent of a core', async () => {

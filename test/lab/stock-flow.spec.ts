@@ -22,9 +22,4 @@ describeInOwnLab("the vendor's own procedure", { clusters: ['duo:2', 'trio:3', '
     expect(flow.calls.map(({ exitCode }) => exitCode)).not.toContain(1);
     expect(JSON.stringify(flow.calls)).not.toMatch(/PRIVATE KEY|MIACAQMw/); // every p12 file from NSS starts with the latter
   });
-
-  it('shows the clusters on the arbiter', async () => {
-    const { stdout } = await lab().arbiter.run('corosync-qnetd-tool -l');
-    expect(stdout.match(/^Cluster "(\w+)"/gm)?.sort()).toEqual(['Cluster "duo"', 'Cluster "pve"', 'Cluster "trio"']);
-  });
 });

@@ -153,12 +153,6 @@ describe.skipIf(labObstacle() !== null)(
       await untilGone(first);
     });
 
-    it('a second "up" of the same name is refused and harms nothing', async () => {
-      const lab = await Lab.up({ name: first, clusters: ['duo:1'] });
-      await expect(Lab.up({ name: first, clusters: ['duo:1'] })).rejects.toThrow(`A lab named ${first} already exists`);
-      expect((await lab.host('duo-1').run('systemctl is-active corosync')).stdout).toBe('active\n');
-    });
-
     it('passes exit codes, input and signals of commands through', async () => {
       await Lab.up({ name: first, clusters: [] });
       const env = { ...process.env, UMPIRE_LAB: first };

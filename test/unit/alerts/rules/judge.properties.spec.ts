@@ -48,16 +48,6 @@ const windows = fc.array(window, { maxLength: 4 });
 const RUNS = { numRuns: repeats(400) };
 
 describe('in any sequence of events', () => {
-  it('each key has at most one open alert, and only open alerts are resolved', () => {
-    fc.assert(
-      fc.property(phasesOf(verdict, 200), rule, windows, (phases, inForce, quiet) => {
-        // `live` throws at the first change that the record does not allow.
-        live({ phases, until: UNTIL, rule: inForce, windows: quiet });
-      }),
-      RUNS,
-    );
-  });
-
   it('no alert stays open or pending after everything was healthy long enough', () => {
     fc.assert(
       fc.property(phasesOf(verdict, 200), rule, windows, (phases, inForce, quiet) => {

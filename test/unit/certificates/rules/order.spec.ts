@@ -4,14 +4,9 @@ import { defaultProfile } from '../../../../src/certificates/rules/profile.ts';
 import { serialNumber } from '../../../../src/certificates/rules/serial.ts';
 import { clientCommonName, SERVER_COMMON_NAME } from '../../../../src/certificates/rules/subject.ts';
 import { validityAt } from '../../../../src/certificates/rules/validity.ts';
-import type { Result } from '../../../../src/kernel/finding.ts';
 import { clusterName } from '../../../../src/kernel/names.ts';
 import { DAY_MS, instant, plus } from '../../../../src/kernel/time.ts';
-
-const must = <T>(result: Result<T>): T => {
-  if (!result.ok) throw new Error(result.findings[0]?.code);
-  return result.value;
-};
+import { must } from '../x509/authority.ts';
 
 const NOW = instant(Date.UTC(2026, 10, 22));
 const issuer = must(validityAt(defaultProfile('ca'), NOW, null));

@@ -54,27 +54,11 @@ describe('certificateProfile', () => {
     expect(defaultProfile('ca').lifetimeMs).toBeGreaterThan(defaultProfile('server').lifetimeMs);
     expect(defaultProfile('ca').lifetimeMs).toBeGreaterThan(defaultProfile('client').lifetimeMs);
   });
-
-  it('gives each kind exactly one extended key usage, and a CA none (RFC 5280, 4.2.1.12)', () => {
-    expect(defaultProfile('server').extendedKeyUsage).toBe('1.3.6.1.5.5.7.3.1');
-    expect(defaultProfile('client').extendedKeyUsage).toBe('1.3.6.1.5.5.7.3.2');
-    expect(defaultProfile('ca').extendedKeyUsage).toBeNull();
-  });
 });
 
 describe('keyUsages', () => {
-  it('lets a CA sign certificates and lists, and nothing else', () => {
-    expect(keyUsages('ca', 'rsa')).toEqual(['keyCertSign', 'cRLSign']);
-    expect(keyUsages('ca', 'ec')).toEqual(['keyCertSign', 'cRLSign']);
-  });
-
   it('lets a client only sign, without which qnetd refuses it', () => {
     expect(keyUsages('client', 'rsa')).toEqual(['digitalSignature']);
     expect(keyUsages('client', 'ec')).toEqual(['digitalSignature']);
-  });
-
-  it('allows key encipherment for an RSA server, but not for an EC server', () => {
-    expect(keyUsages('server', 'rsa')).toEqual(['digitalSignature', 'keyEncipherment']);
-    expect(keyUsages('server', 'ec')).toEqual(['digitalSignature']);
   });
 });

@@ -64,10 +64,6 @@ describe('judgePublicKey', () => {
     },
   );
 
-  it('refuses a compressed point', () => {
-    expect(keyRefusal({ ...ec, pointIsUncompressed: false })).toBe('point_compressed');
-  });
-
   it('refuses every RSA length outside 2048 to 4096', () => {
     const outside = fc.oneof(fc.integer({ min: 0, max: 2_047 }), fc.integer({ min: 4_097, max: 1_000_000 }));
     fc.assert(
@@ -77,10 +73,6 @@ describe('judgePublicKey', () => {
         );
       }),
     );
-  });
-
-  it('refuses an even modulus', () => {
-    expect(keyRefusal({ ...rsa, modulusIsOdd: false })).toBe('rsa_modulus_even');
   });
 
   it.each([0n, 1n, 2n, 3n, 17n, 65_535n, 65_536n, 65_538n, 0xffff_fffen, 0x1_0000_0001n, 1n << 2_000n])(

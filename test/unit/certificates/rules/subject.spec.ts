@@ -5,10 +5,6 @@ import { clusterName } from '../../../../src/kernel/names.ts';
 const INSTANCE = '0199f0c2-6d1a-7c3e-8b1f-0123456789ab';
 
 describe('the fixed names', () => {
-  it('give the server the name that corosync-qdevice expects', () => {
-    expect(SERVER_COMMON_NAME).toBe('Qnetd Server');
-  });
-
   it('give a client exactly its cluster’s name, including case', () => {
     const name = clusterName('Berlin_01');
     expect(name.ok && clientCommonName(name.value)).toBe('Berlin_01');

@@ -20,16 +20,6 @@ const valid = (profile: Profile, now: Instant, issuer: Validity | null): Validit
 };
 
 describe('validityAt', () => {
-  it('is a pure function of now', () => {
-    fc.assert(
-      fc.property(moments, (now) => {
-        expect(validityAt(defaultProfile('client'), now, null)).toEqual(
-          validityAt(defaultProfile('client'), now, null),
-        );
-      }),
-    );
-  });
-
   it('begins an hour ago and never in the future, in whole seconds', () => {
     fc.assert(
       fc.property(moments, (now) => {

@@ -1,14 +1,11 @@
 import { createECDH, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
-import { honest, honestRsa } from './hostile-requests.ts';
+import { honest, honestRsa, rsaKey, withKey } from './hostile-requests.ts';
 import { bytes, ECDSA_SHA256, rawRequest, tlv } from './raw-request.ts';
-import { bits, der, int, nothing, oid, request, seq, spkiOf, type Asn1 } from './request-builder.ts';
+import { bits, der, int, nothing, oid, seq, spkiOf, type Asn1 } from './request-builder.ts';
 
 type Refused = readonly [string, string, () => Buffer];
 
 const RSA = '1.2.840.113549.1.1.1';
-const withKey = (publicKey: Asn1) => (): Buffer => request(honest, { publicKey });
-const rsaKey = (modulus: string, exponent: string): Asn1 =>
-  seq(seq(oid(RSA), nothing()), bits(der(seq(int(modulus), int(exponent)))));
 const odd = (bitLength: number): string => `00${'c5'.repeat(bitLength / 8)}`;
 const ecKey = (curve: string, point: string): Asn1 =>
   seq(seq(oid('1.2.840.10045.2.1'), oid(curve)), bits(Buffer.from(point, 'hex')));

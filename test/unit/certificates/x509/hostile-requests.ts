@@ -98,8 +98,8 @@ export const lyingRequests: readonly (readonly [string, () => Buffer])[] = [
 
 /* ---- Requests that are refused. ---- */
 
-const withKey = (publicKey: Asn1) => (): Buffer => request(honest, { publicKey });
-const rsaKey = (modulus: string, exponent: string): Asn1 =>
+export const withKey = (publicKey: Asn1) => (): Buffer => request(honest, { publicKey });
+export const rsaKey = (modulus: string, exponent: string): Asn1 =>
   seq(seq(oid('1.2.840.113549.1.1.1'), nothing()), bits(der(seq(int(modulus), int(exponent)))));
 const ecKey = (point: string, parameters: Asn1 = oid('1.2.840.10045.3.1.7')): Asn1 =>
   seq(seq(oid('1.2.840.10045.2.1'), parameters), bits(Buffer.from(point, 'hex')));

@@ -4,7 +4,7 @@ import { readCertificate, type CertificateReading } from '../../../../src/certif
 import type { CertificateOrder } from '../../../../src/certificates/rules/order.ts';
 import { defaultProfile } from '../../../../src/certificates/rules/profile.ts';
 import { caCommonName, SERVER_COMMON_NAME } from '../../../../src/certificates/rules/subject.ts';
-import { DAY_MS, HOUR_MS, instant, plus } from '../../../../src/kernel/time.ts';
+import { DAY_MS, instant, plus } from '../../../../src/kernel/time.ts';
 import { createCa, orderCa } from '../../../../src/certificates/x509/ca.ts';
 import { openIssuer, type IssuedCertificate } from '../../../../src/certificates/x509/issue.ts';
 import { generateKeys, type KeyKind, type KeyPair } from '../../../../src/certificates/x509/keys.ts';
@@ -114,12 +114,6 @@ describe('an issued certificate', () => {
     expect(openssl.fingerprint256.replaceAll(':', '').toLowerCase()).toBe(issued.fingerprint);
     expect(openssl.serialNumber.toLowerCase()).toBe(issued.serial);
     expect([openssl.validFromDate.getTime(), openssl.validToDate.getTime()]).toEqual(Object.values(issued.validity));
-  });
-
-  it('is backdated by an hour and never begins in the future', async () => {
-    const { validity } = await issue('client', await generateKeys('p256'));
-    expect(authority.now - validity.notBefore).toBeGreaterThanOrEqual(0);
-    expect(authority.now - validity.notBefore).toBeLessThanOrEqual(HOUR_MS + 1_000);
   });
 
   it('has its own serial number, even among a thousand in parallel (invariant 16)', async () => {

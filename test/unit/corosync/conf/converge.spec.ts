@@ -6,19 +6,14 @@ import { withSettingsOf } from '../../../../src/corosync/conf/converge.ts';
 import { onlyAllowedDifference } from '../../../../src/corosync/conf/difference.ts';
 import type { NetDevice } from '../../../../src/corosync/conf/net-device.ts';
 import { readConf } from '../../../../src/corosync/conf/read.ts';
-import type { Result } from '../../../../src/kernel/finding.ts';
 import type { HostAddress } from '../../../../src/kernel/names.ts';
+import { valueOf } from './real-files.ts';
 
 const host = '192.0.2.99' as HostAddress;
 const WANTED: readonly NetDevice[] = [
   { host, port: 5410, tls: 'required', algorithm: 'ffsplit', votes: 1 },
   { host, port: 5403, tls: 'required', algorithm: 'lms', votes: null },
 ];
-
-const valueOf = <T>(result: Result<T>): T => {
-  if (!result.ok) throw new Error(JSON.stringify(result.findings));
-  return result.value;
-};
 
 describe.each(['pcs-0.11', 'crmsh-4.4'])('the device that %s wrote', (tool) => {
   const file = new URL(`../../../fixtures/corosync-conf/${tool}-with-device.conf`, import.meta.url);

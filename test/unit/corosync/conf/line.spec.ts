@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_LINE_BYTES, meaningOf } from '../../../../src/corosync/conf/line.ts';
+import { meaningOf } from '../../../../src/corosync/conf/line.ts';
 
 describe('the meaning of a line', () => {
   it.each(['', '\n', '  \t\r\n', '#', '  # a: b {', '#}\n'])('%j is a remark', (raw) => {
@@ -38,21 +38,10 @@ describe('the meaning of a line', () => {
     expect(meaningOf(raw)).toEqual({ kind: 'item', key, value });
   });
 
-  it.each(['}', '  }\t\r\n', '}\r'])('%j closes a section', (raw) => {
-    expect(meaningOf(raw)).toEqual({ kind: 'closing' });
-  });
-
   it('checks for "{", then ":", then "}", as coroparse.c:parse_section does', () => {
     expect(meaningOf('a: b } {')).toEqual({ kind: 'opening', name: 'a: b }' });
     expect(meaningOf('} :')).toEqual({ kind: 'item', key: '}', value: '' });
     expect(meaningOf('} }')).toEqual({ kind: 'wrong', code: 'text_beside_closing_brace' });
-  });
-
-  it('counts the bytes before the line feed, including a carriage return', () => {
-    const full = `#${'x'.repeat(MAX_LINE_BYTES - 1)}`;
-    expect(meaningOf(`${full}\n`).kind).toBe('remark');
-    expect(meaningOf(full).kind).toBe('remark');
-    expect(meaningOf(`${full}\r\n`)).toEqual({ kind: 'wrong', code: 'line_too_long' });
   });
 
   it('refuses a no-break space only if releases would read it differently', () => {

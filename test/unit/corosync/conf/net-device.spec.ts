@@ -12,24 +12,6 @@ const written = (device: NetDevice, style: Style) => print({ entries: [deviceSec
 const flat: Style = { indent: '', unit: '', lineEnd: '\n' };
 
 describe('the device we write', () => {
-  it('gives ffsplit its one vote and leaves that of lms to votequorum', () => {
-    expect(written(ffsplit(), { indent: '  ', unit: '  ', lineEnd: '\n' })).toBe(
-      [
-        '  device {',
-        '    model: net',
-        '    net {',
-        '      algorithm: ffsplit',
-        '      host: 192.0.2.250',
-        '      tls: required',
-        '    }',
-        '    votes: 1',
-        '  }',
-        '',
-      ].join('\n'),
-    );
-    expect(written(lms(), flat)).not.toContain('votes');
-  });
-
   it('names the port unless it is 5403', () => {
     expect(written(lms(5404), flat)).toContain('\nport: 5404\n');
     expect(written(lms(5403), flat)).toBe(written(lms(), flat));

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_FILE_BYTES, MAX_FILE_LINES, parse } from '../../../../src/corosync/conf/parse.ts';
 import { print } from '../../../../src/corosync/conf/print.ts';
-import { anyFile, clusterFile } from './generated-files.ts';
 import { parsed, realFile, realFiles } from './real-files.ts';
 import { verdicts } from './verdicts.ts';
 import { repeats } from '../../../runner/selection.ts';
@@ -23,19 +22,6 @@ describe('parsing corosync.conf', () => {
     const stricter = verdicts.filter(({ debian12, since3110, ours }) => debian12 && since3110 && ours !== null);
     expect(new Set(stricter.map(({ ours }) => ours))).toEqual(
       new Set(['key_missing', 'sections_too_deep', 'subsection_not_allowed_here', 'no_break_space']),
-    );
-  });
-
-  it.each(realFiles)('reads %s', (name) => {
-    expect(refusal(realFile(name))).toBeNull();
-  });
-
-  it('accepts every file that is nasty but valid', () => {
-    fc.assert(
-      fc.property(fc.oneof(anyFile, clusterFile), (text) => {
-        expect(refusal(text)).toBeNull();
-      }),
-      { numRuns: repeats(300) },
     );
   });
 

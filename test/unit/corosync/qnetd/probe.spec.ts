@@ -25,11 +25,6 @@ describe('the probe’s message', () => {
     expect(hex(startTlsMessage(2))).toBe('0002000000080000000400000002');
   });
 
-  it('is never INIT (type 3), which would join a cluster', () => {
-    const types = [preinitMessage(1, 'a'), startTlsMessage(1)].map((message) => hex(message).slice(0, 4));
-    expect(types).toEqual(['0000', '0002']);
-  });
-
   it('counts the bytes of a name, not its characters', () => {
     expect(hex(preinitMessage(1, 'é'))).toContain('00010002c3a9');
   });

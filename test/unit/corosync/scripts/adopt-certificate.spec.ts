@@ -1,22 +1,15 @@
-import { mkdir, readdir, readFile, symlink } from 'node:fs/promises';
+import { mkdir, readdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { sha256 } from '../../../../src/platform/crypto/digest.ts';
-import { ScriptHost } from './change-script.ts';
+import { ScriptHost, scriptText } from './change-script.ts';
 
-const script = async (...names: readonly string[]): Promise<string> => {
-  const texts = names.map((name) =>
-    readFile(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8'),
-  );
-  return (await Promise.all(texts)).join('\n');
-};
-
-const REQUEST = await script('request-key');
-const BUILD = await script('complete-database', 'check-inheritance');
-const ADOPT = await script('swap-link', 'keep-database', 'adopt-certificate');
-const GIVE_BACK = await script('give-back-database');
-const REMOVE = await script('remove-certificates');
+const REQUEST = scriptText('request-key');
+const BUILD = scriptText('complete-database', 'check-inheritance');
+const ADOPT = scriptText('swap-link', 'keep-database', 'adopt-certificate');
+const GIVE_BACK = scriptText('give-back-database');
+const REMOVE = scriptText('remove-certificates');
 
 const NICKNAME = 'Cluster Cert';
 const VOTES =
@@ -85,7 +78,7 @@ describe('a node’s live database, with real NSS tools', { tags: 'nss' }, () =>
     await alone(MAKE_CA, ca('one'), 'one', '1');
     await alone(MAKE_CA, ca('two'), 'two', '2');
     const first = `${live}.umpire-old`;
-    await complete(first, (await run(REQUEST, first, 'office')).stdout, await script('complete-database'));
+    await complete(first, (await run(REQUEST, first, 'office')).stdout, scriptText('complete-database'));
     await symlink('nssdb.umpire-old', live);
     // The database also contains another CA.
     await alone(ADD, live, 'QNet CA 2', 'C,,', ca('two'));

@@ -5,13 +5,16 @@ import { caNickname, TrustFlags } from '../../../../src/corosync/qnetd/nss.ts';
 import { sha256 } from '../../../../src/platform/crypto/digest.ts';
 import { makeAuthority, type TestAuthority } from '../../certificates/x509/authority.ts';
 import { createNssDatabase, type NssDatabase } from '../../certificates/x509/nss-database.ts';
-import { ScriptHost, type Ended } from './change-script.ts';
+import { ScriptHost, scriptText, type Ended } from './change-script.ts';
 
-const scriptOf = (name: string): Promise<string> =>
-  readFile(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8');
-const [STANDING, KEEP, TRUST, DISTRUST, WITHDRAW, GIVE_BACK] = await Promise.all(
-  ['standing-ca', 'keep-database', 'trust-ca', 'distrust-ca', 'withdraw-ca', 'give-back-database'].map(scriptOf),
-);
+const [STANDING, KEEP, TRUST, DISTRUST, WITHDRAW, GIVE_BACK] = [
+  'standing-ca',
+  'keep-database',
+  'trust-ca',
+  'distrust-ca',
+  'withdraw-ca',
+  'give-back-database',
+].map((name) => scriptText(name));
 const NEXT = caNickname(2);
 
 let host: ScriptHost;

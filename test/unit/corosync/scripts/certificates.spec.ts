@@ -10,9 +10,9 @@ import type { IssuedCertificate } from '../../../../src/certificates/x509/issue.
 import { generateKeys } from '../../../../src/certificates/x509/keys.ts';
 import { makeAuthority, must, orderFor, type TestAuthority } from '../../certificates/x509/authority.ts';
 import { createNssDatabase, type NssDatabase } from '../../certificates/x509/nss-database.ts';
-import { ScriptHost } from './change-script.ts';
+import { ScriptHost, scriptText } from './change-script.ts';
 
-const CHECK = await readFile(new URL('../../../../src/corosync/scripts/check-inheritance.sh', import.meta.url), 'utf8');
+const CHECK = scriptText('check-inheritance');
 const OK = { exitCode: 0, stderr: '' };
 const NONCE = '0123456789abcdef';
 

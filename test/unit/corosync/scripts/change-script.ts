@@ -1,12 +1,16 @@
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const read = (name: string): Promise<string> =>
-  readFile(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8');
-const CHANGE = `${await read('count-votes')}\n${await read('change')}`;
+/** The text of these files of src/corosync/scripts, one after the other. */
+export const scriptText = (...names: readonly string[]): string =>
+  names
+    .map((name) => readFileSync(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8'))
+    .join('\n');
+
+const CHANGE = scriptText('count-votes', 'change');
 
 export interface Ended {
   readonly exitCode: number;

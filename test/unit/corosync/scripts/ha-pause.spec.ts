@@ -1,9 +1,9 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { haPauseIn } from '../../../../src/corosync/facts/ha-pause.ts';
-import { ScriptHost } from './change-script.ts';
+import { ScriptHost, scriptText } from './change-script.ts';
 
-const FUNCTIONS = await readFile(new URL('../../../../src/corosync/scripts/proxmox.sh', import.meta.url), 'utf8');
+const FUNCTIONS = scriptText('proxmox');
 const MEMBERS = `{
 "nodename": "a",
 "nodelist": {

@@ -1,12 +1,10 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ScriptHost } from './change-script.ts';
+import { ScriptHost, scriptText } from './change-script.ts';
 
-const script = (name: string) =>
-  readFile(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8');
-const INSTALL = await script('install-packages');
-const REMOVE = await script('remove-packages');
+const INSTALL = scriptText('install-packages');
+const REMOVE = scriptText('remove-packages');
 
 /** The output of apt for an installation that adds two packages and upgrades a third. */
 const WOULD_INSTALL = [

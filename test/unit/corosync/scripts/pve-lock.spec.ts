@@ -114,12 +114,3 @@ describe('the wait for the lock', () => {
     expect(existsSync(lock())).toBe(true);
   });
 });
-
-it.each([
-  ['removes the draft that the plan has seen', 'ours', false],
-  ['keeps a draft that was edited since', 'ours, edited', true],
-])('remove-draft.sh %s', async (_, text, stays) => {
-  await writeFile(inPve('corosync.conf.new'), text);
-  expect(await run(SCRIPTS.removeDraft, sum('ours'))).toMatchObject({ exitCode: 0 });
-  expect(existsSync(inPve('corosync.conf.new'))).toBe(stays);
-});

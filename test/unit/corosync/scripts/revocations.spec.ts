@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nextThisUpdate, revocationTime } from '../../../../src/certificates/rules/revocation.ts';
@@ -11,14 +10,12 @@ import { revocationListsIn } from '../../../../src/platform/crypto/nss-lists.ts'
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';
 import { makeAuthority, must, type TestAuthority } from '../../certificates/x509/authority.ts';
 import { createNssDatabase, type NssDatabase } from '../../certificates/x509/nss-database.ts';
-import { ScriptHost, type Ended } from './change-script.ts';
+import { ScriptHost, scriptText, type Ended } from './change-script.ts';
 
-const scriptOf = (name: string): Promise<string> =>
-  readFile(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8');
-const STANDING = await scriptOf('standing-list');
-const PUBLISH = await scriptOf('publish-revocations');
-const READ = await scriptOf('read-revocations');
-const WITHDRAW = await scriptOf('withdraw-revocations');
+const STANDING = scriptText('standing-list');
+const PUBLISH = scriptText('publish-revocations');
+const READ = scriptText('read-revocations');
+const WITHDRAW = scriptText('withdraw-revocations');
 
 let host: ScriptHost;
 let authority: TestAuthority;

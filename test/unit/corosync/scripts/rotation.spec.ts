@@ -1,18 +1,11 @@
 import { mkdir, readdir, readFile, readlink, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ScriptHost } from './change-script.ts';
+import { ScriptHost, scriptText } from './change-script.ts';
 
-const script = async (...names: readonly string[]): Promise<string> => {
-  const texts = names.map((name) =>
-    readFile(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8'),
-  );
-  return (await Promise.all(texts)).join('\n');
-};
-
-const SWAP = `${await script('swap-link')}\nswap_link "$1" "$2"`;
-const REMOVE = await script('remove-certificates');
-const REPLACE = await script(
+const SWAP = `${scriptText('swap-link')}\nswap_link "$1" "$2"`;
+const REMOVE = scriptText('remove-certificates');
+const REPLACE = scriptText(
   'qnetd-instance',
   'swap-link',
   'qnetd-settings',
@@ -20,15 +13,15 @@ const REPLACE = await script(
   'qnetd-clients',
   'replace-qnetd-database',
 );
-const RESTORE = await script(
+const RESTORE = scriptText(
   'qnetd-instance',
   'qnetd-settings',
   'restart-unit',
   'qnetd-clients',
   'restore-qnetd-database',
 );
-const DELETE_OLD = await script('delete-old-databases');
-const RESTART = await script('kill-qdevice', 'restart-qdevice');
+const DELETE_OLD = scriptText('delete-old-databases');
+const RESTART = scriptText('kill-qdevice', 'restart-qdevice');
 
 let host: ScriptHost;
 /** Where the daemon looks for its database: a link to the one of an earlier job. */
@@ -116,7 +109,7 @@ describe('a stock qnetd with clients', () => {
     await writeFile(join(database, 'umpire-retiring'), '');
     await host.program('systemctl', '[ "$2" = is-active ]');
     await host.program('corosync-qnetd-tool', 'echo "Connected clients: 2"');
-    expect(await run(await script('qnetd-instance', 'retire-stock-qnetd'))).toMatchObject({
+    expect(await run(scriptText('qnetd-instance', 'retire-stock-qnetd'))).toMatchObject({
       exitCode: 0,
       stdout: '2\n',
     });
@@ -132,7 +125,7 @@ describe('a stock qnetd without clients', () => {
     await host.program('systemctl', ':');
     await host.program('sleep', ':');
     await host.program('corosync-qnetd-tool', 'echo "Connected clients: 0"');
-    const retire = await script('qnetd-instance', 'retire-stock-qnetd');
+    const retire = scriptText('qnetd-instance', 'retire-stock-qnetd');
     expect(await run(`PAYLOAD_ADOPTED=duo\n${retire}`)).toMatchObject({ exitCode: 0, stdout: '1\n' });
     expect(await readdir(database)).toHaveLength(2);
     expect(await run(`PAYLOAD_ADOPTED='duo\ndark'\n${retire}`)).toMatchObject({ exitCode: 0, stdout: '0\n' });
@@ -176,7 +169,7 @@ describe.each([
   const digest = async () =>
     (
       await host.runAlone(
-        `refuse() { exit 70; }\n${await script('qnetd-instance', 'qnetd-clients')}\nqnetd_instance ${instance}\nclients_digest`,
+        `refuse() { exit 70; }\n${scriptText('qnetd-instance', 'qnetd-clients')}\nqnetd_instance ${instance}\nclients_digest`,
       )
     ).stdout.trim();
   const restarts = async () =>

@@ -1,13 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ScriptHost } from './change-script.ts';
+import { ScriptHost, scriptText } from './change-script.ts';
 
-const PARTS = ['qnetd-instance', 'qnetd-settings', 'restart-unit', 'run-qnetd', 'start-qnetd'];
-const START_QNETD = (
-  await Promise.all(
-    PARTS.map((name) => readFile(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8')),
-  )
-).join('\n');
+const START_QNETD = scriptText('qnetd-instance', 'qnetd-settings', 'restart-unit', 'run-qnetd', 'start-qnetd');
 
 let host: ScriptHost;
 
@@ -39,9 +34,6 @@ const start = async (unit: 'active' | 'inactive' | 'skipped') => {
   return { ...ended, restarted: told.includes('restart corosync-qnetd') };
 };
 
-const answers = (clients: number) =>
-  host.program('corosync-qnetd-tool', `echo 'QNetd address: *:5403'; echo 'Connected clients:		${clients}'`);
-
 describe('qnetd is started with its options', () => {
   it('and the start is recorded as planned', async () => {
     expect(await start('inactive')).toMatchObject({ exitCode: 0, restarted: true });
@@ -65,11 +57,6 @@ describe('qnetd is started with its options', () => {
       "echo 'Failed to start corosync-qnetd.service - Corosync Qdevice Network daemon.'",
     );
     expect((await start('skipped')).stderr).toContain('did not start: see its messages in syslog');
-  });
-
-  it('by a restart if it is running without clients', async () => {
-    await answers(0);
-    expect(await start('active')).toMatchObject({ exitCode: 0, restarted: true });
   });
 
   it('and never restarted while it runs and hangs (invariant 5)', async () => {

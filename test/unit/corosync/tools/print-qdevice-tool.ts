@@ -5,7 +5,7 @@ import { anyNodeId, anyRingId } from './print-quorumtool.ts';
 
 type Net = QdeviceStatus['net'];
 
-const title = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+export const title = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 const yes = (value: boolean): string => (value ? 'Yes' : 'No');
 
 export const ALGORITHM_WORDS: Record<Algorithm, string> = {
@@ -37,7 +37,8 @@ const KAP_WORDS = {
 export const printTieBreaker = (breaker: TieBreaker): string =>
   `Node with ${typeof breaker === 'number' ? `node ID ${breaker}` : `${breaker} node ID`}`;
 
-const ifAny = <T>(value: T | null, line: (value: T) => string): string[] => (value === null ? [] : [line(value)]);
+export const ifAny = <T>(value: T | null, line: (value: T) => string): string[] =>
+  value === null ? [] : [line(value)];
 
 const printDaemon = (status: QdeviceStatus): string[] => [
   'Qdevice information',

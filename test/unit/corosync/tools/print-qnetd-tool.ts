@@ -8,12 +8,12 @@ import {
   anyHost,
   anyPort,
   anyTieBreaker,
+  ifAny,
   printTieBreaker,
+  title,
 } from './print-qdevice-tool.ts';
 import { anyNodeId, anyRingId } from './print-quorumtool.ts';
 
-const title = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
-const ifAny = <T>(value: T | null, line: (value: T) => string): string[] => (value === null ? [] : [line(value)]);
 const VOTE_WORDS: Record<Vote, string> = {
   ack: 'ACK',
   nack: 'NACK',

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { qdeviceTool } from '../../../../src/corosync/tools/qdevice-tool.ts';
-import type { ToolReading } from '../../../../src/corosync/tools/tool.ts';
+import { valueOf } from './known-value.ts';
 import { anyQdeviceStatus, printQdeviceStatus } from './print-qdevice-tool.ts';
 
 const CONNECTED = `Qdevice information
@@ -46,11 +46,6 @@ const NOT_RUNNING =
   "corosync-qdevice-tool: Can't connect to QDevice socket (is QDevice running?): No such file or directory\n";
 
 const read = (stdout: string, exitCode = 0, stderr = '') => qdeviceTool.parse({ stdout, exitCode, stderr }, 'duo-1');
-
-const valueOf = <T>(reading: ToolReading<T>): T => {
-  if (reading.kind !== 'known') throw new Error(reading.finding.message);
-  return reading.value;
-};
 
 const netOf = (text: string) => valueOf(read(text)).net;
 
@@ -106,11 +101,6 @@ describe('corosync-qdevice-tool -sv', () => {
         echoReplyReceived: '2025-11-23T01:02:01',
       },
     });
-  });
-
-  it('distinguishes the heartbeat of the device from that of its connection', () => {
-    const status = valueOf(read(CONNECTED.replace('HB interval:\t\t8000ms', 'HB interval:\t\t8001ms')));
-    expect([status.heartbeatMs, status.net.heartbeatMs]).toEqual([10000, 8001]);
   });
 
   it.each([

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listContradictsStatus } from '../../../../src/corosync/tools/qnetd-list.ts';
 import { qnetdListTool, type QnetdCluster, type QnetdStatus } from '../../../../src/corosync/tools/qnetd-tool.ts';
-import type { ToolReading } from '../../../../src/corosync/tools/tool.ts';
 import { clusterName } from '../../../../src/kernel/names.ts';
+import { valueOf } from './known-value.ts';
 import { anyQnetdClient, anyQnetdCluster, anyQnetdList, printQnetdList } from './print-qnetd-tool.ts';
 
 const DUO = `Cluster "duo":
@@ -28,11 +28,6 @@ const DUO = `Cluster "duo":
 `;
 
 const read = (stdout: string) => qnetdListTool.parse({ exitCode: 0, stdout, stderr: '' }, 'arbiter');
-
-const valueOf = <T>(reading: ToolReading<T>): T => {
-  if (reading.kind !== 'known') throw new Error(reading.finding.message);
-  return reading.value;
-};
 
 const voteOf = (printed: string) => valueOf(read(DUO.replace('No change (ACK)', printed)))[0]?.clients[0]?.vote;
 

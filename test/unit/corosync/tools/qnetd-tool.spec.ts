@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
-import type { ToolReading } from '../../../../src/corosync/tools/tool.ts';
+import { valueOf } from './known-value.ts';
 import { anyQnetdStatus, printQnetdStatus } from './print-qnetd-tool.ts';
 
 const STATUS = `QNetd address:			*:5403
@@ -16,11 +16,6 @@ const NOT_RUNNING =
 
 const read = (stdout: string, exitCode = 0, stderr = '') =>
   qnetdStatusTool.parse({ stdout, exitCode, stderr }, 'arbiter');
-
-const valueOf = <T>(reading: ToolReading<T>): T => {
-  if (reading.kind !== 'known') throw new Error(reading.finding.message);
-  return reading.value;
-};
 
 describe('corosync-qnetd-tool -s -v', () => {
   it('is run as an argument vector without a shell', () => {

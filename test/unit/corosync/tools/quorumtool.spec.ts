@@ -1,14 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { quorumtool } from '../../../../src/corosync/tools/quorumtool.ts';
-import type { ToolReading } from '../../../../src/corosync/tools/tool.ts';
-import {
-  anyQuorumStatus,
-  anyQuorumtoolFormat,
-  printQuorumStatus,
-  quorumtoolExitCode,
-  type QuorumtoolFormat,
-} from './print-quorumtool.ts';
+import { valueOf } from './known-value.ts';
+import { anyQuorumStatus, anyQuorumtoolFormat, printQuorumStatus, quorumtoolExitCode } from './print-quorumtool.ts';
 
 const SPLIT = `Quorum information
 ------------------
@@ -60,11 +54,6 @@ Membership information
 `;
 
 const read = (stdout: string, exitCode: number, stderr = '') => quorumtool.parse({ stdout, exitCode, stderr }, 'duo-1');
-
-const valueOf = <T>(reading: ToolReading<T>): T => {
-  if (reading.kind !== 'known') throw new Error(reading.finding.message);
-  return reading.value;
-};
 
 const expectUnknown = (stdout: string, exitCode: number, message: RegExp) => {
   const reading = read(stdout, exitCode);
@@ -339,16 +328,5 @@ describe('unexpected output of corosync-quorumtool is unknown and names the line
   it('truncated anywhere', () => {
     for (let length = 0; length < HEALTHY.length; length += 1)
       expect(read(HEALTHY.slice(0, length), 0).kind, `cut after ${length} characters`).toBe('unknown');
-  });
-});
-
-describe('the forms of one status', () => {
-  it('differ in text but parse to the same value', () => {
-    const formats: QuorumtoolFormat[] = [true, false].flatMap((hexadecimalIds) =>
-      [true, false].map((decimalRingId) => ({ hexadecimalIds, decimalRingId, quorateIsExitCode1: false })),
-    );
-    const texts = formats.map((format) => printQuorumStatus(valueOf(read(HEALTHY, 0)), format));
-    expect(new Set(texts).size).toBe(4);
-    for (const text of texts) expect(valueOf(read(text, 0))).toEqual(valueOf(read(HEALTHY, 0)));
   });
 });

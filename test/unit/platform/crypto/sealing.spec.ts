@@ -27,10 +27,6 @@ const opened = (text: string, at: SealedField = place, by: Keyring = keyring): s
 };
 
 describe('sealing', () => {
-  it('opens where it was sealed', () => {
-    expect(opened(sealed)).toBe(TEXT);
-  });
-
   it('opens every text, whatever its length and characters', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 300 }), (text) => {

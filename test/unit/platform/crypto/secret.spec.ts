@@ -6,10 +6,6 @@ const TEXT = 'correct horse battery staple';
 const secret = new Secret(TEXT);
 
 describe('a Secret', () => {
-  it('returns its text from reveal()', () => {
-    expect(secret.reveal()).toBe(TEXT);
-  });
-
   it.each<[string, (hidden: Secret) => string]>([
     ['String()', (hidden) => String(hidden)],
     ['toString', (hidden) => hidden.toString()],

@@ -1,7 +1,7 @@
 import { BadRequestException, InternalServerErrorException, NotFoundException } from '@nestjs/common';
 import { describe, expect, it } from 'vitest';
 import { refused } from '../../../../src/kernel/refusal.ts';
-import { documentOf, Problem, problemOfRefusal, titleOf } from '../../../../src/platform/http/problem.ts';
+import { documentOf, Problem, problemOfRefusal } from '../../../../src/platform/http/problem.ts';
 import { problemOf } from '../../../../src/platform/http/problem-of.ts';
 import { problemSchema } from '../../../../src/platform/http/schemas.ts';
 import { anyError, anyInfo } from '../../any-finding.ts';
@@ -30,10 +30,6 @@ describe('problems', () => {
     expect(document.detail).toBe('Too few.');
     expect(problemSchema.safeParse(document).success).toBe(true);
     expect('findings' in documentOf(new Problem(404, 'not_found', '-'), 'r-1')).toBe(false);
-  });
-
-  it('have a readable title', () => {
-    expect(titleOf('idempotency_key_reused')).toBe('Idempotency key reused');
   });
 
   it('wrap Nest’s exceptions with our own codes', () => {

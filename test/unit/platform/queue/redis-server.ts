@@ -105,10 +105,6 @@ export class RedisServer {
     this.#process?.kill('SIGSTOP');
   }
 
-  breathe(): void {
-    this.#process?.kill('SIGCONT');
-  }
-
   /** Stops the server and removes its directory. */
   async stop(): Promise<void> {
     await this.#end();

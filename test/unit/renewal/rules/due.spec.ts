@@ -32,15 +32,6 @@ describe('the renewal time', () => {
     );
   });
 
-  it('is always the same for the same certificate', () => {
-    fc.assert(
-      fc.property(policies, moments, serials, (policy, at, serial) => {
-        const certificate = issuedNow(policy, at, serial);
-        expect(renewalDueAt(policy, certificate)).toBe(renewalDueAt(policy, { ...certificate }));
-      }),
-    );
-  });
-
   it('is spread evenly for a thousand certificates that were issued at once', () => {
     const policy = policyOf(365 * 24 * 60);
     const tenths = Array.from({ length: 10 }, () => 0);

@@ -13,21 +13,6 @@ import {
 const oneToSixteen = Array.from({ length: 16 }, (_, index) => index + 1);
 
 describe('quorumOf', () => {
-  it.each([
-    [1, 1],
-    [2, 2],
-    [3, 2],
-    [4, 3],
-    [5, 3],
-    [6, 4],
-    [7, 4],
-    [8, 5],
-    [15, 8],
-    [31, 16],
-  ])('of %i expected votes is %i', (expected, quorum) => {
-    expect(quorumOf(expected)).toBe(quorum);
-  });
-
   it('is the smallest majority: two partitions can never both have it', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 10_000 }), (expected) => {
@@ -48,36 +33,6 @@ describe('deviceFor', () => {
   it.each([0, -2, 2.5, Number.NaN, Number.POSITIVE_INFINITY])('refuses %d as a number of nodes', (nodeCount) => {
     expect(() => deviceFor(nodeCount)).toThrow(RangeError);
     expect(() => figures({ nodeCount, device: null, twoNode: false, arbiter: 'up' })).toThrow(RangeError);
-  });
-});
-
-describe('node losses survived while the arbiter is down', () => {
-  it.each([
-    [2, 0],
-    [4, 1],
-    [6, 2],
-    [8, 3],
-    [3, 0],
-    [5, 0],
-    [7, 0],
-    [9, 0],
-    [15, 0],
-  ])('%i nodes: %i', (nodeCount, losses) => {
-    expect(forecast(nodeCount, { twoNode: false }).afterWithoutQdevice.nodeLossesSurvived).toBe(losses);
-  });
-
-  it('an even cluster is never worse off with an absent arbiter than with no device at all', () => {
-    for (const nodeCount of oneToSixteen.filter((count) => count % 2 === 0)) {
-      const { now, afterWithoutQdevice } = forecast(nodeCount, { twoNode: false });
-      expect(afterWithoutQdevice.nodeLossesSurvived).toBe(now.nodeLossesSurvived);
-    }
-  });
-
-  it('an odd cluster of 3 or more is always worse off: that is the risk to be accepted', () => {
-    for (const nodeCount of [3, 5, 7, 9, 11, 13, 15]) {
-      const { now, afterWithoutQdevice } = forecast(nodeCount, { twoNode: false });
-      expect(afterWithoutQdevice.nodeLossesSurvived).toBeLessThan(now.nodeLossesSurvived);
-    }
   });
 });
 

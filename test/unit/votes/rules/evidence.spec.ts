@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { instant } from '../../../../src/kernel/time.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
+import { codes } from './findings-of.ts';
 import {
   withClients,
   withClusters,
@@ -14,8 +14,6 @@ import {
   withView,
   world,
 } from './worlds.ts';
-
-const codes = ({ findings }: VoteState): string[] => findings.map((finding) => finding.code);
 
 describe('several views of one node', () => {
   const healthy = world({ nodeCount: 2 });

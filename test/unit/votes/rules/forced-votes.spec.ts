@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
+import { codes, found } from './findings-of.ts';
 import { faults, readingOfNode, withForcedVotes, withHold, withQuorum, world } from './worlds.ts';
-
-const codes = ({ findings }: VoteState): string[] => findings.map(({ code }) => code);
-const found = ({ findings }: VoteState, code: string) =>
-  findings.find((finding) => finding.code === code) ?? expect.fail(`no ${code}`);
 
 describe('a cluster whose votes a person has overridden', () => {
   it('is not told to reconcile, and gets no forecast', () => {

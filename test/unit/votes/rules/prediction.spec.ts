@@ -17,6 +17,7 @@ import {
   staleArbiter,
   staleNode,
   unreachable,
+  upTo,
   withClient,
   withClients,
   withDevice,
@@ -32,7 +33,6 @@ import {
 } from './worlds.ts';
 
 const ids = (...numbers: number[]): NodeId[] => numbers as NodeId[];
-const upTo = (count: number): NodeId[] => ids(...Array.from({ length: count }, (_, index) => index + 1));
 
 const ask = (evidence: ClusterViews, failure: Failure, from: StartingPoint = 'now'): WhatIfAnswer => {
   const result = answerWhatIf(evidence, from, failure);

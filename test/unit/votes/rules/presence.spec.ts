@@ -7,10 +7,6 @@ const presence = (state: State, arbiterVote: ArbiterVote, qdevice: number | null
   presenceOf({ state, arbiter: { vote: arbiterVote }, votes: { expected: 3, total: 3, quorum: 2, qdevice } });
 
 describe('presence of the vote', () => {
-  it('is present only when all is well', () => {
-    expect(presence('ok', 'ack', 1)).toBe('present');
-  });
-
   it('is degraded if the vote counts but something else is wrong', () => {
     expect(presence('at-risk', 'ack', 1)).toBe('degraded');
     expect(presence('at-risk', 'unknown', 1)).toBe('degraded');

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
+import { codes } from './findings-of.ts';
 import { faults, withClusters, withInventory, withNet, withQuorum, withStatus, world } from './worlds.ts';
-
-const codes = ({ findings }: VoteState): string[] => findings.map(({ code }) => code);
 
 describe('a cluster in a move that has not finished', () => {
   const otherQnetds = [{ address: '192.0.2.9', port: 5410, unit: 'umpire-qnetd@5410' }];

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { QnetdClient } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
-import type { VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
+import { codes, found } from './findings-of.ts';
 import {
   addressOf,
   arbiterReading,
@@ -18,10 +17,6 @@ import {
   withQuorum,
   world,
 } from './worlds.ts';
-
-const codes = ({ findings }: VoteState): string[] => findings.map((finding) => finding.code);
-const found = (state: VoteState, code: string): VoteFinding =>
-  state.findings.find((finding) => finding.code === code) ?? expect.fail(`${code} is not among ${codes(state).join()}`);
 
 describe('proof that quorum is lost', () => {
   it('two of four isolated nodes answer and the others are silent: those may be quorate together', () => {

@@ -3,11 +3,11 @@ import { hasError } from '../../../../src/kernel/finding.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { deviceFor } from '../../../../src/votes/rules/arithmetic.ts';
-import { VOTE_FINDING_CODES, type VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
+import { VOTE_FINDING_CODES } from '../../../../src/votes/rules/vote-finding.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { singleFaults } from './faulty-worlds.ts';
+import { codes, found } from './findings-of.ts';
 import {
   addressOf,
   CLUSTER,
@@ -29,10 +29,6 @@ import {
   withStatus,
   world,
 } from './worlds.ts';
-
-const codes = ({ findings }: VoteState): string[] => findings.map((finding) => finding.code);
-const found = (state: VoteState, code: string): VoteFinding =>
-  state.findings.find((finding) => finding.code === code) ?? expect.fail(`${code} is not among ${codes(state).join()}`);
 
 describe('a healthy cluster', () => {
   it.each(Array.from({ length: 15 }, (_, index) => index + 2))('of %i nodes is ok, with no findings', (nodeCount) => {

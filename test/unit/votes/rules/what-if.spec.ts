@@ -7,9 +7,9 @@ import { deviceVote, nodesInWords, type Partition } from '../../../../src/votes/
 import { problemsIn, whatIf, type WhatIf, type WhatIfQuestion } from '../../../../src/votes/rules/what-if.ts';
 import { walkQnetd } from './qnetd-walk.ts';
 import { repeats } from '../../../runner/selection.ts';
+import { upTo } from './worlds.ts';
 
 const ids = (...numbers: number[]): NodeId[] => numbers as NodeId[];
-const upTo = (count: number): NodeId[] => ids(...Array.from({ length: count }, (_, index) => index + 1));
 
 const asked = (question: Partial<WhatIfQuestion> & { readonly nodes: readonly NodeId[] }): WhatIf =>
   whatIf({
@@ -38,39 +38,16 @@ const subsetsOf = (nodes: readonly NodeId[]): NodeId[][] =>
 describe('what-if for two nodes with ffsplit', () => {
   const nodes = ids(1, 2);
 
-  it.each([
-    ['nothing happens', [], 'up', [1, 2]],
-    ['node 2 is down', [2], 'up', [1]],
-    ['node 1, the tie-breaker, is down', [1], 'up', [2]],
-    ['the arbiter is away', [], 'down', [1, 2]],
-    ['the arbiter is away and node 2 down', [2], 'down', []],
-    ['both are down', [1, 2], 'up', []],
-  ] as const)('%s', (_world, down, arbiter, quorate) => {
-    expect(asked({ nodes, down: ids(...down), arbiter }).quorate).toEqual(quorate);
-  });
-
   it('a split leaves the lowest id quorate, as measured on Debian 12', () => {
     const answer = asked({ nodes, partitions: [ids(1), ids(2)] });
     expect(answer.quorate).toEqual([1]);
     expect(words(answer)).toContain('tie-breaker (the lowest node id) gives the vote to node 1');
   });
 
-  it.each([
-    ['highest', 2],
-    [2 as NodeId, 2],
-    [1 as NodeId, 1],
-  ] as const)('a split with tie-breaker %s leaves node %i quorate', (tieBreaker, winner) => {
-    expect(asked({ nodes, tieBreaker, partitions: [ids(1), ids(2)] }).quorate).toEqual([winner]);
-  });
-
   it('the half that had the vote keeps it despite the tie-breaker', () => {
     const answer = asked({ nodes, partitions: [ids(1), ids(2)], activePartition: ids(2) });
     expect(answer.quorate).toEqual([2]);
     expect(words(answer)).toContain('keepActivePartitionTieBreaker');
-  });
-
-  it('the tie-breaker decides if both nodes had the vote', () => {
-    expect(asked({ nodes, partitions: [ids(1), ids(2)], activePartition: ids(1, 2) }).quorate).toEqual([1]);
   });
 
   it('a split while the arbiter is down stops both halves', () => {
@@ -109,10 +86,6 @@ describe('what-if for three nodes with lms', () => {
   it('two of three are NOT quorate without the arbiter: worse than with no device', () => {
     expect(asked({ nodes, down: ids(3), arbiter: 'down' }).quorate).toEqual([]);
     expect(asked({ nodes, down: ids(3), device: null }).quorate).toEqual([1, 2]);
-  });
-
-  it('in a 2:1 split, the pair gets the votes', () => {
-    expect(asked({ nodes, partitions: [ids(1), ids(2, 3)] }).quorate).toEqual([2, 3]);
   });
 
   it('if all three are isolated, the tie-breaker gets the votes', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import { withForeignDevice } from '../../../../src/votes/rules/foreign-device.ts';
 import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
+import { codes, found } from './findings-of.ts';
 import {
   addressOf,
   faults,
@@ -16,10 +16,6 @@ import {
   unchangedFor,
   world,
 } from './worlds.ts';
-
-const codes = ({ findings }: VoteState): string[] => findings.map((finding) => finding.code);
-const found = (state: VoteState, code: string): VoteFinding =>
-  state.findings.find((finding) => finding.code === code) ?? expect.fail(`${code} is not among ${codes(state).join()}`);
 
 describe('a cluster that is not onboarded', () => {
   it.each([

@@ -41,7 +41,7 @@ export const LIMITS = { arbiterFreshMs: 60_000, nodeFreshMs: 90_000 };
 export const CLUSTER = 'c1' as ClusterName;
 
 export const addressOf = (id: number): string => `10.77.1.${id}`;
-const upTo = (count: number): NodeId[] => Array.from({ length: count }, (_, index) => (index + 1) as NodeId);
+export const upTo = (count: number): NodeId[] => Array.from({ length: count }, (_, index) => (index + 1) as NodeId);
 
 export const known = <T>(value: T): ToolReading<T> => ({ kind: 'known', value });
 const told = (code: string) => anyError(code, 'subject', 'It was so.');

@@ -58,10 +58,6 @@ describe('a firewall admits', () => {
 });
 
 describe('a firewall is refused', () => {
-  it('while an unauthorised client is connected', () => {
-    expect(codes({ clusters: [{ name: 'other', nodes: [] }] })).toEqual(['firewall_shuts_out']);
-  });
-
   it('while a node is connected from elsewhere, unless a user has named that address', () => {
     const [first, second] = clusters[0]?.nodes ?? [];
     const elsewhere = { name: 'c1', nodes: [{ nodeId: 1, addresses: ['192.0.2.1'] }, ...(second ? [second] : [])] };

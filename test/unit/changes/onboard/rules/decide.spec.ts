@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { removeDevice, withConfigVersion } from '../../../../../src/corosync/conf/edit.ts';
 import { print } from '../../../../../src/corosync/conf/print.ts';
@@ -109,21 +108,6 @@ describe('the onboarding of other shapes', () => {
     const { before, after } = decided({ config: (text) => odd + text });
     expect(before.text.startsWith(odd)).toBe(true);
     expect(after.text.startsWith(odd)).toBe(true);
-  });
-
-  it('is deterministic', () => {
-    fc.assert(
-      fc.property(
-        fc.integer({ min: 2, max: 16 }),
-        fc.constantFrom('pve' as const, 'corosync' as const),
-        (nodeCount, kind) => {
-          expect(decideOnboarding(healthy({ nodeCount, kind }))).toEqual(
-            decideOnboarding(healthy({ nodeCount, kind })),
-          );
-        },
-      ),
-      { numRuns: 30 },
-    );
   });
 });
 

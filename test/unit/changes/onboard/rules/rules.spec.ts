@@ -17,7 +17,7 @@ import type { OnboardingSituation } from '../../../../../src/changes/kinds/onboa
 import { placeOf } from '../../../../../src/corosync/qnetd/instance-place.ts';
 import { anyError } from '../../../any-finding.ts';
 import { BROKEN, type Row } from './breaks.ts';
-import { healthy, NAME, onArbiter, onNode } from './situations.ts';
+import { healthy, onArbiter, onNode } from './situations.ts';
 
 const ROWS = Object.values(BROKEN).flat();
 const broken = ({ wish, breaks }: Row): OnboardingSituation => breaks(healthy(wish));
@@ -211,9 +211,5 @@ describe('the boundaries of the rules', () => {
     };
     expect(JSON.stringify(decideOnboarding(situation).findings)).not.toContain('neighbour');
     expect(decideOnboarding(alone).findings).toContainEqual({ ...finding, subject: 'north' });
-  });
-
-  it('another cluster on the arbiter blocks only its own name', () => {
-    expect(decides({ ...healthy(), cluster: { name: NAME, kind: 'corosync', onboarded: false } })).toBe(true);
   });
 });

@@ -59,3 +59,18 @@ export const walk = (start: JobProgress, ...events: readonly ProgressEvent[]): J
     if (!next.ok) throw new Error(`${event.kind} is not legal in ${keyOf(progress)}`);
     return next.value;
   }, start);
+
+export const ENDS = ['done', 'undone', 'cancelled', 'frozen'];
+
+/** States from which a job can still end without further intervention. */
+export const canEnd = (all: readonly JobProgress[]): ReadonlySet<string> => {
+  const leadsTo = new Map(
+    all.map((progress) => [keyOf(progress), legalEvents(progress).map(({ next }) => keyOf(next))]),
+  );
+  const good = new Set(all.filter((progress) => ENDS.includes(progress.state)).map(keyOf));
+  for (let before = -1; before !== good.size;) {
+    before = good.size;
+    for (const [key, next] of leadsTo) if (next.some((other) => good.has(other))) good.add(key);
+  }
+  return good;
+};

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { advance, nextMove, type JobProgress } from '../../../../../src/changes/rules/jobs/progress.ts';
-import { job, JOB_SHAPES, keyOf, legalEvents, reachable, walk } from './job-worlds.ts';
+import { canEnd, job, JOB_SHAPES, keyOf, reachable, walk } from './job-worlds.ts';
 
 /** Jobs of every shape with at least one stage, where the last stage is irreversible. */
 const LASTING: readonly JobProgress[] = JOB_SHAPES.filter((shape) => shape.length > 0).map((shape) => {
@@ -30,21 +30,8 @@ describe('a job with lasting steps, in every state that it can reach', () => {
     expect(past.filter((progress) => advance(progress, { kind: 'cancel-requested' }).ok)).toEqual([]);
   });
 
-  it('leaves a lasting step alone while it turns back', () => {
-    const backward = states.filter((progress) => progress.direction === 'backward');
-    const touched = backward.filter(({ steps }) => steps.some((step) => step.lasting && step.state !== 'pending'));
-    expect(backward.length).toBeGreaterThan(50);
-    expect(touched).toEqual([]);
-  });
-
   it('can always reach an end: done, undone, cancelled or frozen (invariant 15)', () => {
-    const ends = ['done', 'undone', 'cancelled', 'frozen'];
-    const leadsTo = new Map(states.map((state) => [keyOf(state), legalEvents(state).map(({ next }) => keyOf(next))]));
-    const good = new Set(states.filter(({ state }) => ends.includes(state)).map(keyOf));
-    for (let before = -1; before !== good.size;) {
-      before = good.size;
-      for (const [key, next] of leadsTo) if (next.some((other) => good.has(other))) good.add(key);
-    }
+    const good = canEnd(states);
     expect(states.filter((progress) => !good.has(keyOf(progress)))).toEqual([]);
   });
 

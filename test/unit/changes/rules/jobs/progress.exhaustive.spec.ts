@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  advance,
-  nextMove,
-  type JobProgress,
-  type ProgressEvent,
-} from '../../../../../src/changes/rules/jobs/progress.ts';
-import { job, keyOf, legalEvents, reachable, type Shape } from './job-worlds.ts';
+import { nextMove, type JobProgress } from '../../../../../src/changes/rules/jobs/progress.ts';
+import { job, keyOf, legalEvents, reachable, walk, type Shape } from './job-worlds.ts';
 
 const MAX_STEPS = 4;
 const MAX_STAGES = 3;
@@ -31,26 +26,20 @@ const GRAPHS = SHAPES.map((shape) => ({ shape, graph: graphOf(shape) }));
 const nodes = GRAPHS.flatMap(({ graph }) => graph);
 const stepStates = ({ steps }: JobProgress) => steps.map(({ state }) => state);
 
-const after = (progress: JobProgress, event: ProgressEvent): JobProgress => {
-  const next = advance(progress, event);
-  if (!next.ok) throw new Error(`${event.kind} is not legal in ${keyOf(progress)}`);
-  return next.value;
-};
-
 /** Every state that a runner's move can lead to, for any outcome of its steps. */
 const afterMove = (progress: JobProgress): JobProgress[] => {
   const move = nextMove(progress);
   if (move === null) return [];
-  if (move.kind === 'turn-back') return [after(progress, { kind: 'turned-back' })];
-  if (move.kind === 'end') return [after(progress, { kind: 'ended' })];
+  if (move.kind === 'turn-back') return [walk(progress, { kind: 'turned-back' })];
+  if (move.kind === 'end') return [walk(progress, { kind: 'ended' })];
   const [begin, well, badly] =
     move.kind === 'do'
       ? (['step-begun', 'step-done', 'step-failed'] as const)
       : (['undo-begun', 'step-undone', 'undo-failed'] as const);
-  const begun = move.positions.reduce((now, position) => after(now, { kind: begin, position }), progress);
+  const begun = move.positions.reduce((now, position) => walk(now, { kind: begin, position }), progress);
   return move.positions.reduce<JobProgress[]>(
     (outcomes, position) =>
-      outcomes.flatMap((now) => [after(now, { kind: well, position }), after(now, { kind: badly, position })]),
+      outcomes.flatMap((now) => [walk(now, { kind: well, position }), walk(now, { kind: badly, position })]),
     [begun],
   );
 };
@@ -101,8 +90,8 @@ describe('invariant 15, over every state that a job of up to 4 steps in up to 3 
     const frozen = nodes.filter(({ progress }) => progress.state === 'frozen');
     expect(frozen.length).toBeGreaterThan(1_000);
     for (const { progress } of frozen) {
-      const retried = after(progress, { kind: 'retried' });
-      const undone = after(progress, { kind: 'undo-requested' });
+      const retried = walk(progress, { kind: 'retried' });
+      const undone = walk(progress, { kind: 'undo-requested' });
       expect([retried.state, retried.direction]).toEqual(['running', progress.direction]);
       expect([undone.state, undone.direction]).toEqual(['running', 'backward']);
       if (progress.direction === 'backward') expect(undone).toEqual(retried);

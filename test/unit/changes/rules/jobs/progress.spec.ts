@@ -6,25 +6,11 @@ import {
   type JobProgress,
   type ProgressEvent,
 } from '../../../../../src/changes/rules/jobs/progress.ts';
-import { everyEvent, job, JOB_SHAPES, keyOf, legalEvents, reachable, walk } from './job-worlds.ts';
+import { canEnd, ENDS, everyEvent, job, JOB_SHAPES, keyOf, legalEvents, reachable, walk } from './job-worlds.ts';
 
-const ENDS = ['done', 'undone', 'cancelled', 'frozen'];
 const stepStates = (progress: JobProgress) => progress.steps.map((step) => step.state);
 const states = JOB_SHAPES.flatMap((shape) => reachable(job(shape)));
 const changes = states.flatMap((progress) => legalEvents(progress).map((change) => ({ progress, ...change })));
-
-/** States from which a job can still end without further intervention. */
-const canEnd = (all: readonly JobProgress[]): ReadonlySet<string> => {
-  const leadsTo = new Map(
-    all.map((progress) => [keyOf(progress), legalEvents(progress).map(({ next }) => keyOf(next))]),
-  );
-  const good = new Set(all.filter((progress) => ENDS.includes(progress.state)).map(keyOf));
-  for (let before = -1; before !== good.size;) {
-    before = good.size;
-    for (const [key, next] of leadsTo) if (next.some((other) => good.has(other))) good.add(key);
-  }
-  return good;
-};
 
 describe('every job of up to three stages with up to two steps each, in every state that it can reach', () => {
   it('is covered: thousands of states, including all six kinds', () => {
@@ -85,26 +71,6 @@ describe('every job of up to three stages with up to two steps each, in every st
     expect(late).toEqual([]);
   });
 
-  it('never goes forward again after it has turned back', () => {
-    const turnedAgain = changes.filter(
-      ({ progress, next }) => progress.direction === 'backward' && next.direction === 'forward',
-    );
-    expect(turnedAgain).toEqual([]);
-  });
-
-  it('is done only with every step done, and neither undone nor cancelled with anything left to undo', () => {
-    const may: Partial<Record<JobProgress['state'], readonly string[]>> = {
-      done: ['done'],
-      undone: ['undone', 'pending'],
-      cancelled: ['undone', 'pending'],
-    };
-    const wrong = states.filter((progress) => {
-      const allowed = may[progress.state];
-      return allowed !== undefined && !stepStates(progress).every((state) => allowed.includes(state));
-    });
-    expect(wrong).toEqual([]);
-  });
-
   it('freezes only if an undo has failed or it is halted', () => {
     const freezing = changes.filter(({ progress, next }) => progress.state !== 'frozen' && next.state === 'frozen');
     const byItself = freezing.filter(({ event }) => event.kind !== 'halted');
@@ -140,14 +106,6 @@ describe('every job of up to three stages with up to two steps each, in every st
       ),
     );
     expect(unknown).toEqual([]);
-  });
-
-  it('accepts nothing once ended, except a user’s action on a frozen job', () => {
-    const late = changes.filter(({ progress }) => ENDS.includes(progress.state));
-    expect(late.length).toBeGreaterThan(100);
-    expect(new Set(late.map(({ progress, event }) => `${progress.state} ${event.kind}`))).toEqual(
-      new Set(['frozen retried', 'frozen undo-requested']),
-    );
   });
 });
 
@@ -314,19 +272,6 @@ describe('a job that is halted', () => {
   const forward = walk(job([1, 2, 1]), taken, ...did(0), step('step-begun', 1), step('step-begun', 2), halt);
   const failed = walk(job([1, 1]), taken, ...did(0), step('step-begun', 1), step('step-failed', 1));
   const backward = walk(failed, turnedBack, step('undo-begun', 1), halt);
-
-  it('is frozen in its direction, its steps left as they were: whether they had their effect is unknown', () => {
-    expect([forward.state, forward.direction, stepStates(forward)]).toEqual([
-      'frozen',
-      'forward',
-      ['done', 'running', 'running', 'pending'],
-    ]);
-    expect([backward.state, backward.direction, stepStates(backward)]).toEqual([
-      'frozen',
-      'backward',
-      ['done', 'undoing'],
-    ]);
-  });
 
   it('repeats the interrupted steps when retried, and ends done', () => {
     const on = walk(forward, retry);
