@@ -16,14 +16,12 @@ import {
   world,
   type Fault,
 } from '../votes/rules/worlds.ts';
+import { DUO } from './duo.ts';
 
 const causesOf = (views: ClusterViews, isTunnelOpen = false): string[] => {
   const vote = voteState(views);
   const assessment = assessCluster({
-    id: 'c1',
-    name: 'duo',
-    kind: 'corosync',
-    customer: { id: 'k1', name: 'Acme' },
+    ...DUO,
     nodes: [1, 2].map((id) => ({
       subject: addressOf(id),
       name: `duo-${id}`,
@@ -31,11 +29,8 @@ const causesOf = (views: ClusterViews, isTunnelOpen = false): string[] => {
       isRefused: false,
       login: null,
     })),
-    arbiter: { id: 'a1', name: 'fra-1' },
     qnetd: { port: 5410, unit: 'umpire-qnetd@5410.service' },
     vote: { ...vote, arbiterVote: vote.arbiter.vote },
-    job: null,
-    isUmpireCutOff: false,
   });
   return (assessment?.causes ?? []).map(({ code, culprits }) => [code, ...culprits].join(' '));
 };

@@ -20,6 +20,7 @@ import { repeats } from '../../runner/selection.ts';
 import { anyError } from '../any-finding.ts';
 import { singleFaults } from '../votes/rules/faulty-worlds.ts';
 import * as w from '../votes/rules/worlds.ts';
+import { DUO } from './duo.ts';
 import { JOB_KINDS, RECORDED_QNETD, refusalOf, type JobKind } from './real-gates.ts';
 
 const SEED = 77;
@@ -30,21 +31,15 @@ const factsOf = (views: ClusterViews, more: Partial<ClusterFacts> = {}): Cluster
   const { host, port } = RECORDED_QNETD;
   const vote = voteState({ ...views, inventory: { qnetd: { host, port, ports: [port] }, ...views.inventory } });
   return {
-    id: 'c1',
-    name: 'duo',
-    kind: 'corosync',
-    customer: { id: 'k1', name: 'Acme' },
+    ...DUO,
     nodes: views.inventory.nodes.map(({ address }) => ({
       subject: address,
       name: address,
       isRefused: false,
       login: null,
     })),
-    arbiter: { id: 'a1', name: 'fra-1' },
     qnetd: { port, unit: 'corosync-qnetd.service' },
     vote: { ...vote, arbiterVote: vote.arbiter.vote },
-    job: null,
-    isUmpireCutOff: false,
     ...more,
   };
 };

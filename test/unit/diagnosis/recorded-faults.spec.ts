@@ -4,6 +4,7 @@ import type { ClusterFacts } from '../../../src/diagnosis/rules/cluster-facts.ts
 import { diagnosisOf } from '../../../src/diagnosis/rules/diagnosis.ts';
 import type { Params } from '../../../src/kernel/finding.ts';
 import type { VoteFinding, VoteFindingCode } from '../../../src/votes/rules/vote-finding.ts';
+import { DUO } from './duo.ts';
 
 const ONE = '10.77.1.1';
 const TWO = '10.77.1.2';
@@ -17,16 +18,10 @@ const found = (code: VoteFindingCode, subject: string, params: Params = {}): Vot
 });
 
 const factsWith = (findings: VoteFinding[]): ClusterFacts => ({
-  id: 'c1',
-  name: 'duo',
-  kind: 'corosync',
-  customer: { id: 'k1', name: 'Acme' },
+  ...DUO,
   nodes: [ONE, TWO].map((subject, index) => ({ subject, name: `duo-${index + 1}`, isRefused: false, login: null })),
-  arbiter: { id: 'a1', name: 'fra-1' },
   qnetd: { port: 5410, unit: 'umpire-qnetd@5410.service' },
   vote: { state: 'at-risk', presence: 'degraded', arbiterVote: 'ack', findings },
-  job: null,
-  isUmpireCutOff: false,
 });
 
 const assess = (...findings: VoteFinding[]) => assessCluster(factsWith(findings));

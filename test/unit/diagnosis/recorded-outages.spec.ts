@@ -19,6 +19,7 @@ import {
 } from '../../fixtures/outages/recording.ts';
 import { anyError } from '../any-finding.ts';
 import { LIMITS } from '../votes/rules/worlds.ts';
+import { DUO } from './duo.ts';
 
 type Id = 1 | 2;
 const IDS = [1, 2] as const;
@@ -73,16 +74,11 @@ const viewsOf = (
 const diagnose = (views: ClusterViews) => {
   const vote = voteState(views);
   const assessment = assessCluster({
-    id: 'c1',
+    ...DUO,
     name: CLUSTER,
-    kind: 'corosync',
-    customer: { id: 'k1', name: 'Acme' },
     nodes: IDS.map((id) => ({ subject: addressOf(id), name: `acme-${id}`, isRefused: false, login: null })),
-    arbiter: { id: 'a1', name: 'fra-1' },
     qnetd: { port: 5403, unit: 'corosync-qnetd.service' },
     vote: { ...vote, arbiterVote: vote.arbiter.vote },
-    job: null,
-    isUmpireCutOff: false,
   });
   return assessment && diagnosisOf(assessment, 'provider');
 };

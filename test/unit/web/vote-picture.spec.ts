@@ -7,12 +7,9 @@ import type { ClusterViews } from '../../../src/votes/rules/views.ts';
 import { answerWhatIf } from '../../../src/votes/rules/what-if-answer.ts';
 import { ARBITER, bestOf, seatsOf, type Choice, type Voter } from '../../../web/pages/cluster/seating.ts';
 import { singleFaults } from '../votes/rules/faulty-worlds.ts';
-import { world, type Condition } from '../votes/rules/worlds.ts';
+import { subsetsOf, world, type Condition } from '../votes/rules/worlds.ts';
 
 const NOW: Choice = { from: 'now', failing: [] };
-
-const subsetsOf = <Item>(items: readonly Item[]): Item[][] =>
-  items.reduce<Item[][]>((sets, item) => sets.flatMap((set) => [set, [...set, item]]), [[]]);
 
 const nodesOf = (nodeCount: number): number[] => Array.from({ length: nodeCount }, (_, at) => at + 1);
 

@@ -5,6 +5,7 @@ import {
   availabilityBody,
   sharesOf,
   sumOf,
+  type AvailabilityData,
   type AvailabilityOfCluster,
 } from '../../../../src/reports/rules/kinds/availability.ts';
 import { withWorstInterruptions } from '../../../../src/reports/rules/listed-interruptions.ts';
@@ -19,6 +20,9 @@ import { repeats } from '../../../runner/selection.ts';
 
 const PRESENCES: readonly Presence[] = ['present', 'degraded', 'absent', 'unknown'];
 const figure = (key: string) => report('availability').summary.find((one) => one.key === key)?.value;
+
+const bodyOf = (data: AvailabilityData, customer: { id: string; name: string } | null = null) =>
+  availabilityBody(data, { customer, language: 'en', period: PERIOD }, wordsIn('en'));
 
 describe('an availability report', () => {
   it('has times for each cluster that add up to the period', () => {
@@ -48,22 +52,14 @@ describe('an availability report', () => {
 
   it('has no customer column if it is about one customer', () => {
     const keys = (customer: { id: string; name: string } | null) =>
-      availabilityBody(
-        availabilityData(),
-        { customer, language: 'en', period: PERIOD },
-        wordsIn('en'),
-      ).tables[0]?.columns.map(({ key }) => key);
+      bodyOf(availabilityData(), customer).tables[0]?.columns.map(({ key }) => key);
     expect(keys(null)).toContain('customer');
     expect(keys({ id: 'c', name: 'C' })).not.toContain('customer');
   });
 
   it('says whether there were no clusters or no interruptions', () => {
     const empty = pastOf([], 'UTC').past;
-    const { summary, chart } = availabilityBody(
-      empty,
-      { customer: null, language: 'en', period: PERIOD },
-      wordsIn('en'),
-    );
+    const { summary, chart } = bodyOf(empty);
     expect(chart).toBeNull();
     expect(summary.find(({ key }) => key === 'presentShare')?.value).toBeNull();
   });
@@ -71,12 +67,7 @@ describe('an availability report', () => {
   it('says that the vote was always present only if that is known for the whole period', () => {
     const [quiet] = availabilityData().clusters.filter(({ interruptions }) => interruptions.length === 0);
     if (!quiet) throw new Error('something happened to every cluster');
-    const said = (...clusters: AvailabilityOfCluster[]) =>
-      availabilityBody(
-        { ...availabilityData(), clusters },
-        { customer: null, language: 'en', period: PERIOD },
-        wordsIn('en'),
-      ).tables[1]?.empty;
+    const said = (...clusters: AvailabilityOfCluster[]) => bodyOf({ ...availabilityData(), clusters }).tables[1]?.empty;
     const firstSeenLater = { ...quiet, times: { ...quiet.times, present: DAY_MS, unknown: 29 * DAY_MS } };
     expect(said(quiet)).toBe('The vote was always present.');
     expect(said(quiet, firstSeenLater)).toBe('No interruptions were recorded.');
@@ -89,7 +80,7 @@ describe('an availability report', () => {
     expect(unaccounted?.rows).toEqual([['pve-ancien', 'Crédit Agricole d’Évry', plus(NOVEMBER, 11.3 * DAY_MS)]]);
     expect(figure('unaccounted')).toBe(1);
     const data = { ...availabilityData(), unaccounted: [] };
-    const without = availabilityBody(data, { customer: null, language: 'en', period: PERIOD }, wordsIn('en'));
+    const without = bodyOf(data);
     expect(without.summary.slice(0, -1)).toEqual(summary.slice(0, -1));
   });
 
@@ -109,11 +100,7 @@ describe('an availability report', () => {
   it('says if interruptions are left out or the data ends early', () => {
     const data = availabilityData();
     const many = data.clusters.map((cluster) => ({ ...cluster, interruptionCount: cluster.interruptions.length + 1 }));
-    const { notes } = availabilityBody(
-      { ...data, clusters: many, isPartial: true },
-      { customer: null, language: 'en', period: PERIOD },
-      wordsIn('en'),
-    );
+    const { notes } = bodyOf({ ...data, clusters: many, isPartial: true });
     expect(notes.slice(3)).toEqual([wordsIn('en').availability.capped, wordsIn('en').availability.partial]);
   });
 });

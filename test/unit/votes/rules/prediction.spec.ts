@@ -16,6 +16,7 @@ import {
   readingOfNode,
   staleArbiter,
   staleNode,
+  subsetsOf,
   unreachable,
   upTo,
   withClient,
@@ -257,10 +258,7 @@ describe('for any condition and any failure (invariant 35)', () => {
       fc.property(cases, ({ condition }) => {
         const [first] = quorateInTruth(condition, {});
         const partition = condition.partitions.find((one) => one.some((id) => id === first));
-        const subsets = (partition ?? []).reduce<NodeId[][]>(
-          (sets, id) => [...sets, ...sets.map((set) => [...set, id])],
-          [[]],
-        );
+        const subsets = subsetsOf(partition ?? []);
         const figure = (isArbiterDown: boolean): number | null => {
           if (!partition) return null;
           const fatal = subsets.filter((down) => {

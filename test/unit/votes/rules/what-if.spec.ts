@@ -7,7 +7,7 @@ import { deviceVote, nodesInWords, type Partition } from '../../../../src/votes/
 import { problemsIn, whatIf, type WhatIf, type WhatIfQuestion } from '../../../../src/votes/rules/what-if.ts';
 import { walkQnetd } from './qnetd-walk.ts';
 import { repeats } from '../../../runner/selection.ts';
-import { upTo } from './worlds.ts';
+import { subsetsOf, upTo } from './worlds.ts';
 
 const ids = (...numbers: number[]): NodeId[] => numbers as NodeId[];
 
@@ -31,9 +31,6 @@ const partitionsOf = (nodes: readonly NodeId[]): Partition[][] => {
     ...partition.map((block, at) => partition.map((other, index) => (index === at ? [first, ...block] : other))),
   ]);
 };
-
-const subsetsOf = (nodes: readonly NodeId[]): NodeId[][] =>
-  nodes.reduce<NodeId[][]>((sets, id) => [...sets, ...sets.map((set) => [...set, id])], [[]]);
 
 describe('what-if for two nodes with ffsplit', () => {
   const nodes = ids(1, 2);

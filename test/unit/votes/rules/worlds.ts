@@ -43,6 +43,9 @@ export const CLUSTER = 'c1' as ClusterName;
 export const addressOf = (id: number): string => `10.77.1.${id}`;
 export const upTo = (count: number): NodeId[] => Array.from({ length: count }, (_, index) => (index + 1) as NodeId);
 
+export const subsetsOf = <Item>(items: readonly Item[]): Item[][] =>
+  items.reduce<Item[][]>((sets, item) => [...sets, ...sets.map((set) => [...set, item])], [[]]);
+
 export const known = <T>(value: T): ToolReading<T> => ({ kind: 'known', value });
 const told = (code: string) => anyError(code, 'subject', 'It was so.');
 
