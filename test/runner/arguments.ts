@@ -12,7 +12,7 @@ export interface Request {
 }
 
 /** A long run leaves room, because real daemons miss their deadlines on a saturated machine. */
-const LOAD: Readonly<Record<Tier, number>> = { quick: 100, ci: 95, all: 60 };
+const LOAD: Readonly<Record<Tier, number>> = { quick: 100, ci: 100, all: 60 };
 
 /** Reads `[--load PERCENT] [--plan] [PART or SUITE…]`. @throws with a sentence for the user */
 export const requestOf = (tier: Tier, args: readonly string[]): Request => {

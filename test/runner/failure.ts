@@ -5,8 +5,8 @@ import { PROMISES_BY_SUBJECT } from '../promises/all.ts';
 import type { Outcome } from './run-suite.ts';
 import type { Suite } from './suite.ts';
 
-/** A host that waits so long within one window gets less than a tenth of a core, at which Umpire's own deadlines pass. */
-export const STARVED_SECONDS = 9;
+/** Labs that share two cores with the other suites wait for 3 to 8 s of a window. Above this, a host gets less than a sixth of a core. */
+export const STARVED_SECONDS = 8.5;
 
 const PROOFS = Object.values(PROMISES_BY_SUBJECT)
   .flat()
