@@ -5,11 +5,11 @@ import { buildWhenStale, PROJECT } from './machine/build.ts';
 import { requestOf } from './runner/arguments.ts';
 import { digestsOf, readProject } from './runner/digest.ts';
 import { evaluate, repeatIfVoid } from './runner/failure.ts';
-import { dueOf, readHistory, type Release, type Run } from './runner/history.ts';
+import { readHistory, type Run } from './runner/history.ts';
 import { leftOut } from './runner/left-out.ts';
 import { logFileOf, readLog, saveLog } from './runner/logs.ts';
 import { measureLoad } from './runner/machine-load.ts';
-import { plannedMinutes, planTable } from './runner/plan.ts';
+import { dueSuites, plannedMinutes, planTable } from './runner/plan.ts';
 import { prepareFor } from './runner/prepare.ts';
 import { Progress } from './runner/progress.ts';
 import { releaseOf } from './runner/release.ts';
@@ -18,7 +18,7 @@ import { runAll } from './runner/run-all.ts';
 import { historyFileIn, runOnRecord } from './runner/run-on-record.ts';
 import { isFailure, runSuite, type Outcome } from './runner/run-suite.ts';
 import { runsEverything, TIER } from './runner/selection.ts';
-import type { Suite } from './runner/suite.ts';
+import { isInSlice, type Suite } from './runner/suite.ts';
 
 /*
  * `npm test`, `npm run test:ci` and `npm run test:all`, each with `-- [--load PERCENT] [--plan] [PART or SUITE…]`. Exits with 0 only
@@ -42,20 +42,15 @@ const history = (): Run[] => readHistory(historyFileIn(RESULTS));
 const release = runsEverything ? orUsageError(() => releaseOf(history())) : null;
 const cores = (availableParallelism() * load) / 100;
 
-/** Each suite with the time of all the passes that it still needs. */
-const dueSuites = (release: Release): Suite[] => {
-  const [files, runs] = [readProject(PROJECT), history()];
-  return suites.flatMap((suite) => {
-    const { passes } = dueOf(suite, digestsOf(suite, files), release, runs);
-    return passes === 0 ? [] : { ...suite, minutes: passes * suite.minutes };
-  });
-};
-
 if (release || onlyPlan) {
-  const due = release ? orUsageError(() => dueSuites(release)) : suites;
-  const count = `${due.length} of ${suites.length} suites are due${release ? `, with slice ${release.slice} of the sweeps` : ''}`;
-  const time = `about ${await plannedMinutes(due, cores)} minutes at ${load} % of ${availableParallelism()} cores`;
-  process.stdout.write([...(onlyPlan ? planTable(due) : []), `${count}: ${time}.`, ''].join('\n'));
+  const due = release ? orUsageError(() => dueSuites(suites, readProject(PROJECT), release, history())) : suites;
+  const outside = release ? suites.filter((suite) => !isInSlice(suite, release.slice)).length : 0;
+  const lines = [
+    ...(onlyPlan ? planTable(due) : []),
+    ...(release ? [`Slice of the sweeps: ${release.slice}. Suites of other slices: ${outside}.`] : []),
+    `Suites due: ${due.length} of ${suites.length}. Planned minutes at ${load} % of ${availableParallelism()} cores: ${await plannedMinutes(due, cores)}.`,
+  ];
+  process.stdout.write(`${lines.join('\n')}\n`);
   if (onlyPlan) process.exit(0);
 }
 

@@ -16,8 +16,7 @@ const LOAD: Readonly<Record<Tier, number>> = { quick: 100, ci: 100, all: 60 };
 
 /** Reads `[--load PERCENT] [--plan] [PART or SUITE…]`. @throws with a sentence for the user */
 export const requestOf = (tier: Tier, args: readonly string[]): Request => {
-  const options = { load: { type: 'string' }, plan: { type: 'boolean', default: false } } as const;
-  const { values, positionals: names } = parseArgs({ args: [...args], options, allowPositionals: true });
+  const { values, positionals: names } = parse(tier, args);
   const load = Number(values.load ?? LOAD[tier]);
   if (!(load > 0 && load <= 100)) throw new Error('--load takes a number from 1 to 100.');
   const all = suitesOf(tier);
@@ -30,9 +29,18 @@ export const requestOf = (tier: Tier, args: readonly string[]): Request => {
   return { suites, load, onlyPlan: values.plan };
 };
 
+const OPTIONS = { load: { type: 'string' }, plan: { type: 'boolean', default: false } } as const;
+
+const parse = (tier: Tier, args: readonly string[]) => {
+  try {
+    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
+  } catch (cause) {
+    throw new Error(`Usage: ${COMMANDS[tier]} -- [--load PERCENT] [--plan] [PART or SUITE…]`, { cause });
+  }
+};
+
 const whereToFind = (name: string, tier: Tier): string => {
   const other = (['quick', 'ci', 'all'] as const).find((each) => suitesOf(each).some((suite) => isCalled(suite, name)));
   if (other) return `"${COMMANDS[tier]}" does not run ${name}. Use "${COMMANDS[other]} -- ${name}".`;
-  const names = suitesOf(tier).map((suite) => suite.name);
-  return `There is no suite ${name}. "${COMMANDS[tier]}" has ${names.join(', ')}.`;
+  return `There is no suite ${name}. "${COMMANDS[tier]} -- --plan" lists the suites that are due.`;
 };

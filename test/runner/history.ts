@@ -34,7 +34,13 @@ const PASSES_AFTER_BROKEN_PROMISE = 10;
 /** One line of JSON for each run, oldest first. A line that a crash has cut off counts as no run. */
 export const readHistory = (file: string): Run[] => {
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
-  return lines.filter((line) => line.endsWith('}')).map((line) => JSON.parse(line) as Run);
+  return lines.flatMap((line, index) => {
+    try {
+      return line.trimEnd().endsWith('}') ? (JSON.parse(line) as Run) : [];
+    } catch (cause) {
+      throw new Error(`Line ${index + 1} of ${file} is damaged. Correct it or delete it.`, { cause });
+    }
+  });
 };
 
 export const appendRun = (file: string, run: Run): void => {

@@ -19,7 +19,9 @@ export interface Flags extends Noise {
 const PLAYABLE = (Object.keys(KINDS) as KindName[]).filter(isPlayable);
 
 const kindOf = (text: string): WantedKind => {
-  const [, name = text, seconds] = /^(.*)=(\d+)$/.exec(text) ?? [];
+  const [name, seconds] = text.split('=');
+  if (seconds !== undefined && !/^\d+$/.test(seconds))
+    throw new InvalidArgumentError(`"${seconds}" must be a whole number of seconds.`);
   const kind = PLAYABLE.find((one) => one === name);
   if (!kind)
     throw new InvalidArgumentError(`There is no kind "${name}". These can be played:\n  ${PLAYABLE.join('\n  ')}`);
@@ -49,11 +51,13 @@ export const readFlags = (): Flags => {
       ...(seeds ?? []),
       upTo(MOST_SEEDS)(text),
     ])
-    .option('--kinds <A,B=SECONDS>', 'plays only these kinds of event', (text) => text.split(',').map(kindOf))
+    .option('--kinds <A,B=SECONDS>', 'plays only these kinds of event; SECONDS is how long one lasts', (text) =>
+      text.split(',').map(kindOf),
+    )
     .option('--events <number>', 'with --kinds; by default each kind once', upTo(10_000))
     .option('--sites <number>', 'with --kinds; by default one for each kind', upTo(MOST_SITES))
-    .option('--slow <share>', 'of the readings take up to two seconds longer', shareOf, 0.1)
-    .option('--failing <share>', 'of the readings fail', shareOf, 0)
+    .option('--slow <share>', 'the share of readings that take up to two seconds longer', shareOf, 0.1)
+    .option('--failing <share>', 'the share of readings that fail', shareOf, 0)
     .option('--trace <pattern>', 'prints each reading and mail that matches', patternOf)
     .option('--keep <directory>', 'for the record and the database of each seed')
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : WRONG_USAGE))
