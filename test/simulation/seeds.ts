@@ -2,4 +2,4 @@
 
 export const CI_SEEDS: readonly number[] = [3, 4, 5];
 
-export const RELEASE_SEEDS: readonly number[] = [3, 4, 5, 7, 13, 15, 16, 17, 18, 24];
+export const RELEASE_SEEDS: readonly number[] = [3, 4, 5, 7, 13, 15, 16, 17, 18, 24, 28];
