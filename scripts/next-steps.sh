@@ -7,7 +7,7 @@ has_no() { names=$(as_admin "$1" --quiet 2>/dev/null) && [ -z "$names" ]; }
 # Umpire itself says so only after its next check of each cluster, which can be hours away.
 has_new_support_files() {
   [ -n "${older:-}" ] || return 1
-  for file in umpire-alone.sh umpire-supervisor.sh; do
+  for file in umpire-alone.sh umpire-supervisor.sh device-wait.sh describe-wait.sh last-members.sh boot-wait.sh; do
     cmp -s "$older/dist/src/corosync/scripts/$file" "$release/dist/src/corosync/scripts/$file" || return 0
   done
   return 1

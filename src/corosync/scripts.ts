@@ -37,12 +37,6 @@ export const REARM_HA = composed('rearm-ha', 'unattended', 'timer', 'ha-manager'
 /** The part of a hand-over that stays on a node. It is sent as a payload of `prepareDevice`. */
 export const UMPIRE_DEVICE = composed('umpire-device', 'kill-qdevice', 'swap-link', 'umpire-device');
 
-/** The command with which a person gives the last node quorum. It stays on every onboarded node. */
-export const UMPIRE_ALONE = load('umpire-alone');
-
-/** Restarts the device of a node, and stores the address of its arbiter. */
-export const UMPIRE_SUPERVISOR = load('umpire-supervisor');
-
 /** The agent that reports from a node. It is sent as a payload of `installAgent`. */
 export const AGENT = composed('agent', 'device-hold', 'agent');
 

@@ -3,7 +3,7 @@ import { viewOf } from './node-view.ts';
 
 const DEVICE = '/etc/corosync/qdevice';
 /** It runs until the off-boarding. */
-const SUPPORT_UNITS = ['umpire-supervisor.service', 'umpire-stop-order.service'];
+const SUPPORT_UNITS = ['umpire-supervisor.service', 'umpire-stop-order.service', 'umpire-vpn-order.service'];
 
 /** Prints what an unfinished job leaves on a node: a hold, a timer, saved texts, a second NSS database. */
 const LEFTOVERS = `live=$(readlink -f ${DEVICE}/net/nssdb)

@@ -5,6 +5,8 @@ import type { ToolReading } from '../tools/tool.ts';
 import { versionExitIn, type VersionExit } from '../tools/version-exit.ts';
 import { sbdFacts, sbdSetup, type SbdFacts, type SbdSetup } from '../sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
+import type { DeviceWait } from '../../kernel/findings/device-wait.ts';
+import { deviceWaitIn } from './device-wait.ts';
 import { forcedVotesOf, type ForcedVotes } from './forced-votes.ts';
 import { guestsOf, routerGuestsOf, type Guest } from './guests.ts';
 import { haState, type HaState } from './ha-state.ts';
@@ -33,6 +35,7 @@ export interface NodeFacts extends HostFacts {
   readonly quorum: ToolReading<QuorumStatus>;
   readonly forcedVotes?: ForcedVotes;
   readonly device: ToolReading<QdeviceStatus>;
+  readonly wait?: DeviceWait;
   /** Which of the relevant files exist. */
   readonly files: readonly string[];
   /** What exists at the path of qdevice's NSS database: nothing, a directory, a database, or a link to one created by this service. */
@@ -61,6 +64,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   quorum: quorumtool.parse(section(sections, 'quorum'), subject),
   forcedVotes: forcedVotesOf(sections, quorumtool.parse(section(sections, 'quorum'), subject)),
   device: qdeviceTool.parse(section(sections, 'device'), subject),
+  wait: deviceWaitIn(sections),
   files: answer(sections, 'files') === null ? [] : listing(sections, 'files').split('\n').filter(Boolean),
   database: answer(sections, 'database') ?? 'unknown',
   canTry: section(sections, 'means').exitCode === 0,

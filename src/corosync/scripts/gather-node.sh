@@ -34,6 +34,7 @@ corosync_has_lasted || has_all_members || section versionExit version_exit
 # A device that qnetd refuses sleeps for up to 4.5 s before each new attempt, and does not answer meanwhile (qdevice-model-net.c).
 # The watchdog could take that for a hang, and so block the rotation that repairs it.
 section device timeout -s KILL 7 corosync-qdevice-tool -sv
+if device_waits; then section wait device_wait; fi
 section files files
 section database nss_database /etc/corosync/qdevice/net/nssdb
 section means means

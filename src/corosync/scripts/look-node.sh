@@ -22,6 +22,7 @@ if [ "$device_code" = 3 ] || [ "$device_code" = 127 ]; then
 elif ! grep -q '^State:.*Connected$' "$out"; then
   section obstacle obstacle_to_connection
 fi
+if has_wait_to_report; then section wait device_wait; fi
 section hold device_hold
 section ownAddresses hostname -I
 if has_pve_cluster; then section pveStopped pve_cluster_is_stopped; fi

@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154
 # Gives the last node of a cluster quorum, without the service and without the arbiter. It is installed as /usr/local/sbin/umpire-alone.
 # corosync never expects fewer votes than those of the node and its device, so `pvecm expected 1` has no effect until the device has none.
 # Only the running corosync is changed. docs/how-to/run-alone.md is the page for users, and docs/explanation/last-node.md explains the
@@ -17,8 +17,6 @@ unit=corosync-qdevice.service
 marker=/run/umpire-alone
 # Exists while the device is set up for a reservation. It contains the configured algorithm and tie-breaker.
 settings=/run/umpire-alone.settings
-# Exists while the device is off because another node runs alone. It has the same content as the marker.
-waiting=/run/umpire-alone.waiting
 # qnetd admits only devices with the same tie-breaker as those that it has. No node has this id.
 reserved=4294967295
 
@@ -34,11 +32,6 @@ confirm() {
 }
 
 log() { logger -t umpire-alone "$1" 2>/dev/null; }
-
-lock() {
-  exec 8>>/run/umpire-alone.lock
-  flock 8
-}
 
 # A daemon that hangs blocks its tools forever.
 cmap() { timeout -s KILL 5 corosync-cmapctl "$@" 2>/dev/null; }
@@ -72,8 +65,16 @@ membership() {
   echo "$(corosync_run) $joins"
 }
 
-other_nodes() {
-  values 'nodelist.node.[0-9]*.name' | grep -vxF "$(values "nodelist.node.$(values nodelist.local_node_pos).name")" | paste -sd ' ' -
+# Argument: a position in the nodelist.
+is_missing() {
+  [ "$1" != "$(values nodelist.local_node_pos)" ] &&
+    [ "$(values "runtime.members.$(values "nodelist.node.$1.nodeid").status")" != joined ]
+}
+
+missing_nodes() {
+  for at in $(seq 0 $(($(listed_nodes) - 1))); do
+    if is_missing "$at"; then values "nodelist.node.$at.name"; fi
+  done | paste -sd ' ' -
 }
 
 # Whether the nodes that have joined reach the configured quorum without a vote from the arbiter.
@@ -100,9 +101,9 @@ arbiter_prefers_another() {
 }
 
 # Whether qnetd has refused the device because a node with another tie-breaker is connected. The device tries every 5 seconds at the
-# latest. Argument: how many seconds ago
+# latest. Any account can log under its name, but not as its unit. Argument: how many seconds ago
 was_refused() {
-  timeout -s KILL 3 journalctl -q -b -o cat -t corosync-qdevice --since "-$(($1 + 6))s" --until "-$1s" |
+  timeout -s KILL 3 journalctl -q -b -o cat -u "$unit" --since "-$(($1 + 6))s" --until "-$1s" |
     grep -q 'tie-breaker differs'
 }
 
@@ -203,19 +204,17 @@ rejoin() {
   start_device
 }
 
-stop_waiting() {
-  rm -f "$waiting"
+# A device that has waited has not asked the arbiter. Its vote may be enough, or it may know that another node runs.
+ask_arbiter() {
+  echo 'Asking the arbiter first.'
+  end_wait
   start_device
+  await 8 is_quorate
 }
 
 begin() {
-  if [ -e "$waiting" ]; then
-    echo 'Another node was running alone. Asking the arbiter whether it still does.'
-    require_corosync
-    stop_waiting
-    sleep 6
-  fi
-  require_last_node
+  require_corosync
+  if device_waits && ! is_quorate; then describe_wait && echo; else require_last_node; fi
   cat <<WARNING
 This gives $(uname -n) quorum on its own, so that it can run guests and services.
 
@@ -223,11 +222,12 @@ DANGER: if another node is running, or starts while it cannot reach this one,
 both may run the same guests and destroy their data. A node that does not
 answer may still be running. Check its power, or unplug it.
 
-Other nodes: $(other_nodes)
+Other nodes: $(missing_nodes)
 
 WARNING
   confirm 'Are they all switched off, and will they stay off until the network between the nodes works?'
-  lock
+  lock_device
+  if device_waits && ask_arbiter; then echo 'This node has quorum, with the vote of the arbiter.' && return; fi
   require_last_node
   membership >"$marker"
   [ -e "$marker" ] || refuse "$marker cannot be written. Nothing was changed."
@@ -255,7 +255,7 @@ With HA, a node that has no quorum for a minute reboots.
 WARNING
     confirm 'Stop running alone?'
   fi
-  lock
+  lock_device
   require_corosync
   rejoin
   await 15 is_quorate || refuse 'This node no longer runs alone, and has no quorum. To get it back, run umpire-alone.'
@@ -301,21 +301,26 @@ check_lone_node() {
   fi
 }
 
+# Neither a restart nor another node that waits shows what has become of the lone node. `A,V` is the vote of any member.
+has_rejoined() { is_quorate || [ "$(joined_nodes)" = "$(listed_nodes)" ] || printf '%s\n' "$view" | grep -q ' A,V,'; }
+
 # qnetd forgets a reservation when its connection breaks, and would then vote for this node. So a node that has met one keeps its device
-# off until it has seen another node. qnetd may take 16 seconds to drop a dead connection, which is no reservation.
+# off until it has rejoined the cluster. qnetd may take 16 seconds to drop a dead connection, which is no reservation.
 check_other_node() {
-  if [ -e "$waiting" ] && [ "$(membership)" != "$(cat "$waiting")" ]; then
-    stop_waiting
+  if [ -e "$waiting" ] && has_rejoined; then
+    rm -f "$stored_waiting" "$waiting"
+    start_device
   elif ! is_quorate && systemctl -q is-active "$unit" && was_refused 0 && was_refused 18; then
-    log 'Another node runs alone. The quorum device stays off until this node has joined it.'
-    membership >"$waiting"
+    : >"$waiting"
     stop_device
+    store_note "$stored_waiting" ''
+    announce_wait
   fi
 }
 
 # For umpire-supervisor.
 check() {
-  lock
+  lock_device
   read_corosync || return 0
   if [ -e "$marker" ]; then check_lone_node; else check_other_node; fi
 }

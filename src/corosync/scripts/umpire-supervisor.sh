@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC3013 # -ef is not POSIX, but in each shell that Debian has as sh
+# shellcheck shell=sh disable=SC2154,SC3013 # -ef is not POSIX, but in each shell that Debian has as sh
 # Keeps the vote of this node without Umpire and without a person. It starts corosync-qdevice after each start of corosync and after
 # an upgrade, and stores the address of the arbiter's name, so that the device needs no name server. systemd calls it.
 PATH=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin
@@ -11,6 +11,9 @@ up_to_date=
 
 configured() { timeout -s KILL 2 corosync-cmapctl -g "quorum.device.$1" 2>/dev/null; }
 corosync_run() { systemctl show -p InvocationID --value corosync.service; }
+has_job() { [ -n "$(systemctl show -p Job --value "$1")" ]; }
+
+is_switched_off() { case $(systemctl is-enabled "$unit" 2>/dev/null) in disabled | masked* | not-found) ;; *) return 1 ;; esac }
 
 # Debian's package stops the device before an upgrade, and does not start it again.
 is_upgrading() {
@@ -20,6 +23,12 @@ is_upgrading() {
   grep -q "WRITE .*:$(stat -c %i /var/lib/dpkg/lock-frontend) " /proc/locks
 }
 
+start_unit() {
+  systemctl reset-failed "$unit" 2>/dev/null
+  # The device requires corosync, so a plain start would cancel a stop of corosync that has just begun.
+  systemctl start --no-block --job-mode=ignore-requirements "$unit"
+}
+
 # Starts the device as a boot would, once for each run of corosync. So a device that is disabled or held stays off, and so does one that
 # a person stops afterwards.
 start_device() {
@@ -27,9 +36,7 @@ start_device() {
   while is_upgrading; do sleep 1; done
   corosync_run >"$runtime/started"
   [ "$(systemctl is-enabled "$unit" 2>/dev/null)" = enabled ] && configured model >/dev/null || return 0
-  systemctl reset-failed "$unit" 2>/dev/null
-  # The device requires corosync, so a plain start would cancel a stop of corosync that has just begun.
-  systemctl start --no-block --job-mode=ignore-requirements "$unit"
+  start_unit
 }
 
 # Writes standard input to a file of the runtime directory. The device has it mounted, so it must remain the same file.
@@ -113,11 +120,9 @@ check_while_alone() {
 # A node without quorum may be cut off from one that runs alone.
 check_for_lone_node() {
   status=
-  [ -e /run/umpire-alone.waiting ] || status=$(quorum_status)
-  if [ -e /run/umpire-alone.waiting ] || printf '%s\n' "$status" | grep -q '^Quorate: *No'; then umpire-alone check; fi
+  [ -e "$waiting" ] || status=$(quorum_status)
+  if [ -e "$waiting" ] || printf '%s\n' "$status" | grep -q '^Quorate: *No'; then umpire-alone check; fi
 }
-
-corosync_has_job() { [ -n "$(systemctl show -p Job --value corosync.service)" ]; }
 
 # A corosync with an outdated file joins and exits. A restart of the device would start it again, every few seconds, and each time can
 # make corosync hang on the other nodes. After a crash, that restart is welcome. The device notices an exit before it is complete.
@@ -125,7 +130,7 @@ corosync_has_job() { [ -n "$(systemctl show -p Job --value corosync.service)" ];
 cancel_restart_if_corosync_exited() {
   for _ in 1 2 3 4 5 6 7 8 9 10; do
     case $(systemctl show -p ExecMainCode,ExecMainStatus --value corosync.service | paste -sd ' ' -) in
-    '1 0') corosync_has_job || { systemctl stop --no-block "$unit" && return; } ;;
+    '1 0') has_job corosync.service || { systemctl stop --no-block "$unit" && return; } ;;
     '0 0') quorum_status | grep -q '^Expected votes:' && return ;;
     *) return ;;
     esac
@@ -134,9 +139,10 @@ cancel_restart_if_corosync_exited() {
 }
 
 # With wait_for_all, a node that joins one that runs alone takes over that its device has no votes. Its own device then fails until
-# systemd gives up, before the votes are restored.
+# systemd gives up, before the votes are restored. Any account can log under its name, and journald may not learn the unit of a process
+# that exits at once.
 retry_device_without_votes() {
-  systemctl -q is-failed "$unit" && journalctl -q -b -o cat -t corosync-qdevice -n 3 | grep -q 'has 0 votes' || return 0
+  systemctl -q is-failed "$unit" && journalctl -q -b -o cat -n 3 -t corosync-qdevice _UID=0 | grep -q 'has 0 votes' || return 0
   rm -f "$runtime/started"
   start_device
 }
@@ -155,7 +161,7 @@ list_sockets() {
 # A device closes its socket when it loses the arbiter, and opens a new one for each attempt. As long as it has the same sockets, it has
 # therefore neither failed nor been refused by qnetd.
 is_still_connected() {
-  [ -n "$connection" ] && [ ! -e /run/umpire-alone ] && [ ! -e /run/umpire-alone.waiting ] || return
+  [ -n "$connection" ] && [ ! -e /run/umpire-alone ] && [ ! -e "$waiting" ] || return
   list_sockets
   [ "$sockets" = "$connection" ]
 }
@@ -170,11 +176,19 @@ note_connection() {
   if is_connected; then connection=$sockets; fi
 }
 
+# Whether a VPN is ordered after the guests, or after the whole boot. Stopping it after them too would be a cycle, which systemd resolves
+# by skipping the stop of any unit in it, perhaps that of the guests.
+vpn_order_is_cyclic() {
+  earlier=$(systemctl show -p After --value umpire-vpn-order.service | tr ' ' '\n')
+  systemctl list-dependencies --before --all --plain umpire-vpn-order.service | tr -d ' ' | grep -qxF "$earlier"
+}
+
 supervise() {
   check_while_alone &
-  start_device
+  if [ -e "$booted" ]; then start_device; else wait_after_boot & fi
   round=0 connection=''
   while sleep 5; do
+    note_members
     if ! is_still_connected; then
       check_for_lone_node
       retry_device_without_votes
@@ -192,6 +206,9 @@ supervise() {
 [ -d "$runtime" ] || mkdir -p "$runtime"
 case ${1:-} in
 supervise) supervise ;;
+before-supervising) begin_wait ;;
+before-ha) hold_ha ;;
+can-order-vpns) ! vpn_order_is_cyclic ;;
 # The vote of a device that was replaced lasts for five seconds.
 before-start) follow_configured_name 2 ;;
 after-stop)
@@ -203,9 +220,10 @@ after-stop)
   ;;
 # The installation leaves a device as it is, running or not.
 after-install)
+  : >"$booted"
   corosync_run >"$runtime/started"
   follow_configured_name 15
   [ ! -e "$runtime/name" ] || { find_device; mount_hosts; }
   ;;
-*) echo 'usage: umpire-supervisor supervise | before-start | after-stop | after-install' >&2 && exit 64 ;;
+*) echo 'umpire-supervisor is run by systemd. See "systemctl cat umpire-supervisor".' >&2 && exit 64 ;;
 esac

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { UMPIRE_ALONE, UMPIRE_SUPERVISOR } from '../../../../src/corosync/node-support.ts';
 import * as scripts from '../../../../src/corosync/scripts.ts';
 import type { ToolOutput } from '../../../../src/kernel/tool-output.ts';
 import { AGENT_TABLES } from './refusals/agent.ts';
@@ -122,7 +123,7 @@ for (const table of TABLES)
     }
   });
 
-const { SCRIPTS, RESTORE, REARM_HA, UMPIRE_DEVICE, UMPIRE_ALONE, UMPIRE_SUPERVISOR, AGENT } = scripts;
+const { SCRIPTS, RESTORE, REARM_HA, UMPIRE_DEVICE, AGENT } = scripts;
 const ONLY_READS =
   /^(await-config|config-state|discover-cluster|gather-.*|history-mark|look-.*|prove-membership|try-(certificate|port)|watch-port)\.sh$/;
 const CHANGING = Object.values(SCRIPTS).filter(({ name }) => !ONLY_READS.test(name));

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { describe, expect, it } from 'vitest';
-import { UMPIRE_SUPERVISOR } from '../../../../src/corosync/scripts.ts';
+import { UMPIRE_SUPERVISOR } from '../../../../src/corosync/node-support.ts';
 import { changeCorosync, runCorosync } from './sandbox/corosync.ts';
 import { Sandbox, STATE } from './sandbox/sandbox.ts';
 
@@ -128,6 +128,6 @@ describe('the supervisor reacts in the next round', () => {
 
   it('without waiting for a device that dials an address and has no vote', async () => {
     const [, , ...rest] = await roundsOf({ dials: '192.0.2.2', later: `${DISCONNECT}\n${stranded}` });
-    expect(rest).toEqual(rest.map(() => 'corosync-quorumtool umpire-alone systemctl '));
+    expect(rest).toEqual(rest.map(() => 'corosync-quorumtool corosync-quorumtool umpire-alone systemctl '));
   });
 });

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { SUPPORT_FILES } from '../../../../src/corosync/node-support.ts';
-import { SCRIPTS, UMPIRE_ALONE, UMPIRE_SUPERVISOR } from '../../../../src/corosync/scripts.ts';
+import { SUPPORT_FILES, UMPIRE_ALONE, UMPIRE_SUPERVISOR } from '../../../../src/corosync/node-support.ts';
+import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
+import { change } from './refusals/table.ts';
 import { runCorosync } from './sandbox/corosync.ts';
 import { Sandbox, STATE } from './sandbox/sandbox.ts';
 
 const DEVICE = 'corosync-qdevice.service';
 const KEYS = ['quorum.device.model (str) = net', 'quorum.device.votes (u32) = 1'];
+
+const unitsIn = (text: string, key: string) => new RegExp(`^${key}=(.*)`, 'm').exec(text)?.[1]?.split(' ') ?? [];
 
 const node = (away: number): Sandbox => {
   const host = new Sandbox();
@@ -91,12 +94,33 @@ describe('the files of a device that dials a name', () => {
 
 it('a shutdown stops the device after the guests and HA, and a boot does not wait for it (invariant 42)', () => {
   const { PAYLOAD_STOP_ORDER: order, PAYLOAD_DROP_IN: device, PAYLOAD_UNIT: supervisor } = SUPPORT_FILES;
-  const unitsIn = (text: string, key: string) => new RegExp(`^${key}=(.*)`, 'm').exec(text)?.[1]?.split(' ') ?? [];
   const users = ['pve-guests', 'pve-ha-lrm', 'pve-ha-crm', 'pacemaker'].map((name) => `${name}.service`);
   expect(unitsIn(order, 'Before')).toEqual(expect.arrayContaining(users));
   expect(unitsIn(order, 'After')).toContain(DEVICE);
   expect(unitsIn(device, 'ExecStartPost')).toContain('umpire-stop-order.service');
-  expect([unitsIn(order, 'WantedBy'), unitsIn(device, 'Before'), unitsIn(supervisor, 'Before')].flat()).toEqual([]);
+  expect([unitsIn(order, 'WantedBy'), unitsIn(device, 'Before')].flat()).toEqual([]);
+  expect(unitsIn(supervisor, 'Before')).toEqual([DEVICE]);
+});
+
+it('a shutdown stops VPNs after the guests and HA, and a boot does not wait for them (invariant 42)', async () => {
+  const { PAYLOAD_VPN_ORDER: order, PAYLOAD_STOP_ORDER: ofDevice, PAYLOAD_DROP_IN: device } = SUPPORT_FILES;
+  const vpns = ['tailscaled', 'netbird', 'zerotier-one', 'strongswan', 'strongswan-starter'];
+  expect(unitsIn(order, 'After')).toEqual(expect.arrayContaining(vpns.map((name) => `${name}.service`)));
+  expect([unitsIn(order, 'Before'), unitsIn(order, 'WantedBy')]).toEqual([unitsIn(ofDevice, 'Before'), []]);
+  expect(device).toContain('--job-mode=ignore-dependencies umpire-vpn-order.service');
+  using host = node(0);
+  await change(SCRIPTS.installSupport, [], SUPPORT_FILES)(host);
+  for (const name of ['wg-quick', 'openvpn', 'openvpn-client', 'openvpn-server']) {
+    const dropIn = host.read(`/etc/systemd/system/${name}@.service.d/umpire-vpn-order.conf`);
+    expect(unitsIn(dropIn ?? '', 'Before')).toEqual(['umpire-vpn-order.service']);
+  }
+});
+
+it('systemd does not start a device that waits (invariant 47)', () => {
+  const { PAYLOAD_DROP_IN: device, PAYLOAD_UNIT: supervisor, PAYLOAD_HA_WAIT: ha } = SUPPORT_FILES;
+  expect(device).toMatch(/^ExecCondition=.*! -e \/run\/umpire-alone.booting -a ! -e \/run\/umpire-alone.waiting$/m);
+  expect(unitsIn(supervisor, 'ExecStartPre')).toContain('before-supervising');
+  expect([unitsIn(ha, 'Before'), unitsIn(ha, 'WantedBy')].flat()).toEqual(['pve-ha-crm.service', 'pve-ha-crm.service']);
 });
 
 it('no unit of the vote depends on the tunnel or the agent, which need the service (invariant 30)', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { UMPIRE_ALONE } from '../../../../src/corosync/scripts.ts';
+import { UMPIRE_ALONE } from '../../../../src/corosync/node-support.ts';
 import { all, command, corosync, nothing, on, prints, type Step } from './refusals/table.ts';
 import { runCorosync, type RunningCorosync } from './sandbox/corosync.ts';
 import { Sandbox, STATE } from './sandbox/sandbox.ts';
@@ -147,6 +147,20 @@ describe('a node without quorum that qnetd refuses (invariant 39)', () => {
       false,
       true,
     ]);
+  });
+
+  it('keeps it off although corosync restarts, or another node joins that has no vote either', async () => {
+    const restarted = prints('systemctl', 'show -p InvocationID *', 'another');
+    const withAnother = corosync(cluster(4, 2, 2));
+    expect(await runsAfter(refused, all(prints('journalctl', '*', ''), restarted), withAnother)).toEqual([
+      false,
+      false,
+      false,
+    ]);
+  });
+
+  it('does not believe what another account has logged under the name of the device', async () => {
+    expect(await runsAfter(all(refused, prints('journalctl', `*-u ${DEVICE}*`, '')))).toEqual([true]);
   });
 
   it('keeps trying while that may be due to a dead connection', async () => {

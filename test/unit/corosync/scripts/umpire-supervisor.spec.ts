@@ -1,6 +1,6 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { UMPIRE_SUPERVISOR } from '../../../../src/corosync/scripts.ts';
+import { UMPIRE_SUPERVISOR } from '../../../../src/corosync/node-support.ts';
 import { ScriptHost } from './change-script.ts';
 
 const OWN_HOSTS = '127.0.0.1 localhost\n';

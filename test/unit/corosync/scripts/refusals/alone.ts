@@ -1,4 +1,4 @@
-import { UMPIRE_ALONE } from '../../../../../src/corosync/scripts.ts';
+import { UMPIRE_ALONE } from '../../../../../src/corosync/node-support.ts';
 import { STATE } from '../sandbox/sandbox.ts';
 import {
   active,
@@ -93,6 +93,7 @@ export const ALONE_TABLES: readonly Table[] = [
       ['the arbiter votes for another node', ends(70, 'to another node'), deviceShows('Connected', 'Yes')],
       ['the person does not answer yes', ends(70, 'Nothing was changed'), nothing, { run: alone([], 'y') }],
       ['the node gets quorum during the question', ends(70, 'has quorum'), on('flock', '*', GAIN_QUORUM)],
+      ['corosync stops during the question', NO_COROSYNC, on('flock', '*', `: >${STATE}/units/corosync.service`)],
       ['the marker cannot be written', ends(70, 'cannot be written'), link(MARKER, '/run/missing/file')],
       [
         'corosync rejects one expected vote',

@@ -1,5 +1,5 @@
-import { SUPPORT_FILES } from '../../../../../src/corosync/node-support.ts';
-import { SCRIPTS, UMPIRE_SUPERVISOR } from '../../../../../src/corosync/scripts.ts';
+import { SUPPORT_FILES, UMPIRE_SUPERVISOR } from '../../../../../src/corosync/node-support.ts';
+import { SCRIPTS } from '../../../../../src/corosync/scripts.ts';
 import { UPTIME } from '../sandbox/sandbox.ts';
 import {
   active,
@@ -46,6 +46,11 @@ const SUPPORT = [
   SUPERVISOR,
   `${UNITS}/umpire-supervisor.service`,
   `${UNITS}/umpire-stop-order.service`,
+  `${UNITS}/umpire-ha-wait.service`,
+  `${UNITS}/umpire-vpn-order.service`,
+  ...['wg-quick', 'openvpn', 'openvpn-client', 'openvpn-server', 'netbird'].map(
+    (vpn) => `${UNITS}/${vpn}@.service.d/umpire-vpn-order.conf`,
+  ),
   `${UNITS}/${DEVICE}.d/umpire-supervisor.conf`,
 ];
 
@@ -143,6 +148,8 @@ export const DEVICE_TABLES: readonly Table[] = [
       ['the device is held', 'device_start_refused', file('/etc/corosync/qdevice/umpire-hold', '1\n')],
       ['a hand-over names its qnetd', 'device_start_refused', file('/etc/corosync/qdevice/umpire-side', 'b 1 on\n')],
       ['the node runs alone', 'device_start_refused', file('/run/umpire-alone', '1\n')],
+      ['the node waits after its boot', 'device_start_refused', file('/run/umpire-alone.booting', 'nodes 3\n')],
+      ['another node was running alone', 'device_start_refused', file('/run/umpire-alone.waiting')],
       ['corosync is stopped', 'device_start_refused', stopped('corosync.service')],
       ['corosync names another host', 'device_start_refused', asking('other')],
       ['corosync names another port', 'device_start_refused', asking('arbiter', 'quorum.device.net.port (str) = 5410')],
@@ -186,11 +193,25 @@ export const DEVICE_TABLES: readonly Table[] = [
       ...unwritable('support_not_installed', SUPPORT),
       ['the supervisor would not start with corosync', 'support_not_installed', fails('ln'), { after: SUPPORT }],
       [
-        'the supervisor does not start',
+        'HA would not wait',
         'support_not_installed',
-        fails('systemctl', 'start *'),
+        fails('ln', '*ha-wait*'),
         { after: [...SUPPORT, '*umpire-supervisor*'] },
       ],
+      ...['umpire-vpn-order', 'umpire-supervisor'].map((unit): Case => [
+        `${unit} does not start`,
+        'support_not_installed',
+        fails('systemctl', `start * ${unit}*`),
+        {
+          after: [
+            ...SUPPORT,
+            '*umpire-supervisor*',
+            '*umpire-ha-wait*',
+            '*umpire-vpn-order*',
+            '/run/umpire-alone.booted',
+          ],
+        },
+      ]),
     ],
   },
   {
@@ -198,6 +219,8 @@ export const DEVICE_TABLES: readonly Table[] = [
     given: corosync(),
     run: command(UMPIRE_SUPERVISOR, ['after-install']),
     does: ['/run/umpire-supervisor/started'],
-    cases: [['the command is unknown', ends(64, 'usage'), nothing, { run: command(UMPIRE_SUPERVISOR, ['start']) }]],
+    cases: [
+      ['the command is unknown', ends(64, 'run by systemd'), nothing, { run: command(UMPIRE_SUPERVISOR, ['start']) }],
+    ],
   },
 ];

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { REARM_HA, RESTORE, SCRIPTS, UMPIRE_ALONE, UMPIRE_DEVICE } from '../../../../../src/corosync/scripts.ts';
+import { REARM_HA, RESTORE, SCRIPTS, UMPIRE_DEVICE } from '../../../../../src/corosync/scripts.ts';
+import { UMPIRE_ALONE } from '../../../../../src/corosync/node-support.ts';
 import { runCorosync } from './corosync.ts';
 import { Sandbox } from './sandbox.ts';
 
