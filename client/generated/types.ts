@@ -2756,7 +2756,10 @@ export type StartDeviceJob = {
     kind: 'start-device';
     clusterId: string;
     options?: {
-        [key: string]: never;
+        /**
+         * A person has seen that the missing nodes are switched off. This ends the wait of a node that has booted without them, or has met one that ran alone.
+         */
+        otherNodesAreOff?: boolean;
     };
     /**
      * Answer with the plan (200), and change nothing.
@@ -4464,7 +4467,7 @@ export type Diagnosis = {
     /**
      * A finer reason for the cause, if Umpire knows one.
      */
-    reason: 'device_not_installed' | 'named_by_finding' | 'packages_changing' | 'redirect_missing' | 'renumbered' | 'windows_forbidden' | null;
+    reason: 'device_not_installed' | 'lone_node_silent' | 'may_be_outdated' | 'named_by_finding' | 'packages_changing' | 'redirect_missing' | 'renumbered' | 'waits_for_arbiter' | 'waits_for_lone_node' | 'waits_for_nodes' | 'windows_forbidden' | null;
     /**
      * The names of the hosts at fault; empty if no single host is.
      */

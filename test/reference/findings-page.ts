@@ -49,6 +49,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   VOTE_NODES: { title: 'Vote states: a node and its device' },
   FORCED_VOTES: { title: 'Vote states: votes that a person has overridden' },
   DEVICE_START: { title: 'Starting a stopped device' },
+  DEVICE_WAIT: { title: 'A device that waits for other nodes' },
   LINES: { title: 'Connections to the arbiter' },
   RESTARTS: { title: 'Stopping qnetd', intro: 'See [the manual](../how-to/arbiters.md#restart-it).' },
   TOOLS: {

@@ -1,6 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
-import { hasProbablyStopped, hasStopped } from '../../votes/rules/split-brain.ts';
+import { hasProbablyStopped, hasSilentLoneNode, hasStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
@@ -55,7 +55,9 @@ const lossDelay = ({ wasUnknown, findings }: JudgedVote): number | undefined => 
 };
 
 const lossSummary = (vote: JudgedVote): string =>
-  `Cluster ${vote.clusterName} has ${hasProbablyStopped(vote) ? 'probably ' : ''}lost its quorum.`;
+  hasSilentLoneNode(vote)
+    ? `Cluster ${vote.clusterName} has no quorum, unless a silent node still runs alone.`
+    : `Cluster ${vote.clusterName} has ${hasProbablyStopped(vote) ? 'probably ' : ''}lost its quorum.`;
 
 /** A cluster whose state got worse or unknown is still at risk. */
 const riskVerdict = ({ state }: JudgedVote): SymptomVerdict =>

@@ -43,6 +43,12 @@ const offboard = async (session: Session, name: string, flags: OffboardFlags) =>
   return runJob(session, fullName(cluster), offboarding(cluster, flags), flags);
 };
 
+const startDevice = async (session: Session, name: string, flags: JobFlags & { otherNodesAreOff?: boolean }) => {
+  const cluster = await find(session, name, 'cluster');
+  const options = { otherNodesAreOff: flags.otherNodesAreOff };
+  return runJob(session, fullName(cluster), { kind: 'start-device', clusterId: cluster.id, options }, flags);
+};
+
 const move = async (session: Session, name: string, flags: JobFlags & { to: string }) => {
   const cluster = await find(session, name, 'cluster');
   const { to } = flags;
@@ -85,9 +91,12 @@ export const addClusterJobs = (program: Command): void => {
   jobCommand(program, 'verify <cluster>', 'check a vote on the nodes and on the arbiter').action(
     simpleJob('verify', 'cluster'),
   );
-  jobCommand(program, 'start-device <cluster>', 'start corosync-qdevice on the nodes where it has stopped').action(
-    simpleJob('start-device', 'cluster'),
-  );
+  jobCommand(program, 'start-device <cluster>', 'start corosync-qdevice on the nodes where it has stopped')
+    .option(
+      '--other-nodes-are-off',
+      'somebody has seen that the missing nodes are switched off, so end the wait for them',
+    )
+    .action(action(startDevice));
   jobCommand(program, 'move <cluster>', 'let another qnetd cast the vote')
     .option('--to <where>', 'another arbiter, or "own" or "shared" on the same one', 'own')
     .action(action(move));

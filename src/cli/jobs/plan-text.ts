@@ -46,6 +46,10 @@ export const STEP_COLUMNS = {
   undo: ({ undo, lasting }: PlannedStep) => (lasting ? 'cannot be undone' : undo),
 };
 
+/** It is the same for every cluster, so one plan among many need not repeat it. */
+export const bootWaitOf = ({ findings }: Plan): string | undefined =>
+  findings.find(({ code }) => code === 'nodes_wait_at_boot')?.message;
+
 /** Each step with its undo, and the change of corosync.conf. */
 export const planDetails = ({ steps, changes }: Plan): string =>
   [steps.length > 0 && table(distinct(steps), STEP_COLUMNS), ...changes.map(({ diff }) => diff.trimEnd())]

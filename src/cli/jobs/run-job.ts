@@ -17,7 +17,7 @@ import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { jobName, resultOf } from './job-name.ts';
 import { askQuestions, type Alternative } from './plan-questions.ts';
-import { planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
+import { bootWaitOf, planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
 
 export interface JobFlags {
   readonly plan?: boolean;
@@ -43,7 +43,7 @@ const targetOf = ({ clusterName, customerName, arbiterName }: JobSummary) =>
   clusterName ? { name: clusterName, customerName } : { name: arbiterName ?? '' };
 
 export const showPlan = ({ terminal }: Session, name: string, plan: Plan): ExitCode => {
-  const text = [planSummary(name, plan), planDetails(plan)].filter(Boolean).join('\n\n');
+  const text = [planSummary(name, plan), bootWaitOf(plan), planDetails(plan)].filter(Boolean).join('\n\n');
   terminal.show({ json: plan, rows: plan.steps, columns: STEP_COLUMNS, text });
   return plan.allowed ? EXIT.yes : EXIT.no;
 };

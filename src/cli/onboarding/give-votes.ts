@@ -4,7 +4,7 @@ import { failureText } from '../failure.ts';
 import { EXIT, Stop, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import type { Trust } from '../hosts/trust.ts';
 import { askQuestions } from '../jobs/plan-questions.ts';
-import { effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
+import { bootWaitOf, effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
 import { exitCodeOfJob, followInWindow, followJob, outcomeOf, showPlan, type JobFlags } from '../jobs/run-job.ts';
 import { neededWindow, planInWindow } from '../permits/offer-window.ts';
 import { ensureRoutineSigned } from '../permits/sign-routine.ts';
@@ -71,6 +71,8 @@ export class GiveVotes {
     if (allowed.length === 0) return { exitCode: worstOf(this.failures), results: planned.map(({ plan }) => plan) };
 
     if (overview) session.terminal.say(overview(allowed.map(({ cluster }) => cluster)));
+    const bootWait = allowed.map(({ plan }) => bootWaitOf(plan)).find(Boolean);
+    if (bootWait) session.terminal.say(bootWait);
     const toClose = flags.firewall ? withoutFirewall(session, ready) : [];
     if (toClose.length > 0)
       session.terminal.say(

@@ -15,8 +15,11 @@ interface Seen {
 
 const UNREAD = { why: 'the state of the support files could not be read' };
 
-/** The digests of the support files of earlier releases: 1.1.0. Those before it had none. */
-const RELEASED_DIGESTS: readonly string[] = ['d241e9178001874f3b52100708128e042c359601ca9b33cd0db562a7810f2efe'];
+/** The digests of the support files of earlier versions: 1.1.0, and the last one without the wait after a boot. Those before had none. */
+const RELEASED_DIGESTS: readonly string[] = [
+  'd241e9178001874f3b52100708128e042c359601ca9b33cd0db562a7810f2efe',
+  '49986394e083e0435a4fa4c72395000de298a2469f4c83c27450cb52d99fe99f',
+];
 
 /** What `dueAfter` needs. @param mayBeOlder whether an earlier version of Umpire may have left the node like this */
 const filesOf = ({ digest }: SupportState, mayBeOlder = digest === null): CheckEvidence => ({

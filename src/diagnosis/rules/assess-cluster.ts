@@ -1,5 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
-import { hasProbablyStopped } from '../../votes/rules/split-brain.ts';
+import { hasProbablyStopped, hasSilentLoneNode } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import { unseenHosts } from './access-causes.ts';
 import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
@@ -28,14 +28,18 @@ import {
 } from './node-causes.ts';
 import { renumberedNodes } from './renumbered-nodes.ts';
 import { uninvitedNodes } from './tunnel-causes.ts';
+import { outdatedNodes, silentLoneNode, waitingDevices } from './wait-causes.ts';
 
 /** What costs votes comes before what only hides them. */
 const RULES: readonly CauseRule[] = [
   forcedVotes,
+  silentLoneNode,
   renumberedNodes,
   uninvitedNodes,
   fullDisks,
   absentNodes,
+  waitingDevices,
+  outdatedNodes,
   frozenGuests,
   stoppedDevices,
   failedArbiter,
@@ -82,6 +86,7 @@ const meaningOf = (facts: ClusterFacts, first: Cause): Meaning => {
   if (has(facts, 'two_quorate_partitions')) return 'runs_twice';
   if (has(facts, 'nodes_on_two_qnetds')) return 'may_run_twice';
   if (state === 'lost') return 'stopped';
+  if (hasSilentLoneNode(facts.vote)) return 'may_run_alone';
   if (hasProbablyStopped(facts.vote)) return 'probably_stopped';
   if (state === 'unknown') return meaningOfUnknown(facts, first);
   if (first.code === 'other_qnetd') return 'voted_elsewhere';

@@ -23,6 +23,7 @@ import {
   type KnownNode,
 } from './cluster-facts.ts';
 import { withoutFormerNodes } from './refusals.ts';
+import { nodesThatWait, silentLoneNodes } from './wait-causes.ts';
 
 const listIn = ({ params }: Finding, name: string): string[] => [params[name] ?? []].flat().map(String);
 
@@ -122,7 +123,7 @@ export const absentNodes: CauseRule = (known) => {
   // Its gate has answered, so it is not down. Why it has left is not known.
   const running = [...withoutCorosync, ...cutOff, ...hung, ...unreachableBecause(facts, isGateFailure)];
   return [
-    ...ofNodes(facts, 'node_down', without(lostNodes(facts), running)),
+    ...ofNodes(facts, 'node_down', without(lostNodes(facts), [...running, ...silentLoneNodes(facts)])),
     ...withCommand(
       facts,
       'corosync_hung',
@@ -170,7 +171,7 @@ export const stoppedDevices: CauseRule = (facts) => {
     nodesBehind(facts, 'device_not_installed'),
     nodesWith(facts, 'corosync_down', 'device_not_configured', 'device_held', 'device_in_hand_over'),
   );
-  const stopped = without(nodesWith(facts, 'qdevice_down'), [...upgrading, ...bare]);
+  const stopped = without(nodesWith(facts, 'qdevice_down'), [...upgrading, ...bare, ...nodesThatWait(facts)]);
   // A device that has just started answers, but is not alive until it has a vote, or its first attempt to connect has failed.
   // One that waits for a name server does not answer, but killing it would not help.
   const unanswered = without(nodesWith(facts, 'qdevice_unreadable'), [

@@ -90,6 +90,7 @@ export const blockerOf = (job: ApiRequest['body'], findings: readonly Finding[])
   // Such a node is brought back first, whatever else is wrong.
   if (kind === 'reconcile' && hasParam('reason', 'config_outdated')) return null;
   if (kind in REFUSALS && hasParam('obstacle', 'package_manager_running')) return 'packages';
+  if (kind === 'start-device' && findings.some(({ params }) => 'waitsFor' in params)) return 'nodes';
   const relevant = kind === 'reconcile' ? afterSearch(findings, job) : findings;
   const isShown = (codes: readonly string[]): boolean =>
     relevant.some(({ code, severity }) => severity !== 'info' && codes.includes(code));

@@ -16,6 +16,7 @@ import { DEPARTURE } from './departure.ts';
 import { FAILOVER } from './failover.ts';
 import { STANDBY_COPY } from './standby-copy.ts';
 import { DEVICE_START } from './device-start.ts';
+import { DEVICE_WAIT } from './device-wait.ts';
 import { FORCED_VOTES } from './forced-votes.ts';
 import { GUESTS } from './guests.ts';
 import { HOSTS } from './hosts.ts';
@@ -74,6 +75,7 @@ export const SUBJECTS = {
   VOTE_NODES,
   FORCED_VOTES,
   DEVICE_START,
+  DEVICE_WAIT,
   LINES,
   RESTARTS,
   TOOLS,

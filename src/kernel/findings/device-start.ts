@@ -1,6 +1,7 @@
 import { capitalised } from '../capitalised.ts';
 import { onCluster, onNode, reconcile, type Circumstances } from './actions.ts';
 import type { Declarations } from './declaration.ts';
+import { describeWait, HOW_TO_END_WAIT, type DeviceWait } from './device-wait.ts';
 import { messageByReason, quoteScript } from './sentences.ts';
 
 const SPLIT_BRAIN = 'Two qnetds could each give their vote to one half of the cluster.';
@@ -9,7 +10,7 @@ const RECONCILE = 'Run "umpire reconcile" when all nodes are online.';
 /** For a node that no job can reach. The device may have been disabled too. */
 export const START_DEVICE_AS_ROOT = 'systemctl enable --now corosync-qdevice';
 
-export interface StoppedDevice {
+export interface StoppedDevice extends Partial<DeviceWait> {
   readonly reason?: string;
   /** Another tool has set the device up, so no job starts it. */
   readonly isForeign?: boolean;
@@ -19,7 +20,8 @@ export interface StoppedDevice {
 export const cannotStart = ({ obstacle }: { readonly obstacle?: unknown } = {}): boolean =>
   obstacle === 'package_manager_running' || obstacle === 'device_not_installed';
 
-export const startAdvice = ({ isForeign, obstacle }: StoppedDevice): string => {
+export const startAdvice = ({ isForeign, obstacle, waitsFor, minutesLeft }: StoppedDevice): string => {
+  if (waitsFor) return `${describeWait({ waitsFor, minutesLeft })} ${HOW_TO_END_WAIT}`;
   if (obstacle === 'package_manager_running') return 'Wait until apt or dpkg has ended there.';
   if (obstacle === 'device_not_installed') return 'Its package or its certificate is missing. Run "umpire reconcile".';
   return isForeign
@@ -28,10 +30,10 @@ export const startAdvice = ({ isForeign, obstacle }: StoppedDevice): string => {
 };
 
 export const DEVICE_STOPPED = {
-  remedy: `While apt or dpkg is at work on the node, wait. Otherwise run \`umpire start-device\`, or \`${START_DEVICE_AS_ROOT}\` on the node if Umpire cannot reach it. If it stops again, as it does on a new or reinstalled node, run \`umpire reconcile\`.`,
+  remedy: `If the device waits for other nodes, bring them back. While apt or dpkg is at work on the node, wait. Otherwise run \`umpire start-device\`, or \`${START_DEVICE_AS_ROOT}\` on the node if Umpire cannot reach it. If it stops again, as it does on a new or reinstalled node, run \`umpire reconcile\`.`,
   action: (circumstances: Circumstances) => {
-    const { isForeign, obstacle } = circumstances.params ?? {};
-    if (obstacle === 'package_manager_running') return null;
+    const { isForeign, obstacle, waitsFor } = circumstances.params ?? {};
+    if (waitsFor || obstacle === 'package_manager_running') return null;
     if (obstacle === 'device_not_installed') return reconcile(circumstances);
     return (isForeign ? onNode(START_DEVICE_AS_ROOT) : onCluster('start-device'))(circumstances);
   },

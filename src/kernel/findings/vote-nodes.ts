@@ -32,6 +32,8 @@ interface Absence {
   readonly isStarting?: boolean;
   /** It is no longer in corosync.conf. */
   readonly hasLeft?: boolean;
+  /** The members that have stopped waiting for it after their boot. */
+  readonly mayBeNewerThan?: readonly string[];
 }
 
 export const VOTE_NODES = {
@@ -93,8 +95,8 @@ export const VOTE_NODES = {
     remedy: 'The node contradicts itself, as nodes do while the membership changes. Check again in some seconds.',
   },
   node_offline: {
-    message: (subject: string, { address }: Absence) =>
-      `${capitalised(subject)} is offline: another node does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "--dead ${address}".`,
+    message: (subject: string, { address, mayBeNewerThan }: Absence) =>
+      `${capitalised(subject)} is offline: another node does not list it as a member of the cluster.${mayBeNewerThan ? ` It may have newer data than ${mayBeNewerThan.join(', ')}.` : ''} Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "--dead ${address}".`,
     remedy:
       'Bring the node, its corosync or its network back. If it is gone for good, run `umpire reconcile` with its address in `--dead`.',
   },

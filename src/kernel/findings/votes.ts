@@ -76,7 +76,7 @@ export const VOTES = {
     see: ['how-to/run-alone.md'],
   },
   quorum_unproven: {
-    message: (_subject: string, _params: { heard: readonly string[] }) =>
+    message: (_subject: string, _params: { heard: readonly string[]; mayRunAlone?: readonly string[] }) =>
       'The nodes that answered are not quorate or report contradictory values, but the others may be quorate. Reach those before you change anything.',
     remedy:
       'The nodes that answered are not quorate, but the others may be. Reach the silent nodes before you do anything. Only if they are switched off and stay off, run `umpire-alone` on the last node.',

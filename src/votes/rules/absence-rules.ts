@@ -32,6 +32,11 @@ const hasLeft = ({ nodes }: Evidence, { nodeId }: NodeEvidence, { members }: Quo
     .filter((daemon) => members.some((member) => member.nodeId === daemon.nodeId))
     .some(({ configuredNodes }) => !configuredNodes.some((listed) => listed.nodeId === nodeId));
 
+const outdatedMembers = ({ nodes }: Evidence, { members }: QuorumStatus): string[] =>
+  nodes
+    .filter(({ mayBeOutdated, nodeId }) => mayBeOutdated && members.some((member) => member.nodeId === nodeId))
+    .map(({ name }) => name);
+
 /** The node is a member of the partition from which the figures are taken. */
 export const isOnline: NodeRule = (evidence, node) => {
   const { reference } = evidence;
@@ -40,6 +45,7 @@ export const isOnline: NodeRule = (evidence, node) => {
   const reason = reasonOf(evidence, node, reference);
   // corosync begins in a ring of its own, and needs some seconds to find the others.
   const isStarting = valueOf(node.quorum) !== null && node.isCorosyncNew;
+  const outdated = outdatedMembers(evidence, reference);
   return voteError('node_offline', about(node), {
     seenBy: reference.nodeId,
     members: reference.members.map((member) => member.nodeId).toSorted((a, b) => a - b),
@@ -47,5 +53,6 @@ export const isOnline: NodeRule = (evidence, node) => {
     ...(reason && { reason }),
     ...(isStarting && { isStarting }),
     ...(hasLeft(evidence, node, reference) && { hasLeft: true }),
+    ...(outdated.length > 0 && { mayBeNewerThan: outdated }),
   });
 };

@@ -1,5 +1,6 @@
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { warning, type Finding } from '../../kernel/finding.ts';
+import type { DeviceWait } from '../../kernel/findings/device-wait.ts';
 import type { NodeId } from '../../kernel/names.ts';
 import type { Period } from '../../kernel/time.ts';
 import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
@@ -58,6 +59,8 @@ export interface NodeEvidence {
   readonly versionExit?: VersionExit;
   readonly isPveClusterStopped?: boolean;
   readonly obstacle?: Obstacle;
+  readonly wait?: DeviceWait;
+  readonly mayBeOutdated?: boolean;
   readonly forcedVotes?: ForcedVotes;
   readonly haPause?: HaPause;
   readonly lastAttempt?: LastAttempt;
@@ -139,6 +142,8 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: Clust
       isCorosyncStarting: ownReading?.isCorosyncStarting,
       isPveClusterStopped: ownReading?.isPveClusterStopped,
       obstacle: ownReading?.obstacle,
+      wait: reading.device.kind === 'down' ? ownReading?.wait : undefined,
+      mayBeOutdated: ownReading?.mayBeOutdated,
       forcedVotes: ownReading?.forcedVotes,
       haPause: ownReading?.haPause,
       lacksItsDevice:

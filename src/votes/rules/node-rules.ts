@@ -65,7 +65,11 @@ export const castsTheVote: NodeRule = ({ inventory }, node) => {
   const row = status && ownRow(status);
   if (device === null || !status) return null;
   if (!row || rowVote(row) === 'not-registered') {
-    return voteError('device_not_registered', about(node), { ...ifForeign(inventory), ...withObstacle(node) });
+    return voteError('device_not_registered', about(node), {
+      ...ifForeign(inventory),
+      ...withObstacle(node),
+      ...node.wait,
+    });
   }
   if (row.device !== null && row.device !== 'not-registered' && !row.device.alive) {
     return voteError('device_not_alive', about(node));

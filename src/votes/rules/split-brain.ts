@@ -2,7 +2,7 @@ import type { VoteFindingCode } from './vote-finding.ts';
 import type { State } from './vote-state.ts';
 
 interface Found {
-  readonly findings: readonly { readonly code: string }[];
+  readonly findings: readonly { readonly code: string; readonly params?: object }[];
 }
 
 const has = ({ findings }: Found, code: VoteFindingCode): boolean => findings.some((one) => one.code === code);
@@ -20,12 +20,17 @@ const mayUseAnotherHost = (vote: Found): boolean =>
 export const needsSecondReading = (vote: Found): boolean =>
   isSplitSuspected(vote) || has(vote, 'client_unconfirmed') || (mayUseAnotherHost(vote) && !hasTwoVotes(vote));
 
+/** No node that answers is quorate, and a silent one was running alone. */
+export const hasSilentLoneNode = ({ findings }: Found): boolean =>
+  findings.some(({ params = {} }) => 'mayRunAlone' in params);
+
 /**
  * No node that answers is quorate, and both another node and the arbiter are silent. Those two could still have a quorum together, so the
- * state is `unknown`, but they have far more likely failed.
+ * state is `unknown`, but they have far more likely failed. A lone node that has gone silent is as urgent.
  */
 export const hasProbablyStopped = (vote: Found): boolean =>
-  has(vote, 'quorum_unproven') && has(vote, 'node_offline') && has(vote, 'arbiter_unreadable');
+  (has(vote, 'quorum_unproven') && has(vote, 'node_offline') && has(vote, 'arbiter_unreadable')) ||
+  hasSilentLoneNode(vote);
 
 /** The state `lost` also stands for two votes, and such a cluster is still running. */
 export const hasStopped = (vote: Found & { readonly state: State }): boolean =>

@@ -87,6 +87,12 @@ const silentDeviceVotes = ({ statuses, heardIds, deviceVotes }: Hearing, evidenc
   return mayHaveVote ? deviceVotes : 0;
 };
 
+/** A node that runs alone needs no votes, and another that has met its reservation goes on waiting for it. */
+const mayRunAlone = (evidence: Evidence): readonly NodeEvidence[] =>
+  evidence.nodes.some(({ wait }) => wait?.waitsFor === 'lone-node')
+    ? evidence.nodes.filter(({ quorum }) => quorum.kind !== 'known' && quorum.kind !== 'down')
+    : [];
+
 /**
  * Only a node's own fresh view proves that a partition is quorate. That none is quorate needs proof, too: every node reports it, or the silent
  * nodes cannot have enough votes even with all that the arbiter may have given them.
@@ -94,7 +100,7 @@ const silentDeviceVotes = ({ statuses, heardIds, deviceVotes }: Hearing, evidenc
 export const verdictOf = (evidence: Evidence): QuorumVerdict => {
   const opinions = evidence.nodes.map((node) => opinionOfNode(evidence, node));
   if (opinions.includes('quorate')) return 'quorate';
-  if (!opinions.includes('inquorate')) return 'unproven';
+  if (!opinions.includes('inquorate') || mayRunAlone(evidence).length > 0) return 'unproven';
   const hearing = hear(evidence);
   if (hearing.silent.length + hearing.unregistered === 0) return 'lost';
   const bar = Math.min(expectedQuorum(evidence), ...hearing.statuses.map((status) => status.quorum));
@@ -119,7 +125,11 @@ export const isProvenQuorate: ClusterRule = (evidence) => {
     });
   }
   const heard = evidence.nodes.filter((node) => valueOf(node.quorum) !== null || node.quorum.kind === 'down');
+  const lone = mayRunAlone(evidence).map(({ subject }) => subject);
   return heard.length === 0
     ? voteWarning('no_fresh_node_view', clusterName, { hasDevice: evidence.inventory.device !== null })
-    : voteWarning('quorum_unproven', clusterName, { heard: heard.map((node) => node.subject) });
+    : voteWarning('quorum_unproven', clusterName, {
+        heard: heard.map((node) => node.subject),
+        ...(lone.length > 0 && { mayRunAlone: lone }),
+      });
 };

@@ -105,6 +105,7 @@ export const deviceDaemonAnswers: NodeRule = (evidence, node) => {
       ...ifForeign(inventory),
       ...ifOthersDialElsewhere(evidence),
       ...withObstacle(node),
+      ...node.wait,
     });
   }
   if (node.device.kind !== 'unreadable') return null;

@@ -3,6 +3,7 @@ import type { ClusterName, NodeId } from '../../kernel/names.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
 import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
+import type { DeviceWait } from '../../kernel/findings/device-wait.ts';
 import type { Obstacle } from '../../corosync/facts/obstacle.ts';
 import type { Guest } from '../../corosync/facts/guests.ts';
 import type { CleanDepartures } from '../../corosync/tools/departures.ts';
@@ -121,6 +122,9 @@ export type NodeView = Timed & {
         /** Set if corosync has exited because the node missed a change of corosync.conf. */
         readonly versionExit?: VersionExit;
         readonly obstacle?: Obstacle;
+        readonly wait?: DeviceWait;
+        /** It has stopped waiting for nodes that may have newer data. */
+        readonly mayBeOutdated?: boolean;
         /** Missing if it runs, and on nodes without Proxmox VE. */
         readonly isPveClusterStopped?: boolean;
         /** Missing while HA would recover every guest, and on nodes without Proxmox VE. */

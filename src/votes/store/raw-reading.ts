@@ -10,6 +10,7 @@ import { quorumtool } from '../../corosync/tools/quorumtool.ts';
 import { withoutTimestamps } from '../../corosync/tools/timestamps.ts';
 import { versionExitIn } from '../../corosync/tools/version-exit.ts';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
+import { deviceWaitIn, mayBeOutdated } from '../../corosync/facts/device-wait.ts';
 import { forcedVotesOf } from '../../corosync/facts/forced-votes.ts';
 import { haPauseIn } from '../../corosync/facts/ha-pause.ts';
 import { obstacleIn } from '../../corosync/facts/obstacle.ts';
@@ -103,6 +104,7 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
   const isConfigured = hasDeviceModel(section(sections, 'deviceModel'));
   const hold = holdIn(section(sections, 'hold'));
   const obstacle = obstacleIn(sections);
+  const wait = deviceWaitIn(sections);
   const haPause = haPauseIn(sections);
   const versionExit = versionExitIn(section(sections, 'versionExit'));
   const lastAttempt = lastAttemptIn(section(sections, 'rejected'), section(sections, 'handshake'));
@@ -119,6 +121,8 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
     ...(versionExit ? { versionExit } : {}),
     ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
     ...(obstacle ? { obstacle } : {}),
+    ...(wait ? { wait } : {}),
+    ...(mayBeOutdated(sections) ? { mayBeOutdated: true } : {}),
     ...(haPause ? { haPause } : {}),
     ...(lastAttempt ? { lastAttempt } : {}),
     ...(departures ? { departures } : {}),

@@ -99,6 +99,20 @@ describe('start-device', () => {
     expect(app.hosts.changes).toEqual([]);
   });
 
+  describe.each(['lone-node', 'nodes 3', 'arbiter'])('beside a node that waits: %s (invariant 47)', (wait) => {
+    const stated = () => ({ ...request(), options: { otherNodesAreOff: true } });
+    beforeEach(() => void app.hosts.printed.set(first.address, { wait: told(`${wait}\n`) }));
+
+    it('is refused until a person states that the silent node is off', async () => {
+      app.hosts.cluster.down.add(2);
+      const { body } = await app.admin.post('/v1/jobs').send(request()).expect(409);
+      expect(body).toMatchObject({ findings: [{ code: 'device_waits', params: { reason: 'unconfirmed' } }] });
+      expect(app.hosts.changes).toEqual([]);
+      const job = await app.ended(await created(app.admin, '/v1/jobs', stated(), 202));
+      expect(job).toMatchObject({ state: 'done', findings: [{ code: 'device_waits' }, { code: 'node_not_checked' }] });
+    });
+  });
+
   it('is refused by the node if a hold arrives after the plan', async () => {
     app.hosts.before('start-stopped-device.sh', () => void (first.handOver.isHeld = true));
     expect(await start()).toMatchObject({ state: 'undone', finding: { code: 'device_start_refused' } });

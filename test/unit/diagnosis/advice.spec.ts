@@ -9,6 +9,7 @@ import { diagnosisOf, type Diagnosis } from '../../../src/diagnosis/rules/diagno
 import { assessAlert, type MemberAlert } from '../../../src/incidents/rules/alert-cause.ts';
 import type { Finding } from '../../../src/kernel/finding.ts';
 import { actionFor } from '../../../src/kernel/findings/catalogue.ts';
+import type { DeviceWait } from '../../../src/kernel/findings/device-wait.ts';
 import { nodeId, type ClusterName } from '../../../src/kernel/names.ts';
 import { deviceFor } from '../../../src/votes/rules/arithmetic.ts';
 import { voteState } from '../../../src/votes/rules/evaluate-vote.ts';
@@ -265,6 +266,34 @@ describe('the advice', () => {
     ],
   ])('comes with the released cause %s, beside the reason %s', (cause, reason, fault) => {
     expect(diagnose(fault)).toMatchObject({ cause, reason });
+  });
+
+  describe('beside a node that is away (invariant 47)', () => {
+    const ALONE: w.Condition = { nodeCount: 2, down: [2], arbiter: 'down' };
+    const withArbiter: w.Fault = (views) => ({ ...views, arbiter: w.world({ nodeCount: 2, down: [1, 2] }).arbiter });
+    const waiting = (wait: DeviceWait) => diagnose(w.faults(withArbiter, stopped(1, { wait })), {}, ALONE);
+
+    it.each<[DeviceWait, RegExp, RegExp]>([
+      [{ waitsFor: 'nodes', minutesLeft: 3 }, /is down.* waits up to 3 min more/, /^Switch the other nodes on/],
+      [{ waitsFor: 'arbiter' }, /is down.* until the arbiter has answered for 30 seconds/, /connection from the site/],
+      [{ waitsFor: 'lone-node' }, /^10.77.1.2 does not answer. It was running alone, and may still be/, /on site/],
+    ])('explains a wait, and offers no start: %j', (wait, what, next) => {
+      const diagnosis = waiting(wait);
+      expect(diagnosis).toMatchObject({ cause: 'node_down', what: expect.stringMatching(what), action: null });
+      expect(diagnosis.next).toMatch(next);
+      expect(diagnosis.next).toMatch(/Only if somebody has seen.* "umpire-alone" on 10.77.1.1, or add --other-nodes/);
+    });
+
+    it('does not say that the cluster has stopped if that node was running alone', () => {
+      expect(waiting({ waitsFor: 'lone-node' }).meaning).toContain('may still be running');
+    });
+
+    it('says that a node which has stopped waiting may have outdated data', () => {
+      expect(diagnose(onNode(1, { mayBeOutdated: true }), {}, { nodeCount: 2, down: [2] })).toMatchObject({
+        cause: 'node_down',
+        what: expect.stringMatching(/^10.77.1.2 is down.* the data on 10.77.1.1 may be outdated.$/),
+      });
+    });
   });
 
   it('is to reconcile, and not to bring back a node that was taken off the list', () => {

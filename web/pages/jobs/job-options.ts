@@ -78,7 +78,7 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
   'distrust-ca': [CA],
   restrict: [check('lift', t('Lift the restriction'))],
   verify: [],
-  'start-device': [],
+  'start-device': [check('otherNodesAreOff', t('Somebody has seen that the missing nodes are switched off'))],
   'remove-agent': [],
   'prepare-arbiter': [],
   'prove-arbiter': [],

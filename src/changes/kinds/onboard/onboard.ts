@@ -13,7 +13,7 @@ import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port
 import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
 import { noteDevices } from '../../steps/note-unit.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { error, hasError, type Finding } from '../../../kernel/finding.ts';
+import { error, hasError, info, type Finding } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 
@@ -44,7 +44,7 @@ export class Onboard implements JobKind<Options> {
     const nodes = seenNodes(situation.nodes);
     const watchdogs = watchdogsWithDevice({ ...request, cluster: cluster.name, nodes, changesConfig: true });
     const steps = hasError(watchdogs.findings) ? [] : stepsFor(request, cluster, decision, nodes, watchdogs);
-    const plan = { steps, findings: [...findings, ...watchdogs.findings], quorum };
+    const plan = { steps, findings: [...findings, ...watchdogs.findings, info('nodes_wait_at_boot', 'nodes')], quorum };
     const clients = { to: request.target, nodes: asClients(nodes, cluster, request.openHost) };
     return this.port.requireReachable(plan, request, clients);
   }

@@ -5,16 +5,22 @@ import type { Qnetd } from './rules/decide.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
 
+interface Input extends Qnetd {
+  /** A person has stated that the nodes for which it waits are off. */
+  readonly endsWait?: boolean;
+}
+
 /** The node checks once more that it may start the device, and that the device will use this qnetd. */
 export const startStoppedDevice = hostStep({
   name: 'start-stopped-device',
   title: 'Start corosync-qdevice',
   needsNoWindow: true,
 
-  async do({ host, input }: HostStepWork<Qnetd, PassedOn>): Promise<PassedOn> {
+  async do({ host, input }: HostStepWork<Input, PassedOn>): Promise<PassedOn> {
     const args = [input.host, input.port, VOTE_S].map(String);
+    const payload = input.endsWait ? { PAYLOAD_OTHERS_ARE_OFF: 'yes' } : undefined;
     try {
-      await host().change(SCRIPTS.startStoppedDevice, { args, timeoutMs: (VOTE_S + 25) * 1000 });
+      await host().change(SCRIPTS.startStoppedDevice, { args, payload, timeoutMs: (VOTE_S + 25) * 1000 });
       return {};
     } catch (thrown) {
       // The device has started. Its vote also depends on the arbiter, and on the other half of a split cluster.

@@ -26,7 +26,10 @@ export const summaryOf = (
 export const supportPlanned = (cluster: string, nodes: readonly SeenNode[]): Finding[] =>
   nodes.length === 0
     ? []
-    : [info('change_planned', cluster, { reason: 'install-support', nodes: nodes.map(({ address }) => address) })];
+    : [
+        info('change_planned', cluster, { reason: 'install-support', nodes: nodes.map(({ address }) => address) }),
+        info('nodes_wait_at_boot', 'nodes'),
+      ];
 
 export const nothingToDo = (cluster: string): Finding => info('nothing_to_do', cluster);
 

@@ -3,7 +3,7 @@ import { configOutdated, corosyncDown } from '../../../rules/gates/node-gates.ts
 import { deviceStateOf } from '../../../rules/gates/own-device.ts';
 import { seenNodes, whyUnreachable, type NodeFound, type SeenNode } from '../../../rules/gates/situation.ts';
 import { isInHandOver } from '../../../steps/hand-over/rules/sides.ts';
-import { error, warning, type Finding } from '../../../../kernel/finding.ts';
+import { error, hasError, warning, type Finding } from '../../../../kernel/finding.ts';
 
 export interface Qnetd {
   readonly host: string;
@@ -16,6 +16,8 @@ export interface StartSituation {
   readonly qnetd: Qnetd;
   /** The addresses of other hosts at which nodes may still ask for their vote. */
   readonly otherArbiters: readonly string[];
+  /** A person has stated it. */
+  readonly otherNodesAreOff?: boolean;
 }
 
 export interface StartDecision {
@@ -36,11 +38,14 @@ export const decideStart = (situation: StartSituation): StartDecision => {
   const start = stopped.filter((node) => whyUnable(node) === null);
   const dangers = stopped.length === 0 ? [] : dangersIn(situation, stopped);
   if (dangers.length > 0) return { start: [], findings: dangers };
+  const waits = start.flatMap((node) => waitOf(node, situation) ?? []);
+  if (hasError(waits)) return { start: [], findings: waits };
   if (start.length === 0) return { start, findings: [...unable, ...unreachable] };
   const unchecked = situation.nodes.filter(({ found }) => 'unreachable' in found);
   return {
     start,
     findings: [
+      ...waits,
       ...unable.map((finding): Finding => ({ ...finding, severity: 'warning' })),
       ...unchecked.map(({ address }) => warning('node_not_checked', address)),
     ],
@@ -55,6 +60,29 @@ const whyUnable = (node: SeenNode): Finding | null => {
   if (facts.units.get('corosync.service')?.active !== 'active') return configOutdated(node) ?? corosyncDown(address);
   if (lacksPackage(node)) return error('device_start_refused', address, { reason: 'no-package' });
   return facts.database === 'absent' ? error('device_start_refused', address, { reason: 'no-certificate' }) : null;
+};
+
+const hasJoined = ({ facts: { quorum } }: SeenNode, other: SeenNode): boolean => {
+  const theirs = other.facts.quorum;
+  return (
+    quorum.kind === 'known' &&
+    theirs.kind === 'known' &&
+    quorum.value.members.some(({ nodeId }) => nodeId === theirs.value.nodeId)
+  );
+};
+
+/** Only a person can know that a silent node is off (invariant 47). One that runs corosync beyond a broken link is not. */
+const waitOf = (node: SeenNode, { nodes, otherNodesAreOff }: StartSituation): Finding | null => {
+  const { address, facts } = node;
+  if (!facts.wait) return null;
+  const running = seenNodes(nodes).filter(
+    (other) => other.id !== node.id && other.facts.quorum.kind !== 'down' && !hasJoined(node, other),
+  );
+  if (running.length > 0)
+    return error('device_waits', address, { reason: 'running', nodes: running.map((other) => other.address) });
+  return otherNodesAreOff
+    ? warning('device_waits', address, { reason: 'ended' })
+    : error('device_waits', address, { reason: 'unconfirmed', ...facts.wait });
 };
 
 const dangersIn = ({ nodes, qnetd, otherArbiters }: StartSituation, stopped: readonly SeenNode[]): Finding[] => {
