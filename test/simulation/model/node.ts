@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Output } from '../../lab/command.ts';
 import type { NodeChange } from '../../quiet/record.ts';
+import { BootWait } from './boot-wait.ts';
 import { Corosync } from './corosync.ts';
 import { Device } from './device.ts';
 import { Machine } from './machine.ts';
@@ -20,11 +21,14 @@ export class Node extends Machine {
   readonly changes: NodeChange[] = [];
   corosync: Corosync | null = null;
   device: Device | null = null;
+  /** From a boot until it has had quorum. */
+  wait: BootWait | null = null;
   /** Of its last ring. Corosync keeps that on the disk. */
   ringNumber = 0;
   clockAheadMs = 0;
   #qnetdPort: number;
   #corosyncDelayMs = 0;
+  #ranLast = false;
 
   constructor(seed: number, site: Site, id: number, address: string) {
     super(seed, `${site.name}-${id}`, address);
@@ -51,6 +55,17 @@ export class Node extends Machine {
   /** @param host one outside its site */
   reaches(host: Machine): boolean {
     return this.isOnline && this.site.hasLine && host.isOnline;
+  }
+
+  /** What umpire-supervisor does. */
+  supervise(): void {
+    const { corosync, wait } = this;
+    if (corosync?.isQuorate && corosync.shown === corosync.ring) this.#ranLast = corosync.ring.members.length === 1;
+    if (corosync === null || wait === null) return;
+    wait.step();
+    if (corosync.isQuorate) this.wait = null;
+    if (corosync.isQuorate || wait.letsDeviceRun) this.#startDevice();
+    else this.#stopDevice();
   }
 
   noteChange(): void {
@@ -92,6 +107,7 @@ export class Node extends Machine {
 
   protected async startUnits(): Promise<void> {
     this.tunnel?.start();
+    if (!this.site.isStock) this.wait = new BootWait(this, this.#ranLast);
     await pause(this.between(0.1, 0.5));
     await this.#start(true, true);
   }
@@ -120,13 +136,12 @@ export class Node extends Machine {
       this.#startCorosync();
     }
     await pause(this.between(0.05, 0.45));
-    if (hasDevice) this.#startDevice();
+    if (hasDevice && this.wait === null) this.#startDevice();
   }
 
   /** The device stops in any case, because it requires corosync. */
   async #stop(hasCorosync: boolean): Promise<void> {
-    this.device?.stop();
-    this.device = null;
+    this.#stopDevice();
     await pause(this.between(0.05, 0.4));
     if (!hasCorosync || this.corosync === null) return;
     this.corosync.sayGoodbye();
@@ -137,6 +152,11 @@ export class Node extends Machine {
 
   #startCorosync(): void {
     if (this.isOn) this.corosync ??= new Corosync(this);
+  }
+
+  #stopDevice(): void {
+    this.device?.stop();
+    this.device = null;
   }
 
   #startDevice(): void {

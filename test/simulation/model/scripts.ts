@@ -47,7 +47,8 @@ const askDevice = (node: Node): Sections => {
   if (node.device?.client) return { device };
   if (node.device === null) {
     const deviceModel = node.corosync ? output('quorum.device.model (str) = net\n') : output('', 1, NO_CMAP);
-    return { device, deviceModel, obstacle: output('') };
+    const wait = node.corosync && node.wait && { wait: output(`${node.wait.reason}\n`) };
+    return { device, deviceModel, obstacle: output(''), ...wait };
   }
   const code = lastAttemptOf(node);
   const handshake = code === 0 && { handshake: output('accepted\n') };

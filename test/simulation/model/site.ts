@@ -65,6 +65,7 @@ export class Site {
     this.#joinNodes();
     for (const node of this.nodes) {
       node.corosync?.watchPeer();
+      node.supervise();
       node.device?.step();
       node.tunnel?.step();
     }
