@@ -25,6 +25,7 @@ const IN_SUITES = Object.entries({
   'tunnel-keys.spec.ts': 'tunnel_keys_not_written',
   '../unit/platform/tunnel/tunnel-server.spec.ts': 'tunnel_contested',
   'backup.spec.ts': 'revocations_in_force',
+  'boot-wait.spec.ts': 'device_waits',
   'bad-worlds.ts': 'same_node_id',
   'changed-sites.spec.ts': 'uses_other_qnetd takes_cluster_back config_reverted',
   'conformance.spec.ts': `port_open_to_nodes_only key_file_private no_foreign_ca client_certificate_valid tls_demanded
@@ -112,7 +113,8 @@ const FOLLOWED = [
 ];
 
 /** These only describe something. */
-const WITHOUT_ADVICE = wordsOf(`already_onboarded already_prepared already_there change_planned nothing_to_do
+const WITHOUT_ADVICE =
+  wordsOf(`already_onboarded already_prepared already_there change_planned nodes_wait_at_boot nothing_to_do
   device_already_removed two_node_already_back two_node_left_out qdevice_strongly_recommended qdevice_recommended
   qdevice_single_point_of_failure last_node_overload ceph_stops_without_majority firewall_admits redirect_planned no_firewall ssh_aborted
   rollover_rests awaits_renewal phase_not_reached vote_not_watched vote_flapping vote_watched_no_more restart_keeps_quorum

@@ -15,6 +15,7 @@ import {
 import type { Finding, JobView } from './client.ts';
 import { announceAddresses, CLUSTERS, expectSplitDecided, moveAll, nodesOf, SOON } from './duo-and-pair.ts';
 import { beginWith, PAUSABLE } from './job-moments.ts';
+import { skipWaitForNodes } from './last-node.ts';
 import { differences, treesOf } from './refusal.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { openAlerts } from './watched-alerts.ts';
@@ -237,6 +238,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
 
     const lone = lab.host('duo-1');
     await lone.powerOn();
+    await skipWaitForNodes(lone);
     await untilVoted([lone]);
     expect((await lone.run('corosync-quorumtool -s')).stdout).toMatch(/Quorate: +Yes/);
     const vote = () => client.vote(ids['duo'] ?? '');

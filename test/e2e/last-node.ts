@@ -41,6 +41,22 @@ export const untilConnected = (node: LabHost): Promise<void> =>
 export const waitsForLoneNode = async (node: LabHost): Promise<boolean> =>
   (await node.run('ls /run')).stdout.split('\n').includes('umpire-alone.waiting') && !(await deviceRuns(node));
 
+/** Makes a node that has booted believe that it has waited five minutes for the others. It still waits 30 s for the arbiter. */
+export const skipWaitForNodes = async (node: LabHost): Promise<void> => {
+  const began = '/run/umpire-supervisor/began';
+  await eventually(() => node.run(`test -s ${began}`));
+  await node.run(`echo $(($(cat ${began}) - 300)) >${began} && systemctl restart umpire-supervisor`);
+};
+
+/** From its next boot on, the node starts its device at once. A proof of something else must not rest on the wait. */
+export const withoutBootWait = (node: LabHost): Promise<unknown> =>
+  node.run(
+    'mkdir -p /etc/systemd/system/corosync.service.d && cat >/etc/systemd/system/corosync.service.d/no-wait.conf',
+    {
+      input: '[Service]\nExecStartPre=/bin/touch /run/umpire-alone.booted\n',
+    },
+  );
+
 /** Since its boot, however briefly. */
 export const hasHadQuorum = async (node: LabHost): Promise<boolean> =>
   (await node.run('journalctl --sync && journalctl -b -o cat -u corosync')).stdout.includes(
@@ -91,8 +107,8 @@ export class LastNodeScene {
     this.others = others;
   }
 
-  static async onboard(world: World, cluster: string, options = {}): Promise<LastNodeScene> {
-    const id = await world.inventory.register(cluster);
+  static async onboard(world: World, cluster: string, options = {}, registered?: string): Promise<LastNodeScene> {
+    const id = registered ?? (await world.inventory.register(cluster));
     const job = await world.inventory.onboard(id, options);
     expect(job.state, stepsOf(job)).toBe('done');
     return new LastNodeScene(world, id, world.lab.cluster(cluster).nodes);
@@ -107,7 +123,7 @@ export class LastNodeScene {
   }
 
   async startOthers(): Promise<void> {
-    for (const node of this.others) if ((await node.pid()) === null) await node.powerOn();
+    for (const node of [this.last, ...this.others]) if ((await node.pid()) === null) await node.powerOn();
     await untilFormed([this.last, ...this.others], PATIENTLY.withinMs);
   }
 

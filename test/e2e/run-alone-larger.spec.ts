@@ -12,6 +12,7 @@ import {
   runAlone,
   runsAlone,
   shownOn,
+  skipWaitForNodes,
   untilConnected,
   untilNotAlone,
   waitsForLoneNode,
@@ -60,12 +61,16 @@ describeWorld('The last node of a larger cluster (invariant 39)', {}, (world) =>
     await trio.startArbiter();
     await untilConnected(last);
     await onEach(others, (node) => node.powerOn());
-    for (const node of others) await until(`${node.name} waits`, () => waitsForLoneNode(node), { withinMs: 90_000 });
+    await onEach(others, skipWaitForNodes);
+    for (const node of others) await until(`${node.name} waits`, () => waitsForLoneNode(node), { withinMs: 120_000 });
     expect(await Promise.all(others.map(hasHadQuorum)), UNSAFE).toEqual([false, false]);
 
     await lab.partition(...connection);
     await lab.arbiter.run('systemctl restart corosync-qnetd');
-    await onEach(others, (node) => node.run('systemctl restart corosync'));
+    await onEach(others, (node) => node.run('systemctl restart corosync && sleep 12'));
+    expect(await Promise.all(others.map(hasHadQuorum)), UNSAFE).toEqual([false, false]);
+    // A person wrongly confirms that the lone node is off.
+    expect((await answering(others[0]!, 'umpire-alone', 'yes')).stdout).toMatch(/Other nodes: trio-1\n/);
     for (const node of others) await until(`${node.name} has quorum`, () => isQuorate(node), { withinMs: 60_000 });
     await lab.rejoin(...connection);
     await untilNotAlone(last);

@@ -18,6 +18,7 @@ import {
   runsAlone,
   secondsWithoutQuorum,
   shownOn,
+  skipWaitForNodes,
   untilConnected,
   untilNotAlone,
   waitsForLoneNode,
@@ -175,7 +176,8 @@ describeWorld('The last node of two', {}, (world) => {
         await scene.startArbiter();
         await untilConnected(last);
         await peer.powerOn();
-        await until('the other node waits', () => waitsForLoneNode(peer), { withinMs: 60_000 });
+        await skipWaitForNodes(peer);
+        await until('the other node waits', () => waitsForLoneNode(peer), { withinMs: 120_000 });
         expect((await answering(peer, RUN_ALONE, 'yes')).stderr).toContain(
           'The arbiter gives its vote to another node',
         );
@@ -192,6 +194,9 @@ describeWorld('The last node of two', {}, (world) => {
       await lab.partition(...connection);
       await lab.arbiter.run('systemctl restart corosync-qnetd');
       await peer.powerOn();
+      await untilItSees(peer, 1);
+      // A person wrongly confirms that the lone node is off.
+      await answering(peer, RUN_ALONE, 'yes');
       expect((await opened('pve', 'split_brain')).summary).toContain('Stop pve-2 now');
       await lab.rejoin(...connection);
       await until('the other node has lost quorum', async () => !(await isQuorate(peer)), { withinMs: 30_000 });

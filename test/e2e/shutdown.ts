@@ -47,6 +47,16 @@ export const withoutProxmoxUnits = async (node: LabHost): Promise<void> => {
   await node.run('systemctl daemon-reload');
 };
 
+/** With the name and the order of Debian's unit. Its stop takes away the route to this address. */
+export const withVpn = async (node: LabHost, unit: string, { address }: LabHost): Promise<void> => {
+  const text =
+    `[Unit]\nAfter=network-online.target nss-lookup.target\n[Service]\nType=oneshot\nRemainAfterExit=yes\n` +
+    `ExecStart=/bin/sh -c 'while [ -e /etc/vpn-hangs ]; do sleep 0.2; done'\nExecStop=/bin/sh -c 'ss -K dst ${address}; ip route replace unreachable ${address}'\n` +
+    '[Install]\nWantedBy=multi-user.target\n';
+  await install(node, { [`${unit.replace(/@.*/, '@')}.service`]: text });
+  await node.run(`systemctl -q enable --now ${unit}`);
+};
+
 /** The real Pacemaker then needs this much longer to stop, as it does for a resource. */
 export const withSlowPacemaker = async (node: LabHost, seconds: number): Promise<void> => {
   await node.run('mkdir -p /etc/systemd/system/pacemaker.service.d');

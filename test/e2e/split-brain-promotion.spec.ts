@@ -3,6 +3,7 @@ import { UNSAFE } from '../lab/unsafe.ts';
 import { ClusterWatch } from '../chaos/cluster-watch.ts';
 import { hostOf, type TestsView } from './arbiter-life.ts';
 import { Inventory } from './inventory.ts';
+import { withoutBootWait } from './last-node.ts';
 import { deviceHasEnded, fileHasChanged, watchFor } from './node-moments.ts';
 import { Service } from './service.ts';
 import { describeWorld, stepsOf, type World } from './world.ts';
@@ -40,6 +41,7 @@ const expectNoSplitBrain = async (
   const one = lab.host('duo-1');
   const two = lab.host('duo-2');
   const path = `/v1/arbiters/${arbiterId}/promote-standby`;
+  await withoutBootWait(two);
   await lab.arbiter.powerOff();
   await expect
     .poll(() => client.ask('POST', path, { oldHostIsOff: true, dryRun: true }), SOON)

@@ -5,6 +5,7 @@ import type { LabHost } from '../lab/host.ts';
 import { NameServer } from '../lab/name-server.ts';
 import { nextVersionOf, upgrade } from '../lab/upgrade.ts';
 import { campaignDone, hasVote, untilVoted, type Replacement } from './arbiter-life.ts';
+import { shutDown, withoutProxmoxUnits, withProxmoxUnits, withVpn } from './shutdown.ts';
 import { describeWorld, differencesSince, stepsOf, treesAt, watched } from './world.ts';
 import { refusedBy } from './wrong-host.ts';
 
@@ -18,6 +19,7 @@ const PATIENTLY = { timeout: 180_000, interval: 500 };
 /** What version 1.0 left on a node: a running device, and none of the files. */
 const REMOVE_SUPPORT = `systemctl stop umpire-supervisor
   rm -r /usr/local/sbin/umpire-* /etc/systemd/system/umpire-supervisor.service /etc/systemd/system/corosync*.service.[dw]*
+  find /etc/systemd/system -name 'umpire-*-order.*' -delete -o -name 'umpire-ha-wait.*' -delete
   rm -r /var/lib/umpire-supervisor /run/umpire-supervisor
   systemctl daemon-reload; systemctl restart ${DEVICE}`;
 
@@ -199,6 +201,29 @@ describeWorld('The support files, on Debian 12 and 13', {}, (world) => {
       await untilWhole();
     },
   );
+
+  it('stop a VPN after the guests, unless it starts after them, which would be a cycle (invariant 42)', async () => {
+    const reboot = async (node: LabHost): Promise<string> => {
+      await shutDown([node]);
+      await node.powerOn();
+      await expectVoteWithin30s(node);
+      await node.run('systemctl is-system-running --wait', { allowFailure: true });
+      return (await node.run('journalctl -b -1 -o cat _PID=1')).stdout;
+    };
+    await onSecondNodes(async (node) => {
+      await withProxmoxUnits(node, 1);
+      await withVpn(node, 'tailscaled', world().lab.arbiter);
+      expect(await reboot(node)).toMatch(/Stopped pve-ha-crm[^]*Stopping tailscaled/);
+      await node.run("sed -i '/^After=/s/$/ multi-user.target/' /etc/systemd/system/tailscaled.service");
+      await reboot(node);
+      const journal = await reboot(node);
+      expect(journal).toMatch(/Stopped pve-guests[^]*Stopped pve-ha-crm[^]*Stopping corosync-qdevice/);
+      expect(journal).not.toContain('ordering cycle');
+      await node.run('systemctl -q disable tailscaled');
+      await withoutProxmoxUnits(node);
+    });
+    await untilWhole();
+  });
 
   it('leave a device alone that a person has stopped', async () => {
     await onSecondNodes(async (node) => {

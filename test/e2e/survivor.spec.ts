@@ -17,11 +17,12 @@ import {
   quorumLossesDuring,
   RECONNECT_MS,
   runAlone,
+  skipWaitForNodes,
   untilConnected,
   untilNotAlone,
   waitsForLoneNode,
 } from './last-node.ts';
-import { expectQuorumWhileStopping, shutDown, withoutProxmoxUnits, withProxmoxUnits } from './shutdown.ts';
+import { expectQuorumWhileStopping, shutDown, withoutProxmoxUnits, withProxmoxUnits, withVpn } from './shutdown.ts';
 import { INSTALL, unpackPackage } from './unpacked-package.ts';
 import { STRICTNESS } from './world.ts';
 
@@ -87,6 +88,7 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
     const [dead, survivor] = await byGuests();
     await Promise.all([...nodes, dns.host].map((host) => host.powerOff()));
     await survivor.powerOn();
+    await skipWaitForNodes(survivor);
     await expectAllGuestsOn(survivor);
     expect(await survivor.run(`timeout 2 getent hosts ${NAME}`, { allowFailure: true })).toMatchObject({ stdout: '' });
     await dns.powerOn();
@@ -109,25 +111,29 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
     await bringBack(dying);
   });
 
-  it('when a UPS shuts both nodes down, until its guests and HA have stopped (invariant 42)', async () => {
+  it('when a UPS shuts both nodes down, until its guests and HA have stopped, also through a VPN (invariant 42)', async () => {
     const [fast, slow] = nodes;
     await Promise.all([withProxmoxUnits(fast, 0), withProxmoxUnits(slow, 8)]);
+    await withVpn(slow, 'wg-quick@wg0', lab.arbiter);
     await shutDown(nodes);
     await slow.powerOn();
     await expectQuorumWhileStopping(slow, 8 + 2);
     await expectAllGuestsOn(slow);
   });
 
-  it('when it reboots, and the guests do not wait for a device that is slow to start (invariant 42)', async () => {
+  it('when it reboots, and the guests do not wait for a device or a VPN that is slow to start (invariant 42)', async () => {
     const [dead, survivor] = nodes;
     await survivor.writeFile(DELAY, '[Service]\nExecStartPre=/bin/sh -c "until [ -e /run/go ]; do sleep 0.2; done"\n');
+    await survivor.run('touch /etc/vpn-hangs');
     await shutDown([survivor]);
     await survivor.powerOn();
     await expectQuorumWhileStopping(survivor, 8 + 2);
-    const states = async () =>
-      (await survivor.run('systemctl is-active pve-guests corosync-qdevice', { allowFailure: true })).stdout;
-    await expect.poll(states).toBe('active\nactivating\n');
+    const statesOf = (units: string) => async () =>
+      (await survivor.run(`systemctl is-active ${units}`, { allowFailure: true })).stdout;
+    await expect.poll(statesOf('pve-guests corosync-qdevice'), PATIENTLY).toBe('active\nactivating\n');
     await survivor.run(`touch /run/go; rm ${DELAY}`);
+    await expect.poll(statesOf('umpire-vpn-order wg-quick@wg0'), PATIENTLY).toBe('active\nactivating\n');
+    await survivor.run('rm /etc/vpn-hangs');
     await expectAllGuestsOn(survivor);
     await bringBack(dead);
     await Promise.all(nodes.map(withoutProxmoxUnits));
@@ -149,7 +155,8 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
       await untilConnected(lone);
       await lab.partition([lone.name], [peer.name]);
       await peer.powerOn();
-      await expect.poll(() => waitsForLoneNode(peer), { ...PATIENTLY, timeout: 60_000 }).toBe(true);
+      await skipWaitForNodes(peer);
+      await expect.poll(() => waitsForLoneNode(peer), PATIENTLY).toBe(true);
       // Now qnetd forgets the lone node, and would give its vote to the first one that asks.
       await lab.partition(...connection);
       await expect.poll(connectionsToQnetds, PATIENTLY).toBe('');

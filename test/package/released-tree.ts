@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtOnce } from './built-once.ts';
 
-const COMMITS = { '1.0.0': '607f04f0', '1.1.0': '5db87614' } as const;
+export const COMMITS = { '1.0.0': '607f04f0', '1.1.0': '5db87614' } as const;
 export type ReleasedVersion = keyof typeof COMMITS;
 
 const inCloneOf = (commit: string, command: string): string => `
