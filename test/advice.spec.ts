@@ -23,7 +23,6 @@ const IN_SUITES = Object.entries({
   '../features/inventory/tunnels/tunnels.spec.ts': 'tunnels_off tunnel_in_use tunnel_absent tunnel_server_unreachable',
   '../features/records/tunnel-keys.spec.ts': 'tunnel_keys_not_proven tunnel_keys_still_needed',
   'tunnel-keys.spec.ts': 'tunnel_keys_not_written',
-  '../unit/platform/tunnel/tunnel-server.spec.ts': 'tunnel_contested',
   'backup.spec.ts': 'revocations_in_force',
   'boot-wait.spec.ts': 'device_waits',
   'bad-worlds.ts': 'same_node_id',
@@ -80,7 +79,7 @@ const IN_SUITES = Object.entries({
   '../features/standby/copy.spec.ts':
     'no_local_arbiter standby_took_over standby_copy_failed standby_cannot_check vote_name_ttl_long',
   'site-upkeep.spec.ts': 'router_is_a_guest router_apart qnetd_outdated device_start_refused node_not_checked',
-  'site-addresses.spec.ts': 'client_at_new_address',
+  'site-addresses.spec.ts': 'client_at_new_address tunnel_contested',
   'tunnel-changes.spec.ts': 'tunnels_use_old_address tunnel_address_not_proven tunnel_address_not_written',
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
   'stranded.spec.ts': 'previous_qnetd_away move_unfinished',

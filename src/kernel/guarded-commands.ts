@@ -26,6 +26,18 @@ export const onFormerNode = (machineId: string | null, command: string): string 
 export const onHostOfTunnel = (tunnelId: string, command: string): string =>
   unless(`! grep -qsxF ${quoted(tunnelId)} /etc/umpire-tunnel/id`, 'this host does not have that tunnel', command);
 
+const HAS_PEER = "corosync-quorumtool -s 2>/dev/null | grep -Eq '^Nodes: *([2-9]|1[0-9])'";
+
+/**
+ * A clone has every file of its node, so only their place in the cluster tells them apart. The units are masked, because Proxmox VE starts
+ * a corosync that is only disabled. The tunnel goes last, because its end also ends the incident.
+ */
+export const DISABLE_CLONE: string = unless(
+  `[ ! -e /etc/umpire-tunnel ] || ${HAS_QUORUM} || ${HAS_PEER}`,
+  'this host is in a cluster, or has no tunnel',
+  'systemctl mask --now corosync-qdevice corosync && sh /etc/umpire-tunnel/remove',
+);
+
 /** For a restart of a node's device. */
 export const unlessDeviceIsNeeded = (command: string): string =>
   unless(

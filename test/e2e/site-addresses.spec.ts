@@ -2,6 +2,8 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { Conformance, Incident } from '../../client/umpire.ts';
 import { User } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
+import { hasVote, untilVoted } from './arbiter-life.ts';
 import { shortenDelays } from './fault-table/fleet.ts';
 import { Imposter } from './imposter.ts';
 import { callIn, TUNNELS_ON } from './site-access.ts';
@@ -114,6 +116,46 @@ describeWorld('The addresses of a site change', { env }, (world) => {
       await node.run('systemctl restart corosync-qdevice');
     }
     await untilWell(cluster === 'duo' ? duoId : acmeId);
+  });
+
+  it('a clone that has the place of its node is one incident, whose command ends that (invariant 40)', async () => {
+    const [peer, node, clone] = [host('acme-1'), host('acme-2'), host('copy-2')];
+    await host('copy-1').powerOff();
+    const files = 'etc/corosync etc/ssh/ssh_host_* etc/umpire-tunnel etc/systemd/system usr/local/sbin root/.ssh';
+    const { stdout: input } = await node.run(`cd / && tar -cz ${files} | base64`);
+    await clone.run('systemctl stop corosync; base64 -d | tar -xzC / && sync', { input });
+    await clone.powerOff();
+    await clone.powerOn();
+    await expect.poll(open, PATIENTLY).toEqual([expect.stringContaining('tunnel_contested')]);
+    const since = new Date().toISOString();
+
+    await node.run('systemctl stop corosync-qdevice');
+    const fromClone = `${await world().lab.site('copy').outsideAddress()}:`;
+    await expect.poll(listed, PATIENTLY).toContain(fromClone);
+    await node.run('systemctl start corosync-qdevice');
+    await expect.poll(() => alarmsSince(since), PATIENTLY).not.toEqual([]);
+    await expect.poll(open, PATIENTLY).toEqual(['critical tunnel_contested']);
+    expect(await hasVote(node)).toBe(false);
+    const command = (await incidents())[0]?.diagnosis.action?.command ?? 'false';
+
+    for (const wrong of [node, peer, world().lab.arbiter]) {
+      const before = await wrong.treeHash();
+      const { stderr } = await wrong.run(command, { allowFailure: true });
+      expect([stderr, await wrong.treeHash()], UNSAFE).toEqual([expect.stringMatching(/^Nothing was changed/), before]);
+    }
+
+    await clone.run(command);
+    await untilVoted([peer, node]);
+    await clone.powerOff();
+    await clone.powerOn();
+    // As pve-cluster does at each boot, and the supervisor after it.
+    await clone.run('systemctl is-system-running --wait; systemctl start corosync', { allowFailure: true });
+    const units = 'corosync corosync-qdevice umpire-supervisor umpire-tunnel';
+    const { stdout: states } = await clone.run(`systemctl is-active ${units}`, { allowFailure: true });
+    expect(states).toBe('inactive\n'.repeat(4));
+    await expect.poll(open, { ...PATIENTLY, timeout: 300_000 }).toEqual([]);
+    await untilWell(acmeId);
+    expect(await listed()).not.toContain(fromClone);
   });
 
   const addresses = new Map<string, string>();

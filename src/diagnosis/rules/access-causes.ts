@@ -2,6 +2,7 @@ import { onHosts, umpireCommand } from '../../kernel/action.ts';
 import { isGateFailure } from '../../kernel/findings/ssh.ts';
 import { authorizeKey, isJumpHostFailure, isTunnelMissing, isUnanswered } from './access.ts';
 import { KEYS, type Cause } from './cause.ts';
+import { clonedNodes, clones } from './clones.ts';
 import {
   findingsOf,
   has,
@@ -96,12 +97,11 @@ export const unseenHosts: CauseRule = (facts) => {
     renumbered,
   );
   const refusing = unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
-  const contested = unreachableBecause(facts, (code) => code === 'tunnel_contested');
   const gated = unreachableBecause(facts, isGateFailure);
   const explained = [
     ...routed,
     ...gated,
-    ...contested,
+    ...clonedNodes(facts),
     ...changed,
     ...refusing,
     ...renumbered,
@@ -122,7 +122,7 @@ export const unseenHosts: CauseRule = (facts) => {
     ...nodesBehind(facts, 'package_manager_running'),
   ]);
   return [
-    ...ofNodes(facts, 'tunnel_contested', contested, { key }),
+    ...clones(facts),
     ...failedJumpHosts(facts, behind),
     ...missingTunnels(facts, uncalled, isSilent(facts) ? KEYS.site(facts.customer.id) : key),
     ...ofNodes(facts, 'host_key_changed', changed, { key, action: confirm }),

@@ -2,6 +2,7 @@ import { umpireCommand, jobRequest, type Action } from '../../kernel/action.ts';
 import { reloadRedirect } from '../../kernel/findings/actions.ts';
 import { arbiterCauses, ofArbiter } from './arbiter-causes.ts';
 import { KEYS, type Cause } from './cause.ts';
+import { areClientsClones } from './clones.ts';
 import {
   findingsOf,
   has,
@@ -138,7 +139,7 @@ export const blockedConnections: CauseRule = (facts) => {
 
 export const unknownClients: CauseRule = (facts) => {
   // A node that was added by hand is an unknown client too.
-  if (has(facts, 'unexpected_member')) return [];
+  if (has(facts, 'unexpected_member') || areClientsClones(facts)) return [];
   const isFound = unauthorisedClientsIn(facts.vote.findings).some(({ code }) => code !== 'client_at_new_address');
   return isFound ? [ofCluster(facts, 'unknown_client', { key: KEYS.clients(facts.id) })] : [];
 };

@@ -40,6 +40,12 @@ const joinsLostQuorum: PlacementRule = (alert, { assessment, current, open }) =>
   return isAboutNodes && assessment?.key === quorum && open.has(quorum) ? quorum : null;
 };
 
+/** The client of a clone belongs with its contested tunnel, whichever was seen first. Any other client must not stay there. */
+const followsItsClient: PlacementRule = ({ rule, clusterId, clearedAt }, { assessment }) =>
+  rule === 'imposter' && clusterId !== null && clearedAt === null
+    ? assessment?.causes.find(({ code }) => code === 'unknown_client')?.key
+    : null;
+
 /** The first hosts to time out may have got an incident before the fault turned out to be Umpire's. */
 const turnsOutToBeUmpires: PlacementRule = ({ rule, openedAt }, { assessment, current, now }) => {
   const isUmpires = assessment?.key === KEYS.umpire || assessment?.key === KEYS.tunnels;
@@ -118,6 +124,7 @@ const goesToItsCause: PlacementRule = (_, { assessment }) => assessment?.causes[
 const RULES: readonly PlacementRule[] = [
   alwaysHasItsOwn,
   joinsLostQuorum,
+  followsItsClient,
   turnsOutToBeUmpires,
   leavesTunnelServer,
   leavesForDarkSite,

@@ -1,3 +1,4 @@
+import { DISABLE_CLONE } from '../guarded-commands.ts';
 import { confirmHostKey, openWindow, SIGN_SCRIPTS } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 import type { Detail } from './sentences.ts';
@@ -112,8 +113,7 @@ export const SSH = {
   },
   tunnel_contested: {
     message: () => 'Two hosts with this node’s SSH host key keep replacing each other’s tunnel, so neither is used.',
-    remedy:
-      'Two hosts connect with the same key, so one is a clone. Run `sh /etc/umpire-tunnel/remove` on the clone, and give it SSH host keys of its own. The tunnel is used again within two minutes.',
+    remedy: `Two hosts connect with the same key, so one is a clone, which can also take the node’s vote. Switch it off for good, or disable its corosync, its device and its tunnel, on the clone only: \`${DISABLE_CLONE}\`. Then give it SSH host keys of its own. The tunnel is used again within two minutes.`,
   },
   tunnel_server_unreachable: {
     message: () => 'The node is reached through a tunnel, but the tunnel server is off or does not answer.',

@@ -310,6 +310,42 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
       expect(toProvider()).toEqual(['Bakery/duo: [error] Two hosts connect as duo-2.example, so Umpire uses neither.']);
     });
 
+    describe('beside a contested tunnel', () => {
+      const contested = found('node_unreachable', 'duo-2.example', { reason: 'tunnel_contested' });
+      const clone = found('client_from_elsewhere', 'duo-2.example');
+      const shows = async (...findings: ReturnType<typeof found>[]): Promise<string[]> => {
+        const state = findings.includes(contested) && !findings.includes(clone) ? 'unknown' : 'at-risk';
+        await vote('duo', { state, presence: state === 'unknown' ? state : 'degraded', findings });
+        await minutes(6);
+        return (await open()).map(({ severity, diagnosis }) => `${severity} ${diagnosis.cause}`).toSorted();
+      };
+
+      it.each([
+        ['after', contested],
+        ['before', clone],
+      ])('a client with the id of that node is in the same incident, if it comes %s', async (_, first) => {
+        await shows(first);
+        expect(await shows(contested, clone)).toEqual(['critical tunnel_contested']);
+        expect((await open())[0]?.diagnosis).toMatchObject({
+          what: expect.stringMatching(/^Two hosts connect as duo-2.* has a client at qnetd/),
+          action: { command: expect.stringContaining('mask --now corosync-qdevice corosync') },
+        });
+      });
+
+      it('a client that outlasts the contest is not called resolved (invariant 48)', async () => {
+        await shows(contested, clone);
+        expect(await shows(clone)).toEqual(['critical unknown_client']);
+      });
+
+      it('a client with another id has an incident of its own', async () => {
+        await shows(contested);
+        expect(await shows(contested, found('client_from_elsewhere', 'duo-1.example'))).toEqual([
+          'critical unknown_client',
+          expect.stringContaining('tunnel_contested'),
+        ]);
+      });
+    });
+
     it('if no host answers, the incident is about Umpire, also for the arbiter that timed out first', async () => {
       await arbiterAway();
       await app.pass(31);

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
+  DISABLE_CLONE,
   onFormerNode,
   onHostOfTunnel,
   unlessConnected,
@@ -54,6 +55,19 @@ describe('a printed command (invariant 40)', () => {
 
   it('for a tunnel does not run on a host without it', () => {
     expect(runs(onHostOfTunnel('01a2b31b', WORK), '')).toBe(false);
+  });
+
+  it.each([
+    ['two-nodes-healthy', false],
+    ['node-dead', false],
+    ['qnetd-stopped-and-node-dead', true],
+  ])('for a clone runs only on a host that is alone and has no quorum: %s', (state, isAllowed) => {
+    const harmless = DISABLE_CLONE.replace(/else .*; fi$/, `else ${WORK}; fi`);
+    const [withTunnel, without] = ['/', '/nonexistent'].map((path) => harmless.replace('/etc/umpire-tunnel', path));
+    const printed = recorded(state, 'quorumtool');
+    expect(runs(withTunnel ?? '', printed)).toBe(isAllowed);
+    expect(runs(withTunnel ?? '', 'Nodes:            2\nQuorate:          No\n')).toBe(false);
+    expect(runs(without ?? '', printed)).toBe(false);
   });
 
   it('stops only a qnetd without clients', () => {

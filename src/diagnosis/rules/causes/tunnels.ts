@@ -72,15 +72,15 @@ export const TUNNELS = {
     traits: ['notTheTunnelServer'],
     en: ({ hosts, isPlural }) => ({
       what: `Two hosts connect as ${isPlural ? 'each of ' : ''}${hosts}, so Umpire uses neither.`,
-      next: 'Find the clone, such as a copied or restored virtual machine. Switch it off, or run "sh /etc/umpire-tunnel/remove" on the clone only. Umpire uses the tunnel again within two minutes.',
+      next: 'Find the clone, such as a copied or restored virtual machine. It can take the node’s vote. Switch it off for good, or disable its corosync, its device and its tunnel, as root on the clone only. Umpire uses the tunnel again within two minutes.',
     }),
     de: ({ hosts, isPlural }) => ({
       what: `${isPlural ? 'Je zwei' : 'Zwei'} Hosts verbinden sich als ${hosts}, daher nutzt Umpire keinen von beiden.`,
-      next: 'Suchen Sie den Klon, etwa eine kopierte oder wiederhergestellte virtuelle Maschine. Schalten Sie ihn aus, oder führen Sie nur auf dem Klon "sh /etc/umpire-tunnel/remove" aus. Umpire nutzt den Tunnel binnen zwei Minuten wieder.',
+      next: 'Suchen Sie den Klon, etwa eine kopierte oder wiederhergestellte virtuelle Maschine. Er kann dem Knoten die Stimme wegnehmen. Schalten Sie ihn dauerhaft aus, oder deaktivieren Sie als root nur auf dem Klon corosync, corosync-qdevice und den Tunnel. Umpire nutzt den Tunnel binnen zwei Minuten wieder.',
     }),
     fr: ({ hosts, isPlural }) => ({
       what: `Deux hôtes se présentent comme ${isPlural ? 'chacun de ' : ''}${hosts} : Umpire n’utilise donc aucun des deux.`,
-      next: 'Trouvez le clone, par exemple une machine virtuelle copiée ou restaurée. Éteignez-le, ou exécutez "sh /etc/umpire-tunnel/remove" sur le clone seulement. Umpire réutilise le tunnel dans les deux minutes.',
+      next: 'Trouvez le clone, par exemple une machine virtuelle copiée ou restaurée. Il peut prendre la voix du nœud. Éteignez-le définitivement, ou désactivez corosync, corosync-qdevice et le tunnel, en tant que root sur le clone seulement. Umpire réutilise le tunnel dans les deux minutes.',
     }),
   },
   tunnel_server_down: {
