@@ -8,6 +8,7 @@ import {
   type OnApplicationBootstrap,
 } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
+import type { AuditKind } from '../audit/rules/event.ts';
 import { TunnelKeys } from '../inventory/tunnels/tunnel-keys.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { isTrusted } from '../kernel/clock-change.ts';
@@ -24,6 +25,8 @@ import { backupName, makeBackup, readBackupName } from './make-backup.ts';
 import {
   backupsToDelete,
   CHANGES_TO_BACK_UP,
+  decisionDueAt,
+  DECISIONS_TO_BACK_UP,
   extraDueAt,
   newestOf,
   regularDueAt,
@@ -122,7 +125,11 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     for (const { name, at } of all) if (at > now) this.misdated.add(name);
     const dated = all.filter(({ name }) => !this.misdated.has(name));
     const regularAt = regularDueAt(dated, everyHours) ?? Math.min(this.dueAt, now);
-    this.dueAt = Math.min(regularAt, extraDueAt(dated, await this.lastChangeAt(now)) ?? Infinity);
+    this.dueAt = Math.min(
+      regularAt,
+      extraDueAt(dated, await this.latestOf(CHANGES_TO_BACK_UP, now)) ?? Infinity,
+      decisionDueAt(dated, await this.latestOf(DECISIONS_TO_BACK_UP, now)) ?? Infinity,
+    );
     if (now < this.dueAt) return;
     const isExtra = now < regularAt;
     this.log.log(`made the backup ${await makeBackup(this.config, directory, now, isExtra)}`);
@@ -137,9 +144,9 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
   }
 
   /** From the audit log, which also has what other processes did, and what happened before a restart. */
-  private async lastChangeAt(now: Instant): Promise<Instant | null> {
+  private async latestOf(kinds: readonly AuditKind[], now: Instant): Promise<Instant | null> {
     const times: Instant[] = [];
-    for (const kind of CHANGES_TO_BACK_UP) {
+    for (const kind of kinds) {
       const { items } = await this.audit.page(
         this.database.read,
         EVERYTHING,

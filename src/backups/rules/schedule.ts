@@ -31,12 +31,55 @@ export const CHANGES_TO_BACK_UP: readonly AuditEvent['kind'][] = [
   'cluster.reconciled',
 ];
 
+/** What a restore would undo: access that was taken away (invariant 43), and announced maintenance. These can come by the hundred. */
+export const DECISIONS_TO_BACK_UP: readonly AuditEvent['kind'][] = [
+  'token.revoked',
+  'token.rotated',
+  'agent-token.revoked',
+  'subject.refused',
+  'approval.rejected',
+  'signer.removed',
+  'access-window.closed',
+  'invitation.revoked',
+  'onboarding.deleted',
+  'tunnel.removal-begun',
+  'tunnel.deleted',
+  'certificate.revocation-ordered',
+  'certificate.revoked',
+  'ca.distrusted',
+  'ca.key-shredded',
+  'ssh-credential.deleted',
+  'customer.deleted',
+  'customer.erasure-begun',
+  'customer.erased',
+  'cluster.restricted',
+  'cluster.offboarded',
+  'cluster.forgotten',
+  'cluster.deleted',
+  'node.deleted',
+  'jump-host.deleted',
+  'instance.deleted',
+  'arbiter.deleted',
+  'status-page.withdrawn',
+  'webhook.changed',
+  'webhook.secret-rotated',
+  'webhook.deleted',
+  'mail-recipient.changed',
+  'mail-recipient.deleted',
+  'report-schedule.deleted',
+  'maintenance.planned',
+  'maintenance.ended',
+  'maintenance.cancelled',
+];
+
 /** An event is committed a little after its time, so a backup may lack one that is this much older. */
 const COMMIT_DELAY_MS = 10 * SECOND_MS;
 /** Changes come in groups, such as the steps of an onboarding. */
 const QUIET_MS = MINUTE_MS;
 /** How long changes that never pause, as in a large import, stay without a backup. */
 const LONGEST_WAIT_MS = 15 * MINUTE_MS;
+/** Decisions wait no longer than this for a backup, and cause none more often. */
+const DECISIONS_EVERY_MS = 5 * MINUTE_MS;
 /** Each is as large as a regular one. More than one is kept, in case the newest was made of the wrong database. */
 const MAX_EXTRA = 3;
 
@@ -70,6 +113,13 @@ export const extraDueAt = (backups: readonly StoredBackup[], changedAt: Instant 
   const lastAt = newestOf(backups);
   if (lastAt === null || changedAt === null || changedAt < lastAt - COMMIT_DELAY_MS) return null;
   return instant(Math.min(changedAt + QUIET_MS, Math.max(changedAt, lastAt + LONGEST_WAIT_MS)));
+};
+
+/** @param decidedAt the time of the latest of `DECISIONS_TO_BACK_UP` @returns null if a backup has it */
+export const decisionDueAt = (backups: readonly StoredBackup[], decidedAt: Instant | null): Instant | null => {
+  const lastAt = newestOf(backups);
+  if (lastAt === null || decidedAt === null || decidedAt < lastAt - COMMIT_DELAY_MS) return null;
+  return instant(Math.max(decidedAt, lastAt + DECISIONS_EVERY_MS));
 };
 
 /** Regular backups go only by their age, however many extra ones were made. */

@@ -18,7 +18,7 @@ import { runBackup, runReset, runRestore } from '../../../src/backups/backup-com
 import { Authorities } from '../../../src/certificates/authorities.ts';
 import { ENTITIES } from '../../../src/entities.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
-import { DAY_MS, HOUR_MS, iso, MINUTE_MS } from '../../../src/kernel/time.ts';
+import { DAY_MS, HOUR_MS, iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import { User } from '../../cli/user.ts';
 import { authoritiesOf, fillSealedColumns } from '../access/sealing/sealed-rows.ts';
 import { ADMIN_TOKEN, startApp, type TestApp } from '../app.ts';
@@ -113,7 +113,7 @@ onEachDatabase('A backup', (start) => {
     await app.admin.get('/v1/backups').expect(200, { state: 'ok', everyHours: 24, lastAt });
   });
 
-  describe('of a new key or customer', () => {
+  describe('after a change that must not be lost', () => {
     const config = () => ({ backups: { directory, everyHours: 24, days: 14 } });
     const addKey = (name: string) => created(app.admin, '/v1/ssh-credentials', { name, user: 'root', generate: true });
     const filesAfter = async (ms: number): Promise<string[]> => {
@@ -133,6 +133,33 @@ onEachDatabase('A backup', (start) => {
       expect((await restore('--drill', join(directory, files[1] ?? ''))).lines[0]).toMatch(/^customers: 1,/);
       await app.admin.get('/v1/backups').expect(200, { state: 'ok', everyHours: 24, lastAt: iso(app.clock.now()) });
       expect(await filesAfter(HOUR_MS)).toEqual(files);
+    });
+
+    it('follows a revocation within minutes', async () => {
+      app = await start({ config: config() });
+      const tokenId = await created(app.admin, '/v1/tokens', { name: 'monitoring', scopes: ['read'] });
+      const first = await filesAfter(HOUR_MS);
+      await app.admin.delete(`/v1/tokens/${tokenId}`).set('If-Match', '*').expect(204);
+      expect(await filesAfter(5 * MINUTE_MS)).toEqual([...first, expect.stringMatching(/Z-extra\.sqlite$/)]);
+    });
+
+    it('follows each of 300 maintenance windows of an evening within five minutes, and no more often', async () => {
+      app = await start({ config: config() });
+      await filesAfter(0);
+      const customerId = await app.customer('ACME');
+      const regular = await filesAfter(DAY_MS);
+      const made = new Set(regular);
+      const ages: number[] = [];
+      for (let minute = 0; minute < 100; minute += 1) {
+        const now = app.clock.now();
+        const window = { customerId, from: iso(now), to: iso(plus(now, HOUR_MS)), reason: 'patch day' };
+        for (let count = 0; count < 3; count += 1) await created(app.admin, '/v1/maintenance-windows', window);
+        for (const name of await filesAfter(MINUTE_MS)) made.add(name);
+        ages.push(app.clock.now() - Date.parse((await app.admin.get('/v1/backups')).body.lastAt));
+      }
+      expect(Math.max(...ages)).toBeLessThan(5 * MINUTE_MS);
+      expect(made.size - regular.length).toBe(20);
+      expect((await filesAfter(0)).slice(0, -3)).toEqual(regular);
     });
 
     it('is made after a restart too', async () => {

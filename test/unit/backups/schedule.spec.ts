@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { backupsToDelete, extraDueAt, type StoredBackup } from '../../../src/backups/rules/schedule.ts';
+import { AUDIT_KINDS } from '../../../src/audit/rules/event.ts';
+import {
+  backupsToDelete,
+  DECISIONS_TO_BACK_UP,
+  extraDueAt,
+  type StoredBackup,
+} from '../../../src/backups/rules/schedule.ts';
 import { DAY_MS, HOUR_MS, instant, MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 
 const backupAt = (ms: number, isExtra = false): StoredBackup => ({ name: String(ms), at: instant(ms), isExtra });
@@ -25,6 +31,24 @@ describe('extra backups', () => {
   it('follow a change that may have been committed just after the last backup had begun', () => {
     expect(extraDueAt([backupAt(DAY_MS)], instant(DAY_MS - SECOND_MS))).not.toBeNull();
     expect(extraDueAt([backupAt(DAY_MS)], instant(DAY_MS - MINUTE_MS))).toBeNull();
+  });
+
+  it('follow every kind of event that takes something away, or changes maintenance', () => {
+    const taking = AUDIT_KINDS.filter((kind) =>
+      /^maintenance\.|[.-](revoked|deleted|removed|erased|refused|rejected|withdrawn|closed|distrusted|rotated)$/.test(
+        kind,
+      ),
+    );
+    // These take no access away.
+    expect(taking.filter((kind) => !DECISIONS_TO_BACK_UP.includes(kind)).toSorted()).toEqual([
+      'approval.refused',
+      'ca.issuing-withdrawn',
+      'certificate.revocation-withdrawn',
+      'cluster.device-removed',
+      'node.key-removed',
+      'report.deleted',
+      'rotation-schedule.deleted',
+    ]);
   });
 
   it('are not pushed out by those that were made while the clock was ahead', () => {
