@@ -8,6 +8,7 @@ import { NamesModule } from '../inventory/names/names.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { BreaksSource } from './breaks-source.ts';
 import { CompleteIncident } from './complete-incident.ts';
+import { DigestStore } from './digest.store.ts';
 import { GatherEvidence } from './gather-evidence.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsController } from './incidents.controller.ts';
@@ -16,6 +17,7 @@ import { Incidents } from './incidents.ts';
 import { MembersStore } from './members.store.ts';
 import { PlanRound } from './plan-round.ts';
 import { ReportOutages } from './report-outages.ts';
+import { SendDigest } from './send-digest.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
 import { StoreOutage } from './store-outage.ts';
 import { UpdateIncidents } from './update-incidents.ts';
@@ -27,6 +29,8 @@ import { UpdateIncidents } from './update-incidents.ts';
     CompleteIncident,
     ReportOutages,
     StoreOutage,
+    DigestStore,
+    SendDigest,
     BreaksSource,
     IncidentsStore,
     MembersStore,

@@ -17,6 +17,7 @@ import { Database, type Session } from '../platform/database/database.ts';
 import type { ClusterEvent } from '../votes/rules/events/event.ts';
 import { overlap, spanOf } from '../votes/rules/events/spans.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
+import { DigestStore } from './digest.store.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { groupOverlapping, pastEventsIn, periodOf } from './rules/outages.ts';
 import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
@@ -40,6 +41,7 @@ export class ReportOutages {
     private readonly incidents: IncidentsStore,
     private readonly settings: AlertRulesStore,
     private readonly calendar: MaintenanceStore,
+    private readonly digest: DigestStore,
     private readonly store: StoreOutage,
     @Inject(CLOCK) private readonly clock: Clock,
     loops: Loops,
@@ -97,19 +99,22 @@ export class ReportOutages {
     const unsettled = (await this.events.since(session, clusterId, period.from)).filter(
       ({ kind, to }) => kind === 'unchecked' || (kind === 'node_down' && to === null),
     );
+    const restoredAt = (await this.digest.restoredAt(session, now)) ?? -Infinity;
     for (const events of groupOverlapping(news)) {
+      const isOld = periodOf(events).to <= restoredAt;
       const during = related.filter((incident) => coincides(incident, periodOf(events)));
       const known = during.find(
         ({ key, state, notified }) => key === KEYS.site(customerId) && state === 'open' && notified,
       );
-      const carrier = known?.clearedAt ? known : null;
+      const carrier = known?.clearedAt && !isOld ? known : null;
       const isSettling = known !== undefined || unsettled.some((one) => overlap(spanOf(one), periodOf(events)));
       const learnedAt = Math.min(
         ...learned.filter(({ id }) => events.some((one) => one.id === id)).map((one) => one.learnedAt),
       );
       if (!carrier && isSettling && !hasElapsed(instant(learnedAt), SETTLING_MS, now)) continue;
       const isSilent = events.every((event) => isSilenced(event, rules, cluster.nodes.length));
-      return { outage: { clusterId, clusterName, events }, customerId, arbiterId, rule, isSilent, carrier, during };
+      const outage = { clusterId, clusterName, events };
+      return { outage, customerId, arbiterId, rule, isSilent, isOld, carrier, during };
     }
     return null;
   }

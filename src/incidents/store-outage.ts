@@ -19,6 +19,8 @@ export interface OutageReport {
   readonly rule: RuleSettings;
   /** The alert rules suppress its message. It is still listed. */
   readonly isSilent: boolean;
+  /** It had ended before a restore, so it may have been reported already. It waits for the provider's digest. */
+  readonly isOld: boolean;
   /** The incident of the dark site, if its last message is still to come and can tell of it. */
   readonly carrier: Incident | null;
   /** The customer's incidents at that time. */
@@ -37,11 +39,12 @@ export class StoreOutage {
 
   /** @throws Overtaken or a unique violation when another worker was faster: both rows get the id of the first event */
   async run(tx: Transaction, report: OutageReport, now: Instant): Promise<void> {
-    const { outage, rule, isSilent, carrier } = report;
-    const incident = incidentOf(report, now);
+    const { outage, rule, isSilent, isOld, carrier } = report;
+    const isSent = !isSilent && !isOld;
+    const incident = incidentOf(report, isSent, now);
     // Alertmanager drops an alarm that ends before it has been sent on, and a pager stops calling.
     const dueAt = plus(now, rule.resolveAfterSeconds * SECOND_MS);
-    if (!isSilent) {
+    if (isSent) {
       const summary = diagnosisOf(incident.assessment, 'provider').what;
       const incidentId = (carrier ?? incident).id;
       const { id, key: dedupKey, customerId, clusterId, arbiterId, severity, since, clearedAt } = incident;
@@ -58,8 +61,8 @@ export class StoreOutage {
       version: 1,
     };
     await this.incidents.insert(tx, resolved);
-    await this.notices.run(tx, isSilent ? null : 'open', incident, incident, now);
-    await this.notices.run(tx, isSilent ? null : 'resolve', resolved, resolved, now, { onlyEndsAlarm: true, dueAt });
+    await this.notices.run(tx, isSent ? 'open' : null, incident, incident, now);
+    await this.notices.run(tx, isSent ? 'resolve' : null, resolved, resolved, now, { onlyEndsAlarm: true, dueAt });
     for (const other of report.during)
       if (await this.isReplaced(tx, other, report, now)) await this.change(tx, other, { replacedBy: incident.id });
   }
@@ -82,7 +85,8 @@ export class StoreOutage {
 
 /** As its first notice shows it. */
 const incidentOf = (
-  { outage, customerId, arbiterId, rule: { severity }, isSilent }: OutageReport,
+  { outage, customerId, arbiterId, rule: { severity } }: OutageReport,
+  isSent: boolean,
   now: Instant,
 ): Incident => {
   const [{ id }] = outage.events;
@@ -104,7 +108,7 @@ const incidentOf = (
     openedAt: now,
     changedAt: now,
     clearedAt: to,
-    notified: isSilent ? null : { severity, assessment },
+    notified: isSent ? { severity, assessment } : null,
     outages: [outage],
   };
 };

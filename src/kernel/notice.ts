@@ -14,8 +14,8 @@ export const CHOSEN_EVENTS = [
 ] as const;
 export type ChosenEvent = (typeof CHOSEN_EVENTS)[number];
 
-/** `test` is sent to one receiver at a time, and `report.failed` to subscribers of `report.ready`. */
-export const NOTICE_EVENTS = [...CHOSEN_EVENTS, 'report.failed', 'test'] as const;
+/** `test` is sent to one receiver at a time, `report.failed` to subscribers of `report.ready`, and `restore.digest` to those of incidents. */
+export const NOTICE_EVENTS = [...CHOSEN_EVENTS, 'report.failed', 'restore.digest', 'test'] as const;
 export type NoticeEvent = (typeof NOTICE_EVENTS)[number];
 
 export interface Notice {

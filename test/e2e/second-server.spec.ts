@@ -5,6 +5,7 @@ import { UNSAFE } from '../lab/unsafe.ts';
 import { PROJECT } from '../machine/build.ts';
 import { hasVote, neverAtBoth, runningQnetds, untilVoted } from './arbiter-life.ts';
 import { quorumLossesDuring } from './last-node.ts';
+import { mailsTo, openMailbox } from './mailbox.ts';
 import { describeManual } from './manual/describe-manual.ts';
 import type { Reader } from './manual/reader.ts';
 import { COPY, LONG, NAME, pastingOn, stateOfUmpire, TwoServers } from './two-servers.ts';
@@ -16,12 +17,21 @@ const inReadme = (beginning: string): string =>
 
 const TAKE_OVER = 'sudo umpire take-over --old-host-is-off';
 const MAIL_PASSWORD = 'only-the-first-server-knows-this';
+const [PROVIDER, ACME, DENTAL] = ['noc@msp.example', 'it@acme.example', 'it@dental.example'];
+const BACKUP = { timeout: 480_000, interval: 5_000 };
+const THOROUGH = { tags: ['thorough'], timeout: 900_000 };
 
 describeManual('second-server', 'arbiter', (manual) => {
   const servers = new TwoServers(manual);
   let onSecond: Reader;
   let key = '';
   const nodesOf = (...clusters: string[]) => clusters.flatMap((name) => manual.lab.cluster(name).nodes);
+  /** Longer than the ten seconds from which an outage is reported. */
+  const stopForAWhile = async (cluster: string): Promise<void> => {
+    const stop = 'systemctl stop corosync; sleep 20; systemctl start corosync corosync-qdevice';
+    await Promise.all(nodesOf(cluster).map((node) => node.run(stop, { timeoutMs: LONG.timeout })));
+    await untilVoted(nodesOf(cluster));
+  };
 
   it('is set up as in the README', async () => {
     const { reader } = manual;
@@ -90,6 +100,35 @@ describeManual('second-server', 'arbiter', (manual) => {
     expect(await runningQnetds(servers.second)).toBe(0);
   });
 
+  it('sends a revocation and announced maintenance to the standby within minutes', THOROUGH, async () => {
+    const { reader } = manual;
+    const api = async (request: string) => JSON.parse(await reader.types(`umpire api ${request} | cat`));
+    for (const server of [servers.first, servers.second]) await openMailbox(server);
+    await api(`POST mail-recipients address=${PROVIDER}`);
+    for (const { id, name } of (await api('GET customers')).items)
+      await api(`POST mail-recipients address=${name === 'ACME' ? ACME : DENTAL} customerId=${id}`);
+    const { id } = await api(`POST tokens name=former-colleague 'scopes:=["read"]'`);
+    // No backup that an earlier change has asked for may carry what follows.
+    await reader.types('sleep 11; sudo umpire backup');
+    await reader.types(`umpire api DELETE tokens/${id}`);
+    const [from, to] = [7, 8].map((days) => new Date(Date.now() + days * 86_400_000).toISOString());
+    const [cluster] = (await api('GET clusters')).items;
+    await api(`POST maintenance-windows clusterId=${cluster.id} from=${from} to=${to} 'reason=new disks'`);
+    const counts = `SELECT (SELECT COUNT(*) FROM maintenance_windows) AS windows, COUNT(*) AS revoked FROM audit_events WHERE kind = 'token.revoked'`;
+    const query = `console.log(JSON.stringify(new (require('node:sqlite').DatabaseSync)(process.argv[1], { readOnly: true }).prepare(process.argv[2]).get()))`;
+    const inNewest = `cp ${COPY}/backups/$(cat ${COPY}/newest) /root/newest && /opt/umpire/current/node -e "$0" /root/newest "$1"`;
+    await expect
+      .poll(async () => (await servers.second.run(['sh', '-c', inNewest, query, counts])).stdout, BACKUP)
+      .toContain('{"windows":1,"revoked":1}');
+  });
+
+  it('reports two outages that no backup has', THOROUGH, async () => {
+    await Promise.all(['pve', 'dental'].map(stopForAWhile));
+    for (const address of [ACME, DENTAL])
+      await expect.poll(async () => (await mailsTo(servers.first, address)).join(), LONG).toMatch(/quorum/i);
+    await expect.poll(() => manual.reader.sees('umpire status'), LONG).toContain('All 2 clusters are ok');
+  });
+
   it('starts nothing by itself when the first server has no power (invariant 46)', async () => {
     await servers.first.powerOff();
     for (const node of nodesOf('pve', 'dental')) await expect.poll(() => hasVote(node), LONG).toBe(false);
@@ -141,6 +180,21 @@ describeManual('second-server', 'arbiter', (manual) => {
     const { items } = JSON.parse(await onSecond.types('umpire api GET incidents | cat'));
     expect(JSON.stringify(items)).not.toMatch(/arbiter_replaced|host_key/);
     expect(await onSecond.types(TAKE_OVER)).toContain('This server has taken over');
+  });
+
+  it('sends the provider one digest of the old outages, and customers only what is new', THOROUGH, async () => {
+    const aboutOutages = async (address: string) =>
+      (await mailsTo(servers.second, address)).filter((mail) => mail.includes('quorum'));
+    await expect.poll(() => aboutOutages(PROVIDER), LONG).not.toEqual([]);
+    expect([await aboutOutages(ACME), await aboutOutages(DENTAL)]).toEqual([[], []]);
+    const [digest, ...others] = await aboutOutages(PROVIDER);
+    expect(others).toEqual([]);
+    for (const name of ['ACME/acme-pve', 'Dental/dental-pve']) expect(digest).toMatch(RegExp(`${name}.*had no quorum`));
+    expect(await onSecond.types('umpire maintenance list')).toContain('new disks');
+
+    await stopForAWhile('dental');
+    await expect.poll(() => aboutOutages(DENTAL), LONG).not.toEqual([]);
+    await expect.poll(() => onSecond.sees('umpire status'), LONG).toContain('All 2 clusters are ok');
   });
 
   it('lets a cluster survive the death of a node', async () => {

@@ -33,6 +33,7 @@ const IN_WORKERS = {
   'evaluate-alerts': 2,
   'update-incidents': 1,
   'report-outages': 5,
+  'send-digest': 60,
   'repeat-incidents': 60,
   'test-receivers': 60,
   'rotate-ssh-keys': 10,

@@ -51,6 +51,9 @@ const includes = (events: readonly ChosenEvent[] | null, ...wanted: readonly str
 
 /** Programs get every alert, and incidents only on request. People get incidents, whichever of the two they have chosen. */
 const isSubscribed = ({ event, isForPeopleToo = false }: Addressed, { events, format }: Listener): boolean => {
+  // It replaces messages about incidents, but a program that has chosen its events does not expect it.
+  if (event === 'restore.digest' && format !== 'umpire')
+    return includes(events, 'alert.opened', 'incident.opened') ?? true;
   const [kind, action] = event.split('.');
   if (kind !== 'alert' && kind !== 'incident')
     return includes(events, event === 'report.failed' ? 'report.ready' : event) ?? !concernsAll(event);

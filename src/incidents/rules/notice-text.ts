@@ -65,7 +65,7 @@ const prefixOf = ({ action, severity, resolution }: IncidentNews, words: NoticeW
   return `[${words.severities[severity]}] ${action === 'update' ? `${words.update}${words.colon} ` : ''}`;
 };
 
-const timeText = (at: string): string => `${at.slice(0, 10)} ${at.slice(11, 19)} UTC`;
+export const timeText = (at: string): string => `${at.slice(0, 10)} ${at.slice(11, 19)} UTC`;
 
 const endOf = ({ resolution, since, clearedAt }: IncidentNews, language: Language): string[] => {
   if (resolution !== 'healthy' || !clearedAt) return [];

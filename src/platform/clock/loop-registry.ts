@@ -44,6 +44,7 @@ export const WORKER_LOOPS = {
   // With thousands of alerts a round takes seconds. Rounds without a pause would starve the readings that end those alerts.
   'update-incidents': { every: SECOND_MS, maxShare: 0.2, runsIn: workers, log: 'alerts' },
   'report-outages': { every: 5 * SECOND_MS, runsIn: workers, log: 'alerts' },
+  'send-digest': { every: MINUTE_MS, runsIn: workers, log: 'alerts' },
   'repeat-incidents': { every: MINUTE_MS, runsIn: workers, log: 'notifications' },
   'test-receivers': { every: MINUTE_MS, runsIn: workers, log: 'notifications' },
   'rotate-ssh-keys': { every: 10 * SECOND_MS, runsIn: workers, log: 'records' },

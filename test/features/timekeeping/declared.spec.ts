@@ -21,6 +21,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'delivery/repeat-incidents.ts': INTERVAL,
   'guests/watch-guests.ts': STORED,
   'incidents/report-outages.ts': COMPARED,
+  'incidents/send-digest.ts': 'it ignores restores with a date in the future',
   'incidents/update-incidents.ts': COMPARED,
   'delivery/send-heartbeat.ts': INTERVAL,
   'delivery/silence/test-receivers.ts': COMPARED,

@@ -47,6 +47,7 @@ const MOST_FINDINGS = 5;
 const SEVERITIES: Partial<Record<NoticeEvent, AlertSeverity>> = {
   'audit.damaged': 'critical',
   'report.failed': 'warning',
+  'restore.digest': 'warning',
 };
 
 type Stored = Pick<Notice, 'event' | 'occurredAt' | 'data' | 'subject' | 'text'> & { readonly id: string };
