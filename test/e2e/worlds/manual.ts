@@ -69,7 +69,7 @@ export const MANUAL: Worlds = {
   tutorial: { clusters: [ACME_PVE], arbiter: 'fresh', prepare: debianPackage, minutes: 2 },
   'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 3, isQuick: true },
   'one-server': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
-  'second-server': { ...TWO_SERVERS, clusters: [ACME_PVE, 'dental=dental-pve:2:nat'], minutes: 7, isQuick: true },
+  'second-server': { ...TWO_SERVERS, clusters: [ACME_PVE, 'dental=dental-pve:2:nat'], minutes: 13, isQuick: true },
   'take-over-faults': { ...TWO_SERVERS, clusters: [ACME_PVE], minutes: 9 },
   'sshd-settings': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 3 },
   units: { ...UNITS, arbiter: 'fresh', slices: [1, 3] },

@@ -9,7 +9,7 @@ export const SITES: Worlds = {
   'for-customers': { clusters: ['duo:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 5 },
   listener: { clusters: ['acme:2:nat'], arbiter: 'fresh', minutes: 4 },
   'tunnel-keys': { clusters: ['acme:2:pve:nat'], arbiter: 'fresh', minutes: 4 },
-  'site-addresses': { clusters: ['acme:2:nat', 'duo:2', 'copy:2:nat'], arbiter: 'fresh', minutes: 11 },
+  'site-addresses': { clusters: ['acme:2:nat', 'duo:2', 'copy:2:nat'], arbiter: 'fresh', minutes: 10 },
   'tunnel-changes': { clusters: ['acme:2:pve:nat'], arbiter: 'fresh', minutes: 5 },
   'restricted-life': { clusters: ['acme:2:pve:nat'], arbiter: 'fresh', minutes: 6, isQuick: true },
   'outside-faults': { clusters: ['acme:2:nat', 'bank:2:nat'], arbiter: 'fresh', minutes: 3 },
