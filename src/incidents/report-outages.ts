@@ -92,13 +92,15 @@ export class ReportOutages {
     const windows = await this.calendar.over(session, { clusterId, customerId, arbiterId }, period);
     const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
     const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
-    const news = unreported(past, clusterId, related).filter(
-      (event) => event.to - event.from >= rule.afterSeconds * SECOND_MS && !isInMaintenance(event, windows),
-    );
-    // A node that is still away, or has not told its part yet, may add to the same outage.
-    const unsettled = (await this.events.since(session, clusterId, period.from)).filter(
-      ({ kind, to }) => kind === 'unchecked' || (kind === 'node_down' && to === null),
-    );
+    const around = await this.events.since(session, clusterId, period.from);
+    const news = unreported(
+      past,
+      clusterId,
+      related,
+      around.filter(({ kind }) => kind === 'no_quorum').map(spanOf),
+    ).filter((event) => event.to - event.from >= rule.afterSeconds * SECOND_MS && !isInMaintenance(event, windows));
+    // A node that is still away or without quorum, or has not told its part yet, may add to the same outage.
+    const unsettled = around.filter(({ kind, to }) => kind === 'unchecked' || (kind !== 'no_vote' && to === null));
     const restoredAt = (await this.digest.restoredAt(session, now)) ?? -Infinity;
     for (const events of groupOverlapping(news)) {
       const isOld = periodOf(events).to <= restoredAt;

@@ -45,14 +45,24 @@ const lossVerdict = (vote: JudgedVote): SymptomVerdict => {
 };
 
 const RECONNECT_SECONDS = 15;
+/** The nodes of a site boot about this far apart after a power cut, and the one that ran last needs half of it for its vote. */
+const BOOT_SECONDS = 60;
+
+const waitsAfterBoot = (findings: readonly Finding[]): boolean =>
+  findings.some(({ params }) => params['waitsFor'] === 'nodes' || params['waitsFor'] === 'arbiter');
 
 /** After its switch has restarted, a node may answer before it has found its peer and the arbiter again. */
 const lossDelay = ({ wasUnknown, findings }: JudgedVote): number | undefined => {
+  if (waitsAfterBoot(findings)) return BOOT_SECONDS;
   const isReconnecting = (['cluster_absent_at_arbiter', 'device_not_connected'] as const).every(
     (code) => withCodes(findings, [code]).length > 0,
   );
   return wasUnknown && isReconnecting ? RECONNECT_SECONDS : undefined;
 };
+
+/** qnetd decides again when a node that has booted joins. The others keep the vote meanwhile. */
+const absenceDelay = ({ arbiterVote, findings }: JudgedVote): number | undefined =>
+  arbiterVote === 'wait-for-reply' && waitsAfterBoot(findings) ? RECONNECT_SECONDS : undefined;
 
 const lossSummary = (vote: JudgedVote): string =>
   hasSilentLoneNode(vote)
@@ -114,7 +124,11 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   return [
     ...twoVoteSymptoms(vote, details),
     { ...symptom(lossVerdict(vote), 'vote_lost', since, lossSummary(vote)), afterSeconds: lossDelay(vote) },
-    { ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent), hasFigures: true },
+    {
+      ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent),
+      hasFigures: true,
+      afterSeconds: absenceDelay(vote),
+    },
     symptom(fatal, 'next_failure_fatal', judgedAt, `One more failure would stop cluster ${name}.`),
     { ...symptom(riskVerdict(vote), 'vote_at_risk', since, atRisk), hasFigures: true, afterSeconds: riskDelay(vote) },
     // From `judgedAt`, not `since`: after a downtime of this service, the next reports get time to arrive.

@@ -2,7 +2,7 @@ import type { RuleInForce } from '../../alerts/rules/settings.ts';
 import { KEYS } from '../../diagnosis/rules/cause.ts';
 import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import { MINUTE_MS, plus, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
-import { overlap } from '../../votes/rules/events/spans.ts';
+import { overlap, type Span } from '../../votes/rules/events/spans.ts';
 import type { Outage, PastEvent } from './outages.ts';
 import type { Reviewed } from './review.ts';
 
@@ -16,36 +16,47 @@ export interface Related extends Reviewed {
 /** Umpire may see a fault only when it has just ended. */
 const LATE_MS = 15 * SECOND_MS;
 
-export const coincides = ({ since, clearedAt, resolvedAt }: Related, period: Period): boolean =>
+export const coincides = ({ since, clearedAt, resolvedAt }: Related, period: Span): boolean =>
   overlap({ from: plus(since, -LATE_MS), to: clearedAt ?? resolvedAt ?? Infinity }, period);
 
 const TWO_VOTES = ['runs_twice', 'ran_twice', 'may_run_twice'];
 
+const toldOfStop = (incident: Related, clusterId: string, span: Span): boolean =>
+  incident.key === KEYS.quorum(clusterId) &&
+  incident.notified !== null &&
+  !TWO_VOTES.includes(incident.notified.assessment.meaning) &&
+  coincides(incident, span);
+
 const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean => {
   const told = incident.notified?.assessment;
   if (!told || !coincides(incident, event)) return false;
-  const isStop = incident.key === KEYS.quorum(clusterId);
-  if (isStop && !TWO_VOTES.includes(told.meaning)) return true;
-  const isAboutNodes = isStop || incident.key === KEYS.cluster(clusterId);
+  if (toldOfStop(incident, clusterId, event)) return true;
+  const isAboutNodes = [KEYS.quorum(clusterId), KEYS.cluster(clusterId)].includes(incident.key);
   return isAboutNodes && told.causes.some(({ culprits }) => event.node !== null && culprits.includes(event.node));
 };
 
 /**
  * The events of which nobody was told, while they lasted or afterwards. A node that returns later than the others belongs to what was
- * reported already. A loss of quorum is news even during a crash that was.
+ * reported already. A loss of quorum is news even during a crash that was, but not a crash during a loss of quorum that was.
+ * @param stops the times without quorum, also one that lasts
  */
 export const unreported = (
   events: readonly PastEvent[],
   clusterId: string,
   related: readonly Related[],
+  stops: readonly Span[] = [],
 ): PastEvent[] => {
+  const toldStops = stops.filter((stop) => related.some((one) => toldOfStop(one, clusterId, stop)));
   const reported = related
     .flatMap(({ outages }) => outages ?? [])
     .flatMap((outage) => (outage.clusterId === clusterId ? outage.events : []));
   const covers = (known: PastEvent, event: PastEvent): boolean =>
     known.id === event.id || (overlap(known, event) && (known.node === null || event.node !== null));
   return events.filter(
-    (event) => !reported.some((known) => covers(known, event)) && !related.some((one) => toldOf(one, clusterId, event)),
+    (event) =>
+      !reported.some((known) => covers(known, event)) &&
+      !toldStops.some((stop) => overlap(stop, event)) &&
+      !related.some((one) => toldOf(one, clusterId, event)),
   );
 };
 

@@ -27,7 +27,7 @@ interface Note {
   readonly registration: string;
   /** When its state last changed, or its findings were new; null while it is healthy. */
   readonly changedAt: Instant | null;
-  /** Its state, with the presence of its vote. */
+  /** Its state, with the presence of its vote and whether the arbiter grants it. A site that returns shows there first. */
   readonly state: string;
   /** The combinations of findings that it has had in this state. */
   readonly seen: ReadonlySet<string>;
@@ -171,7 +171,7 @@ const changeSince = (
   vote: VoteState,
   at: Instant,
 ): Pick<Note, 'changedAt' | 'state' | 'seen'> => {
-  const state = `${vote.state} ${vote.presence}`;
+  const state = `${vote.state} ${vote.presence} ${vote.arbiter.vote === 'ack'}`;
   if (vote.state === 'ok') return { changedAt: null, state, seen: NOTHING };
   const findings = vote.findings.map(({ code, subject }) => `${code} ${subject}`).join();
   const seen = before?.state === state ? before.seen : NOTHING;
