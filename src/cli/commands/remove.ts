@@ -7,6 +7,7 @@ import { find, findPreferring, pathOf, quoted } from '../find.ts';
 import { awaitJobs, completeJob, showPlan } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
 import { arbitersOf } from '../removal/customer-plan.ts';
+import { findLeavingCustomer } from '../removal/find-customer.ts';
 import { KEPT_BY_ERASURE, removeCustomer, type CustomerFlags } from '../removal/remove-customer.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
@@ -55,7 +56,11 @@ const removeCluster = async (session: Session, cluster: Cluster, flags: RemoveFl
   return EXIT.yes;
 };
 
-const requireNoClusters = async (session: Session, { type, id, name }: Hit, advice: string): Promise<void> => {
+const requireNoClusters = async (
+  session: Session,
+  { type, id, name }: Pick<Hit, 'type' | 'id' | 'name'>,
+  advice: string,
+): Promise<void> => {
   const { items, total } = await session.umpire.clusters.list({ [`${type}Id`]: id, limit: 5 });
   if (items.length === 0) return;
   const names = `${items.map(pathOf).join(', ')}${total > items.length ? ', …' : ''}`;
@@ -153,11 +158,11 @@ const forget = async (session: Session, text: string, flags: ForgetFlags): Promi
 
 const erase = async (session: Session, text: string, flags: { arbiterGone?: boolean }): Promise<void> => {
   const { umpire, terminal } = session;
-  const customer = await find(session, text, 'customer');
+  const customer = await findLeavingCustomer(session, text);
   const name = oneLine(customer.name);
   await requireNoClusters(
     session,
-    customer,
+    { ...customer, type: 'customer' },
     `To remove them too: umpire remove --customer ${quoted(customer.name)} --erase`,
   );
   for (const arbiter of await arbitersOf(session, customer.id))

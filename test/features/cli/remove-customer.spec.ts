@@ -82,6 +82,26 @@ describe('umpire remove --customer', () => {
     expect((await remove('--erase')).exitCode).toBe(2);
   });
 
+  it('takes the name of a customer that is gone for no other, and neither does umpire erase', async () => {
+    await app.customer('Bakery North');
+    const atTerminal = async (...args: string[]) => {
+      const running = user.type(...args);
+      running.process.stdin.write('n\n');
+      return running.ended();
+    };
+    await app.admin
+      .delete(`/v1/customers/${await app.customer('Bakery')}`)
+      .set('If-Match', '*')
+      .expect(204);
+    await app.customer('Bakery N');
+    for (const name of ['Bakery', 'Bakery N']) {
+      expect((await user.run('erase', name, '--yes')).exitCode).toBe(0);
+      const refused = { exitCode: 2, out: expect.stringContaining(`${name} has already been erased`) };
+      expect(await atTerminal('remove', '--customer', name, '--erase')).toMatchObject(refused);
+      expect(await atTerminal('erase', name)).toMatchObject(refused);
+    }
+  });
+
   it('changes nothing without a clear yes from the provider', { tags: 'thorough' }, async () => {
     const own = await app.tokenFor({ scopes: ['admin'], customerId: app.customerId });
     using customer = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: own.token });
