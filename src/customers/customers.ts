@@ -58,7 +58,9 @@ export class Customers {
       if (named) return named.id;
       if (!caller.scopes.includes('admin')) throw forbidden('missing_scope', { scope: 'admin' });
       requireProvider(caller);
-      return (await this.insert(tx, caller, { name, externalRefs: [], requiresApproval: false })).id;
+      // That id is for what the request is about, such as an invitation.
+      const adding = { ...caller, newResourceId: null };
+      return (await this.insert(tx, adding, { name, externalRefs: [], requiresApproval: false })).id;
     });
   }
 

@@ -40,6 +40,16 @@ it('umpire import --restricted names a cluster that has its vote and is not rest
   });
 });
 
+it('umpire invitations revoke takes the id of a customer that an invitation has added for all its invitations', async () => {
+  app = await startUnregistered();
+  using user = aUser();
+  const invite = (key: string) =>
+    app.admin.post('/v1/invitations').set('Idempotency-Key', key).send({ customer: 'Bakery', nodes: 2 }).expect(201);
+  const { customerId } = (await invite('the-first-invitation')).body;
+  await invite('the-second-invitation');
+  expect((await user.run('invitations', 'revoke', customerId)).out).toContain('Revoked 2 invitations');
+});
+
 describe('umpire invite', () => {
   const linesOf = async (running: Running, count: number): Promise<string[]> => {
     const lines = (): string[] => running.out.match(/^.*umpire-setup\.sh.*\n/gm) ?? [];
