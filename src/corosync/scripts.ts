@@ -197,6 +197,7 @@ export const SCRIPTS = {
   stopInstance: guardingQnetd('stop-instance'),
   renewSettings: guardingQnetd('renew-settings', 'rules-unit', 'firewall', 'redirect'),
   parkInstance: changingQnetd('park-instance', 'test-unit', 'qnetd-settings', 'quiet-stock', 'port-rules', 'redirect'),
+  lookStandby: reading('look-standby', 'qnetd-instance'),
   becomeCopy: changing('become-copy', 'copy-place', 'install-file'),
   lookCopy: reading('look-copy', 'copy-place'),
   putCopy: changing(

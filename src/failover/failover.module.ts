@@ -15,6 +15,7 @@ import { ProofsController } from './proofs.controller.ts';
 import { RefuseOldHosts } from './refuse-old-hosts.ts';
 import { ReplaceHost } from './replace-host.ts';
 import { RequestTest } from './request-test.ts';
+import { RetiredCopies } from './retired-copies.ts';
 import { RoutineTests } from './routine-tests.ts';
 import { StandbyCopiesStore } from './standby-copies.store.ts';
 import { TestArbiters } from './test-arbiters.ts';
@@ -28,6 +29,7 @@ import { TestResults } from './test-results.ts';
     TestResults,
     RequestTest,
     RoutineTests,
+    RetiredCopies,
     TestArbiters,
     OldHost,
     PlanReplacement,

@@ -6,6 +6,7 @@ import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { InstanceContents } from '../changes/steps/qnetd/instance-contents.ts';
 import { isTestKind } from '../changes/rules/jobs/proof.ts';
+import type { Sections } from '../corosync/facts/sections.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
@@ -24,6 +25,7 @@ import { NewestViews } from '../votes/store/newest-views.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { RequestTest } from './request-test.ts';
+import { RetiredCopies } from './retired-copies.ts';
 import { RoutineTests, seriesKey } from './routine-tests.ts';
 import { isDue, isRoutine, mayBeRestarting, testedOn, type TestKind } from './rules/test-result.ts';
 import { TestResults } from './test-results.ts';
@@ -59,6 +61,7 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly jobs: JobsStore,
     private readonly request: RequestTest,
     private readonly routine: RoutineTests,
+    private readonly retired: RetiredCopies,
     private readonly results: TestResults,
     private readonly ends: JobEnds,
     private readonly campaigns: CampaignsStore,
@@ -106,6 +109,9 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     if ((await this.freezes.find(session)).frozen) return;
     await this.database.write((tx) => this.tests.prune(tx));
     const byArbiter = Map.groupBy(await this.arbiters.preparedInstances(session), ({ arbiterId }) => arbiterId);
+    // Its standby may still have the copy of the last qnetd.
+    for (const { standbyFor } of await this.arbiters.all(session))
+      if (standbyFor !== null && !byArbiter.has(standbyFor)) byArbiter.set(standbyFor, []);
     for (const arbiterId of await this.campaigns.beingRebuilt(session)) byArbiter.delete(arbiterId);
     await this.repeat.each([...byArbiter], ARBITERS_AT_ONCE, async ([arbiterId, instances]) => {
       // The process in which a test has ended begins the next one at once.
@@ -113,21 +119,31 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
       const round = { arbiterId, instances, open, series, stop };
       await this.beginNext('prove-arbiter', round, null);
       const standby = await this.arbiters.standbyOf(session, arbiterId);
-      if (standby && (await this.answers(standby, instances, stop)))
-        await this.beginNext('sync-standby', round, standby);
+      const seen = standby && (await this.look(standby, instances, stop));
+      if (!seen) return;
+      await this.beginNext('sync-standby', round, standby);
+      await this.retired.delete(arbiterId, standby, seen, stop);
     });
   }
 
   /** A standby that has died is noticed within a minute, not at the next test. */
-  private async answers(standby: Arbiter, instances: readonly QnetdInstance[], stop: AbortSignal): Promise<boolean> {
-    const {
-      ok,
-      findings: [finding = null],
-    } = await this.hosts.one(standby, stop, (host) => host.read(SCRIPTS.lookLogin), this.standbys.to(standby));
-    if (ok || stop.aborted) return ok;
+  private async look(
+    standby: Arbiter,
+    instances: readonly QnetdInstance[],
+    stop: AbortSignal,
+  ): Promise<Sections | null> {
+    const read = await this.hosts.one(
+      standby,
+      stop,
+      (host) => host.read(SCRIPTS.lookStandby),
+      this.standbys.to(standby),
+    );
+    if (stop.aborted) return null;
+    if (read.ok) return read.value;
+    const [finding = null] = read.findings;
     for (const { id: instanceId, arbiterId } of instances)
       await this.results.record(arbiterId, { instanceId, kind: 'sync-standby', jobId: null, finding, tested: null });
-    return false;
+    return null;
   }
 
   private async beginNext(

@@ -54,6 +54,7 @@ const LOOKS = [
   'look-conformance-instance.sh',
   'look-conformance-node.sh',
   'look-login.sh',
+  'look-standby.sh',
   'watch-port.sh',
 ];
 const WAITS = ['await-config.sh', 'try-certificate.sh', 'try-port.sh', 'look-refusals.sh'];
@@ -198,6 +199,7 @@ export class FakeHosts {
 
   private answer({ address, script, args, payload }: Call, { target }: FakeLogin, gate: string): ToolOutput {
     if (script === 'look-login.sh') return told(report({ user: told('0'), gate: told(`${gate}\n`) }, args[0] ?? ''));
+    if (script === 'look-standby.sh') return told(report({ copies: DONE }, args[0] ?? ''));
     if (![...LOOKS, ...WAITS].includes(script) && !this.admits(address, args)) return refusing('fenced');
     if (REMEMBERED.includes(script)) return DONE;
     if (ACCESS_SCRIPTS.includes(script)) return this.access.run(script, address, args.slice(3), payload);

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154
-# Leaves an instance on a standby ready to start, but stopped, also after a boot. Deletes the copies of instances that no longer exist.
+# Leaves an instance on a standby ready to start, but stopped, also after a boot.
 # Arguments: INSTANCE (see qnetd-instance.sh) and all instances of the arbiter.
 qnetd_instance "$1"
 # The server that this host has replaced may still be running. The Umpire of this host logs in from loopback.
@@ -19,9 +19,3 @@ drop_rules
 if [ "$1" = stock ]; then put_defaults; else put_template; fi
 shift
 case " $* " in *' stock '*) ;; *) quiet_stock || exit ;; esac
-for home in /var/lib/umpire-qnetd/[0-9]*; do
-  case " $* " in *" ${home##*/} "*) continue ;; esac
-  qnetd_instance "${home##*/}"
-  [ ! -e "$home" ] || [ -L "/etc/systemd/system/multi-user.target.wants/$qnetd_unit" ] ||
-    systemctl -q is-active "$qnetd_unit" || rm -rf "$(readlink -f "$home")" "$home"
-done

@@ -101,6 +101,7 @@ export class SimulatedArbiter implements SimulatedHost {
 
   #read(name: string, args: readonly string[]): Record<string, ToolOutput> {
     if (name === 'look-login.sh') return { user: told('0'), gate: told('\n') };
+    if (name === 'look-standby.sh') return { copies: DONE };
     if (name === 'look-lines.sh')
       return linesOf(Object.fromEntries(args.slice(2).map((port) => [port, this.#toolsOf(port).clients.stdout])));
     if (name !== 'look-arbiter.sh') return this.#facts(args.at(-1) ?? '');

@@ -106,6 +106,10 @@ export const READINGS: readonly ReadingCase[] = [
     { 'as root': { facts: { user: '0' } } },
   ),
   ...readingsOf(
+    { script: SCRIPTS.lookStandby, on: 'arbiter', reads: answers('copies') },
+    { 'without a copy': { facts: { copies: '' } } },
+  ),
+  ...readingsOf(
     { script: SCRIPTS.lookAccess, on: 'node', reads: (sections) => accessFacts(sections, (key) => key) },
     {
       'without a gate': { given: WITH_KEYS, facts: { gate: null, lines: [{ state: 'open' }, { state: 'open' }] } },
