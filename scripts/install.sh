@@ -15,6 +15,9 @@ package=$(cd "$(dirname "$0")/.." && pwd -P)
 . "$package/scripts/next-steps.sh"
 
 START_SECONDS=600
+# The Umpire of a replaced server must not run jobs. The boot guard of every release checks only the address if it gets the port 0.
+# shellcheck disable=SC2016 # for systemd
+OWN_ADDRESS_CHECK='mkdir -p /run/umpire; perl /etc/umpire-guard/check 0 >/dev/null 2>&1; [ $$? -ne 75 ] || ! echo "umpire: not started, because another host has the address of this server. If none has: touch /run/umpire/unrivalled"'
 
 usage() {
   cat <<'TEXT'
@@ -171,6 +174,7 @@ Environment=$environment
 CacheDirectory=${CACHE##*/}
 CacheDirectoryMode=0700
 ExecCondition=+/bin/sh -c '[ ! -e $ASK_STANDBY/ask ] || sh $ASK_STANDBY/ask'
+ExecCondition=+/bin/sh -c '$OWN_ADDRESS_CHECK'
 ExecStart=$BASE/current/node $release/dist/src/with-settings.js service $SETTINGS $BASE/current/node $BASE/current/dist/src/main.js
 Restart=on-failure
 RestartSec=5

@@ -40,8 +40,8 @@ is_installed() { [ -d "$BASE/releases" ] || grep -qs "$BASE/current" "$UNIT"; }
 # A first start that has failed leaves its release in place, so that "umpire set" can correct the settings.
 has_started() { [ -e "$BASE/current" ] && [ ! -e "$BASE/current/never-started" ]; }
 
-# This server is a standby, or its standby has replaced it.
-is_kept_stopped() { [ -e "$STANDBY/copy" ] || [ -e "$ASK_STANDBY/replaced" ]; }
+# This server is a standby, or its standby has replaced it, or may have.
+is_kept_stopped() { [ -e "$STANDBY/copy" ] || [ -e "$ASK_STANDBY/replaced" ] || [ -e "$ASK_STANDBY/duplicate" ]; }
 
 is_managed_by_apt() { [ -e "$DEB_RELEASE/node" ]; }
 

@@ -74,10 +74,10 @@ const IN_SUITES = Object.entries({
   'run-alone.spec.ts': 'node_runs_alone peer_got_vote votes_set_by_hand',
   'safeguards.spec.ts': 'change_in_progress other_umpire',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
-  'second-server.spec.ts': 'standby_not_installed standby_has_data',
+  'second-server.spec.ts': 'standby_not_installed standby_has_data duplicate_address',
   'take-over-faults.spec.ts': 'standby_too_old standby_copy_ready',
   '../features/standby/copy.spec.ts':
-    'no_local_arbiter standby_took_over standby_copy_failed standby_cannot_check vote_name_ttl_long',
+    'no_local_arbiter standby_took_over standby_copy_failed standby_cannot_check vote_name_ttl_long nodes_dial_address',
   'site-upkeep.spec.ts': 'router_is_a_guest router_apart qnetd_outdated device_start_refused node_not_checked',
   'site-addresses.spec.ts': 'client_at_new_address tunnel_contested',
   'tunnel-changes.spec.ts': 'tunnels_use_old_address tunnel_address_not_proven tunnel_address_not_written',

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { AwaitsApproval, UmpireError, Unreachable, type Problem } from '../../client/umpire.ts';
-import { COPY_DIRECTORY, REPLACED_MARK } from '../kernel/standby-copy.ts';
+import { COPY_DIRECTORY, DUPLICATE_MARK, REPLACED_MARK } from '../kernel/standby-copy.ts';
 import { unsaid } from '../kernel/unsaid.ts';
 import { Stop } from './exit.ts';
 import { quoted } from './find.ts';
@@ -9,6 +9,8 @@ import { indented } from './terminal/text.ts';
 
 const withoutService = (): string => {
   if (existsSync(REPLACED_MARK)) return 'The standby has taken over from this server, so Umpire stays stopped here.';
+  if (existsSync(DUPLICATE_MARK))
+    return 'Another host has had the address of this server, so Umpire stays stopped here. If the standby has taken over, give this server another address. If not: sudo touch /run/umpire/unrivalled';
   if (!existsSync(COPY_DIRECTORY)) return 'The votes continue without Umpire.';
   return 'This server is a standby, so Umpire is stopped here. If the first server is lost: sudo umpire take-over --old-host-is-off';
 };

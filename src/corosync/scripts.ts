@@ -62,7 +62,7 @@ export const TAKE_OVER_VOTES = composed(
 );
 
 /** Umpire's own server runs this at each boot. It is sent as a payload of `putAsk`. */
-export const ASK_STANDBY = load('ask-standby');
+export const ASK_STANDBY = composed('ask-standby', 'duplicate-address', 'ask-standby');
 
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {

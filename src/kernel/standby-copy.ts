@@ -9,6 +9,8 @@ export const USED_COPY = `${STANDBY_HOME}/used-copy`;
 export const TOOK_OVER_MARK = `${STANDBY_HOME}/took-over`;
 /** Exists on a server once it has learned that its standby has taken over. */
 export const REPLACED_MARK = '/etc/umpire-guard/standby/replaced';
+/** Exists while it waits for the answer of its standby, because another host has had its address. */
+export const DUPLICATE_MARK = '/etc/umpire-guard/standby/duplicate';
 
 /** `about.json` in the copy. A later version of the command may read it, so fields are only added. */
 export interface AboutCopy {

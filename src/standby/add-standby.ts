@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { RegularBackups } from '../backups/regular-backups.ts';
@@ -85,7 +86,7 @@ export class AddStandby {
     });
     this.update.wake();
     this.tests.wake();
-    return { standby, findings: await this.longTtls(arbiter) };
+    return { standby, findings: await this.hardToMove(arbiter) };
   }
 
   /** @returns the entry of this host, if it is the standby already */
@@ -120,11 +121,13 @@ export class AddStandby {
     if (said === null) throw refused([error('standby_copy_failed', address, { detail: 'it was interrupted.' })]);
   }
 
-  private async longTtls(arbiter: Arbiter): Promise<Finding[]> {
+  /** Warns of what nodes dial, if they would not follow it to the standby soon. */
+  private async hardToMove(arbiter: Arbiter): Promise<Finding[]> {
     const names = new Set([voteAddressOf(arbiter), this.config.tunnels?.address.host ?? voteAddressOf(arbiter)]);
     const findings: Finding[] = [];
     for (const name of names) {
-      const seconds = (await this.network.ttlOf(name)) ?? 0;
+      if (isIP(name)) findings.push(warning('nodes_dial_address', name));
+      const seconds = isIP(name) ? 0 : ((await this.network.ttlOf(name)) ?? 0);
       if (seconds > LONGEST_TTL_SECONDS) findings.push(warning('vote_name_ttl_long', name, { seconds }));
     }
     return findings;

@@ -77,7 +77,7 @@ export class UpdateCopy implements BeforeApplicationShutdown {
   private async run(stop: AbortSignal): Promise<void> {
     await this.connections.closeIdle();
     const pair = await this.own.pair();
-    if (!pair || (await this.freezes.find(this.database.read)).frozen) return;
+    if (!pair) return;
     const outcome = await this.update(pair, stop).catch((thrown: unknown) => this.failed(findingOf(thrown, pair)));
     const copy = { ...pair.copy, ...outcome };
     if (stop.aborted || JSON.stringify(copy) === JSON.stringify(pair.copy)) return;
@@ -96,14 +96,10 @@ export class UpdateCopy implements BeforeApplicationShutdown {
     const server = await this.contents.serverId(arbiter);
     const kept = this.connections.to(standby);
     const read = await this.hosts.one(standby, stop, (host) => host.read(SCRIPTS.lookCopy, { args: [server] }), kept);
+    if (read.ok && answer(read.value, 'answer') === 'took-over') return this.stopThisServer(pair, stop);
+    if ((await this.freezes.find(this.database.read)).frozen) return {};
     if (!read.ok) return this.failed(read.findings[0]);
     const seen = read.value;
-    // This server was only cut off, or could not ask at its boot.
-    if (answer(seen, 'answer') === 'took-over')
-      return this.onBoth(pair, stop, async (sessionOf) => {
-        await sessionOf(arbiter).change(SCRIPTS.putAsk, { args: ['replaced'] });
-        return {};
-      });
     const contents = await this.contents.of(pair);
     const there = (answer(seen, 'backups') ?? '').split('\n').flatMap((name) => readBackupName(name) ?? []);
     const now = this.clock.now();
@@ -121,6 +117,12 @@ export class UpdateCopy implements BeforeApplicationShutdown {
       const finding = await this.test(sessionOf, pair, canAsk);
       return { hasKey, backupAt, tested, testedAt: this.clock.now(), finding };
     });
+  }
+
+  /** It was only cut off, or could not ask at its boot. Neither a change freeze nor a lease may delay this (invariant 32). */
+  private async stopThisServer({ arbiter }: ServerPair, stop: AbortSignal): Promise<Outcome> {
+    const stopped = await this.hosts.one(arbiter, stop, (host) => host.wait(ASK_STANDBY, ['replaced'], MINUTE_MS));
+    return stopped.ok ? {} : this.failed(stopped.findings[0]);
   }
 
   private async onBoth(

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
+import { command } from '../lab/command.ts';
+import type { LabHost } from '../lab/host.ts';
 import { UNSAFE } from '../lab/unsafe.ts';
 import { PROJECT } from '../machine/build.ts';
 import { hasVote, neverAtBoth, runningQnetds, untilVoted } from './arbiter-life.ts';
@@ -20,6 +22,9 @@ const MAIL_PASSWORD = 'only-the-first-server-knows-this';
 const [PROVIDER, ACME, DENTAL] = ['noc@msp.example', 'it@acme.example', 'it@dental.example'];
 const BACKUP = { timeout: 480_000, interval: 5_000 };
 const THOROUGH = { tags: ['thorough'], timeout: 900_000 };
+const KEEP_OTHER_ADDRESSES = 'echo 1 >/proc/sys/net/ipv4/conf/eth0/promote_secondaries';
+
+const journalOf = async (host: LabHost): Promise<string> => (await host.run('journalctl -b -o cat')).stdout;
 
 describeManual('second-server', 'arbiter', (manual) => {
   const servers = new TwoServers(manual);
@@ -237,7 +242,7 @@ describeManual('second-server', 'arbiter', (manual) => {
     await servers.expectFirstStopped();
   });
 
-  it('goes back to the first server in the same way', { tags: ['thorough'] }, async () => {
+  it('goes back to the first server in the same way', THOROUGH, async () => {
     await servers.second.powerOff();
     await servers.pointNameAt(servers.first);
     expect(await manual.reader.types(TAKE_OVER)).toMatch(/4 of 4 nodes connected[^]*This server has taken over/);
@@ -248,5 +253,76 @@ describeManual('second-server', 'arbiter', (manual) => {
     expect(await manual.reader.types('umpire add standby root@second.msp.example')).toContain('is ready');
     await expect.poll(() => manual.reader.sees('umpire status'), LONG).toContain('All 2 clusters are ok');
     await untilVoted(nodesOf('pve', 'dental'));
+  });
+
+  it('keeps nothing of a qnetd on the standby when its customer is removed', THOROUGH, async () => {
+    const left = async () =>
+      (await servers.second.run("find /etc /var/lib -name '*5410*'; nft list tables | grep 5410; true")).stdout;
+    expect(await left()).toMatch(/5410.nft[^]*umpire-qnetd\/5410/);
+    await manual.reader.types('umpire remove --customer ACME --erase');
+    const [backup = ''] = (await manual.reader.types('sudo umpire backup')).split('\n');
+    await expect.poll(left, LONG).toBe('');
+    await expect
+      .poll(() => servers.second.readFile(`${COPY}/newest`), LONG)
+      .toSatisfy((name: string) => name >= basename(backup));
+    await servers.second.run('[ -e /var/lib/umpire-qnetd/5411/nssdb/key4.db ]');
+  });
+
+  /** As the router of the site would after an announcement. */
+  const forgetNeighbours = () => command(manual.lab.network.inside('dental-gw', ['ip', 'neigh', 'flush', 'all']));
+
+  it('stays stopped on the first server while the standby has its address (invariants 32, 46)', THOROUGH, async () => {
+    const { first, second } = servers;
+    await first.powerOff();
+    await second.run(`ip addr add ${first.address}/16 dev eth0`);
+    await forgetNeighbours();
+    await second.writeFile('/root/kek', key, 0o600);
+    expect(await onSecond.types(`${TAKE_OVER} --key-file /root/kek`)).toContain('This server has taken over');
+    await untilVoted(nodesOf('dental'));
+    expect(await runningQnetds(second)).toBe(1);
+    expect(await onSecond.types('umpire api GET customers | cat')).not.toContain('ACME');
+    await first.powerOn();
+    await expect.poll(() => journalOf(first), LONG).toMatch(/another host has had|Started umpire.service/);
+    expect(await stateOfUmpire(first), UNSAFE).not.toBe('active');
+    expect(await runningQnetds(first), UNSAFE).toBe(0);
+    expect(await manual.reader.sees('umpire status')).toContain('Another host has had the address of this server');
+  });
+
+  it('lets no job start a qnetd there, even if a person has started Umpire (invariant 32)', THOROUGH, async () => {
+    const { first } = servers;
+    await first.run(`systemctl stop 'umpire-qnetd@*' umpire
+      touch /run/umpire/unrivalled && systemctl start umpire && rm /run/umpire/unrivalled`);
+    const said = await manual.reader.sees(`umpire prepare ${NAME} --customer Dental`);
+    expect(await runningQnetds(first), UNSAFE).toBe(0);
+    expect(said).toContain('[duplicate_address]');
+    await first.run('[ ! -e /run/umpire/unrivalled ]');
+  });
+
+  it('stays stopped there without the question to the standby too', THOROUGH, async () => {
+    const { first } = servers;
+    await first.run('mv /etc/umpire-guard/standby /root/standby && systemctl restart umpire');
+    await first.run('mv /root/standby /etc/umpire-guard/standby');
+    await servers.expectFirstStopped();
+  });
+
+  it('makes that server the standby once the two have swapped their addresses', THOROUGH, async () => {
+    const { first, second } = servers;
+    await first.powerOff();
+    await second.run(`${KEEP_OTHER_ADDRESSES}; ip addr del ${second.address}/16 dev eth0`);
+    await first.powerOn();
+    await expect.poll(() => journalOf(first), LONG).toContain('another host has had');
+    await first.run(`${KEEP_OTHER_ADDRESSES}; ip addr add ${second.address}/16 dev eth0
+      ip addr del ${first.address}/16 dev eth0`);
+    await forgetNeighbours();
+    await expect.poll(() => manual.reader.sees('umpire status'), LONG).toContain('The standby has taken over');
+    await expect.poll(() => stateOfUmpire(first), LONG).toBe('inactive');
+    const add = `umpire add standby root@${second.address}`;
+    // Its Umpire has run since the take-over, which the new one notices sooner or later.
+    expect(await onSecond.sees(add)).toMatch(/is ready|continues after: umpire unfreeze/);
+    await expect.poll(() => onSecond.sees('umpire status'), LONG).toContain('Change freeze');
+    await onSecond.types('umpire unfreeze');
+    expect(await onSecond.types(add)).toContain('is ready');
+    await servers.expectFirstStopped();
+    await untilVoted(nodesOf('dental'));
   });
 });

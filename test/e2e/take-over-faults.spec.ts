@@ -141,8 +141,9 @@ describeManual('take-over-faults', 'arbiter', (manual) => {
     await untilVoted(nodes());
   });
 
-  it('stops a first server that was only disconnected', async () => {
+  it('stops a first server that was only disconnected, also in a change freeze', async () => {
     await expect.poll(() => stateOfUmpire(servers.first), LONG).toBe('active');
+    await manual.reader.types('umpire freeze a test');
     await servers.first.cut();
     await servers.pointNameAt(servers.second);
     await servers.second.run(TAKE_OVER, { allowFailure: true, timeoutMs: LONG.timeout });

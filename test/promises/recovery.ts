@@ -4,16 +4,19 @@ import type { SafetyPromise } from './promise.ts';
 export const RECOVERY: readonly SafetyPromise[] = [
   {
     never:
-      '**Need the first server, its database or the key file to bring the votes back.** A [standby](../how-to/second-server.md) starts every qnetd with one command. It never does so by itself, or while the first server answers, and that server starts nothing when it boots again. Its key for asking the standby about that can do nothing else.',
+      '**Need the first server, its database or the key file to bring the votes back.** A [standby](../how-to/second-server.md) starts every qnetd with one command. It never does so by itself, or while the first server answers, and that server starts nothing when it boots again, also if the standby has its address. Its key for asking the standby about that can do nothing else.',
     invariants: [46],
     proofs: [
       ['unit/corosync/scripts/take-over.spec.ts', 'the votes of a take-over'],
       ['unit/corosync/scripts/take-over.spec.ts', 'the first server at its boot'],
       ['unit/corosync/scripts/take-over.spec.ts', 'the key of the first server on the standby'],
+      ['unit/corosync/scripts/take-over.spec.ts', 'a job on a host whose address another one has too'],
       ['e2e/second-server.spec.ts', 'starts nothing by itself when the first server has no power'],
       ['e2e/second-server.spec.ts', 'brings the votes back without the first server, its database or the key file'],
     ],
     more: [
+      ['e2e/second-server.spec.ts', 'stays stopped on the first server while the standby has its address'],
+      ['e2e/second-server.spec.ts', 'lets no job start a qnetd there'],
       ['e2e/take-over-faults.spec.ts', 'has exactly one arbiter if the first server gets its power'],
       ['e2e/take-over-faults.spec.ts', 'never has two arbiters if it is killed'],
       ['e2e/take-over-faults.spec.ts', 'lets the first server boot while the standby is off'],
@@ -48,6 +51,20 @@ export const RECOVERY: readonly SafetyPromise[] = [
         file: 'src/corosync/scripts/ask-standby.sh',
         from: '[ -n "$found" ] && ! printf',
         to: '! printf',
+      },
+      {
+        what: 'starts although the silent standby has its address',
+        file: 'src/corosync/scripts/ask-standby.sh',
+        from: 'if ! is_address_unmoved; then',
+        to: 'if false; then',
+        first: ['unit/corosync/scripts/take-over.spec.ts', 'if another host has its address'],
+      },
+      {
+        what: 'lets a job start a qnetd although the standby has its address',
+        file: 'src/corosync/scripts/run-qnetd.sh',
+        from: '  require_own_address\n',
+        to: '',
+        first: ['unit/corosync/scripts/take-over.spec.ts', 'neither waives the guard'],
       },
       {
         what: 'lets the key of the first server forward ports',

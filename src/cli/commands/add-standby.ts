@@ -25,6 +25,8 @@ const POLL_MS = 2 * SECOND_MS;
 const NO_LOCAL_ARBITER =
   'This is for a server that runs Umpire and is an arbiter itself. For an arbiter on another host, use "umpire add arbiter --standby-for".';
 
+const FROZEN = 'A change freeze has begun. The copying continues after: umpire unfreeze';
+
 const adviceFor = ({ name, hasKey }: StandbyCopy): string =>
   [
     hasKey
@@ -38,6 +40,8 @@ const awaitCopy = async ({ umpire, terminal }: Session, isDetached: boolean): Pr
   for (let shown = ''; ; await pause(POLL_MS)) {
     const { standbyCopy: copy } = await umpire.fleet.summary();
     if (!copy || isDetached || copy.state !== 'copying') return copy;
+    // A former server whose Umpire has run since the take-over causes one, because it looks like a restore.
+    if ((await umpire.freeze.get()).frozen) throw new Stop(EXIT.no, 'service_frozen', FROZEN);
     const progress = `Copying and testing: ${copy.qnetds.ready} of ${copy.qnetds.total} qnetds. Ctrl-C only ends the waiting.`;
     if (progress !== shown) terminal.say(progress);
     shown = progress;

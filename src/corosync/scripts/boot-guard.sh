@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
 # Functions that keep a lost arbiter from voting when it boots again after another host has taken its address or its name. Nodes could
-# otherwise reach either of them. They need qnetd-instance.sh and qnetd-settings.sh.
+# otherwise reach either of them. They need qnetd-instance.sh, qnetd-settings.sh and duplicate-address.sh.
 guard_home=/etc/umpire-guard
 guard_drop_in=/etc/systemd/system/corosync-qnetd.service.d/umpire-guard.conf
 
@@ -8,6 +8,7 @@ guard_drop_in=/etc/systemd/system/corosync-qnetd.service.d/umpire-guard.conf
 #   PORT                             before a qnetd starts
 #   PORT ADDRESS NETWORK FORMER…     before a take-over, which also tries the addresses that the old host had
 #   network ADDRESS                  prints whether this network answers for addresses that no other host has, as some clouds do
+# No qnetd has the PORT 0, so that only asks whether another host has the address of this one.
 guard_program() {
   cat <<'PERL'
 # Before the modules are loaded, because hundreds of qnetds may start at once.
@@ -84,15 +85,22 @@ PERL
 
 guard_is_current() { guard_program | cmp -s - "$guard_home/check"; }
 
-# Arguments: the address that nodes have for this arbiter. Jobs of earlier releases give none.
-put_guard() {
-  [ -n "$1" ] || return 0
+# Arguments: as for put_guard
+put_guard_files() {
   mkdir -p "$guard_home"
   # An earlier program may have examined the network at fewer addresses than this one tries.
   if ! guard_is_current || ! grep -qsF -x -e "$1 silent" -e "$1 answers" "$guard_home/address"; then
+    # The other host would pass for a network that answers, and the guard would never notice it again.
+    if has_duplicate_address && [ "$guarded_address" = "$1" ]; then return 0; fi
     echo "$1 $(guard_program | perl - network "$1")" | put_file "$guard_home/address"
   fi
   guard_program | put_file "$guard_home/check"
+}
+
+# Arguments: the address that nodes have for this arbiter. Jobs of earlier releases give none.
+put_guard() {
+  [ -n "$1" ] || return 0
+  put_guard_files "$1"
   if [ "$qnetd_unit" = corosync-qnetd.service ] && [ ! -e "$guard_drop_in" ]; then
     mkdir -p "${guard_drop_in%/*}"
     printf '[Service]\n%s\n' "$(guard_condition 5403)" | put_file "$guard_drop_in"

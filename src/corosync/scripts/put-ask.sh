@@ -3,7 +3,6 @@
 #   key       prints the key with which it asks, and its host keys
 #   put NAME SSH-PORT USER STANDBY STANDBY-PORT VOTE-ADDRESS
 #             prints the answer of the standby. Payload: PROGRAM (ask-standby.sh); STANDBY, what put-copy.sh has printed
-#   replaced  stops all qnetds and Umpire for good
 home=$guard_home/standby
 put() { install_file standby_copy_failed "$home/$1" 600 "$2"; }
 part() { printf '%s\n' "$PAYLOAD_STANDBY" | sed -n "s/^$1 //p"; }
@@ -43,5 +42,4 @@ put)
   put_guard "$2"
   timeout 20 ssh -n -F "$home/ssh_config" standby 2>/dev/null | tail -n 1
   ;;
-replaced) sh "$home/ask" replaced ;;
 esac

@@ -29,6 +29,8 @@ raise_priority() {
 }
 
 restart_qnetd() {
+  # The check takes half a second, which held devices do not have. For them, it was made before the hold.
+  systemctl -q is-active "$qnetd_unit" || require_own_address
   (waive_guard) 2>/dev/null || true
   systemctl reset-failed "$qnetd_unit" 2>/dev/null || true
   restart_unit "$qnetd_unit"

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Functions for scripts that start qnetd or may lead to a restart. They need qnetd-instance.sh. They write qnetd's startup settings,
-# which do not affect a running process.
+# Functions for scripts that start qnetd or may lead to a restart. They need qnetd-instance.sh and duplicate-address.sh. They write
+# qnetd's startup settings, which do not affect a running process.
 #
 # From version 3.102 on, NSS makes qnetd keep refusing a certificate that was distrusted once, until qnetd is restarted, unless
 # NSS_DISABLE_PKIX_VERIFY is set. An undo that trusts a certificate again depends on that.
@@ -14,7 +14,7 @@ qnetd_options='COROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"'
 # Updates the settings that an earlier release wrote, so that the next restart of qnetd picks them up. This is a side task and never
 # fails the script.
 renew_settings() {
-  (waive_guard) 2>/dev/null || true
+  may_be_replaced || (waive_guard) 2>/dev/null || true
   renew_files
 }
 
@@ -34,7 +34,12 @@ guard_condition() {
   echo "ExecCondition=+/bin/sh -c 'perl /etc/umpire-guard/check $1; [ \$\$? -ne 75 ]'"
 }
 
-# The service has just reached this host as the arbiter, so the check is not needed before the next boot.
+# That the service reaches this host does not make it the arbiter: it may be the Umpire of a server that was replaced (invariant 32).
+may_be_replaced() { [ ! -e /run/umpire/unrivalled ] && has_duplicate_address; }
+
+require_own_address() { ! may_be_replaced || refuse duplicate_address "another host answers for $guarded_address too"; }
+
+# This host is the arbiter, so the check is not needed before the next boot.
 waive_guard() {
   : >/run/umpire/unrivalled
 }

@@ -12,7 +12,7 @@ if [ "$linked" = "${1##*/}" ]; then
 else
   demand_unchanged "$1" "$2"
 fi
-[ "${5:-}" = held ] || renew_files
+[ "${5:-}" = held ] || { require_own_address && renew_files; }
 if systemctl -q is-active "$qnetd_unit"; then demand_clients "$3"; fi
 [ "$linked" = "${1##*/}" ] || swap_link "$1" "$2"
 restart_qnetd

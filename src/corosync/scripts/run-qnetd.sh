@@ -4,6 +4,7 @@
 # Enables and starts qnetd. A restart costs every cluster its vote for a few seconds, so this only restarts a qnetd without clients.
 # One that runs but does not answer may have many. Arguments: UNIT-FILE
 run_qnetd() {
+  require_own_address
   if systemctl -q is-active "$qnetd_unit"; then
     clients=$(qnetd_count)
     [ "${clients:-unknown}" != unknown ] || refuse qnetd_in_use 'qnetd runs, but does not answer when asked for the number of its clients'

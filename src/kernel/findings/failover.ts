@@ -134,4 +134,9 @@ export const FAILOVER = {
       'qnetd accepted the stand-in cluster, but did not give the vote to exactly one side. See its journal, restart it, and test it again.',
     see: ['how-to/arbiters.md#restart-it'],
   },
+  duplicate_address: {
+    script: quoteScript,
+    remedy:
+      'Two hosts with one address could both vote for a cluster. Switch off the one that was replaced, or give it another address. If there is no other host, run `touch /run/umpire/unrivalled` on the arbiter.',
+  },
 } satisfies Declarations;

@@ -53,7 +53,14 @@ export const STANDBY_COPY = {
   vote_name_ttl_long: {
     message: (subject: string, { seconds }: { seconds: number }) =>
       `DNS lets ${subject} be cached for ${Math.ceil(seconds / 60)} minutes. After a take-over, nodes may need as long to find the standby.`,
-    remedy: 'Set the TTL of that name to 60 seconds.',
+    remedy: 'Set the TTL of that name to 60 seconds, and that of each name that it is a CNAME for.',
+    see: SEE,
+  },
+  nodes_dial_address: {
+    message: (subject: string) =>
+      `Nodes dial the address ${subject}. After a take-over, they find the standby only if you can move that address to it.`,
+    remedy:
+      'Give them a DNS name: with `umpire vote-address` for the votes, and with `sudo umpire install --tunnel-address` for the tunnels.',
     see: SEE,
   },
 } satisfies Declarations;

@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { SCRIPTS } from '../../../src/corosync/scripts.ts';
+import { ASK_STANDBY, SCRIPTS } from '../../../src/corosync/scripts.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { Keyring } from '../../../src/platform/crypto/kek.ts';
@@ -57,6 +57,7 @@ onEachDatabase('The copy of Umpire on a standby', (start) => {
       SCRIPTS.putBackup,
       SCRIPTS.testCopy,
       SCRIPTS.putAsk,
+      ASK_STANDBY,
     ])
       app.hosts.before(script.name, ({ address, args, payload }) =>
         (address === '127.0.0.1' ? first : second).run(script, args, payload),
@@ -69,11 +70,11 @@ onEachDatabase('The copy of Umpire on a standby', (start) => {
     rmSync(directory, { recursive: true });
   });
 
-  const beArbiter = (): Promise<string> =>
+  const beArbiter = (voteAddress = 'votes.example'): Promise<string> =>
     created(app.admin, '/v1/arbiters', {
       name: 'votes',
       address: '127.0.0.1',
-      voteAddress: 'votes.example',
+      voteAddress,
       credentialId,
       hostKeyFingerprint: keyOf('B'),
     });
@@ -130,7 +131,7 @@ onEachDatabase('The copy of Umpire on a standby', (start) => {
     expect(await round(DAY_MS)).toContain('test-copy.sh');
     expect(await round()).toEqual(['look-copy.sh']);
     await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
-    expect(await round(DAY_MS)).toEqual([]);
+    expect(await round(DAY_MS)).toEqual(['look-copy.sh']);
   });
 
   it('gets the settings again under a new key, because no re-keying reaches them', async () => {
@@ -193,6 +194,13 @@ onEachDatabase('The copy of Umpire on a standby', (start) => {
     expect((await copy()).finding).toBeNull();
   });
 
+  it('warns if nodes dial an address, until they get a name', async () => {
+    const id = await beArbiter('192.0.2.1');
+    expect((await request().expect(202)).body.findings).toMatchObject([{ code: 'nodes_dial_address' }]);
+    await app.admin.patch(`/v1/arbiters/${id}`).set('If-Match', '*').send({ voteAddress: 'votes.example' }).expect(200);
+    expect((await request().expect(202)).body.findings).toEqual([]);
+  });
+
   it('is refused on a server that has taken over from this one, until a person says that this is past', async () => {
     await add();
     const [server = ''] = readdirSync(second.path('/var/lib/umpire-standby/answers'));
@@ -213,11 +221,12 @@ onEachDatabase('The copy of Umpire on a standby', (start) => {
     expect((await request(third).expect(409)).body.code).toBe('standby_exists');
   });
 
-  it('stops this server when the standby has taken over (invariant 32)', async () => {
+  it('stops this server when the standby has taken over, also in a change freeze (invariant 32)', async () => {
     await add();
+    await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
     const [server] = readdirSync(second.path('/var/lib/umpire-standby/answers'));
     second.write(`/var/lib/umpire-standby/answers/${server}`, 'took-over\n');
-    expect(await round()).toEqual(['look-copy.sh', 'put-ask.sh']);
+    expect(await round()).toEqual(['look-copy.sh', 'ask-standby.sh']);
     expect(first.commands()).toContain('systemctl stop --no-block umpire-qnetd@* umpire.service');
   });
 });

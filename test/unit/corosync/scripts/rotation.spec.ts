@@ -8,6 +8,7 @@ const REMOVE = scriptText('remove-certificates');
 const REPLACE = scriptText(
   'qnetd-instance',
   'swap-link',
+  'duplicate-address',
   'qnetd-settings',
   'restart-unit',
   'qnetd-clients',
@@ -15,6 +16,7 @@ const REPLACE = scriptText(
 );
 const RESTORE = scriptText(
   'qnetd-instance',
+  'duplicate-address',
   'qnetd-settings',
   'restart-unit',
   'qnetd-clients',

@@ -2,7 +2,14 @@ import { readFile } from 'node:fs/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ScriptHost, scriptText } from './change-script.ts';
 
-const START_QNETD = scriptText('qnetd-instance', 'qnetd-settings', 'restart-unit', 'run-qnetd', 'start-qnetd');
+const START_QNETD = scriptText(
+  'qnetd-instance',
+  'duplicate-address',
+  'qnetd-settings',
+  'restart-unit',
+  'run-qnetd',
+  'start-qnetd',
+);
 
 let host: ScriptHost;
 

@@ -3,6 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { ASK_STANDBY, SCRIPTS, TAKE_OVER_VOTES } from '../../../../src/corosync/scripts.ts';
 import { qnetdsText } from '../../../../src/standby/rules/contents.ts';
 import { makeKey, Sshd } from '../../platform/ssh/sshd.ts';
+import { duplicateAddress } from './refusals/arbiter.ts';
 import { change, WANTS } from './refusals/table.ts';
 import { Sandbox } from './sandbox/sandbox.ts';
 
@@ -217,6 +218,39 @@ describe('the first server at its boot', () => {
     expect([await ask(host), host.read('/tmp/waits')]).toEqual([0, 'wait\nwait\nwait\n']);
   });
 
+  /** @returns how often it has waited, until a person came during the third pause */
+  const waitsOf = async (host: Sandbox): Promise<number> => {
+    host.write('/tmp/waits');
+    host.on('sleep', '5', 'echo >>/tmp/waits; [ "$(grep -c "" /tmp/waits)" -lt 3 ] || : >/run/umpire/unrivalled; exit');
+    expect(await ask(host)).toBe(0);
+    return host.read('/tmp/waits')?.length ?? 0;
+  };
+
+  it('waits for a silent standby or a person, if another host has its address (invariants 32, 46)', async () => {
+    const host = firstServer('');
+    duplicateAddress(host);
+    expect(await waitsOf(host)).toBe(3);
+    expect(host.exists(`${ASK}/duplicate`)).toBe(false);
+  });
+
+  it('also waits if that host is off at the next boot (invariant 32)', async () => {
+    const host = firstServer('');
+    duplicateAddress(host);
+    host.on('sleep', '5', 'kill $PPID');
+    await ask(host);
+    reboot(host);
+    host.on('perl', '*', 'exit 0');
+    expect(await waitsOf(host)).toBe(3);
+  });
+
+  it('finds a standby that has only the address that nodes dial (invariant 32)', async () => {
+    const host = firstServer('');
+    host.write('/etc/umpire-guard/address', '192.0.2.1 silent\n');
+    host.fails('ssh');
+    host.prints('ssh', '*HostName=192.0.2.1 standby', 'took-over');
+    expect(await ask(host)).toBe(75);
+  });
+
   it('stops its qnetds and Umpire when it learns of a take-over later', async () => {
     const host = firstServer();
     host.write('/run/umpire/unrivalled');
@@ -225,5 +259,37 @@ describe('the first server at its boot', () => {
     expect(host.commands()).toEqual(['systemctl stop --no-block umpire-qnetd@* umpire.service']);
     expect(host.exists('/run/umpire/unrivalled')).toBe(false);
     expect(await ask(host)).toBe(75);
+  });
+});
+
+describe('a job on a host whose address another one has too', () => {
+  const WAIVER = '/run/umpire/unrivalled';
+  const start5410 = change(SCRIPTS.startInstance, [5410, 'no', '10.0.0.9']);
+  const renew = change(SCRIPTS.renewSettings, [5410, '10.0.0.9']);
+  const oldServer = (): Sandbox => {
+    const host = newHost();
+    duplicateAddress(host);
+    host.prints('perl', '- network *', 'answers');
+    host.write('/etc/umpire-guard/check', 'the guard of an earlier release');
+    host.write(`${ASK}/replaced`);
+    return host;
+  };
+
+  it('starts no qnetd, and neither waives the guard nor blinds it (invariant 32)', async () => {
+    const host = oldServer();
+    expect(await start5410(host)).toMatchObject({ exitCode: 70, stderr: expect.stringContaining('duplicate_address') });
+    expect((await renew(host)).exitCode).toBe(0);
+    expect([host.isActive('umpire-qnetd@5410.service'), host.exists(WAIVER)]).toEqual([false, false]);
+    expect(host.read('/etc/umpire-guard/address')).toBe('10.0.0.9 silent\n');
+    expect(host.exists(`${ASK}/replaced`)).toBe(true);
+  });
+
+  it.each([
+    ['a person has said that there is none', WAIVER, ''],
+    ['the network answers for every address', '/etc/umpire-guard/address', '10.0.0.9 answers\n'],
+  ])('starts one if %s (invariant 34)', async (_, path, text) => {
+    const host = oldServer();
+    host.write(path, text);
+    expect((await start5410(host)).exitCode).toBe(0);
   });
 });

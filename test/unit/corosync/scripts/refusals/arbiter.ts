@@ -23,6 +23,12 @@ export const lists = (text: string): Step => prints('corosync-qnetd-tool', '*-l*
 export const serving = (unit: string): Step => all(enabled(unit), active(unit), clientCount(2), lists(LIST));
 export const silent = on('corosync-qnetd-tool', '*', 'exit 3');
 
+/** The boot guard finds another host at the address of this one. */
+export const duplicateAddress: Step = (host) => {
+  host.write('/etc/umpire-guard/address', '10.0.0.9 silent\n');
+  host.on('perl', '* 0 10.0.0.9 silent', 'exit 75');
+};
+
 export const CLIENT_CASES: readonly Case[] = [
   ['a client has gone since the service looked', 'clients_changed', lists(listFor({ nodeCount: 2, down: [2] }))],
   ['a node has lost sight of another', 'clients_changed', lists(listFor({ nodeCount: 2, partitions: [[1], [2]] }))],

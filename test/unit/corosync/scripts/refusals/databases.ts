@@ -1,6 +1,6 @@
 import { SCRIPTS } from '../../../../../src/corosync/scripts.ts';
 import { sha256 } from '../../../../../src/platform/crypto/digest.ts';
-import { CLIENT_CASES, DIGEST, serving, STOCK } from './arbiter.ts';
+import { CLIENT_CASES, DIGEST, duplicateAddress, serving, STOCK } from './arbiter.ts';
 import { all, change, DECLINES, fails, file, link, missing, type Step, type Table } from './table.ts';
 
 /* The scripts that move NSS databases without opening them. */
@@ -40,6 +40,7 @@ export const DATABASE_TABLES: readonly Table[] = [
     does: [QNETD_LIVE, RESTART],
     cases: [
       ...CLIENT_CASES,
+      ['another host has its address', 'duplicate_address', duplicateAddress],
       ['the live database is no longer ours', 'foreign_nss_database', foreign(QNETD_LIVE)],
       [
         'the live database has changed since it was copied',
@@ -63,6 +64,12 @@ export const DATABASE_TABLES: readonly Table[] = [
         'database_not_swapped',
         missing(`${QNETD_STAGE}.before`),
         { after: ['*.restart'] },
+      ],
+      [
+        'qnetd is stopped, and another host has its address',
+        'duplicate_address',
+        all(duplicateAddress, (host) => host.stop(STOCK)),
+        { after: [QNETD_LIVE, `${QNETD_STAGE}.*`] },
       ],
       ['qnetd does not start', 'qnetd_not_started', fails('systemctl', 'restart *'), { after: QNETD_SWAPPED }],
     ],

@@ -1,6 +1,16 @@
 import { SCRIPTS } from '../../../../../src/corosync/scripts.ts';
 import { STATE } from '../sandbox/sandbox.ts';
-import { CLIENT_CASES, clientCount, DIGEST, INSTANCE, rulesStay, serving, silent, STOCK } from './arbiter.ts';
+import {
+  CLIENT_CASES,
+  clientCount,
+  DIGEST,
+  duplicateAddress,
+  INSTANCE,
+  rulesStay,
+  serving,
+  silent,
+  STOCK,
+} from './arbiter.ts';
 import {
   active,
   all,
@@ -62,6 +72,7 @@ export const QNETD_TABLES: readonly Table[] = [
         all(file(DEFAULTS, 'NSS_DISABLE_PKIX_VERIFY=1\n'), noDefaults),
         { after: ['*.before-umpire'] },
       ],
+      ['another host has its address', 'duplicate_address', duplicateAddress, { after: [`${DEFAULTS}*`, '*.conf'] }],
       ['qnetd has a client', 'qnetd_in_use: 1 clients', clientCount(1), { after: STOCK_SETTINGS }],
       ['qnetd does not count its clients', 'qnetd_in_use: does not answer', silent, { after: STOCK_SETTINGS }],
       ['qnetd would not start at the next boot', 'qnetd_not_started', missing(WANTS), { after: STOCK_SETTINGS }],
