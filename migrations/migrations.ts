@@ -76,6 +76,7 @@ import { MemberRetries1764000097500 } from './1764000097500-member-retries.ts';
 import { StandbyCopies1764000098000 } from './1764000098000-standby-copies.ts';
 import { TunnelAddresses1764000098500 } from './1764000098500-tunnel-addresses.ts';
 import { ReusableInvitations1764000099500 } from './1764000099500-reusable-invitations.ts';
+import { SuspendedAccess1764000100500 } from './1764000100500-suspended-access.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -157,4 +158,5 @@ export const MIGRATIONS = [
   StandbyCopies1764000098000,
   TunnelAddresses1764000098500,
   ReusableInvitations1764000099500,
+  SuspendedAccess1764000100500,
 ];

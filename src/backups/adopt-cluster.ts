@@ -18,7 +18,7 @@ import { StoreStates } from '../votes/evaluate/store-states.ts';
 import { deviceFor } from '../votes/rules/arithmetic.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import { AdoptDependencies } from './adopt-dependencies.ts';
-import { adopted, differs } from './rules/differences.ts';
+import { adopted, adoptedDetail, differs } from './rules/differences.ts';
 import { configuredQnetd, qnetdFor } from './rules/named-qnetds.ts';
 import type { SeenCluster, SeenNode } from './survey-hosts.ts';
 
@@ -167,7 +167,9 @@ export class AdoptCluster {
           ),
         );
       else if (found.isChanged)
-        findings.push(adopted(name, `${node.address} has certificate ${found.certificate.serial}.`));
+        findings.push(
+          adoptedDetail('certificates', name, `${node.address} has certificate ${found.certificate.serial}.`),
+        );
       for (const old of before)
         if (found && old.nodeId === node.id && old.id !== found.certificate.id)
           await this.certificates.supersede(tx, old);

@@ -21,7 +21,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { plainAddress } from '../votes/rules/addresses.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
-import { adopted, differs } from './rules/differences.ts';
+import { adopted, adoptedDetail, differs } from './rules/differences.ts';
 import type { SeenCluster, SeenInstance } from './survey-hosts.ts';
 
 /** Makes the records of qnetd instances say what their arbiter has. */
@@ -132,7 +132,8 @@ export class AdoptInstances {
     const data = { instanceId, arbiterId, port, serverCertificateId };
     if (instance.state !== 'prepared')
       await this.audit.record(tx, THE_SERVICE, null, { kind: 'instance.prepared', data });
-    return [adopted(subject, `qnetd runs with certificate ${certificate.serial}.`)];
+    // It has another one after every take-over.
+    return [adoptedDetail('routine', subject, `qnetd runs with certificate ${certificate.serial}.`)];
   }
 
   private async create(

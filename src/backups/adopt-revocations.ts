@@ -14,7 +14,7 @@ import type { Finding } from '../kernel/finding.ts';
 import { SECOND_MS } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
-import { adopted } from './rules/differences.ts';
+import { adoptedDetail } from './rules/differences.ts';
 import type { SeenInstance } from './survey-hosts.ts';
 
 const READ_MS = 45 * SECOND_MS;
@@ -45,11 +45,12 @@ export class AdoptRevocations {
         READ_MS,
       );
       const list = unwrap(readInstalledList(printed, subject));
+      const isNewer = list.number > known;
+      // A standby's first list has a higher number, but no further entry.
+      const topic = isNewer && (await this.hasNewEntry(caId, list.serials)) ? 'certificates' : 'routine';
       await this.lists.run(list, { caId, arbiterId: arbiter.id, jobId, actor: THE_SERVICE });
-      if (list.number > known)
-        findings.push(
-          adopted(subject, `Its revocation list has number ${list.number}, and ${list.serials.length} entries.`),
-        );
+      const what = `Its revocation list has number ${list.number}, and ${list.serials.length} entries.`;
+      if (isNewer) findings.push(adoptedDetail(topic, subject, what));
     }
     const place = {
       purpose: 'client',
@@ -65,10 +66,20 @@ export class AdoptRevocations {
         const found = await this.certificates.one(tx, instance.id, refused, place);
         if (found?.isChanged)
           findings.push(
-            adopted(subject, `It refuses certificate ${found.certificate.serial} (${found.certificate.subject}).`),
+            adoptedDetail(
+              'certificates',
+              subject,
+              `It refuses certificate ${found.certificate.serial} (${found.certificate.subject}).`,
+            ),
           );
       }
     });
     return findings;
+  }
+
+  private async hasNewEntry(caId: string, serials: readonly string[]): Promise<boolean> {
+    for (const serial of serials)
+      if (!(await this.store.findBySerial(this.database.read, caId, serial))?.revokedAt) return true;
+    return false;
   }
 }

@@ -33,6 +33,7 @@ import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
 import { ReturningTunnels } from './returning-tunnels.ts';
 import { SurveyHosts } from './survey-hosts.ts';
+import { SuspensionsStore } from './suspensions.store.ts';
 
 @Module({
   imports: [
@@ -54,6 +55,7 @@ import { SurveyHosts } from './survey-hosts.ts';
   providers: [
     RegularBackups,
     RestoresStore,
+    SuspensionsStore,
     HistoryMarks,
     NoticeRestore,
     CompareHosts,

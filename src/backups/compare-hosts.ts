@@ -28,7 +28,7 @@ import type { Restore } from './restore.entity.ts';
 import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
 import { ReturningTunnels } from './returning-tunnels.ts';
-import { aboutCluster, adopted, listed, notCompared } from './rules/differences.ts';
+import { aboutCluster, adoptedDetail, listed, notCompared } from './rules/differences.ts';
 import { keysOf } from './rules/named-qnetds.ts';
 import { SurveyHosts, type SeenArbiter, type SeenCluster, type SeenInstance } from './survey-hosts.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
@@ -167,7 +167,7 @@ export class CompareHosts implements OnApplicationBootstrap {
     );
     const raised = await this.leases.raise(tx, [...arbiters.flatMap(({ fences }) => [...fences]), ...ofNodes]);
     return raised > 0
-      ? [adopted('service', `Later jobs have left ${raised} higher fencing numbers on the hosts.`)]
+      ? [adoptedDetail('routine', 'service', `Later jobs have left ${raised} higher fencing numbers on the hosts.`)]
       : [];
   }
 
@@ -190,8 +190,9 @@ export class CompareHosts implements OnApplicationBootstrap {
     const changed = findings.filter(({ severity }) => severity !== 'error');
     const unresolved = findings.filter(({ severity }) => severity === 'error');
     return this.database.write(async (tx) => {
+      const suspended = await this.access.suspendWaiting(tx);
       const lists = {
-        adopted: listed([...(await this.access.removedEarlier(tx)), ...restore.adopted, ...changed]),
+        adopted: listed([...(await this.access.removedEarlier(tx)), ...suspended, ...restore.adopted, ...changed]),
         unresolved: listed([await this.access.remaining(tx), ...unresolved]),
       };
       await this.restores.put(tx, { ...restore, ...lists, comparedAt: this.clock.now() });

@@ -13,12 +13,13 @@ import { Database, type Transaction } from '../platform/database/database.ts';
 import { CampaignsStore } from '../campaigns/campaigns.store.ts';
 import { CompareHosts } from './compare-hosts.ts';
 import type { Restore } from './restore.entity.ts';
+import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
 import { campaignFromBackup, jobFromBackup, listed } from './rules/differences.ts';
 
 const REASON = 'the database is older than the hosts; "umpire unfreeze" lists the differences';
 
-/** Makes a restored database harmless (invariant 25): freezes the service, and ends the work that the backup describes as unfinished. */
+/** Makes a restored database harmless (invariant 25): freezes the service, suspends invitations, and ends the work that the backup describes as unfinished. */
 @Injectable()
 export class NoticeRestore implements OnModuleInit {
   constructor(
@@ -29,6 +30,7 @@ export class NoticeRestore implements OnModuleInit {
     private readonly abandon: AbandonJob,
     private readonly campaigns: CampaignsStore,
     private readonly comparison: CompareHosts,
+    private readonly access: RestoredAccess,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -42,6 +44,7 @@ export class NoticeRestore implements OnModuleInit {
   async run(cause: Restore['cause'], actor: Actor = THE_SERVICE): Promise<Restore> {
     const noticed = await this.database.write(async (tx) => {
       await this.freezes.freezeIn(tx, actor, REASON);
+      await this.access.suspendUnused(tx);
       const id = (await this.restores.unnoticed(tx))?.id ?? randomUUIDv7();
       const adopted = listed([...(await this.stopCampaigns(tx)), ...(await this.cancelJobs(tx))]);
       const restore = { id, cause, noticedAt: this.clock.now(), comparedAt: null, adopted, unresolved: [] };

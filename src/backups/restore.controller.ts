@@ -1,4 +1,4 @@
-import { Controller, Get, Post } from '@nestjs/common';
+import { Body, Controller, Get, Post } from '@nestjs/common';
 import { z } from 'zod';
 import { requireProvider } from '../changes/freeze/freeze-switch.ts';
 import type { Caller } from '../kernel/caller.ts';
@@ -11,8 +11,10 @@ import { Requires } from '../platform/http/requires.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 import { NoticeRestore } from './notice-restore.ts';
 import { RESTORE_CAUSES, type Restore } from './restore.entity.ts';
+import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
-import { resource } from '../platform/http/resource.ts';
+import { summarize } from './rules/summary.ts';
+import { resource, withNames } from '../platform/http/resource.ts';
 
 const restoreSchema = resource('Restore', {
   id: uuid,
@@ -27,13 +29,20 @@ const restoreSchema = resource('Restore', {
     .describe('null while the hosts are being read. The change freeze cannot be ended before.'),
   adopted: z.array(findingSchema).describe('What was changed in the records.'),
   unresolved: z.array(findingSchema).describe('What a person has to look at.'),
+  summary: z
+    .object({ paragraphs: z.array(z.string()), findings: z.array(findingSchema), recommendation: z.string() })
+    .nullable()
+    .describe('Both lists in plain words, and whether to end the change freeze. null until `comparedAt` is set.'),
+  suspended: z
+    .array(
+      withNames({ id: uuid, customerId: uuid, hostname: z.string().nullable(), outsideAddress: z.string().nullable() }),
+    )
+    .describe('The invitations and, with a `hostname`, the tunnels that are refused now. `freeze.release` keeps none.'),
 });
 
-const present = (restore: Restore) => ({
-  ...restore,
-  noticedAt: isoOrNull(restore.noticedAt),
-  comparedAt: isoOrNull(restore.comparedAt),
-});
+const keptAccess = z
+  .strictObject({ ids: z.array(uuid).min(1).describe('From `suspended`. Others are ignored.') })
+  .meta({ id: 'KeptAccess' });
 
 @Controller('v1/restore')
 export class RestoreController {
@@ -41,6 +50,7 @@ export class RestoreController {
     private readonly database: Database,
     private readonly restores: RestoresStore,
     private readonly notice: NoticeRestore,
+    private readonly access: RestoredAccess,
   ) {}
 
   @Get()
@@ -50,14 +60,14 @@ export class RestoreController {
   async latest(@TheCaller() { scope }: Caller) {
     const restore = scope.kind === 'all' ? await this.restores.latest(this.database.read) : null;
     if (!restore) throw notFound('restore');
-    return present(restore);
+    return this.present(restore);
   }
 
   @Post()
   @Operation(
     'restore.compare',
     'Compare the hosts with the database',
-    'Use it if you know that the database is out of date. No host is changed.',
+    'Use it if you know that the database is out of date. It suspends invitations and waiting hosts. No host is changed.',
   )
   @Requires('admin')
   @Answers(
@@ -67,6 +77,25 @@ export class RestoreController {
   )
   async compare(@TheCaller() caller: Caller) {
     requireProvider(caller);
-    return present(await this.notice.run('request', caller.actor));
+    return this.present(await this.notice.run('request', caller.actor));
+  }
+
+  @Post('keep')
+  @Operation('restore.keep', 'Keep suspended invitations and tunnels', 'To drop one instead, revoke or delete it.')
+  @Requires('admin')
+  @Answers(204, 'They work again.')
+  async keep(@TheCaller() caller: Caller, @Body({ schema: keptAccess }) { ids }: z.output<typeof keptAccess>) {
+    requireProvider(caller);
+    await this.access.keep(caller.actor, ids);
+  }
+
+  private async present(restore: Restore) {
+    return {
+      ...restore,
+      noticedAt: isoOrNull(restore.noticedAt),
+      comparedAt: isoOrNull(restore.comparedAt),
+      summary: restore.comparedAt === null ? null : summarize([...restore.adopted, ...restore.unresolved]),
+      suspended: await this.access.suspended(this.database.read),
+    };
   }
 }

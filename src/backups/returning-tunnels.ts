@@ -32,7 +32,7 @@ export class ReturningTunnels implements OnModuleInit {
   /** Waits until the nodes of these clusters have connected, or have had the time to. */
   async wait(clusters: readonly ClusterWithNodes[], stop: AbortSignal): Promise<void> {
     if (!this.config.tunnels) return;
-    const tunnels = await this.store.allIds(this.database.read);
+    const tunnels = await this.store.admittedIds(this.database.read);
     const used = clusters.flatMap(({ nodes }) => nodes.flatMap(({ via }) => (via && tunnels.has(via) ? [via] : [])));
     while (this.hasJustStarted() && (await this.access.states(used)).includes('absent'))
       await sleep(POLL_MS, undefined, { signal: stop });

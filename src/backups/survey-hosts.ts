@@ -22,7 +22,7 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
-import { notCompared } from './rules/differences.ts';
+import { nodeNotCompared } from './rules/differences.ts';
 import { qnetdAt } from './rules/named-qnetds.ts';
 
 export interface SeenInstance extends InstanceTrace {
@@ -98,7 +98,7 @@ export class SurveyHosts {
       fullName,
       access,
       nodes: reads.flatMap((read) => (read.ok ? [read.value] : [])),
-      unread: reads.flatMap(({ ok, findings: [cause] }, index) => (ok ? [] : [notCompared(nodeAt(index), cause)])),
+      unread: reads.flatMap(({ ok, findings: [cause] }, index) => (ok ? [] : [nodeNotCompared(nodeAt(index), cause)])),
     };
   }
 

@@ -63,7 +63,8 @@ export class InvitedNodes {
     const { read } = this.database;
     const tunnels = await Promise.all(invitationIds.map((invitationId) => this.store.matching(read, { invitationId })));
     const lines = await Promise.all(invitationIds.map((id) => this.lines.linesOf(read, EVERYTHING, id)));
-    const all = tunnels.flat();
+    // A suspended host counts as missing, so that it gets a new command.
+    const all = tunnels.flat().filter(({ isSuspended }) => !isSuspended);
     const withStates = all.length > 0 ? await this.tunnels.withStates(all) : [];
     return {
       enrolled: withStates.map(({ id: via, hostname, address, sshPort, fingerprint, credentialId, state }) => ({

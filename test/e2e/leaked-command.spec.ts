@@ -4,6 +4,7 @@ import { User } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
 import { hasVote, untilVoted } from './arbiter-life.ts';
+import { umpire as onServer } from './restoring.ts';
 import { TOKEN } from './service.ts';
 import { TUNNELS_ON } from './site-access.ts';
 import { PATIENTLY } from './site-customer.ts';
@@ -15,7 +16,12 @@ const CLUSTER_FILES = 'find /etc/corosync -type f | sort | xargs sha256sum';
 
 /* Both sites have the cluster "office", with the same private addresses. Each test continues where the one before has ended. */
 describeWorld('A reusable command that has leaked', { env: TUNNELS_ON, isolation: 'per-customer' }, (world) => {
-  let user: User, command: string, own: readonly LabHost[], thief: readonly LabHost[], thiefFiles: string[];
+  let user: User,
+    command: string,
+    backup: string,
+    own: readonly LabHost[],
+    thief: readonly LabHost[],
+    thiefFiles: string[];
   const toldToThief: string[] = [];
 
   const umpire = async (exitCode: number, ...words: string[]): Promise<string> => {
@@ -49,6 +55,12 @@ describeWorld('A reusable command that has leaked', { env: TUNNELS_ON, isolation
   const claimPeer = async (host: LabHost, victim: LabHost): Promise<void> => {
     const [type, key] = (await victim.readFile(`${HOST_KEY}.pub`)).split(' ');
     await host.run(`cat >${KEYSCAN}; chmod 755 ${KEYSCAN}`, { input: `#!/bin/sh\necho peer ${type} ${key}\n` });
+  };
+  const restore = async (): Promise<void> => {
+    const { service } = world();
+    await service.kill();
+    await onServer(service, 'restore', backup);
+    await service.restart();
   };
 
   beforeAll(async () => {
@@ -153,5 +165,44 @@ describeWorld('A reusable command that has leaked', { env: TUNNELS_ON, isolation
     expect(await run(own[0]!, short)).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('already set up') });
     expect(await tunnelPid()).toBe(before);
     await umpire(0, 'verify', 'office');
+  });
+
+  it('stays shut out after a restore, with the hosts that have used it, until a person keeps them (invariant 43)', async () => {
+    const leaked = (await user.run('invite', '--customer', 'Garage', '--reusable', '-q')).out;
+    for (const host of thief) expect(await run(host, leaked)).toMatchObject({ exitCode: 0 });
+    await expect.poll(summary, PATIENTLY).toEqual(['thief-1 thief-2 ready']);
+    [backup = ''] = await onServer(world().service, 'backup', user.home);
+    await umpire(0, 'invitations', 'revoke', 'Garage');
+    for (const { name } of thief) await umpire(0, 'tunnels', 'delete', name, '--yes');
+
+    await restore();
+    const said = await umpire(0, 'unfreeze', '--yes');
+    for (const host of thief) {
+      const login = await run(host, 'timeout 20 ssh -nN -F /etc/umpire-tunnel/ssh_config umpire');
+      expect(login.stderr).toContain('Permission denied');
+      expect(await run(host, leaked)).toMatchObject({ exitCode: 77 });
+    }
+    expect(await summary()).toEqual(['thief-1 thief-2 held waiting_cluster_held suspended']);
+    expect(said).toMatch(/^Nothing differs[^]*Garage +invitation[^]*Garage +host thief-1[^]*stay suspended/m);
+    await umpire(1, 'onboard', '--waiting', '--yes');
+    expect(await filesOf(thief)).toEqual(thiefFiles);
+    await umpire(0, 'verify', 'office');
+
+    await umpire(0, 'invitations', 'keep', '--yes');
+    await expect.poll(summary, PATIENTLY).toEqual(['thief-1 thief-2 ready']);
+    expect(await run(thief[0]!, leaked)).toMatchObject({ exitCode: 0 });
+  });
+
+  it('is asked about after a restore, which a node that is down does not hold up', { tags: 'thorough' }, async () => {
+    await own[1]!.powerOff();
+    await restore();
+    const asking = user.type('unfreeze');
+    await asking.answer(/Allow jobs again\?/, 'y');
+    await asking.answer(/Keep them\?/, 'y');
+    const { exitCode, out } = await asking.ended();
+    expect(exitCode, out).toBe(0);
+    expect(out).toMatch(/Nothing differs[^]*did not answer[^]*Dental Smile\/office[^]*Recommended answer: yes/);
+    expect(out).not.toMatch(/error|umpire api|fencing/);
+    await expect.poll(summary, PATIENTLY).toEqual(['thief-1 thief-2 ready']);
   });
 });

@@ -174,7 +174,10 @@ describeManual('second-server', 'arbiter', (manual) => {
       },
     });
     expect(said).toMatch(/clusters: 2[^]*This server has taken over/);
-    expect(said).not.toMatch(/could not be compared|umpire rebuild|umpire promote/);
+    expect(said).toMatch(/(Nothing differs|Umpire has recorded it:)[^]*Recommended answer: yes\.\s+Allow jobs again\?/);
+    expect(said).not.toMatch(
+      /did not answer|could not be compared|umpire rebuild|umpire promote|fencing|Certificates were|[\da-f]{32}/,
+    );
     expect(said).not.toContain(key.trim());
     expect(await pids()).toBe(before);
     expect(await servers.second.readFile('/etc/umpire-mail')).toBe(`${MAIL_PASSWORD}\n`);

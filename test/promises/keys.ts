@@ -187,11 +187,14 @@ export const KEYS: readonly SafetyPromise[] = [
   },
   {
     never:
-      '**Let a restore silently undo a revocation, or give a removed signer access again.** A [restored arbiter](../how-to/certificates.md#restore-a-node-or-an-arbiter) gets its revocations back. A [restored Umpire](../how-to/backups.md#restore) removes the signers that the nodes have dropped, and names the tokens that are valid.',
+      '**Let a restore silently undo a revocation, or give a removed signer access again.** A [restored arbiter](../how-to/certificates.md#restore-a-node-or-an-arbiter) gets its revocations back. A [restored Umpire](../how-to/backups.md#restore) removes the signers that the nodes have dropped, suspends invitations and waiting hosts, and names all other access, such as the tokens that are valid.',
     invariants: [43],
     proofs: [
       ['features/backups/removed-access.spec.ts', 'invariant 43'],
+      ['features/backups/suspended-access.spec.ts', 'invariant 43'],
+      ['unit/backups/access.spec.ts', 'invariant 43'],
       ['e2e/backup.spec.ts', 'of the arbiter gets its revocations back without a person'],
+      ['e2e/leaked-command.spec.ts', 'stays shut out after a restore'],
     ],
     more: [['e2e/restored-access.spec.ts', 'invariant 43']],
     mutations: [
@@ -221,6 +224,20 @@ export const KEYS: readonly SafetyPromise[] = [
         from: 'if (refused) await this.oldHosts.compare(cluster, instance, refused);',
         to: '',
         first: ['features/backups/removed-access.spec.ts', 'is made to refuse a former host'],
+      },
+      {
+        what: 'lets a revoked invitation command work again',
+        file: 'src/backups/restored-access.ts',
+        from: 'await this.suspensions.suspendInvitations(tx);',
+        to: '',
+        first: ['features/backups/suspended-access.spec.ts', 'refuses a reusable command and its hosts'],
+      },
+      {
+        what: 'lets a host whose tunnel was deleted connect again',
+        file: 'src/inventory/tunnels/tunnel-access.ts',
+        from: 'tunnel && !tunnel.isSuspended ?',
+        to: 'tunnel ?',
+        first: ['features/backups/suspended-access.spec.ts', 'refuses a reusable command and its hosts'],
       },
     ],
   },

@@ -160,6 +160,7 @@ const EVENTS = [
   events('backup.requested').with<Record<string, never>>(),
   events('restore.noticed').with<{ restoreId: string; cause: string }>(),
   events('restore.compared').with<{ restoreId: string; adopted: number; unresolved: number }>(),
+  events('restore.access-kept').with<{ ids: readonly string[] }>(),
   events(
     'webhook.created',
     'webhook.changed',

@@ -6,11 +6,22 @@ const COMPARE_AGAIN = '"umpire api POST restore"';
 /** Something that the records now have as the hosts have it. */
 export const adopted = (subject: string, what: string): Finding => info('restore_adopted', subject, { detail: what });
 
+/** The same, but too detailed for a summary. `routine`: nobody needs to hear of it there. */
+export const adoptedDetail = (topic: 'certificates' | 'routine', subject: string, what: string): Finding =>
+  info('restore_adopted', subject, { detail: what, topic });
+
 /** Something that the service cannot adopt by itself. */
 export const differs = (subject: string, what: string): Finding => error('restore_differs', subject, { detail: what });
 
-export const notCompared = (subject: string | CalledSubject, cause: Finding | undefined): Finding =>
+export const notCompared = (subject: string, cause: Finding | undefined): Finding =>
   error('restore_not_compared', subject, { cause: cause?.code ?? '', detail: cause?.message });
+
+export const nodeNotCompared = (node: CalledSubject, cause: Finding | undefined): Finding =>
+  error('restore_not_compared', node, { cause: cause?.code ?? '', detail: cause?.message, node: node.called });
+
+/** Whether its advice works only once jobs are allowed again. */
+export const needsJobs = ({ code, message }: Finding): boolean =>
+  code === 'ca_key_missing' || message.includes('"umpire unfreeze"');
 
 /** Several customers may have a cluster of the same name, at the same addresses. @param fullName `customer/cluster` */
 export const aboutCluster = (fullName: string, finding: Finding): Finding => ({

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import type { Freeze, Restore, Umpire } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
+import { offerToKeep } from '../keep-suspended.ts';
 import { restoreBehind } from '../restore-behind.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
@@ -21,11 +22,14 @@ const comparedRestore = async ({ terminal }: Session, umpire: Umpire, freeze: Fr
 /** After a restore, the release is the agreement to what was found on the hosts. */
 export const releaseFreeze = async (session: Session, umpire: Umpire, freeze: Freeze): Promise<void> => {
   const restore = await comparedRestore(session, umpire, freeze);
-  if (restore) {
-    session.terminal.say(findingsText([...restore.adopted, ...restore.unresolved]));
-    await session.confirm('A backup was restored. Continue with the records as they are now?');
-  }
+  if (!restore?.summary) return umpire.freeze.release();
+  const { paragraphs, findings, recommendation } = restore.summary;
+  session.terminal.say([...paragraphs, findingsText(findings)].filter(Boolean).join('\n\n'));
+  if (!session.flags.yes) session.terminal.say(`\n${recommendation}`);
+  const details = { label: 'all details', text: findingsText([...restore.adopted, ...restore.unresolved]) };
+  await session.confirm('Allow jobs again?', details);
   await umpire.freeze.release();
+  await offerToKeep(session, umpire);
 };
 
 export const addFreeze = (program: Command): void => {

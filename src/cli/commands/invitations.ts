@@ -4,6 +4,7 @@ import { tokenLabel } from '../../kernel/bearer.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { find, idOf, quoted } from '../find.ts';
+import { suspendedText } from '../keep-suspended.ts';
 import type { Session } from '../session.ts';
 import { counted, duration, oneLine } from '../terminal/text.ts';
 
@@ -22,7 +23,7 @@ const list = async (session: Session, customer: string | undefined): Promise<voi
     rows: items,
     columns: {
       customer: ({ customerName }) => customerName,
-      state: ({ state }) => state,
+      state: ({ state, suspended }) => (suspended && !isCsv ? 'suspended' : state),
       [isCsv ? 'unused lines' : 'unused commands']: ({ unusedLines }) => unusedLines,
       expires: (invitation) => (isCsv ? invitation.expiresAt : timeLeft(invitation)),
       'made by': ({ tokenName }) => (isCsv ? tokenName : tokenLabel(tokenName)),
@@ -68,11 +69,28 @@ const revoke = async (session: Session, text: string): Promise<void> => {
   terminal.done(lines.map(oneLine).join('\n'), { items });
 };
 
+const keep = async (session: Session, customer: string | undefined): Promise<void> => {
+  const { umpire, terminal } = session;
+  const customerId = await idOf(session, customer, 'customer');
+  const { suspended } = await umpire.restore.get();
+  const items = suspended.filter((one) => one.customerId === (customerId ?? one.customerId));
+  if (items.length === 0) return terminal.done('Nothing is suspended.', { items });
+  terminal.say(suspendedText(items));
+  await session.confirm('Keep them?');
+  await umpire.restore.keep({ ids: items.map(({ id }) => id) });
+  terminal.done('They work again. Hosts reconnect by themselves.', { items });
+};
+
 export const addInvitations = (program: Command): void => {
-  program
+  const invitations = program
     .command('invitations [customer]')
     .description('list the invitations of the last week, and who has used them')
-    .action(action(list))
+    .action(action(list));
+  invitations
+    .command('keep [customer]')
+    .description('make the invitations and waiting hosts that a restore has suspended work again')
+    .action(action(keep));
+  invitations
     .command('revoke <customer-or-id>')
     .description('make the commands of one invitation, or of all open ones of a customer, stop working')
     .action(action(revoke));

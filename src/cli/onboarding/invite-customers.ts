@@ -75,7 +75,7 @@ export const inviteCustomers = async (
     arbiterId: arbiterIdOf(records, rows),
   }));
   const earlier = flags.replace ? [] : await collect(umpire.invitations.all({ limit: 500 }));
-  const open = earlier.filter(({ reusable, state }) => reusable && state === 'open');
+  const open = earlier.filter(({ reusable, state, suspended }) => reusable && state === 'open' && !suspended);
   const invitees = all.filter(({ customer }) => !open.some(({ customerId }) => customerId === customer?.id));
   const skipped = all.length - invitees.length;
   if (skipped > 0)

@@ -53,6 +53,7 @@ export interface Invitation {
   /** Who has made it. */
   readonly tokenId: string | null;
   readonly state: InvitationState;
+  readonly suspended: boolean;
   readonly reusable: boolean;
   /** For how many hosts it was made. */
   readonly nodes: number;
@@ -191,7 +192,8 @@ export class Invitations {
     if (!lines[0]) throw notFound('invitation');
     const { invitationId: id, customerId, tokenId, hostLimit, isRevoked, expiresAt } = lines[0];
     const now = this.clock.now();
-    const use = { state: stateOfInvitation(lines, now), unusedLines: countUnused(lines, now) };
+    const suspended = !isRevoked && now < expiresAt && lines.some(({ isSuspended }) => isSuspended);
+    const use = { state: stateOfInvitation(lines, now), suspended, unusedLines: countUnused(lines, now) };
     const size = { reusable: hostLimit !== null, nodes: hostLimit ?? lines.length };
     // A host that enrols leaves the version as it is, or it could make the revocation fail.
     return { id, customerId, tokenId, ...size, ...use, expiresAt, version: isRevoked ? 2 : 1 };

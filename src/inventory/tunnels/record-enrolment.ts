@@ -142,7 +142,7 @@ export class RecordEnrolment {
     // Before the commit, because a tunnel from an earlier line may be connected already, or call at any moment.
     if (!isSetUp) call.live.beginSetup(id);
     const waitsUntil = isReusable(line) && !isApproved(enrolled) ? line.expiresAt : null;
-    const invited = { invitationId, outsideAddress: withoutMapping(remoteAddress), waitsUntil };
+    const invited = { invitationId, outsideAddress: withoutMapping(remoteAddress), waitsUntil, isSuspended: false };
     const setUp = {
       hostname,
       address,

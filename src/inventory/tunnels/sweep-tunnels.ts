@@ -12,7 +12,7 @@ import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels } from './tunnels.ts';
 
 /**
- * Deletes the tunnels that no node uses, and closes those that were deleted. It compares the tables, because nodes disappear in many ways
+ * Deletes the tunnels that no node uses, and closes those that were deleted or suspended. It compares the tables, because nodes disappear in many ways
  * and in any process.
  */
 @Injectable()
@@ -62,7 +62,7 @@ export class SweepTunnels implements OnApplicationBootstrap, BeforeApplicationSh
     const { live } = this.access;
     // In this order, so that a tunnel that enrols meanwhile stays.
     const connected = live?.ids() ?? [];
-    const stored = await this.store.allIds(this.database.read);
-    for (const id of connected) if (!stored.has(id)) live?.remove(id);
+    const admitted = await this.store.admittedIds(this.database.read);
+    for (const id of connected) if (!admitted.has(id)) live?.remove(id);
   }
 }

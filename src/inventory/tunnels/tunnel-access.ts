@@ -89,6 +89,12 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
     return { address: tunnel.address, sshPort: tunnel.sshPort, via: tunnel.id };
   }
 
+  /** @returns the id of the tunnel that the host with this key may open */
+  private async admit(fingerprint: string): Promise<string | null> {
+    const tunnel = await this.store.withKey(this.database.read, fingerprint);
+    return tunnel && !tunnel.isSuspended ? tunnel.id : null;
+  }
+
   private async open(id: string, address: HostAddress, signal: AbortSignal): Promise<Duplex> {
     if (!this.hub) throw new SshFailure('tunnel_server_unreachable', address);
     return this.hub.open(id, signal).catch((thrown: unknown) => {
@@ -118,7 +124,7 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
     const server: TunnelServer = new TunnelServer({
       key,
       callers: {
-        tunnelOf: async (fingerprint) => (await this.store.withKey(this.database.read, fingerprint))?.id ?? null,
+        tunnelOf: (fingerprint) => this.admit(fingerprint),
         isInvited: (token) => this.enrolment.isInvited(token),
         answer: (host, command) => this.enrolment.answer(host, command, address, server.live),
       },

@@ -45,6 +45,8 @@ export const Tunnel = table('tunnels', {
   waitsUntil: instant().nullable().optional(),
   /** Only of a host that waits. */
   reading: json<HostReading>().nullable().optional(),
+  /** By a restore, which may have undone its deletion. The host is refused until a person keeps it. */
+  isSuspended: flag().default(false).optional(),
   version: count(),
   enrolledAt: instant(),
 }).index(['waitsUntil'], { name: 'tunnels_waiting', where: 'waits_until IS NOT NULL' });
@@ -78,6 +80,8 @@ export const InvitationLine = table('invitation_lines', {
   /** Chosen for the clusters that connect with a reusable one. */
   arbiterId: id().nullable(),
   isRevoked: flag().default(false),
+  /** By a restore, which may have undone its revocation. It is refused until a person keeps it. */
+  isSuspended: flag().default(false).optional(),
   expiresAt: instant(),
 });
 export type InvitationLine = Row<typeof InvitationLine>;

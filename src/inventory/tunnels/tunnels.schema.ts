@@ -61,6 +61,8 @@ export const newInvitation = lineOptions
 
 export const tunnelQuery = pageQuery.extend({ customerId: uuid.optional() });
 
+const suspended = z.boolean().describe('Whether it is refused since a restore, until `restore.keep` names it.');
+
 export const tunnelSchema = resource('Tunnel', {
   id: uuid.describe('Give it as `via` to reach the node.'),
   customerId: uuid,
@@ -80,6 +82,7 @@ export const tunnelSchema = resource('Tunnel', {
     .describe('`contested`: two hosts with the same key keep replacing each other, so neither is used.'),
   wasUsed: z.boolean().describe('Whether a registered node has had it as its route. This is set with a short delay.'),
   waits: z.boolean().describe('Whether it has used a reusable invitation, and its cluster has not been approved yet.'),
+  suspended,
   version: z.int(),
   enrolledAt: time,
 });
@@ -90,6 +93,7 @@ const invitation = {
   customerId: uuid,
   tokenId: uuid.nullable().describe('The token, or the user of the identity provider, that has made it.'),
   state: z.enum(INVITATION_STATES).describe('Only with an `open` one can a further host enrol.'),
+  suspended,
   reusable: z.boolean().describe('Whether all nodes run the same command.'),
   nodes: z.int().describe('For how many hosts it was made.'),
   unusedLines: z.int().describe('How many further hosts could enrol.'),
@@ -107,6 +111,7 @@ export const issuedInvitationSchema = resource('IssuedInvitation', {
 export const presentTunnel = (tunnel: TunnelWithState) => ({
   ...withIsoTimes(tunnel, 'enrolledAt'),
   waits: Boolean(tunnel.waitsUntil),
+  suspended: Boolean(tunnel.isSuspended),
 });
 
 export const presentInvitation = ({ tunnels, ...rest }: Invitation) => ({

@@ -31,8 +31,10 @@ export class TunnelsStore {
     return session.manager.find(Tunnel, { where, order: { id: 'ASC' } });
   }
 
-  async allIds(session: Session): Promise<Set<string>> {
-    return new Set((await plainRows<{ id: string }>(session, 'SELECT id FROM tunnels', [])).map(({ id }) => id));
+  /** Of those that may be connected. */
+  async admittedIds(session: Session): Promise<Set<string>> {
+    const rows = await plainRows<{ id: string }>(session, 'SELECT id FROM tunnels WHERE NOT is_suspended', []);
+    return new Set(rows.map(({ id }) => id));
   }
 
   async isInUse(session: Session, id: string): Promise<boolean> {

@@ -48,6 +48,8 @@ export const ONBOARDINGS = {
       twice: (subject: string, own: Held) =>
         `Another waiting cluster of this customer is also called "${subject}". Compare their outside addresses. If both are the customer's, one needs another name. ${ifStranger(own)}`,
       changed: (subject: string) => `The hosts of "${subject}" now report another name or other nodes than before.`,
+      suspended:
+        'A backup was restored, and you may have deleted its hosts after that was made. If you know them, run `umpire invitations keep`.',
     }),
     remedy:
       'Umpire never approves such a cluster with the others. If you do not know its hosts, a stranger may have the command: run `umpire invitations revoke CUSTOMER`.',

@@ -1,3 +1,4 @@
+import { tokenLabel } from '../bearer.ts';
 import { sharing, type Declarations } from './declaration.ts';
 import { detailAsMessage, type Detail } from './sentences.ts';
 
@@ -84,7 +85,7 @@ export const SERVICE = {
       see: ['how-to/backups.md#restore'],
     },
     {
-      restore_adopted: { message: detailAsMessage },
+      restore_adopted: { message: (_subject: string, { detail }: { detail: string; topic?: string }) => detail },
       restore_list_cut: { message: (_subject: string, { more }: { more: number }) => `${more} more are not listed.` },
     },
   ),
@@ -96,7 +97,7 @@ export const SERVICE = {
     {
       restore_differs: { message: detailAsMessage },
       restore_not_compared: {
-        message: (subject: string, { detail }: { cause: string; detail: string | undefined }) =>
+        message: (subject: string, { detail }: { cause: string; detail: string | undefined; node?: string }) =>
           `${subject} could not be compared, so its records may be out of date. ${detail ?? "See Umpire's log."}`,
       },
     },
@@ -122,10 +123,13 @@ export const SERVICE = {
     see: ['how-to/backups.md#on-a-new-server'],
   },
   restore_cannot_know: {
-    message: (_subject: string, { tokens, signers }: { tokens: readonly string[]; signers: readonly string[] }) =>
-      `Hosts know nothing of tokens, lockouts, settings and erasures. Repeat such changes if they were made after the backup: a revoked token is valid again. Valid tokens: ${tokens.join(', ') || 'none'}. Signers: ${signers.join(', ') || 'none'}.`,
+    message: (
+      _subject: string,
+      { kinds, tokens, signers }: Record<'kinds' | 'tokens' | 'signers', readonly string[]>,
+    ) =>
+      `If you revoked, deleted or changed any of these after the backup, do that again: ${kinds.join(', ')}, settings. Valid tokens: ${tokens.map(tokenLabel).join(', ') || 'none'}.${signers.length > 0 ? ` Signers: ${signers.join(', ')}.` : ''}`,
     remedy:
-      'Repeat the changes of tokens, lockouts, settings and erasures that were made after the backup. Check that everybody who is named should still have access.',
+      'A revoked token is valid again, for example. Repeat such changes, and check that everybody who is named should still have access.',
   },
   restore_signer_removed: {
     message: (_subject: string, { signer, key }: { signer: string; key: string }) =>

@@ -171,6 +171,11 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'get /v1/backups': admin('/v1/backups', { own: 403, msp: 200 }),
   'post /v1/backups': admin('/v1/backups', { own: 403, msp: 409 }),
   'post /v1/restore': admin('/v1/restore', { own: 403, msp: 202 }),
+  'post /v1/restore/keep': admin('/v1/restore/keep', {
+    own: 403,
+    msp: 204,
+    body: ({ customerId }) => ({ ids: [customerId] }),
+  }),
   'get /v1/restore': read('/v1/restore', { own: 404 }),
   'post /v1/freeze': admin('/v1/freeze', { own: 403, msp: 200, body: () => ({ reason: 'a test' }) }),
   'get /v1/freeze': read('/v1/freeze'),

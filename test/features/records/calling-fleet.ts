@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import ssh2 from 'ssh2';
 import { expect, vi } from 'vitest';
-import type { IssuedInvitation, Tunnel, TunnelKeys as KeysView } from '../../../client/umpire.ts';
+import type { IssuedInvitation, Restore, Tunnel, TunnelKeys as KeysView } from '../../../client/umpire.ts';
 import { keysIn, TunnelKeys } from '../../../src/inventory/tunnels/tunnel-keys.ts';
 import { quoted } from '../../../src/kernel/shell-word.ts';
 import type { Config } from '../../../src/platform/config/config.ts';
@@ -109,6 +109,15 @@ export class CallingFleet implements AsyncDisposable {
     for (const node of this.#nodes) await node[Symbol.asyncDispose]();
   }
 }
+
+/** A restore suspends the tunnels that no registered node uses. */
+export const keepSuspended = async ({ admin }: TestApp): Promise<void> => {
+  const { suspended } = (await admin.get('/v1/restore').expect(200)).body as Restore;
+  await admin
+    .post('/v1/restore/keep')
+    .send({ ids: suspended.map(({ id }) => id) })
+    .expect(204);
+};
 
 export const publicKeysOf = (keys: readonly SshKeyPair[]): string[] => keys.map(({ publicKey }) => publicKey);
 

@@ -17,7 +17,7 @@ import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.
 import { startApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { MIGRATED } from '../prepared-databases.ts';
-import { CallingFleet, publicKeysOf, SLOWLY, trustedBy } from './calling-fleet.ts';
+import { CallingFleet, keepSuspended, publicKeysOf, SLOWLY, trustedBy } from './calling-fleet.ts';
 import { freePort } from '../../machine/free-port.ts';
 
 const newFolder = () => mkdtempDisposableSync(join(tmpdir(), 'umpire-test-'));
@@ -124,6 +124,7 @@ describe('a replacement of the tunnel keys, and backups', () => {
     rmSync(sqliteFileIn(fleet.app.config.dataDirectory));
     await restore(fleet, join(directory, readdirSync(directory)[0]!));
     await fleet.resume();
+    await keepSuspended(fleet.app);
     await fleet.reconnect(node);
     await release(fleet);
     expect(await fleet.settle()).toMatchObject({ phase: null, fingerprint });
@@ -148,6 +149,7 @@ describe('a replacement of the tunnel keys, and backups', () => {
     await fleet.app.stop();
     expect(await restore(fleet, file)).toContain('taken from the previous database');
     await fleet.resume();
+    await keepSuspended(fleet.app);
     await fleet.reconnect(node);
     expect(await fleet.settle()).toEqual(progress);
 
@@ -155,6 +157,7 @@ describe('a replacement of the tunnel keys, and backups', () => {
     writeFileSync(sqliteFileIn(fleet.app.config.dataDirectory), 'damaged');
     expect(await restore(fleet, file)).toMatch(/taken from .*-extra\.sqlite/);
     await fleet.resume();
+    await keepSuspended(fleet.app);
     await fleet.reconnect(node);
     await release(fleet);
     expect(await fleet.settle()).toEqual(progress);
@@ -200,6 +203,7 @@ describe('a replacement of the tunnel keys, and backups', () => {
     rmSync(sqliteFileIn(fleet.app.config.dataDirectory));
     await restore(fleet, file);
     await fleet.resume();
+    await keepSuspended(fleet.app);
     await release(fleet);
     await fleet.request('switch', { without: [(await fleet.tunnelOf(node)).id] });
     await fleet.reconnect(node);

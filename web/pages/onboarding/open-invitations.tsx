@@ -22,6 +22,7 @@ export const OpenInvitations = ({ customerId }: { customerId: string | undefined
             {t('{unused} of {all} unused, until', { unused: one.unusedLines, all: one.nodes })}{' '}
             <When at={one.expiresAt} />
           </span>
+          {one.suspended && <strong>{t('Suspended since a restore')}</strong>}
           <Action run={() => umpire.invitations.delete(one)}>{t('Revoke')}</Action>
         </p>
       ))}

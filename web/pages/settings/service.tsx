@@ -79,6 +79,15 @@ export const Restores = () => {
             <State is={restore.comparedAt ? 'done' : 'running'} /> <When at={restore.comparedAt ?? restore.noticedAt} />
           </p>
           <Findings of={[...restore.unresolved, ...restore.adopted]} />
+          {restore.suspended.map(({ id, customerName, hostname, outsideAddress }) => (
+            <p class="row" key={id}>
+              <strong class="label">{customerName}</strong>
+              <span>{hostname ?? t('Invitation command')}</span>
+              <span class="soft">{outsideAddress}</span>
+              <span>{t('Suspended since a restore')}</span>
+              <Action run={() => umpire.restore.keep({ ids: [id] })}>{t('Keep')}</Action>
+            </p>
+          ))}
         </>
       )}
     </Section>

@@ -42,6 +42,7 @@ interface Line {
   readonly hostLimit: number | null;
   readonly hostCount: number;
   readonly isRevoked: boolean;
+  readonly isSuspended?: boolean | undefined;
   readonly expiresAt: Instant;
 }
 
@@ -53,6 +54,7 @@ interface Enrolled {
   /** Whether a registered node uses its tunnel, or did. */
   readonly wasUsed: boolean;
   readonly waitsUntil?: Instant | null | undefined;
+  readonly isSuspended?: boolean | undefined;
 }
 
 export const isReusable = ({ hostLimit }: Pick<Line, 'hostLimit'>): boolean => hostLimit !== null;
@@ -78,6 +80,8 @@ export const isSameHost = (line: Line, enrolled: Enrolled, { hostname, formerTun
 export const flawOfLine = (line: Line, enrolled: Enrolled | null, now: Instant): string | null => {
   if (line.isRevoked) return 'This command has been revoked. Ask for a new invitation.';
   if (now >= line.expiresAt) return 'This command has expired. Ask for a new invitation.';
+  if (line.isSuspended || (line.tunnelId === enrolled?.id && enrolled.isSuspended))
+    return 'This command is suspended, because Umpire was restored from a backup. Ask your provider to keep it.';
   if (line.hostLimit !== null && line.hostCount >= line.hostLimit && isFurtherHost(line, enrolled))
     return 'As many hosts as this invitation allows have connected. Ask for a new one.';
   if (line.tunnelId === null || line.tunnelId === enrolled?.id) return null;

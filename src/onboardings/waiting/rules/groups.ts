@@ -7,6 +7,7 @@ export interface WaitingHost {
   readonly fingerprint: string;
   readonly outsideAddress?: string | null | undefined;
   readonly reading?: HostReading | null | undefined;
+  readonly isSuspended?: boolean | undefined;
   readonly isConnected: boolean;
 }
 

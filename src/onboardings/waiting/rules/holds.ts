@@ -28,6 +28,8 @@ export const holdOf = (
   recorded: readonly RecordedNode[],
 ): Finding | null => {
   const { name, hosts, members } = group;
+  if (hosts.some(({ isSuspended }) => isSuspended))
+    return error('waiting_cluster_held', name ?? hosts[0].hostname, { reason: 'suspended' });
   if (name === null) return null;
   // A cluster that was registered for its plan still only waits. If it counted, whoever was first would keep the name.
   const waitingIds = groups.map((one) => ownRecordOf(one, recorded));

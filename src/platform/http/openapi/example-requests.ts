@@ -34,6 +34,7 @@ export const REQUESTS: Readonly<Record<string, object>> = {
   HostChange: { address: '192.0.2.21' },
   HostKeyConfirmation: { fingerprint },
   JumpHostChange: { address: '198.51.100.21' },
+  KeptAccess: { ids: ['019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17'] },
   NewArbiter: { name: 'arb-fra-1', address: '192.0.2.2', credentialId, hostKeyFingerprint: fingerprint },
   NewCampaign: { kind: 'rotation', selector: { customerId }, reason: 'An administrator has left', dryRun: true },
   NewCluster: { customerId, arbiterId, address, hostKeys: [fingerprint] },

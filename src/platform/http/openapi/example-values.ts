@@ -55,6 +55,8 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   'Onboarding.stage': 'plan',
   ...same([], 'Onboarding.lines', 'unconfirmedKeys', 'nodesWithoutKey'),
   advice: 'Start qnetd on the arbiter. This helps all of its clusters.',
+  paragraphs: ['Nothing differs between the backup and the hosts.'],
+  recommendation: 'Recommended answer: yes.',
   pageUrl: 'https://umpire.msp.example/status?key=…',
   badgeUrl: 'https://umpire.msp.example/status/badge.svg?key=…',
   from,

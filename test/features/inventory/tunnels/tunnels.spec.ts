@@ -28,6 +28,7 @@ import { User } from '../../../cli/user.ts';
 import { ADMIN_TOKEN, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
+import { keepSuspended } from '../../records/calling-fleet.ts';
 import { CallingNode, tokenIn } from './calling-node.ts';
 import { freePort } from '../../../machine/free-port.ts';
 
@@ -267,6 +268,7 @@ onEachDatabase('nodes that call in', (start) => {
     const restart = (changed: TunnelConfig | null): Promise<TestApp> =>
       start({ dataDirectory: config.dataDirectory, clock, config: { ...config, tunnels: changed } });
     app = await restart(null);
+    if (config.databaseUrl === null) await keepSuspended(app);
     expect((await app.admin.post('/v1/invitations').send({ customerId }).expect(409)).body.code).toBe('tunnels_off');
     await expect(logIn(node, tunnel)).rejects.toMatchObject({ code: 'tunnel_server_unreachable' });
     await app.stop();
