@@ -686,12 +686,15 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.ReportSignature>('GET', '/v1/reports/{id}/signature', { ...options, refs: [id] }),
   },
   restore: {
-    /** Compare the hosts with the database. Use it if you know that the database is out of date. No host is changed. Needs the scope `admin`. */
+    /** Compare the hosts with the database. Use it if you know that the database is out of date. It suspends invitations and waiting hosts. No host is changed. Needs the scope `admin`. */
     compare: (options?: CallOptions) =>
       connection.json<T.Restore>('POST', '/v1/restore', { ...options }),
     /** Get the result of the last restore. Read it before you end the change freeze. Needs the scope `read`. */
     get: (options?: CallOptions) =>
       connection.json<T.Restore>('GET', '/v1/restore', { ...options }),
+    /** Keep suspended invitations and tunnels. To drop one instead, revoke or delete it. Needs the scope `admin`. */
+    keep: (body: T.KeptAccess, options?: CallOptions) =>
+      connection.json<void>('POST', '/v1/restore/keep', { ...options, body }),
   },
   restrictions: {
     /** Add a signer. The nodes of a cluster learn of it from its next `restrict` job. Needs the scope `admin`. */

@@ -48,6 +48,10 @@ describeWorld('A node that boots without its peer', {}, (world) => {
     const { exitCode, out, err } = await user.run(...args);
     return { exitCode, text: out + err };
   };
+  const endWait = async () => {
+    const { exitCode, text } = await umpire(...END_WAIT);
+    expect(exitCode, text).toBe(0);
+  };
   const untilQuorate = (node: LabHost) => until(`${node.name} has quorum`, () => isQuorate(node), PATIENTLY);
   const stateOf = async (node: LabHost, unit: string) =>
     (await node.run(`systemctl is-active ${unit}`, { allowFailure: true })).stdout.trim();
@@ -137,7 +141,7 @@ describeWorld('A node that boots without its peer', {}, (world) => {
 
   it('takes the vote once a person states that the other node is off, and may be outdated (invariant 47)', async () => {
     await last.powerOff();
-    expect(await umpire(...END_WAIT)).toMatchObject({ exitCode: 0 });
+    await endWait();
     expect(await hasVote(peer)).toBe(true);
     await scene.untilIncident({ what: expect.stringMatching(/pve-1 is down.* data on pve-2 may be outdated/) });
     await world().lab.heal();
@@ -236,7 +240,7 @@ describeWorld('A node that boots without its peer', {}, (world) => {
       await scene.untilIncident({ what: expect.stringContaining('pve-2 has booted, and waits') });
       expect(await umpire('start-device', 'pve', '--yes')).toMatchObject({ exitCode: 1 });
       await expectNoVote(peer);
-      expect(await umpire(...END_WAIT)).toMatchObject({ exitCode: 0 });
+      await endWait();
       expect(await hasVote(peer)).toBe(true);
     });
   });
