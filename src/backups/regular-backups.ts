@@ -21,7 +21,7 @@ import type { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
-import { backupName, makeBackup, readBackupName } from './make-backup.ts';
+import { makeBackup, readBackupName } from './make-backup.ts';
 import {
   backupsToDelete,
   CHANGES_TO_BACK_UP,
@@ -106,10 +106,10 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
   }
 
   private async makeRequested(backups: BackupSettings): Promise<void> {
-    const now = this.clock.now();
-    // Names have whole seconds.
-    if ((await backupsIn(backups.directory)).some(({ name }) => name === backupName(now, true))) return;
-    await this.makeExtra(backups, now);
+    // Names have whole seconds, so the loop or an earlier request may have just made this one.
+    await this.makeExtra(backups, this.clock.now()).catch((thrown: NodeJS.ErrnoException) => {
+      if (thrown.code !== 'EEXIST' || thrown.syscall !== 'link') throw thrown;
+    });
   }
 
   private async makeExtra({ directory, days }: BackupSettings, now: Instant): Promise<void> {

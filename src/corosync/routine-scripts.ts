@@ -71,6 +71,6 @@ export const ROUTINE_SCRIPTS: Readonly<Record<string, Routine>> = {
   // Revocation
   'end-connection.sh': taking(CHANGE, NUMBER),
 
-  // Starting a stopped device
-  'start-stopped-device.sh': taking(CHANGE, HOST, NUMBER, SECONDS),
+  // Starting a stopped device, also one that waits for other nodes
+  'start-stopped-device.sh': taking(CHANGE, HOST, NUMBER, `(others-are-off;)?${SECONDS}`),
 };

@@ -31,7 +31,7 @@ export const FAILURES: Worlds = {
     extraPackages: { ...NAME_SERVER_PACKAGES, nscd: ['old-1'] },
     minutes: 7,
   },
-  'boot-wait': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 20, isQuick: true },
+  'boot-wait': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 15, isQuick: true },
   'run-alone': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 11, isQuick: true },
   'run-alone-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 6 },
   stranded: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },

@@ -105,6 +105,7 @@ onEachDatabase('The first page', (start) => {
     for (let round = 0; round < 4; round += 1) {
       app.clock.advance(SECOND_MS);
       await Promise.all([1, 2].map(() => app.admin.post('/v1/backups').expect(200)));
+      await app.admin.post('/v1/backups').expect(200);
     }
     expect((await briefing()).backups).toEqual({ state: 'ok', everyHours: 24, lastAt: iso(app.clock.now()) });
     expect(readdirSync(directory)).toEqual(Array(3).fill(expect.stringMatching(/-extra\.sqlite$/)));

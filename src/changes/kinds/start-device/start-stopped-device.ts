@@ -17,10 +17,9 @@ export const startStoppedDevice = hostStep({
   needsNoWindow: true,
 
   async do({ host, input }: HostStepWork<Input, PassedOn>): Promise<PassedOn> {
-    const args = [input.host, input.port, VOTE_S].map(String);
-    const payload = input.endsWait ? { PAYLOAD_OTHERS_ARE_OFF: 'yes' } : undefined;
+    const args = [input.host, input.port, ...(input.endsWait ? ['others-are-off'] : []), VOTE_S].map(String);
     try {
-      await host().change(SCRIPTS.startStoppedDevice, { args, payload, timeoutMs: (VOTE_S + 25) * 1000 });
+      await host().change(SCRIPTS.startStoppedDevice, { args, timeoutMs: (VOTE_S + 25) * 1000 });
       return {};
     } catch (thrown) {
       // The device has started. Its vote also depends on the arbiter, and on the other half of a split cluster.

@@ -156,6 +156,13 @@ export const DEVICE_TABLES: readonly Table[] = [
     ],
   },
   {
+    title: 'start-stopped-device.sh, when the other nodes are off',
+    given: all(asking('arbiter'), file('/run/umpire-alone.waiting')),
+    run: change(SCRIPTS.startStoppedDevice, ['arbiter', 5403, 'others-are-off', 20]),
+    does: ['/run/umpire-alone.waiting', '*may-be-outdated', AT_BOOT, START],
+    cases: [['the device is held', 'device_start_refused', file('/etc/corosync/qdevice/umpire-hold', '1\n')]],
+  },
+  {
     title: 'enable-qdevice.sh',
     run: change(SCRIPTS.enableQdevice),
     does: [AT_BOOT],
