@@ -4,10 +4,11 @@ import { JOBS } from './jobs.ts';
 import { KEYS } from './keys.ts';
 import { QUORUM } from './quorum.ts';
 import { RECOVERY } from './recovery.ts';
+import { SAFEGUARDS } from './safeguards.ts';
 import { VOTES } from './votes.ts';
 
 export const PROMISES_BY_SUBJECT = {
-  Quorum: [...QUORUM, ...RECOVERY],
+  Quorum: [...QUORUM, ...RECOVERY, ...SAFEGUARDS],
   Files: FILES,
   Jobs: JOBS,
   "Other customers' hosts": HOSTS,
