@@ -56,6 +56,7 @@ export interface Answers {
 
 interface Cluster extends Pick<Answers, 'nodes'> {
   readonly id: string;
+  readonly name: string;
   readonly customerId: string;
   readonly customerName: string;
 }
@@ -80,7 +81,9 @@ const askOnce = async (
   { from, to }: Pick<Answers, 'from' | 'to'>,
 ): Promise<[Answers, Answers['availability']]> => {
   const clusters = await listOf<Cluster>(fleet, 'clusters');
-  const { id, customerId, nodes } = clusters.find(({ customerName }) => customerName === site.customer) as Cluster;
+  const { id, customerId, nodes } = clusters.find(
+    (one) => `${one.customerName}/${one.name}` === site.cluster,
+  ) as Cluster;
   const period = [`from=${new Date(from).toISOString()}`, `to=${new Date(to).toISOString()}`];
   const ofCustomer = [`customerId=${customerId}`, ...period];
   const askAvailability = (): Promise<Answers['availability']> =>

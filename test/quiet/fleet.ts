@@ -42,7 +42,8 @@ export abstract class Fleet<Host extends HostControls = HostControls> {
     this.server = { name: 'votes.msp.example', host: lab.arbiter };
     this.second = { name: 'fra-2', host: lab.spareArbiter };
     this.sites = plan.sites.map((site) => {
-      const customer = `${site.name.charAt(0).toUpperCase()}${site.name.slice(1)} Ltd`;
+      const owner = site.branchOf ?? site.name;
+      const customer = `${owner.charAt(0).toUpperCase()}${owner.slice(1)} Ltd`;
       return {
         ...site,
         customer,

@@ -11,6 +11,8 @@ export interface PlannedEvent {
 
 export interface PlannedSite {
   readonly name: string;
+  /** The site whose customer it shares. Only a direct one can, because the others' clusters have the same name. */
+  readonly branchOf?: string;
   /** The others are behind NAT, and call in. */
   readonly isDirect: boolean;
   readonly isProxmox: boolean;

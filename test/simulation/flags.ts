@@ -7,8 +7,11 @@ import type { Noise } from './readings.ts';
 /** `EX_USAGE` of sysexits.h. */
 const WRONG_USAGE = 64;
 
-export interface Flags extends Noise {
+export interface Flags extends Pick<Noise, 'slow'>, Partial<Pick<Noise, 'failing'>> {
   readonly seed: readonly number[];
+  readonly singly?: true;
+  readonly shorten: boolean;
+  readonly at?: readonly string[];
   readonly kinds?: readonly WantedKind[];
   readonly events?: number;
   readonly sites?: number;
@@ -44,22 +47,23 @@ const patternOf = (text: string): RegExp => {
 /** Ends the process if they are wrong. */
 export const readFlags = (): Flags => {
   const command = new Command('simulation')
-    .description(
-      'Plays ordinary events and faults on simulated hosts, and checks Umpire’s messages and its record of them.',
-    )
+    .description('Plays overlapping faults on simulated hosts, and checks Umpire’s messages and its record of them.')
     .requiredOption('--seed <numbers...>', 'each determines a whole run', (text, seeds: number[] | undefined) => [
       ...(seeds ?? []),
       upTo(MOST_SEEDS)(text),
     ])
-    .option('--kinds <A,B=SECONDS>', 'plays only these kinds of event; SECONDS is how long one lasts', (text) =>
+    .option('--no-shorten', 'does not search for the shortest plan that still fails')
+    .option('--at <sites...>', 'plays only the faults of these sites, and those that hit all')
+    .option('--singly', 'plays the plan of the quiet run instead: one event after another')
+    .option('--kinds <A,B=SECONDS>', 'plays only these kinds of event, singly; SECONDS is how long one lasts', (text) =>
       text.split(',').map(kindOf),
     )
     .option('--events <number>', 'with --kinds; by default each kind once', upTo(10_000))
     .option('--sites <number>', 'with --kinds; by default one for each kind', upTo(MOST_SITES))
     .option('--slow <share>', 'the share of readings that take up to two seconds longer', shareOf, 0.1)
-    .option('--failing <share>', 'the share of readings that fail', shareOf, 0)
+    .option('--failing <share>', 'the share of readings that fail (default: 0.03, and 0 singly)', shareOf)
     .option('--trace <pattern>', 'prints each reading and mail that matches', patternOf)
-    .option('--keep <directory>', 'for the record and the database of each seed')
+    .option('--keep <directory>', 'for the database of each seed')
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : WRONG_USAGE))
     .parse();
   const flags = command.opts<Flags>();

@@ -17,10 +17,12 @@ const keyOf = ({ name }: Machine) => `SHA256:${hash('sha256', name, 'base64').re
 export class Inventory {
   /** By the name that the command takes. */
   readonly clusterIds = new Map<string, string>();
+  /** By their names. */
+  readonly arbiterIds = new Map<string, string>();
+  readonly #customerIds = new Map<string, string>();
   readonly #world: World;
   readonly #service: SimulatedService;
   readonly #ssh: SimulatedSsh;
-  readonly #arbiterIds = new Map<string, string>();
   #credentialId = '';
 
   constructor(world: World, service: SimulatedService, ssh: SimulatedSsh) {
@@ -33,7 +35,7 @@ export class Inventory {
     this.#credentialId = await this.#create('ssh-credentials', { name: 'fleet', user: 'root', generate: true });
     for (const { name, host } of arbiters) {
       this.#ssh.add(host);
-      this.#arbiterIds.set(
+      this.arbiterIds.set(
         name,
         await this.#create('arbiters', { name, isolation: 'per-customer', ...this.#loginOf(host) }),
       );
@@ -43,8 +45,8 @@ export class Inventory {
 
   async addSite({ name, customer, cluster, arbiter }: Site): Promise<void> {
     const site = this.#world.site(name);
-    const arbiterId = this.#arbiterIds.get(arbiter.name);
-    const customerId = await this.#create('customers', { name: customer });
+    const arbiterId = this.arbiterIds.get(arbiter.name);
+    const customerId = this.#customerIds.get(customer) ?? (await this.#addCustomer(customer));
     const nodes: object[] = [];
     for (const node of site.nodes) {
       const via = node.tunnel ? await this.#addTunnel(node, customerId) : undefined;
@@ -63,7 +65,13 @@ export class Inventory {
       for (const node of site.nodes)
         await manager.update(BUNDLE.Node, { clusterId, address: node.address }, { nodeId: node.id, name: node.name });
     });
-    await this.#create('mail-recipients', { address: addressOf(customer), customerId });
+  }
+
+  async #addCustomer(name: string): Promise<string> {
+    const customerId = await this.#create('customers', { name });
+    this.#customerIds.set(name, customerId);
+    await this.#create('mail-recipients', { address: addressOf(name), customerId });
+    return customerId;
   }
 
   async #addTunnel(node: Node, customerId: string): Promise<string> {

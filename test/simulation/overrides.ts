@@ -42,16 +42,16 @@ export class WatchingLoops extends BUNDLE.Loops {
 }
 
 export class SimulatedMailer extends BUNDLE.Mailer {
-  readonly #onMail: (mail: MailMessage) => void;
+  readonly #onMail: (mail: MailMessage) => unknown;
 
-  constructor({ smtp }: Config, onMail: (mail: MailMessage) => void) {
+  constructor({ smtp }: Config, onMail: (mail: MailMessage) => unknown) {
     super(smtp);
     this.#onMail = onMail;
   }
 
   override async send(mail: MailMessage): Promise<MailAnswer> {
     await pause(50);
-    this.#onMail(mail);
+    await this.#onMail(mail);
     return { kind: 'taken', reply: '250 OK' };
   }
 }

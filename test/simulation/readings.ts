@@ -31,6 +31,8 @@ const gistOf = (sections: Sections): string[] =>
 /** Runs the scripts on one host, with their delays and failures. */
 export class Readings {
   readonly host: Machine;
+  /** When the readings began that were made to fail. */
+  readonly failedAt: number[] = [];
   readonly #chance: Chance;
   readonly #noise: Noise;
   readonly #trace: Trace;
@@ -51,6 +53,7 @@ export class Readings {
     const chance = this.#chance;
     this.#hasJustFailed = !this.#hasJustFailed && chance() < this.#noise.failing;
     if (this.#hasJustFailed) {
+      this.failedAt.push(Date.now());
       this.#trace.note(`${this.host.name} ${script} is made to fail`);
       await pause(chance() < 0.5 ? between(chance, 0.01, 0.5) : timeoutMs + 100);
       line.lose();

@@ -14,6 +14,7 @@ export class Timer {
   readonly run: () => void;
   readonly periodMs: number | null;
   at = 0;
+  isOfHosts = false;
 
   constructor(run: () => void, periodMs: number | null = null) {
     this.run = run;
@@ -38,6 +39,7 @@ export class Scheduler {
   readonly #immediates: Timer[] = [];
   #immediatesRun = 0;
   #holds = 0;
+  #stalledUntil = 0;
 
   constructor(chance: Chance) {
     this.#chance = chance;
@@ -64,6 +66,11 @@ export class Scheduler {
     }
   }
 
+  /** Until then only the timers of the hosts fire. */
+  stall(ms: number): void {
+    this.#stalledUntil = this.elapsedMs + ms;
+  }
+
   async hold<Result>(work: () => Promise<Result>): Promise<Result> {
     this.#holds += 1;
     try {
@@ -88,6 +95,10 @@ export class Scheduler {
 
   #arm(timer: Timer, ms: number): Timer {
     timer.at = this.elapsedMs + Math.ceil(ms >= 1 ? ms : 1) + Math.floor(this.#chance() * JITTER_MS);
+    return this.#insert(timer);
+  }
+
+  #insert(timer: Timer): Timer {
     this.#timers.splice(this.#timers.findLastIndex(({ at }) => at > timer.at) + 1, 0, timer);
     return timer;
   }
@@ -96,6 +107,8 @@ export class Scheduler {
     const timer = this.#holds === 0 ? this.#timers.at(-1) : undefined;
     if (timer && (this.#immediates.length === 0 || timer.at <= this.elapsedMs)) {
       this.#timers.pop();
+      if (!timer.isOfHosts && timer.at < this.#stalledUntil)
+        return void this.#insert(Object.assign(timer, { at: this.#stalledUntil }));
       this.elapsedMs = Math.max(this.elapsedMs, timer.at);
       if (timer.periodMs !== null) this.#arm(timer, timer.periodMs);
       timer.run();

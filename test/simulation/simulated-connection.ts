@@ -23,6 +23,7 @@ export class SimulatedConnection implements SshConnection {
   readonly #call: Call | null;
   readonly #isReached: () => boolean;
   readonly #boot: Boot;
+  readonly #droppedLogins: number;
   #heardAt = Date.now();
   #isClosed = false;
 
@@ -33,11 +34,13 @@ export class SimulatedConnection implements SshConnection {
     this.#call = call;
     this.#isReached = isReached;
     this.#boot = readings.host.boot;
+    this.#droppedLogins = readings.host.droppedLogins;
   }
 
   get isOpen(): boolean {
     if (this.#isReached()) this.#heardAt = Date.now();
     this.#isClosed ||= this.#call ? !this.#call.isOpen : this.#hasDirectLoginEnded;
+    this.#isClosed ||= this.#droppedLogins !== this.#readings.host.droppedLogins;
     return !this.#isClosed;
   }
 

@@ -18,8 +18,9 @@ const FIRST_READINGS_MS = 120_000;
 /** The real service, with the hosts of the model. */
 export class SimulatedFleet extends Fleet<Machine> {
   readonly service: SimulatedService;
-  readonly #world: World;
-  readonly #inventory: Inventory;
+  readonly world: World;
+  readonly ssh: SimulatedSsh;
+  readonly inventory: Inventory;
   readonly #sampledSince = new Map<string, number>();
 
   /** @param directory an empty one, for the service's data */
@@ -27,9 +28,10 @@ export class SimulatedFleet extends Fleet<Machine> {
     const world = new World(seed, plan.sites);
     super(world, plan);
     const ssh = new SimulatedSsh(world, noise, trace);
-    this.#world = world;
+    this.world = world;
+    this.ssh = ssh;
     this.service = new SimulatedService(seed, directory, ssh);
-    this.#inventory = new Inventory(world, this.service, ssh);
+    this.inventory = new Inventory(world, this.service, ssh);
     world.arbiter.service = this.service;
     for (const { name } of plan.sites.filter(({ hasWrongClock }) => hasWrongClock))
       for (const index of [0, 1] as const) world.site(name).nodes[index].clockAheadMs = CLOCKS_AHEAD_MS[index];
@@ -38,8 +40,8 @@ export class SimulatedFleet extends Fleet<Machine> {
   /** A wrong clock is no condition here: no conformance check runs that could report it. */
   async install(): Promise<Condition[]> {
     await this.service.start();
-    await this.#inventory.addProvider([this.server, this.second]);
-    for (const site of this.sites) await this.#inventory.addSite(site);
+    await this.inventory.addProvider([this.server, this.second]);
+    for (const site of this.sites) await this.inventory.addSite(site);
     await pause(FIRST_READINGS_MS);
     return [];
   }
@@ -48,13 +50,13 @@ export class SimulatedFleet extends Fleet<Machine> {
   async umpire(command = '', ...args: readonly string[]): Promise<string> {
     if (command === 'api') return this.#request(args);
     if (command === 'history') {
-      const clusterId = this.#inventory.clusterIds.get(args[0] ?? '');
+      const clusterId = this.inventory.clusterIds.get(args[0] ?? '');
       const { items } = await this.api<{ items: unknown }>('--all', 'GET', 'cluster-events', `clusterId=${clusterId}`);
       return JSON.stringify({ events: items });
     }
     if (command !== 'wait') throw new Error(`the simulation has no "umpire ${command}"`);
     // The length varies, or all sites would begin their events at the same moment of their readings.
-    await pause(this.#world.arbiter.between(10, 20));
+    await pause(this.world.arbiter.between(10, 20));
     return '';
   }
 
@@ -66,7 +68,7 @@ export class SimulatedFleet extends Fleet<Machine> {
   samplesOf({ name }: Site): Promise<SampledSite | undefined> {
     const since = this.#sampledSince.get(name);
     if (since === undefined) return Promise.resolve(undefined);
-    const nodes = this.#world.site(name).nodes.map(({ name: node, changes }) => {
+    const nodes = this.world.site(name).nodes.map(({ name: node, changes }) => {
       const sampled = changes.slice(changes.findLastIndex(({ at }) => at <= since));
       return [node, sampled.map((change) => ({ ...change, at: Math.max(change.at, since) }))] as const;
     });

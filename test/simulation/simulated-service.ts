@@ -35,7 +35,7 @@ const configIn = (directory: string): Config => {
 export class SimulatedService implements Service {
   /** What it has logged as an error. */
   readonly errors: string[] = [];
-  onMail: (mail: MailMessage) => void = () => undefined;
+  onMail: (mail: MailMessage) => unknown = () => undefined;
   readonly #config: Config;
   readonly #ssh: Ssh;
   readonly #chance: Chance;

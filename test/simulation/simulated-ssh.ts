@@ -29,6 +29,11 @@ export class SimulatedSsh implements Ssh {
     this.#hosts.set(tunnelId, new Readings(this.#world.seed, host, this.#noise, this.#trace));
   }
 
+  /** When the readings of this host began that were made to fail. */
+  failuresOf(host: Machine): readonly number[] {
+    return [...this.#hosts.values()].find((readings) => readings.host === host)?.failedAt ?? [];
+  }
+
   readHostKey(): never {
     throw new Error('every key in the simulation is confirmed');
   }
@@ -45,6 +50,7 @@ export class SimulatedSsh implements Ssh {
         if (tunnel && !tunnel.call?.isOpen) throw this.#failure(host, 'tunnel_absent');
       await pause(readings.loginMs());
       if (isReached() && !host.hasSshd) throw this.#failure(host, 'ssh_connection_refused');
+      if (isReached() && host.refusesKey) throw this.#failure(host, 'ssh_authentication_failed');
     };
     const endings = {
       timedOut: () => this.#failure(host, 'ssh_connect_timeout'),

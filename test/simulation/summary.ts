@@ -13,13 +13,21 @@ export const failuresOf = ({ verdicts, scores, errors }: Outcome): string[] => [
   ...errors.slice(0, MOST_ERRORS).map((line) => `LOGGED  ${line}`),
 ];
 
+export interface Result {
+  readonly events: number;
+  readonly sites: number;
+  readonly messages: number;
+  readonly simulatedMs: number;
+  readonly digest: string;
+  readonly failures: readonly string[];
+}
+
 /** One line, and below it what has failed. */
-export const summaryOf = (seed: number, outcome: Outcome, processorSeconds: number): string => {
-  const { record, simulatedMs, digest } = outcome;
-  const failures = failuresOf(outcome);
+export const summaryOf = (seed: number, result: Result, processorSeconds: number): string => {
+  const { events, sites, messages, simulatedMs, digest, failures } = result;
   const facts = [
-    `${record.events.length - 1} events at ${record.customers.length} sites`,
-    `${record.mails.length} messages`,
+    `${events} events at ${sites} sites`,
+    `${messages} messages`,
     `${Math.round(simulatedMs / 60_000)} minutes in ${processorSeconds.toFixed(1)} s of processor time`,
     `digest ${digest}`,
   ];

@@ -4,6 +4,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import { promisify } from 'node:util';
 import { chanceFor } from './chances.ts';
+import type { Callback } from './model/time.ts';
 import { Scheduler, Timer } from './scheduler.ts';
 
 /*
@@ -15,7 +16,7 @@ const START = Date.parse('2026-11-23T08:00:00.000Z');
 
 let scheduler = new Scheduler(() => 0);
 
-type Callback = (...args: unknown[]) => void;
+const marked = (timer: Timer, run: Callback): Timer => Object.assign(timer, { isOfHosts: run.isOfHosts === true });
 
 const cancel = (timer: unknown): void => {
   if (timer instanceof Timer) scheduler.cancel(timer);
@@ -37,8 +38,16 @@ const wait = (ms = 1, value?: unknown, { signal }: { signal?: AbortSignal } = {}
 
 const replaceTimers = (): void => {
   Object.assign(globalThis, {
-    setTimeout: (run: Callback, ms: number, ...args: unknown[]) => scheduler.after(ms, () => run(...args)),
-    setInterval: (run: Callback, ms: number, ...args: unknown[]) => scheduler.every(ms, () => run(...args)),
+    setTimeout: (run: Callback, ms: number, ...args: unknown[]) =>
+      marked(
+        scheduler.after(ms, () => run(...args)),
+        run,
+      ),
+    setInterval: (run: Callback, ms: number, ...args: unknown[]) =>
+      marked(
+        scheduler.every(ms, () => run(...args)),
+        run,
+      ),
     setImmediate: (run: Callback, ...args: unknown[]) => scheduler.soon(() => run(...args)),
     clearTimeout: cancel,
     clearInterval: cancel,
@@ -91,6 +100,9 @@ export const inVirtualTime = <Result>(seed: number, work: () => Promise<Result>)
   scheduler = new Scheduler(chanceFor(seed, 'timers'));
   return scheduler.drive(work());
 };
+
+/** As if the event loop of the service were blocked. */
+export const stallService = (ms: number): void => scheduler.stall(ms);
 
 /** For work that needs the real event loop, such as loading modules. No timer fires meanwhile. */
 export const withTimeHeld = <Result>(work: () => Promise<Result>): Promise<Result> => scheduler.hold(work);

@@ -1,9 +1,9 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import type { Chance } from '../../faults/chance.ts';
 import type { Output } from '../../lab/command.ts';
 import type { HostControls } from '../../lab/controls.ts';
 import { between, bytesFrom, chanceFor } from '../chances.ts';
 import { Boot } from './boot.ts';
+import { pause } from './time.ts';
 
 const FIRST_UPTIME_MS = 12 * 86_400_000;
 
@@ -19,6 +19,9 @@ export abstract class Machine implements HostControls {
   isOn = true;
   isPlugged = true;
   hasSshd = true;
+  refusesKey = false;
+  /** A login from before the last of these has ended. */
+  droppedLogins = 0;
 
   constructor(seed: number, name: string, address: string) {
     this.seed = seed;

@@ -1,4 +1,3 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import type { Output } from '../../lab/command.ts';
 import type { NodeChange } from '../../quiet/record.ts';
 import { BootWait } from './boot-wait.ts';
@@ -7,6 +6,7 @@ import { Device } from './device.ts';
 import { Machine } from './machine.ts';
 import { printQuorum } from './print-quorum.ts';
 import type { Site } from './site.ts';
+import { pause } from './time.ts';
 import { Tunnel } from './tunnel.ts';
 
 const DEVICE = 'corosync-qdevice';

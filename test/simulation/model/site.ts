@@ -1,3 +1,4 @@
+import { SITE_CLUSTER_NAME } from '../../lab/plan.ts';
 import type { Arbiter } from './arbiter.ts';
 import { ringOf } from './corosync.ts';
 import { Node } from './node.ts';
@@ -44,7 +45,7 @@ export class Site {
 
   /** Behind NAT all clusters have the same name, as in the lab. */
   get clusterName(): string {
-    return this.isDirect || this.isStock ? this.name : 'pve';
+    return this.isDirect || this.isStock ? this.name : SITE_CLUSTER_NAME;
   }
 
   get routerAddress(): string {

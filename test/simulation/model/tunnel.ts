@@ -13,6 +13,7 @@ export interface Call {
 export class Tunnel {
   /** The latest. */
   call: Call | null = null;
+  isStopped = false;
   readonly #node: Node;
   readonly #restartMs: number;
   #attempt = new Attempt(0);
@@ -32,10 +33,12 @@ export class Tunnel {
   }
 
   start(): void {
+    this.isStopped = false;
     this.#callAgain(this.#node.between(0.2, 1));
   }
 
   stop(): void {
+    this.isStopped = true;
     if (this.isAlive) this.#hangUp();
     this.vanish();
   }

@@ -3,6 +3,7 @@ import { Arbiter } from './arbiter.ts';
 import type { Machine } from './machine.ts';
 import type { Node } from './node.ts';
 import { Site, type SiteSettings } from './site.ts';
+import { repeat } from './time.ts';
 
 const STEP_MS = 100;
 
@@ -26,7 +27,7 @@ export class World implements LabControls<Machine> {
     this.spareArbiter = new Arbiter(seed, 'spare', '10.77.0.3');
     this.sites = sites.map((settings, index) => new Site(this, index + 1, settings));
     this.nodes = this.sites.flatMap(({ nodes }) => nodes);
-    setInterval(() => this.#step(), STEP_MS);
+    repeat(STEP_MS, () => this.#step());
   }
 
   host(name: string): Machine {

@@ -1,0 +1,122 @@
+import type { Site } from '../../quiet/fleet.ts';
+import type { Node } from '../model/node.ts';
+import type { Site as ModelSite } from '../model/site.ts';
+import * as sight from './sight.ts';
+import type { Sampler, Spans } from './spans.ts';
+
+/* What a sentence can say about a host, and when it may say that. */
+
+/** The first that matches counts. A sentence that is neither here nor among the remarks is false. */
+const WORDS = {
+  'no quorum': /has lost its quorum|has probably stopped|has too few votes/,
+  'Umpire cut off': /^No site answers Umpire/,
+  'no qnetd': /has a qnetd that is not running/,
+  'no arbiter': /^The arbiter.* does not answer/,
+  'shut down': /\b(was|were) shut down/,
+  down: /\b(is|are) (still )?down\b/,
+  'cut off': /running, but cut off/,
+  'no corosync': /^Corosync is not running/,
+  'no device': /^The quorum device is not running/,
+  waits: /booted, and waits?/,
+  'not connected': /not connected to qnetd|cannot connect to qnetd/,
+  dark: /reach neither Umpire nor the arbiter/,
+  'no tunnel': /tunnels?.* not connected/,
+  'no sshd': /refuses? SSH connections/,
+  'no key': /refuses? Umpire’s SSH key/,
+  unreachable: /^Umpire cannot (reach|log in on)/,
+  breaks: /keeps having short outages|bad connection/,
+} as const;
+
+export type Topic = keyof typeof WORDS;
+
+export const topicOf = (sentence: string): Topic | undefined =>
+  (Object.keys(WORDS) as Topic[]).find((topic) => WORDS[topic].test(sentence));
+
+const REMARKS = [
+  /^The cluster (is running|still|has its quorum|kept running)/,
+  /^It is unknown whether|^That is what Umpire saw last|^This (is over|can cost)/,
+  /^Clusters are without its vote|^One with two nodes stops|^The clusters may still have/,
+  /^The wait for the other nodes has ended/,
+];
+
+export const isRemark = (sentence: string): boolean => REMARKS.some((words) => words.test(sentence));
+
+/** One topic, on one host of one site. */
+export interface Claim {
+  readonly topic: Topic;
+  readonly site: Site;
+  /** The name of a node or of the arbiter; that of the site if it is about no single host. */
+  readonly host: string;
+  readonly isTrue: Spans;
+  /** The trouble behind it, which must outlast the grace period. A host that is not well in between gets no new one. */
+  readonly trouble: Spans;
+  readonly graceSeconds: number;
+  /** When Umpire could have seen that the trouble had ended. */
+  readonly inSight: Spans;
+}
+
+type Definition = readonly [isTrue: () => boolean, graceSeconds: number, trouble?: () => boolean];
+type Definitions = Partial<Record<Topic, Definition>>;
+
+/** The manual allows 25 s more, in which Umpire sees the end. */
+const [BREAK, SHUTDOWN, REFUSAL] = [120, 600, 45];
+
+const ofNode = (node: Node): Definitions => {
+  const { site } = node;
+  const lacksDevice = (): boolean => node.device === null;
+  const lacksVote = (): boolean => lacksDevice() || !node.reaches(site.arbiter) || !sight.qnetdRuns(site);
+  const isShutOut = (): boolean => !sight.hasWay(node) || !sight.letsIn(node) || !site.server.runsUmpire;
+  const isOut = (): boolean => node.corosync === null || !site.hasLink;
+  const seemsDown = (): boolean =>
+    sight.hasCrashed(node) || (isOut() && !sight.isReadable(node) && !sight.peerSawGoodbye(node));
+  return {
+    down: [() => !node.isOn || (isOut() && !sight.isReadable(node)), 0, seemsDown],
+    'shut down': [() => node.corosync === null && !sight.hasCrashed(node), SHUTDOWN, lacksDevice],
+    'cut off': [() => !site.hasLink, 0],
+    'no corosync': [() => node.isOn && node.corosync === null, BREAK, lacksDevice],
+    'no device': [() => node.isOn && lacksDevice(), BREAK, lacksDevice],
+    waits: [() => node.isOn && node.wait !== null, BREAK, lacksDevice],
+    'not connected': [() => !sight.isConnected(node), BREAK, lacksVote],
+    dark: [() => !sight.answers(node) && !sight.isConnected(node), BREAK, () => lacksVote() || isShutOut()],
+    'no tunnel': [() => !sight.isReached(node), BREAK, isShutOut],
+    'no sshd': [() => node.isOn && !node.hasSshd, BREAK, isShutOut],
+    'no key': [() => node.refusesKey, REFUSAL],
+    unreachable: [() => !sight.isReadable(node), BREAK, isShutOut],
+  };
+};
+
+const ofArbiter = (site: ModelSite): Definitions => {
+  const { arbiter } = site;
+  const isShutOut = (): boolean => !sight.isArbiterReadable(site);
+  return {
+    'no qnetd': [() => arbiter.isOn && !sight.qnetdRuns(site), BREAK, () => !sight.qnetdRuns(site)],
+    'no arbiter': [() => !arbiter.isOn || (arbiter !== site.server && !site.server.isOnline), BREAK, isShutOut],
+    'no sshd': [() => arbiter.isOn && !arbiter.hasSshd, BREAK, isShutOut],
+    'no key': [() => arbiter.refusesKey, REFUSAL],
+  };
+};
+
+const ofSite = (site: ModelSite): Definitions => ({
+  'no quorum': [() => !sight.hasQuorum(site), 0],
+  'Umpire cut off': [() => !site.server.isPlugged, BREAK],
+});
+
+export const watchClaims = (site: Site, model: ModelSite, sampler: Sampler): Claim[] => {
+  const watch = (definitions: Definitions, host: string, isInSight: () => boolean): Claim[] => {
+    const inSight = sampler.watch(isInSight);
+    return Object.entries(definitions).map(([topic, [isTrue, graceSeconds, trouble = isTrue]]) => ({
+      topic: topic as Topic,
+      site,
+      host,
+      isTrue: sampler.watch(isTrue),
+      trouble: sampler.watch(trouble),
+      graceSeconds,
+      inSight,
+    }));
+  };
+  return [
+    ...model.nodes.flatMap((node) => watch(ofNode(node), node.name, () => sight.isReadable(node))),
+    ...watch(ofArbiter(model), site.arbiter.name, () => sight.isArbiterReadable(model)),
+    ...watch(ofSite(model), site.name, () => sight.isWatching(model)),
+  ];
+};

@@ -1,0 +1,66 @@
+import { pastClaimOf, type PastClaim } from '../../quiet/claims.ts';
+import type { Site } from '../../quiet/fleet.ts';
+import type { Mail } from '../../quiet/record.ts';
+import { isRemark, topicOf, type Claim } from './claims.ts';
+
+export interface ThreadedMail extends Mail {
+  /** What a pager or a ticket system knows it by. */
+  readonly thread: string;
+}
+
+/** A mail as a person reads it. */
+export interface Message extends ThreadedMail {
+  /** `continued`: the alarm ends, but not the trouble. `past`: the only message about something that is over. */
+  readonly kind: 'alarm' | 'update' | 'resolved' | 'continued' | 'past';
+  /** Those that it names. */
+  readonly sites: readonly Site[];
+  /** What it says is wrong, or for an end what was. */
+  readonly claims: readonly Claim[];
+  readonly past: readonly PastClaim[];
+  readonly sentences: readonly string[];
+  readonly isWarning: boolean;
+  /** The sentences that cannot be true in this world. */
+  readonly nonsense: readonly string[];
+}
+
+export const isAlarm = ({ kind }: Message): boolean => kind === 'alarm' || kind === 'update';
+
+const kindOf = ({ subject, text }: Mail): Message['kind'] => {
+  if (subject.includes('Resolved:')) return 'resolved';
+  if (subject.includes('This is over.')) return 'past';
+  if (/\[\w+\]/.test(subject)) return subject.includes('Update:') ? 'update' : 'alarm';
+  return text.includes('another incident') ? 'continued' : 'alarm';
+};
+
+const sitesIn = ({ subject, text }: Mail, sites: readonly Site[]): Site[] =>
+  sites.filter(({ cluster, nodes }) =>
+    [cluster, ...nodes.map(({ name }) => name)].some((name) => `${subject}\n${text}`.includes(name)),
+  );
+
+/** With several clusters, a sentence names its own. */
+const pastIn = (sentence: string): PastClaim | undefined =>
+  pastClaimOf(sentence.replace(/^Cluster \w+ had/, 'The cluster had'));
+
+export const messageOf = (mail: ThreadedMail, sites: readonly Site[], claims: readonly Claim[]): Message => {
+  const [firstLine = ''] = mail.text.split('\n');
+  const sentences = firstLine.replace(/^.*It was: /, '').split(/(?<=\.) /);
+  const named = sitesIn(mail, sites);
+  const claimsIn = (sentence: string): Claim[] => {
+    const possible = claims.filter(({ topic, site }) => topic === topicOf(sentence) && named.includes(site));
+    const ofNodes = possible.filter(({ host, site }) => host !== site.name && sentence.includes(host));
+    if (ofNodes.length > 0) return ofNodes;
+    const isAboutArbiter = sentence.startsWith('The arbiter');
+    return possible.filter(({ host, site }) => host === (isAboutArbiter ? site.arbiter.name : site.name));
+  };
+  const isKnown = (sentence: string): boolean => topicOf(sentence) !== undefined || isRemark(sentence);
+  return {
+    ...mail,
+    kind: kindOf(mail),
+    sites: named,
+    sentences,
+    claims: sentences.flatMap(claimsIn),
+    past: sentences.flatMap((sentence) => pastIn(sentence) ?? []),
+    isWarning: topicOf(sentences[0] ?? '') === 'breaks',
+    nonsense: sentences.filter((sentence) => !isKnown(sentence) && !pastIn(sentence)),
+  };
+};

@@ -1,0 +1,54 @@
+import type { Site } from '../../quiet/fleet.ts';
+import type { TrueEvent } from '../../quiet/truth.ts';
+import type { Diary } from './acts.ts';
+import type { Cause } from './causes.ts';
+import type { Claim } from './claims.ts';
+import type { Message } from './messages.ts';
+import type { Spans } from './spans.ts';
+
+export interface ObservedSite {
+  readonly site: Site;
+  readonly well: Spans;
+  /** When none of its nodes answered Umpire. */
+  readonly silent: Spans;
+  readonly events: readonly TrueEvent[];
+  /** When readings of its nodes or its arbiter were made to fail. */
+  readonly failedReadings: readonly number[];
+}
+
+/** What happened in a run, and what people were told. */
+export interface Observed extends Diary {
+  readonly end: number;
+  readonly sites: readonly ObservedSite[];
+  readonly causes: readonly Cause[];
+  readonly claims: readonly Claim[];
+  /** When Umpire did not run. */
+  readonly downtimes: Spans;
+  /** In the order of their arrival. */
+  readonly messages: readonly Message[];
+}
+
+export interface Violation {
+  readonly rule: 'MISSED' | 'NEEDLESS' | 'FALSE' | 'NOT OVER' | 'NEVER ENDED' | 'RECORD' | 'LOGGED';
+  /** The names of the sites that it is about. */
+  readonly sites: readonly string[];
+  readonly text: string;
+}
+
+export const timeText = (at: number): string => new Date(at).toISOString().slice(11, 19);
+
+export const recipientText = (to: string | null): string => to ?? 'the provider';
+
+export const about = (message: Message, rule: Violation['rule'], why: string): Violation => ({
+  rule,
+  sites: message.sites.map(({ name }) => name),
+  text: `${why}: ${timeText(message.at)} to ${recipientText(message.to)}: ${message.subject}`,
+});
+
+/** What the same recipient has got in the same thread since its last end. */
+export const alarmsBefore = (message: Message, { messages }: Observed): Message[] => {
+  const earlier = messages
+    .slice(0, messages.indexOf(message))
+    .filter(({ to, thread }) => to === message.to && thread === message.thread);
+  return earlier.slice(earlier.findLastIndex(({ kind }) => kind !== 'alarm' && kind !== 'update') + 1);
+};

@@ -1,0 +1,155 @@
+import type { Site } from '../../quiet/fleet.ts';
+import { addressOf } from '../../quiet/record.ts';
+import { siteText } from '../../quiet/score-table.ts';
+import { isTrueRecord, scoresOf } from '../../quiet/score.ts';
+import { trueEventsOf } from '../../quiet/truth.ts';
+import { pause } from '../model/time.ts';
+import type { Simulation } from '../simulate.ts';
+import { SimulatedFleet } from '../simulated-fleet.ts';
+import { Trace } from '../trace.ts';
+import { inVirtualTime } from '../virtual-time.ts';
+import { ACTS, type Diary } from './acts.ts';
+import { watchCauses } from './causes.ts';
+import { watchClaims } from './claims.ts';
+import { messageOf, type Message, type ThreadedMail } from './messages.ts';
+import { missedCauses, unendedAlarms, untoldOutages } from './missing-messages.ts';
+import type { Observed, Violation } from './observed.ts';
+import { faultText, SITES, type Fault } from './plan.ts';
+import { recordOf, watchConditions } from './record.ts';
+import { answers, isWell } from './sight.ts';
+import { Sampler } from './spans.ts';
+import { wrongMessages } from './wrong-messages.ts';
+
+export interface Played {
+  readonly violations: readonly Violation[];
+  readonly messages: number;
+  readonly simulatedMs: number;
+  readonly digest: string;
+}
+
+/** The faults begin at 08:03:00, so that a time in a message is easy to find in the plan. */
+const START_MS = 180_000;
+/** Until every end is due. */
+const AFTERMATH_MS = 305_000;
+/** One error tends to repeat in every round of its loop. */
+const MOST_ERRORS = 3;
+
+/** @returns a list that grows with each mail */
+const receiveMails = (fleet: SimulatedFleet, trace: Trace): ThreadedMail[] => {
+  const mails: ThreadedMail[] = [];
+  fleet.service.onMail = async ({ id, to: address, subject, text }) => {
+    trace.note(`mail to ${address}: ${subject}`);
+    const to = fleet.sites.find(({ customer }) => addressOf(customer) === address)?.customer ?? null;
+    const { manager } = fleet.service.database.read;
+    const [{ thread }] = await manager.query<[{ thread: string }]>('SELECT thread FROM deliveries WHERE id = ?', [id]);
+    mails.push({ at: Date.now(), to, subject, text, thread });
+  };
+  return mails;
+};
+
+/** If a new alarm takes over at once, only pagers are sent the end of the old one. */
+const withPagerEnds = async (messages: readonly Message[], fleet: SimulatedFleet): Promise<Message[]> => {
+  type Listed = { readonly key: string; readonly resolution: string; readonly resolvedAt: string };
+  const { items } = await fleet.api<{ items: Listed[] }>('--all', 'GET', 'incidents');
+  const ends = items.flatMap(({ key, resolution, resolvedAt }) => {
+    const at = Date.parse(resolvedAt);
+    const thread = resolution === 'merged' ? messages.filter((one) => one.thread === key && one.at < at + 3_000) : [];
+    return [...Map.groupBy(thread, ({ to }) => to).values()].flatMap((own): Message[] => {
+      const last = own.at(-1) as Message;
+      const isOpen = last.kind === 'alarm' || last.kind === 'update';
+      return isOpen ? [{ ...last, at: Math.max(at, last.at + 1), kind: 'continued', past: [] }] : [];
+    });
+  });
+  return [...messages, ...ends].toSorted((a, b) => a.at - b.at);
+};
+
+const playFaults = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: Trace): Promise<Diary> => {
+  const diary: Diary = { windows: [], stalls: [] };
+  const play = async (fault: Fault): Promise<void> => {
+    await pause(fault.from * 1_000);
+    trace.note(faultText(fault));
+    const site = fleet.sites.find(({ name }) => name === fault.site) ?? (fleet.sites[0] as Site);
+    const node = fleet.world.site(site.name).nodes[fault.node];
+    await ACTS[fault.kind]({ fleet, diary, ms: fault.seconds * 1_000, site, node });
+  };
+  await Promise.all(faults.map(play));
+  for (let waited = 0; !fleet.world.sites.every(isWell); waited += 1) {
+    if (waited > 300) throw new Error('the hosts have not recovered');
+    await pause(1_000);
+  }
+  await pause(AFTERMATH_MS);
+  return diary;
+};
+
+const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: Trace) => {
+  const { world, ssh } = fleet;
+  const mails = receiveMails(fleet, trace);
+  await fleet.install();
+  await pause(START_MS - performance.now());
+  const [from, sampler] = [Date.now(), new Sampler()];
+  const watched = fleet.sites.map((site) => {
+    const model = world.site(site.name);
+    void fleet.startSampling(site);
+    return {
+      site,
+      causes: watchCauses(site, model, sampler),
+      claims: watchClaims(site, model, sampler),
+      well: sampler.watch(() => isWell(model)),
+      silent: sampler.watch(() => !model.nodes.some(answers)),
+      hosts: [model.arbiter, ...model.nodes],
+    };
+  });
+  const downtimes = sampler.watch(() => !world.arbiter.runsUmpire);
+  const conditions = watchConditions(fleet, sampler);
+  const diary = await playFaults(faults, fleet, trace);
+  const end = Date.now();
+  const customers = fleet.sites
+    .filter(({ name }) => faults.some(({ site }) => (site ?? name) === name))
+    .map((site) => site.customer);
+  const hit = fleet.sites.filter(({ customer }) => customers.includes(customer));
+  const record = await recordOf(fleet, hit, conditions(), { from, to: end });
+  const claims = watched.flatMap((one) => one.claims);
+  const observed: Observed = {
+    ...diary,
+    end,
+    downtimes,
+    claims,
+    causes: watched.flatMap(({ causes }) => causes),
+    sites: watched.map(({ site, well, silent, hosts }) => ({
+      site,
+      well,
+      silent,
+      events: trueEventsOf(site.cluster, record),
+      failedReadings: hosts.flatMap((host) => ssh.failuresOf(host)),
+    })),
+    messages: await withPagerEnds(
+      mails.map((mail) => messageOf(mail, fleet.sites, claims)),
+      fleet,
+    ),
+  };
+  return { observed, record, mails };
+};
+
+/** Plays overlapping faults on the model, and checks the messages and the record. Only one can play at a time. */
+export const play = (
+  faults: readonly Fault[],
+  { seed, noise, directory, traced }: Omit<Simulation, 'plan'>,
+): Promise<Played> =>
+  inVirtualTime(seed, async () => {
+    const trace = new Trace(traced);
+    const fleet = new SimulatedFleet(seed, { sites: SITES, before: [], after: [] }, noise, directory, trace);
+    const { observed, record, mails } = await observe(faults, fleet, trace).finally(() => fleet.service.stop());
+    const nameOf = (cluster: string): string[] =>
+      fleet.sites.filter((site) => site.cluster === cluster).map(({ name }) => name);
+    const wrongRecords = scoresOf(record).filter((score) => !isTrueRecord([score]));
+    const violations: Violation[] = [
+      ...[missedCauses, untoldOutages, wrongMessages, unendedAlarms].flatMap((check) => check(observed)),
+      ...wrongRecords.map((score): Violation => ({
+        rule: 'RECORD',
+        sites: nameOf(score.customer),
+        text: siteText(score),
+      })),
+      ...fleet.service.errors.slice(0, MOST_ERRORS).map((text): Violation => ({ rule: 'LOGGED', sites: [], text })),
+    ];
+    return { violations, messages: mails.length, simulatedMs: performance.now(), digest: trace.digestWith(violations) };
+  });

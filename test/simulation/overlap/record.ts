@@ -1,0 +1,89 @@
+import { collectAnswers, type Answers } from '../../quiet/answers.ts';
+import type { State } from '../../quiet/budget.ts';
+import type { Site } from '../../quiet/fleet.ts';
+import type { Condition, RunRecord } from '../../quiet/record.ts';
+import type { Node } from '../model/node.ts';
+import type { SimulatedFleet } from '../simulated-fleet.ts';
+import { hasCrashed } from './sight.ts';
+import type { Sampler, Span } from './spans.ts';
+
+/* The run in the form that the quiet run scores. There a site goes by its customer, and here by its cluster. */
+
+const STATES: readonly (readonly [State, (node: Node) => boolean])[] = [
+  ['crashed', hasCrashed],
+  ['shut-down', (node) => node.boot.wasShutDown],
+  [
+    'corosync-stopped',
+    (node) => node.isOn && !node.corosync && !node.boot.wasShutDown && Date.now() - node.boot.start > 6_000,
+  ],
+];
+
+/** @returns what gives the reasons why nodes were down, oldest first */
+export const watchConditions = (fleet: SimulatedFleet, sampler: Sampler): (() => Condition[]) => {
+  const watched = fleet.sites.flatMap(({ name, cluster }) =>
+    fleet.world.site(name).nodes.flatMap((node) =>
+      STATES.map(([state, holds]) => ({
+        state,
+        hosts: [node.name],
+        customers: [cluster],
+        spans: sampler.watch(() => holds(node)),
+      })),
+    ),
+  );
+  return () =>
+    watched
+      .flatMap(({ spans, ...condition }) => spans.map(({ from, to }) => ({ ...condition, from, until: to })))
+      .toSorted((a, b) => a.from - b.from);
+};
+
+/** A report covers all clusters of a customer. */
+const withoutOthers = (answers: Answers, { cluster }: Site, others: readonly Answers[]): Answers => {
+  const elsewhere = others.reduce((sum, { availability }) => sum + availability.incidentCount, 0);
+  const ownPart = <Report extends Answers['summaryReport']>(report: Report): Report => {
+    const tables = Object.entries(report.tables as Record<string, { cluster?: string }[]>).map(([key, rows]) => [
+      key,
+      rows.filter((row) => cluster.endsWith(`/${row.cluster}`)),
+    ]);
+    return {
+      ...report,
+      tables: Object.fromEntries(tables),
+      summary: { incidents: report.summary.incidents - elsewhere },
+    };
+  };
+  return {
+    ...answers,
+    summaryReport: ownPart(answers.summaryReport),
+    availabilityReport: ownPart(answers.availabilityReport),
+  };
+};
+
+/** @param sites those that had a fault. Asking about the others would only take time */
+export const recordOf = async (
+  fleet: SimulatedFleet,
+  sites: readonly Site[],
+  conditions: Condition[],
+  period: Span,
+): Promise<RunRecord> => {
+  const record: RunRecord = {
+    customers: sites.map(({ cluster }) => cluster),
+    nodes: [],
+    arbiters: [],
+    events: [{ name: 'overlapping faults', customer: null, startedAt: period.from, conditions }],
+    mails: [],
+    samples: {},
+    answers: {},
+  };
+  for (const site of fleet.sites) Object.assign(record.samples, { [site.cluster]: await fleet.samplesOf(site) });
+  const asked = new Map(
+    await Promise.all(sites.map(async (site) => [site, await collectAnswers(fleet, site, period)] as const)),
+  );
+  for (const [site, answers] of asked) {
+    const others = [...asked].filter(([other]) => other !== site && other.customer === site.customer);
+    record.answers[site.cluster] = withoutOthers(
+      answers,
+      site,
+      others.map(([, their]) => their),
+    );
+  }
+  return record;
+};

@@ -1,0 +1,125 @@
+import { describesPast } from '../../quiet/afterwards.ts';
+import { TOO_MANY_BREAKS } from '../../quiet/budget.ts';
+import { saysClusterKeptRunning, saysClusterRuns } from '../../quiet/claims.ts';
+import type { TrueEvent } from '../../quiet/truth.ts';
+import { topicOf, type Claim } from './claims.ts';
+import { isAlarm, type Message } from './messages.ts';
+import { about, alarmsBefore, type Observed, type Violation } from './observed.ts';
+import { joined, msWithin, overlap, type Span } from './spans.ts';
+
+/* Each message is true and needed. */
+
+/** Umpire reads the hosts at intervals, so a sentence is also true of what has just ended. */
+const LAG_MS = 30_000;
+/** A host that is well for less than this may not be seen so: its tunnel and its device need that long. */
+const SHORTEST_RECOVERY_MS = 45_000;
+
+const claimText = ({ topic, host, site }: Claim): string =>
+  `"${topic}" of ${host}${host.startsWith(site.name) ? '' : ` for ${site.name}`}`;
+
+const justBefore = ({ at }: Message, { stalls }: Observed): Span => {
+  const from = at - LAG_MS;
+  return { from: from - msWithin(stalls, { from, to: at }), to: at };
+};
+
+const troubleBehind = (claim: Claim, moment: Span): Span | undefined =>
+  joined(claim.trouble, (gap) => msWithin(claim.inSight, gap) < SHORTEST_RECOVERY_MS).findLast((span) =>
+    overlap(span, moment),
+  );
+
+const isAboutQuorum = ({ subject }: Message): boolean => topicOf(subject) === 'no quorum';
+
+/** A host that people have heard of gets no further grace period before it is well. */
+const isKnown = ({ host, site }: Claim, since: number, message: Message, { messages }: Observed): boolean =>
+  messages.some(
+    (one) =>
+      one.to === message.to &&
+      since <= one.at &&
+      one.at < message.at &&
+      isAlarm(one) &&
+      one.claims.some((claim) => claim.host === host && claim.site === site),
+  );
+
+const whyNeedless = (claim: Claim, message: Message, observed: Observed): string | undefined => {
+  if (claim.topic === 'no quorum' && !isAboutQuorum(message)) return undefined;
+  const moment = justBefore(message, observed);
+  const trouble = troubleBehind(claim, moment);
+  const since = (trouble ?? claim.isTrue.findLast((span) => overlap(span, moment)))?.from ?? message.at;
+  if (isKnown(claim, since, message, observed)) return undefined;
+  const window = observed.windows.find(
+    ({ sites, from, to }) => sites.includes(claim.site) && from + 5_000 < message.at && message.at < to,
+  );
+  if (window && window.announcedAt < since && (claim.topic === 'no quorum' || !isAboutQuorum(message)))
+    return `${claimText(claim)} was announced`;
+  if (isAboutQuorum(message) && message.kind === 'alarm') return undefined;
+  const hasLasted = trouble !== undefined && trouble.to - trouble.from >= claim.graceSeconds * 1_000;
+  return hasLasted ? undefined : `${claimText(claim)} ended within its grace period`;
+};
+
+const eventsAt = ({ sites }: Message, observed: Observed): TrueEvent[] =>
+  observed.sites.filter(({ site }) => sites.includes(site)).flatMap(({ events }) => events);
+
+const inAlarm = (message: Message, observed: Observed): Violation[] => {
+  const moment = justBefore(message, observed);
+  const untrue = message.claims.find(({ isTrue }) => !isTrue.some((span) => overlap(span, moment)));
+  if (untrue) return [about(message, 'FALSE', `${claimText(untrue)} is not so`)];
+  const hasStopped = eventsAt(message, observed).some(
+    ({ kind, from, to }) => kind === 'no_quorum' && from < moment.from && message.at < to,
+  );
+  if (hasStopped && message.sites.length === 1 && message.sentences.some(saysClusterRuns))
+    return [about(message, 'FALSE', 'the cluster has stopped')];
+  const last = alarmsBefore(message, observed).at(-1);
+  if (last && message.kind === 'alarm') return [about(message, 'NEEDLESS', 'its thread is open')];
+  const why = message.claims.map((claim) => whyNeedless(claim, message, observed)).find(Boolean);
+  return why ? [about(message, 'NEEDLESS', why)] : [];
+};
+
+/** The end repeats the words of the last alarm, so it is about what that said. */
+const inResolved = (message: Message, observed: Observed): Violation[] => {
+  const alarm = alarmsBefore(message, observed).at(-1);
+  if (!alarm) return [about(message, 'NEEDLESS', 'it ends no alarm')];
+  const lasting = alarm.claims.find(({ isTrue }) => isTrue.some(({ from, to }) => from <= alarm.at && message.at < to));
+  return lasting ? [about(message, 'NOT OVER', `${claimText(lasting)} lasts`)] : [];
+};
+
+const aboutPast = (message: Message, observed: Observed): Violation[] => {
+  const events = eventsAt(message, observed).filter(({ from }) => from <= message.at);
+  const wrong = message.past.find((claim) => !events.some((event) => describesPast(claim, event)));
+  if (wrong) return [about(message, 'FALSE', `"${wrong.sentence}" is not so`)];
+  const alarm = alarmsBefore(message, observed)[0];
+  const hadStopped = events.some(
+    (event) =>
+      event.kind === 'no_quorum' && alarm && msWithin([event], { from: alarm.at, to: message.at - 150_000 }) > 12_000,
+  );
+  return hadStopped && saysClusterKeptRunning(message.text) ? [about(message, 'FALSE', 'it had stopped')] : [];
+};
+
+/** A line has a break whenever a device connects again, and its own faults count too. */
+const inWarning = (message: Message, observed: Observed): Violation[] => {
+  const breaks = observed.claims.filter(({ topic, site }) => topic === 'not connected' && message.sites.includes(site));
+  const isTrue = breaks.some((claim) => claim.isTrue.length >= TOO_MANY_BREAKS);
+  return isTrue && message.to === null ? [] : [about(message, 'NEEDLESS', 'there were too few breaks')];
+};
+
+const inAny = (message: Message, { sites }: Observed): Violation[] => {
+  const [sentence] = message.nonsense;
+  if (sentence !== undefined) return [about(message, 'FALSE', `"${sentence}" is not so`)];
+  const others = sites.flatMap(({ site }) => [
+    site.arbiter.name,
+    ...(site.customer === message.to ? [] : [site.customer, `${site.name}-`]),
+  ]);
+  const leaked =
+    message.to === null ? undefined : others.find((name) => `${message.subject} ${message.text}`.includes(name));
+  return leaked === undefined ? [] : [about(message, 'FALSE', `it names ${leaked}`)];
+};
+
+export const wrongMessages = (observed: Observed): Violation[] =>
+  observed.messages.flatMap((message) => {
+    if (message.isWarning) return isAlarm(message) ? inWarning(message, observed) : [];
+    return [
+      ...inAny(message, observed),
+      ...aboutPast(message, observed),
+      ...(isAlarm(message) ? inAlarm(message, observed) : []),
+      ...(message.kind === 'resolved' ? inResolved(message, observed) : []),
+    ];
+  });
