@@ -127,6 +127,11 @@ describeWorld('The addresses of a site change', { env }, (world) => {
     await clone.powerOff();
     await clone.powerOn();
     await expect.poll(open, PATIENTLY).toEqual([expect.stringContaining('tunnel_contested')]);
+    // As after the five minutes for which it waits for its peer.
+    await clone.run(
+      ': >/run/umpire-alone.booted; systemctl restart umpire-supervisor; rm -f /run/umpire-alone.booting',
+    );
+    await clone.run('systemctl start corosync-qdevice');
     const since = new Date().toISOString();
 
     await node.run('systemctl stop corosync-qdevice');
