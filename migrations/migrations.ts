@@ -77,6 +77,7 @@ import { StandbyCopies1764000098000 } from './1764000098000-standby-copies.ts';
 import { TunnelAddresses1764000098500 } from './1764000098500-tunnel-addresses.ts';
 import { ReusableInvitations1764000099500 } from './1764000099500-reusable-invitations.ts';
 import { SuspendedAccess1764000100500 } from './1764000100500-suspended-access.ts';
+import { Sightings1764000101500 } from './1764000101500-sightings.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -159,4 +160,5 @@ export const MIGRATIONS = [
   TunnelAddresses1764000098500,
   ReusableInvitations1764000099500,
   SuspendedAccess1764000100500,
+  Sightings1764000101500,
 ];

@@ -48,6 +48,7 @@ import { ArbiterTest } from './failover/arbiter-test.entity.ts';
 import { StandbyCopy } from './failover/standby-copy.entity.ts';
 import { Restore } from './backups/restore.entity.ts';
 import { Incident } from './incidents/incident.entity.ts';
+import { SightingRow } from './incidents/sighting.entity.ts';
 import { TicketRow } from './delivery/tickets/ticket.entity.ts';
 import { Onboarding } from './onboardings/onboarding.entity.ts';
 import { GuestEvidenceRow, GuestState } from './guests/guests.entity.ts';
@@ -117,6 +118,7 @@ export const ENTITIES = [
   PendingAlert,
   AlertRuleRow,
   Incident,
+  SightingRow,
   Onboarding,
   Campaign,
   CampaignMember,

@@ -3,7 +3,7 @@ import type { AlertRuleName } from './rules/rule.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { lockIfShared } from '../platform/database/rows.ts';
 import { AlertRuleRow } from './alert.entity.ts';
-import { rowsWhere } from '../platform/database/entity-rows.ts';
+import { entityRows, rowsWhere } from '../platform/database/entity-rows.ts';
 
 export const ownerKey = (customerId: string | null): string => customerId ?? 'everybody';
 
@@ -12,6 +12,10 @@ export class AlertRulesStore {
   /** The settings for everybody and for this customer. */
   setFor(session: Session, customerId: string | null): Promise<AlertRuleRow[]> {
     return rowsWhere(session, AlertRuleRow, { whose: [ownerKey(null), ownerKey(customerId)] });
+  }
+
+  all(session: Session): Promise<AlertRuleRow[]> {
+    return entityRows(session, AlertRuleRow, '', []);
   }
 
   /** Locks the row, so that a concurrent change waits and then sees the new version. */

@@ -46,6 +46,14 @@ export class DiagnosisStore {
     return new Map(rows.map((row) => [row.clusterId, row]));
   }
 
+  /** The ids of the clusters whose vote is not ok and has no sighting yet, and of those with one whose vote has changed since then. */
+  async unwell(session: Session, since: Instant): Promise<string[]> {
+    const sighted = 'EXISTS (SELECT 1 FROM sightings s WHERE s.cluster_id = v.cluster_id AND s.open_key IS NOT NULL)';
+    const sql = `SELECT cluster_id FROM vote_states v WHERE state IN ('at-risk', 'lost', 'unknown') AND NOT ${sighted}
+      UNION SELECT cluster_id FROM vote_states v WHERE judged_at >= ? AND ${sighted}`;
+    return (await plainRows<{ cluster_id: string }>(session, sql, [since])).map((row) => row.cluster_id);
+  }
+
   async instances(session: Session, ids: readonly string[]): Promise<Map<string, QnetdInstance>> {
     const rows = await inChunks(ids, (id) => rowsWhere(session, QnetdInstance, { id }));
     return new Map(rows.map((row) => [row.id, row]));

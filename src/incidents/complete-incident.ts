@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { Assessment } from '../diagnosis/rules/cause.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import type { ClusterEvent } from '../votes/rules/events/event.ts';
@@ -15,13 +16,14 @@ export class CompleteIncident {
     private readonly events: ClusterEventsStore,
   ) {}
 
-  async run(session: Session, incident: Incident, now: Instant): Promise<Incident> {
+  /** @param remaining what was still wrong before it ended */
+  async run(session: Session, incident: Incident, now: Instant, remaining?: Assessment): Promise<Incident> {
     const { customerId, since, state } = incident;
     if (customerId === null) return incident;
     const clusterIds = (await this.members.affected(session, incident, null, now)).map(({ clusterId }) => clusterId);
     const byCluster: ClusterEvent[][] = [];
     for (const id of clusterIds) byCluster.push(await this.events.since(session, id, since));
     const corrected = dated(incident, byCluster.flat(), now);
-    return state === 'resolved' ? explained(corrected, byCluster, now) : corrected;
+    return state === 'resolved' ? explained(corrected, byCluster, now, remaining) : corrected;
   }
 }

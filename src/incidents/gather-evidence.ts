@@ -13,19 +13,10 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { hasProbablyStopped } from '../votes/rules/split-brain.ts';
-import { isQuorumRule, type MemberAlert, type Subject } from './rules/alert-cause.ts';
+import { isAboutArbiterLine, isQuorumRule, type MemberAlert, type Subject } from './rules/alert-cause.ts';
+import type { FleetEvidence } from './rules/facts.ts';
 
-/** What is known about clusters and arbiters now, by their ids. */
-export interface FleetEvidence {
-  readonly subjects: ReadonlyMap<string, Subject>;
-  /** None for what is healthy. */
-  readonly assessments: ReadonlyMap<string, Assessment>;
-}
-
-export const subjectIdOf = ({ clusterId, arbiterId }: Pick<MemberAlert, 'clusterId' | 'arbiterId'>): string =>
-  clusterId ?? arbiterId ?? '';
-
-/** Finds out what is behind some alerts. */
+/** Finds out what is wrong with some clusters and arbiters. */
 @Injectable()
 export class GatherEvidence {
   constructor(
@@ -38,7 +29,26 @@ export class GatherEvidence {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async ofArbiters(ids: Iterable<string>): Promise<FleetEvidence> {
+  /** Includes the arbiters that these clusters blame. @param alerts the open ones, by the id of their subject */
+  async run(ids: ReadonlySet<string>, alerts: ReadonlyMap<string, readonly MemberAlert[]>): Promise<FleetEvidence> {
+    const clusters = await this.ofClusters([...ids], alerts);
+    const blamesArbiter = ({ id }: Subject): boolean =>
+      [
+        ...(clusters.assessments.get(id)?.causes ?? []).map((cause) => cause.isAboutArbiter),
+        alerts.get(id)?.some(isAboutArbiterLine),
+      ].includes(true);
+    const blamed = [...clusters.subjects.values()].filter(blamesArbiter).flatMap(({ owner }) => owner?.arbiterId ?? []);
+    const arbiters = await this.ofArbiters([
+      ...[...ids].filter((id) => id !== '' && !clusters.subjects.has(id)),
+      ...blamed,
+    ]);
+    return {
+      subjects: new Map([...clusters.subjects, ...arbiters.subjects]),
+      assessments: new Map([...clusters.assessments, ...arbiters.assessments]),
+    };
+  }
+
+  private async ofArbiters(ids: Iterable<string>): Promise<FleetEvidence> {
     const subjects = new Map<string, Subject>();
     const assessments = new Map<string, Assessment>();
     for (const id of new Set(ids)) {
@@ -46,16 +56,18 @@ export class GatherEvidence {
       if (!arbiter) continue;
       const assessment = await this.assess.arbiter(arbiter);
       const isAway = causeIs(assessment?.causes[0]?.code, 'hostAway');
-      subjects.set(id, { id, name: arbiter.name, customer: null, nodes: [], isAway });
+      const owner = { customerId: null, clusterId: null, arbiterId: id };
+      subjects.set(id, { id, name: arbiter.name, customer: null, nodes: [], isAway, owner });
       if (assessment) assessments.set(id, assessment);
     }
     return { subjects, assessments };
   }
 
-  async ofClusters(alerts: readonly MemberAlert[]): Promise<FleetEvidence> {
+  private async ofClusters(
+    ids: string[],
+    byCluster: ReadonlyMap<string, readonly MemberAlert[]>,
+  ): Promise<FleetEvidence> {
     const session = this.database.read;
-    const byCluster = Map.groupBy(alerts, ({ clusterId }) => clusterId);
-    const ids = [...byCluster.keys()].filter((id) => id !== null);
     const clusters = await this.clusters.findAll(session, EVERYTHING, ids);
     const customerIds = [...new Set(clusters.map(({ customerId }) => customerId))];
     const customers = await this.names.of(session, EVERYTHING, 'customer', customerIds);
@@ -66,28 +78,21 @@ export class GatherEvidence {
       const known = vote && showsQuorumProblem(vote) ? vote : (reportedVote(own, vote === null) ?? vote);
       return known ? [{ cluster, vote: known }] : [];
     });
-    const subjectOf = ({
-      id,
-      name,
-      kind,
-      customerId,
-      nodes,
-      restriction,
-      jobId,
-    }: ClusterWithNodes): [string, Subject] => [
-      id,
-      {
-        id,
-        name,
-        kind,
-        nodes,
-        findings: voteNow(stored.get(id), this.clock.now()).findings,
-        voteChangedAt: stored.get(id)?.judgedAt,
+    const subjectOf = (cluster: ClusterWithNodes): [string, Subject] => {
+      const { id, name, kind, nodes, customerId, arbiterId, restriction, jobId } = cluster;
+      const { findings, state } = voteNow(stored.get(id), this.clock.now());
+      const customer = { id: customerId, name: customers.get(customerId) ?? '' };
+      const conditions = {
+        findings,
         lock: jobId === null ? null : { action: null },
         isRestricted: Boolean(restriction),
-        customer: { id: customerId, name: customers.get(customerId) ?? '' },
-      },
-    ];
+      };
+      const vote = { voteChangedAt: stored.get(id)?.judgedAt, isUnknown: stored.has(id) && state === 'unknown' };
+      return [
+        id,
+        { id, name, kind, nodes, customer, ...conditions, ...vote, owner: { customerId, clusterId: id, arbiterId } },
+      ];
+    };
     return { subjects: new Map(clusters.map(subjectOf)), assessments: await this.assess.clusters(votes) };
   }
 }

@@ -1,4 +1,3 @@
-import type { Assessment } from '../diagnosis/rules/cause.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
@@ -6,11 +5,10 @@ import { optional } from '../platform/database/index-choice.ts';
 import type { Ticket } from '../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../alerts/rules/rule.ts';
 import type { Outage } from './rules/outages.ts';
-import type { IncidentProgress } from './rules/progress.ts';
-import type { IncidentResolution, Notified } from './rules/review.ts';
+import type { IncidentResolution, IncidentState, Notified } from './rules/review.ts';
 import type { Waiting } from './rules/waiting.ts';
 
-/** The alerts that have one cause. People hear of incidents, and not of alerts. */
+/** One cause, on all clusters that show it. People hear of incidents, and not of alerts. */
 export const Incident = table('incidents', {
   id: id().primary(),
   /** That of its cause. */
@@ -20,7 +18,7 @@ export const Incident = table('incidents', {
   state: word<'open' | 'resolved'>(),
   severity: word<AlertSeverity>(),
   /** The last one that showed its cause, with what has become of that. */
-  assessment: json<Assessment & Pick<IncidentProgress, 'remaining'>>(),
+  assessment: json<IncidentState['assessment']>(),
   /** null if the cause is the provider's. It can then affect many customers. */
   customerId: id().nullable().indexed(),
   clusterId: id().nullable(),
@@ -39,7 +37,7 @@ export const Incident = table('incidents', {
   notified: json<Notified>().nullable(),
   /** When the last update was sent; null before the first. */
   updateSentAt: instant().nullable(),
-  /** The customers that were told of their part in an incident of the provider. */
+  /** The customers that were told of their part in an incident of the provider, and not yet of its end. */
   notifiedCustomerIds: json<readonly string[]>(),
   /** The stops and crashes that it has reported afterwards, or will with its last notice. */
   outages: json<readonly Outage[]>().nullable().optional(),

@@ -10,15 +10,16 @@ import { BreaksSource } from './breaks-source.ts';
 import { CompleteIncident } from './complete-incident.ts';
 import { DigestStore } from './digest.store.ts';
 import { GatherEvidence } from './gather-evidence.ts';
+import { GatherFacts } from './gather-facts.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { Incidents } from './incidents.ts';
 import { MembersStore } from './members.store.ts';
-import { PlanRound } from './plan-round.ts';
 import { ReportOutages } from './report-outages.ts';
 import { SendDigest } from './send-digest.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
+import { SightingsStore } from './sightings.store.ts';
 import { StoreOutage } from './store-outage.ts';
 import { UpdateIncidents } from './update-incidents.ts';
 
@@ -37,7 +38,8 @@ import { UpdateIncidents } from './update-incidents.ts';
     Incidents,
     IncidentGuests,
     GatherEvidence,
-    PlanRound,
+    GatherFacts,
+    SightingsStore,
     UpdateIncidents,
     SendIncidentNotice,
   ],

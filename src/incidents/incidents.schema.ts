@@ -32,7 +32,7 @@ export const incidentSchema = resource('Incident', {
   id: uuid,
   key: z.string().describe('What its cause belongs to. At most one incident with the same key is open.'),
   state,
-  severity: severity.describe('That of its worst alert.'),
+  severity: severity.describe('That of its worst alert, or `error` if it has none.'),
   diagnosis: diagnosisSchema.describe(
     'The last one that showed its cause. If that has ended but another fault remains, that of this fault.',
   ),
@@ -59,7 +59,7 @@ export const incidentSchema = resource('Incident', {
   resolution: z
     .enum(['healthy', 'disabled', 'gone', 'merged'])
     .nullable()
-    .describe('As for alerts. merged: the problem is not over, and its alerts have moved to another incident.'),
+    .describe('As for alerts. merged: the problem is not over, and goes on in another incident.'),
   notified: z
     .boolean()
     .describe('Whether its first message was sent. One that ends within its grace period sends none.'),

@@ -8,19 +8,21 @@ import { findPage, type Page, type PageRequest } from '../platform/database/page
 import { insertRows, replaceRow } from '../platform/database/rows.ts';
 import { broadFilters } from '../platform/database/index-choice.ts';
 import { Incident } from './incident.entity.ts';
+import { SightingRow } from './sighting.entity.ts';
 
 export type IncidentFilter = Partial<
   Pick<Incident, 'state'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>
 >;
 
 /**
- * An incident concerns its own customer and cluster, and those of its alerts. The condition is attached to `key`, because paging sets the
+ * An incident concerns its own customer and cluster, and those of its alerts and sightings. The condition is attached to `key`, because paging sets the
  * one on `id`.
  */
 const concerning = (customerId: string | null, clusterId: string | null): FindOptionsWhere<Incident> => {
   const terms = [customerId && 'customer_id = :customerId', clusterId && 'cluster_id = :clusterId'].filter(Boolean);
   const matches = terms.join(' AND ');
-  const ids = `SELECT id FROM incidents WHERE ${matches} UNION SELECT incident_id FROM alerts WHERE ${matches}`;
+  const ids = `SELECT id FROM incidents WHERE ${matches} UNION SELECT incident_id FROM alerts WHERE ${matches}
+    UNION SELECT incident_id FROM sightings WHERE ${matches}`;
   return terms.length === 0 ? {} : { key: Raw(() => `"incidents"."id" IN (${ids})`, { customerId, clusterId }) };
 };
 
@@ -110,7 +112,10 @@ export class IncidentsStore {
       order: { resolvedAt: 'ASC' },
       take: limit,
     });
-    if (old.length > 0) await tx.manager.delete(Incident, { id: In(old.map(({ id }) => id)) });
+    if (old.length === 0) return 0;
+    const ids = In(old.map(({ id }) => id));
+    await tx.manager.delete(SightingRow, { incidentId: ids });
+    await tx.manager.delete(Incident, { id: ids });
     return old.length;
   }
 }

@@ -1,29 +1,20 @@
 import { Injectable } from '@nestjs/common';
 import { In } from 'typeorm';
-import { instant, type Instant } from '../kernel/time.ts';
+import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, marks, rowsWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import { countsSince } from '../votes/rules/state-now.ts';
-import { ownerKey } from '../alerts/alert-rules.store.ts';
 import { Alert } from '../alerts/alert.entity.ts';
 import type { Notes } from '../alerts/rules/notes.ts';
-import { ALERT_RULE_NAMES, ALERT_SEVERITIES, type AlertSeverity } from '../alerts/rules/rule.ts';
+import { ALERT_RULE_NAMES, ALERT_SEVERITIES } from '../alerts/rules/rule.ts';
 import type { Incident } from './incident.entity.ts';
 import type { AffectedCluster } from './rules/affected.ts';
-import type { Part } from './rules/waiting.ts';
 import { freshUntilOf } from '../votes/store/shared-times/shared-time.entity.ts';
 
-/** The open alerts of an incident that have the same severity and customer. */
-export interface Tally extends Part {
-  readonly incidentId: string;
-  readonly severity: AlertSeverity;
-  readonly customerId: string | null;
-  /** The qnetd of one of their clusters has a fault, or could not be read. */
-  readonly hasFailedQnetd: boolean;
-}
-
 const AT_ONCE = 500;
+const OF_SUBJECT = `WHERE open_key IS NOT NULL AND id IN (SELECT id FROM alerts WHERE cluster_id = ?
+  UNION ALL SELECT id FROM alerts WHERE state = 'open' AND arbiter_id = ? AND cluster_id IS NULL) ORDER BY id`;
 const STOPPED = `SELECT cluster_id FROM alerts WHERE state = 'open' AND rule = 'vote_lost'`;
 
 const rank = (column: string, values: readonly string[]): string =>
@@ -40,29 +31,12 @@ export class MembersStore {
     return entityRows(session, Alert, `WHERE state = 'open' ${outside} ORDER BY id`, incidentIds);
   }
 
-  /** The lasting alerts in these incidents whose qnetd works: since before that time, or while a node is missing. */
-  withWorkingQnetd(session: Session, incidentIds: readonly string[], before: Instant): Promise<Alert[]> {
-    const clustersOf = `SELECT c.id FROM instance_states i JOIN clusters c ON c.instance_id = i.instance_id WHERE i.state = 'ok'`;
-    const where = `WHERE incident_id IN (${marks(incidentIds)}) AND state = 'open' AND cleared_at IS NULL
-      AND (cluster_id IN (${clustersOf} AND i.since <= ?) OR (findings LIKE '%"node_offline"%' AND cluster_id IN (${clustersOf})))`;
-    return entityRows(session, Alert, `${where} ORDER BY id`, [...incidentIds, before]);
-  }
-
-  async tallies(session: Session): Promise<Tally[]> {
-    const sql = `SELECT a.incident_id AS "incidentId", a.severity, a.customer_id AS "customerId", COUNT(r.rule) AS settings,
-        MIN(a.lasting_since) AS since, COUNT(i.instance_id) AS failed
-      FROM alerts a LEFT JOIN alert_rules r ON r.rule = a.rule AND r.whose IN (?, a.customer_id)
-        LEFT JOIN clusters c ON c.id = a.cluster_id
-        LEFT JOIN instance_states i ON i.instance_id = c.instance_id AND i.state <> 'ok'
-      WHERE a.state = 'open' AND a.incident_id IS NOT NULL GROUP BY a.incident_id, a.severity, a.customer_id`;
-    type Counts = Record<'settings' | 'failed', number | string> & { since: number | string | null };
-    type Row = Pick<Tally, 'incidentId' | 'severity' | 'customerId'> & Counts;
-    return (await plainRows<Row>(session, sql, [ownerKey(null)])).map(({ settings, failed, since, ...rest }) => ({
-      ...rest,
-      since: since === null ? null : instant(Number(since)),
-      hasSetRule: Number(settings) > 0,
-      hasFailedQnetd: Number(failed) > 0,
-    }));
+  /** The open alerts of these subjects that are in one of these incidents. */
+  async openInside(session: Session, incidentIds: readonly string[], subjectIds: readonly string[]): Promise<Alert[]> {
+    const alerts: Alert[] = [];
+    for (const id of incidentIds.length === 0 ? [] : subjectIds)
+      alerts.push(...(await entityRows(session, Alert, OF_SUBJECT, [id, id])));
+    return alerts.filter(({ incidentId }) => incidentIds.includes(incidentId ?? ''));
   }
 
   /** Its most urgent alert, preferring open ones. @param customerId only of this customer */
@@ -87,7 +61,7 @@ export class MembersStore {
   }
 
   /**
-   * Its own cluster, and those of its alerts. If its cause is an arbiter, also those on the failed qnetds, whose alerts may not have opened yet.
+   * Its own cluster, and those that have shown its cause. While that lasts, only those that still may.
    * @param customerId only of this customer
    */
   async affected(
@@ -97,21 +71,21 @@ export class MembersStore {
     now: Instant,
   ): Promise<AffectedCluster[]> {
     const { id, key, clusterId, arbiterId, clearedAt, state } = incident;
-    const isAboutQnetds = key === `arbiter:${arbiterId}` && state === 'open' && clearedAt === null;
-    const onFailedQnetds = `UNION SELECT c.id FROM clusters c JOIN instance_states i ON i.instance_id = c.instance_id
-      WHERE i.arbiter_id = ? AND i.state <> 'ok' AND c.state = 'onboarded'`;
+    const lasts = state === 'open' && clearedAt === null;
+    const isAboutQnetds = key === `arbiter:${arbiterId}` && lasts;
+    // Incidents of earlier versions have only their alerts.
+    const others = lasts ? 'AND ended_at IS NULL' : 'UNION SELECT cluster_id FROM alerts WHERE incident_id = ?';
     const sql = `SELECT c.id, c.name, c.customer_id, o.name AS customer,
         CASE WHEN v.state = 'lost' OR c.id IN (${STOPPED}) THEN 0
           WHEN ${freshUntilOf('v')} >= ? THEN v.${isAboutQnetds ? 'losses_without_arbiter' : 'losses_with_arbiter'} END AS losses
       FROM clusters c JOIN customers o ON o.id = c.customer_id LEFT JOIN vote_states v ON v.cluster_id = c.id
-      WHERE c.id IN (SELECT id FROM clusters WHERE id = ?
-        UNION SELECT cluster_id FROM alerts WHERE incident_id = ? ${isAboutQnetds ? onFailedQnetds : ''})
+      WHERE c.id IN (SELECT id FROM clusters WHERE id = ? UNION SELECT cluster_id FROM sightings WHERE incident_id = ? ${others})
       ${customerId === null ? '' : 'AND c.customer_id = ?'}`;
     const values = [
       countsSince(now),
       clusterId,
       id,
-      ...(isAboutQnetds ? [arbiterId] : []),
+      ...(lasts ? [] : [id]),
       ...(customerId === null ? [] : [customerId]),
     ];
     type Row = Record<'id' | 'name' | 'customer_id' | 'customer', string> & { losses: number | string | null };
@@ -125,7 +99,7 @@ export class MembersStore {
   }
 
   /** Leaves their versions alone, because nothing has changed that a user could have edited. */
-  async move(tx: Transaction, alertIds: readonly string[], incidentId: string): Promise<void> {
+  async move(tx: Transaction, alertIds: readonly string[], incidentId: string | null): Promise<void> {
     for (let first = 0; first < alertIds.length; first += AT_ONCE)
       await tx.manager.update(Alert, { id: In(alertIds.slice(first, first + AT_ONCE)) }, { incidentId });
   }

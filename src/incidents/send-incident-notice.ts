@@ -1,11 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { Outbox } from '../alerts/outbox.ts';
 import { AuditStore } from '../audit/audit.store.ts';
+import type { Assessment } from '../diagnosis/rules/cause.ts';
 import { diagnosisOf, type Reader } from '../diagnosis/rules/diagnosis.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { noticeFor, type Notice } from '../kernel/notice.ts';
 import { EVERYTHING, onlyCustomer } from '../kernel/scope.ts';
-import { iso, isoOrNull, type Instant } from '../kernel/time.ts';
+import { iso, isoOrNull, plus, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { noticeData, urgencyOf, type AlertAction } from '../alerts/rules/notice.ts';
 import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
@@ -17,13 +18,38 @@ import { causeSinceOf } from './rules/cause-start.ts';
 import { guestNewsOf } from './rules/guest-news.ts';
 import { incidentText, type IncidentNews } from './rules/notice-text.ts';
 import { isAboutOutage, latestStartOf } from './rules/outages.ts';
+import { isWorse } from './rules/review.ts';
+import { SETTLING_MS } from './rules/sighting.ts';
 
 const EVENTS = { open: 'incident.opened', update: 'incident.updated', resolve: 'incident.resolved' } as const;
 
-export type Sending = Pick<Notice, 'urgency' | 'onlyEndsAlarm' | 'dueAt'>;
+export interface Sending extends Pick<Notice, 'urgency' | 'onlyEndsAlarm' | 'dueAt'> {
+  /** The clusters whose grace period has ended. Only they are listed. */
+  readonly clusterIds?: readonly string[];
+}
+
+/** An incident as people are told of it: without the causes that may still end within their grace period. */
+const asTold = (incident: Incident, partOf: string | null): Assessment => {
+  const { state, notified, assessment } = incident;
+  const told = state === 'open' && notified ? { ...notified.assessment, since: assessment.since } : assessment;
+  const code = notified?.parts?.[partOf ?? ''];
+  return code && told.causes[0] ? { ...told, causes: [{ ...told.causes[0], code }] } : told;
+};
 
 const looksOf = ({ changedAt, clearedAt, assessment: { remaining, isUnseen } }: Incident): string =>
   JSON.stringify([changedAt, clearedAt, remaining?.causes[0]?.code, isUnseen]);
+
+/** A customer gets an update only if its own part has changed, or has become more severe. */
+const actionFor = (
+  id: string,
+  action: AlertAction | null,
+  { notified: was }: Incident,
+  { notified: is }: Incident,
+): AlertAction | null => {
+  if (action === 'resolve' || !was || !is) return action;
+  const isOther = was.parts !== undefined && was.parts[id] !== is.parts?.[id];
+  return isOther || isWorse(is.severity, was.severity) ? 'update' : null;
+};
 
 /** Records the change of an incident in the audit log, and tells the provider and each affected customer. */
 @Injectable()
@@ -43,7 +69,7 @@ export class SendIncidentNotice {
     before: Incident,
     after: Incident,
     now: Instant,
-    sending: Sending = {},
+    { clusterIds, ...sending }: Sending = {},
   ): Promise<void> {
     const { id: incidentId, customerId, key, severity, resolution, assessment } = after;
     const cause = assessment.causes[0]?.code ?? '';
@@ -53,12 +79,19 @@ export class SendIncidentNotice {
     if (happened !== 'update' || action !== null || looksOf(after) !== looksOf(before))
       await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[happened], data });
     if (action !== null)
-      await this.outbox.run(tx, { ...(await this.noticeOf(tx, action, after, null, now)), ...sending });
-    for (const affectedId of after.notifiedCustomerIds) {
-      const own = before.notifiedCustomerIds.includes(affectedId) ? action : 'open';
-      if (own !== null && (await this.outbox.hasListenerOf(tx, affectedId)))
-        await this.outbox.run(tx, await this.noticeOf(tx, own, after, affectedId, now));
-    }
+      await this.outbox.run(tx, { ...(await this.noticeOf(tx, action, after, null, now, clusterIds)), ...sending });
+    const tell = async (id: string, own: AlertAction | null, incident: Incident): Promise<void> => {
+      if (own !== null && (await this.outbox.hasListenerOf(tx, id)))
+        await this.outbox.run(
+          tx,
+          await this.noticeOf(tx, own, incident, id, now, own === 'resolve' ? undefined : clusterIds),
+        );
+    };
+    const [earlier, later] = [new Set(before.notifiedCustomerIds), new Set(after.notifiedCustomerIds)];
+    for (const id of later) await tell(id, earlier.has(id) ? actionFor(id, action, before, after) : 'open', after);
+    // Its own clusters have been well for a minute.
+    const ended = { clearedAt: plus(now, -SETTLING_MS), resolvedAt: now, resolution: 'healthy' } as const;
+    for (const id of earlier) if (!later.has(id)) await tell(id, 'resolve', { ...before, ...ended });
   }
 
   /** The notice as one listener may see it. */
@@ -80,11 +113,19 @@ export class SendIncidentNotice {
     incident: Incident,
     partOf: string | null,
     now: Instant,
+    clusterIds?: readonly string[],
   ): Promise<Notice> {
-    const { id, key, severity, assessment, resolution } = incident;
+    const { id, key, severity, resolution } = incident;
+    const assessment = asTold(incident, partOf);
     const customerId = partOf ?? incident.customerId;
     const names = await this.alerts.namesOf(session, { ...incident, customerId });
-    const affected = summarise(await this.members.affected(session, incident, customerId, now));
+    const [all, listed] = [
+      await this.members.affected(session, incident, customerId, now),
+      clusterIds && new Set(clusterIds),
+    ];
+    const affected = summarise(
+      all.filter(({ clusterId }) => clusterId === incident.clusterId || (listed?.has(clusterId) ?? true)),
+    );
     const sinceLatest = isAboutOutage(incident) ? latestStartOf(incident.outages ?? []) : null;
     const lead = await this.members.lead(session, id, customerId);
     const guests = guestNewsOf(await this.guests.of(session, incident));

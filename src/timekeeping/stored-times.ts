@@ -191,6 +191,11 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
     taken_at: RECORD,
     muted_until: GIVEN,
   },
+  sightings: {
+    since: past('open_key IS NOT NULL'),
+    ended_at: past('open_key IS NOT NULL'),
+    held_until: { kind: 'derived', resetTo: 'null' },
+  },
   tickets: { since: RECORD },
   webhooks: { created_at: RECORD, updated_at: RECORD, old_secret_until: GIVEN },
   mail_recipients: { created_at: RECORD },

@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
 import { hasProbablyStopped, hasSilentLoneNode, hasStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
@@ -41,23 +42,28 @@ const isStarting = ({ findings }: JudgedVote): boolean =>
 
 const lossVerdict = (vote: JudgedVote): SymptomVerdict => {
   if (hasProbablyStopped(vote)) return 'bad';
-  return vote.state === 'unknown' || isStarting(vote) ? 'unclear' : bad(hasStopped(vote));
+  // A node that is quorate proves that, although another report is missing.
+  const codes = vote.findings.map(({ code }) => code);
+  const isUnknown = vote.state === 'unknown' && (codes.length === 0 || isUnproven(codes));
+  return isUnknown || isStarting(vote) ? 'unclear' : bad(hasStopped(vote));
 };
 
 const RECONNECT_SECONDS = 15;
+const JOIN_SECONDS = 9;
 /** The nodes of a site boot about this far apart after a power cut, and the one that ran last needs half of it for its vote. */
 const BOOT_SECONDS = 60;
 
 const waitsAfterBoot = (findings: readonly Finding[]): boolean =>
   findings.some(({ params }) => params['waitsFor'] === 'nodes' || params['waitsFor'] === 'arbiter');
 
-/** After its switch has restarted, a node may answer before it has found its peer and the arbiter again. */
-const lossDelay = ({ wasUnknown, findings }: JudgedVote): number | undefined => {
+/** When a switch returns, a node may answer before it has found its peer and the arbiter again. */
+const lossDelay = ({ state, since, judgedAt, wasUnknown, findings }: JudgedVote): number | undefined => {
   if (waitsAfterBoot(findings)) return BOOT_SECONDS;
-  const isReconnecting = (['cluster_absent_at_arbiter', 'device_not_connected'] as const).every(
-    (code) => withCodes(findings, [code]).length > 0,
-  );
-  return wasUnknown && isReconnecting ? RECONNECT_SECONDS : undefined;
+  const has = (code: FindingCode): boolean => withCodes(findings, [code]).length > 0;
+  const wasSilent = wasUnknown || (state === 'unknown' && since < judgedAt);
+  if (wasUnknown && has('cluster_absent_at_arbiter') && has('device_not_connected')) return RECONNECT_SECONDS;
+  const areAllRunning = has('memberships_differ') && !has('node_unreachable') && !has('corosync_down');
+  return wasSilent || areAllRunning ? JOIN_SECONDS : undefined;
 };
 
 /** qnetd decides again when a node that has booted joins. The others keep the vote meanwhile. */
@@ -123,7 +129,10 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   const atRisk = isKnown ? `Cluster ${name} is at risk. ${survives(vote)}` : `Cluster ${name} is at risk.`;
   return [
     ...twoVoteSymptoms(vote, details),
-    { ...symptom(lossVerdict(vote), 'vote_lost', since, lossSummary(vote)), afterSeconds: lossDelay(vote) },
+    {
+      ...symptom(lossVerdict(vote), 'vote_lost', state === 'lost' ? since : judgedAt, lossSummary(vote)),
+      afterSeconds: lossDelay(vote),
+    },
     {
       ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent),
       hasFigures: true,

@@ -22,9 +22,9 @@ import {
 } from './cluster-facts.ts';
 import { missingTunnels, tunnelsWithoutSshd } from './tunnel-causes.ts';
 
-/** Whether SSH gets through to no node. */
+/** Whether SSH gets through to no node. If the arbiter has lost only some, those are down, and the site is not at fault. */
 const isSilent = (facts: ClusterFacts): boolean =>
-  unreachableBecause(facts, isUnanswered).length === facts.nodes.length;
+  unreachableBecause(facts, isUnanswered).length === facts.nodes.length && !has(facts, 'node_offline');
 
 /** The nodes connect to the arbiter by themselves, so its list tells a dark site from one that only Umpire cannot reach. */
 const silentSite = (facts: ClusterFacts): Cause =>

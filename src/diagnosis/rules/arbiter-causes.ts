@@ -86,8 +86,8 @@ export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFai
   const start = onHosts([name], `systemctl enable --now ${stopped}`);
   const restart = onHosts([name], `systemctl kill -s KILL ${hung}; systemctl restart ${hung}`);
   const causes = [
-    ...(stopped ? [ofArbiter(arbiter, 'qnetd_stopped', { action: start })] : []),
-    ...(hung ? [ofArbiter(arbiter, 'qnetd_hung', { action: restart })] : []),
+    ...(stopped ? [ofArbiter(arbiter, 'qnetd_stopped', { action: start, units: stopped.split(' ') })] : []),
+    ...(hung ? [ofArbiter(arbiter, 'qnetd_hung', { action: restart, units: hung.split(' ') })] : []),
   ];
   if (causes.length > 0 || failures.length === 0) return causes;
   const wasRead = failures.every(({ reason }) => reason === 'arbiter_accepts_plaintext');

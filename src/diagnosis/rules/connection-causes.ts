@@ -1,5 +1,6 @@
 import { umpireCommand, jobRequest, type Action } from '../../kernel/action.ts';
 import { reloadRedirect } from '../../kernel/findings/actions.ts';
+import { isUnanswered } from './access.ts';
 import { arbiterCauses, ofArbiter } from './arbiter-causes.ts';
 import { KEYS, type Cause } from './cause.ts';
 import { areClientsClones } from './clones.ts';
@@ -14,6 +15,7 @@ import {
   pathOf,
   reasonOf,
   repair,
+  unreachableBecause,
   without,
   type CauseRule,
   type ClusterFacts,
@@ -62,7 +64,15 @@ const disconnectedNodes = (facts: ClusterFacts): KnownNode[] => {
     'votes_set_by_hand',
   );
   const reporting = nodesWith(facts, 'device_not_connected');
-  const silent = without(unlisted, [...explained, ...unseenNodes(facts)]);
+  // A node that cannot be read is running if it is a member, or has answered with a refusal.
+  const isMember = unseenNodes(facts).length < facts.nodes.length || !has(facts, 'cluster_absent_at_arbiter');
+  const mayBeOff = isMember
+    ? []
+    : without(
+        unseenNodes(facts),
+        unreachableBecause(facts, (code) => !isUnanswered(code)),
+      );
+  const silent = without(unlisted, [...explained, ...mayBeOff]);
   return facts.nodes.filter((node) => reporting.includes(node) || silent.includes(node));
 };
 

@@ -89,6 +89,10 @@ const lostNodes = (facts: ClusterFacts): KnownNode[] =>
     ...notReadSinceLeaving(facts),
   ]);
 
+/** They are running, although Umpire cannot log in. */
+const refusingNodes = (facts: ClusterFacts): KnownNode[] =>
+  unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
+
 /** Comes before the absent nodes, because it is no longer safe to just switch them on. */
 export const forcedVotes: CauseRule = (facts) => {
   const byHand = nodesWith(facts, 'votes_set_by_hand');
@@ -115,13 +119,15 @@ export const absentNodes: CauseRule = (known) => {
     facts,
     stopped.filter((finding) => reasonOf(finding) === 'config_outdated'),
   );
-  const withoutCorosync = nodesIn(facts, stopped);
-  const cutOff = cutOffNodes(facts);
+  const refusing = refusingNodes(facts).filter((node) => nodesWith(facts, 'node_offline').includes(node));
+  const hasLeft = refusing.filter((node) => shutDownNodes(facts).includes(node));
+  const withoutCorosync = [...nodesIn(facts, stopped), ...hasLeft];
+  const cutOff = facts.nodes.filter((node) => [...cutOffNodes(facts), ...without(refusing, hasLeft)].includes(node));
   const hangs = findingsOf(facts, 'node_unreadable').filter((finding) => reasonOf(finding) === 'corosync_hung');
   // One slow answer is no reason to kill corosync. The other nodes must have lost it too.
   const hung = nodesIn(facts, hangs).filter((node) => nodesWith(facts, 'node_offline').includes(node));
   // Its gate has answered, so it is not down. Why it has left is not known.
-  const running = [...withoutCorosync, ...cutOff, ...hung, ...unreachableBecause(facts, isGateFailure)];
+  const running = [...withoutCorosync, ...cutOff, ...hung, ...refusing, ...unreachableBecause(facts, isGateFailure)];
   return [
     ...ofNodes(facts, 'node_down', without(lostNodes(facts), [...running, ...silentLoneNodes(facts)])),
     ...withCommand(

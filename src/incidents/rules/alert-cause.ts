@@ -15,6 +15,7 @@ import type { Extent } from '../../votes/rules/lines/line.ts';
 import { GUEST_RULES } from '../../alerts/rules/guest-symptoms.ts';
 import { HA_RULES } from '../../alerts/rules/ha-symptoms.ts';
 import { alertRule, ruleIs, type AlertRuleName, type AlertSeverity } from '../../alerts/rules/rule.ts';
+import type { Owner } from './sighting.ts';
 
 /** What incidents need to know about an open alert. */
 export interface MemberAlert {
@@ -36,7 +37,7 @@ export interface MemberAlert {
   };
   readonly since: Instant;
   readonly openedAt: Instant;
-  readonly updatedAt: Instant;
+  readonly lastingSince: Instant | null;
   readonly clearedAt: Instant | null;
   readonly incidentId: string | null;
 }
@@ -50,10 +51,15 @@ export interface Subject extends Omit<Conditions, 'customer'> {
   readonly isAway?: boolean;
   /** When the vote state of a cluster last changed. */
   readonly voteChangedAt?: Instant | undefined;
+  /** It is a cluster, and that is the state of its vote. */
+  readonly isUnknown?: boolean;
+  readonly owner?: Owner;
 }
 
 /** For alerts about the service itself. */
 export const UMPIRE: Subject = { id: '', name: 'Umpire', customer: null, nodes: [] };
+
+export const subjectIdOf = ({ clusterId, arbiterId }: Owner): string => clusterId ?? arbiterId ?? '';
 
 export const isQuorumRule = (rule: AlertRuleName): boolean => ruleIs(rule, 'aboutQuorum');
 
@@ -75,6 +81,15 @@ export const ownKeyOf = (alert: MemberAlert): string | null => {
   if (alertRule(rule).cause === 'signature_needed') return KEYS.signature;
   if (rule === 'bad_line') return lineKeyOf(alert);
   return ruleIs(rule, 'ownCause') ? dedupKey : null;
+};
+
+export const isAboutArbiterLine = (alert: MemberAlert): boolean =>
+  ownKeyOf(alert) === KEYS.arbiterLine(alert.arbiterId ?? '');
+
+/** What the alert blames if it is a cause by itself. */
+export const subjectOfAlert = (alert: MemberAlert, subjects: ReadonlyMap<string, Subject>): Subject | undefined => {
+  const id = isAboutArbiterLine(alert) ? (alert.arbiterId ?? '') : subjectIdOf(alert);
+  return id === '' ? UMPIRE : subjects.get(id);
 };
 
 const adjustSbd = (path: string, clusterId: string): Action =>

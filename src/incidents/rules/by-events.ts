@@ -1,10 +1,11 @@
-import { causeIs, KEYS, type Assessment, type CauseCode } from '../../diagnosis/rules/cause.ts';
+import { causeIs, KEYS, type Assessment, type Cause, type CauseCode } from '../../diagnosis/rules/cause.ts';
 import { instant, MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { overlap, spanOf } from '../../votes/rules/events/spans.ts';
 import { causeSinceOf } from './cause-start.ts';
+import { STABLE_MS } from './grace-period.ts';
 import { causesOf, nodeOf, periodOf } from './outages.ts';
-import { isAboutQuorum } from './recovery.ts';
+import { isAboutQuorum } from './sighting.ts';
 import type { Related } from './unreported.ts';
 
 const ABSENT_NODE: readonly (CauseCode | undefined)[] = ['node_down', 'node_shut_down', 'link_cut', 'corosync_stopped'];
@@ -53,18 +54,42 @@ const hasKeptRunning = (events: readonly ClusterEvent[]): boolean =>
   events.some(({ source }) => source === 'journal') &&
   !events.some(({ kind }) => kind === 'no_quorum' || kind === 'unchecked');
 
+/** A node that is back has crashed when the site went dark, and the others have been away since then. */
+const powerFailureIn = (
+  incident: Related,
+  events: readonly ClusterEvent[],
+  remaining: Assessment | undefined,
+): Cause | null => {
+  const [dark] = incident.assessment.causes;
+  const down = remaining?.causes.find(({ code }) => code === 'node_down')?.culprits ?? [];
+  const back = events.flatMap((event) => {
+    const wasOff = event.cause === 'crashed' && event.to !== null && event.from <= causeSinceOf(incident) + STABLE_MS;
+    return (wasOff && nodeOf(event)) || [];
+  });
+  if (dark?.code !== 'site_dark' || down.length === 0 || back.length === 0) return null;
+  return { ...dark, code: 'power_failed', culprits: down, detail: back.join(', ') };
+};
+
 /**
  * Adds to the incident of a site what happened while Umpire could not see it.
  * @param byCluster the events of each of its clusters
+ * @param remaining what is still wrong there
  */
 export const explained = <T extends Related>(
   incident: T,
   byCluster: readonly (readonly ClusterEvent[])[],
   now: Instant,
+  remaining?: Assessment,
 ): T => {
   const { key, assessment, outages } = incident;
   if (!isAboutSite(incident)) return incident;
   const past = (outages ?? []).flatMap((outage) => causesOf(outage, key, byCluster.length > 1));
+  const power = byCluster.length === 1 ? powerFailureIn(incident, byCluster.flat(), remaining) : null;
+  if (power)
+    return {
+      ...incident,
+      assessment: { ...assessment, causes: [power, ...past.filter(({ code }) => code === 'had_no_quorum')] },
+    };
   if (past.length > 0)
     return { ...incident, assessment: { ...assessment, causes: [...assessment.causes, ...past], meaning: 'is_over' } };
   const seen = seenPeriodOf(incident, now);

@@ -1,6 +1,6 @@
-import { causeIs, CAUSES, type Assessment } from '../../diagnosis/rules/cause.ts';
-import { instant, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import { isAboutQuorum } from './recovery.ts';
+import { causeIs, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { instant, type Instant } from '../../kernel/time.ts';
+import { STABLE_MS } from './grace-period.ts';
 
 interface Seen {
   readonly since: Instant;
@@ -8,13 +8,6 @@ interface Seen {
   readonly clearedAt: Instant | null;
   readonly notified: { readonly assessment: Assessment } | null;
 }
-
-/** A node that boots seems to have several faults in a row, and none of them is worth a message. */
-export const STABLE_MS = 30 * SECOND_MS;
-
-/** Two votes get an incident of their own, but a lesser one may see them a moment earlier. */
-export const belongsToQuorum = (assessment: Assessment): boolean =>
-  !isAboutQuorum(assessment) && assessment.causes.some(({ code }) => CAUSES[code].gracePeriod === 'superseded');
 
 /** Whether the earlier assessment already had the most urgent cause of the later one. */
 const continues = ({ causes: [first] }: Assessment, earlier: Assessment): boolean =>

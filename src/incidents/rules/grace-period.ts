@@ -1,16 +1,22 @@
 import { CONFIRM_AFTER_MS } from '../../conformance/rules/judge.ts';
-import { CAUSES, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { causeIs, CAUSES, KEYS, type Assessment, type Cause, type CauseCode } from '../../diagnosis/rules/cause.ts';
 import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
 import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { earliestOf } from '../../alerts/rules/judge.ts';
+import { isHidden, type View } from './hidden-causes.ts';
+import { SETTLING_MS } from './sighting.ts';
 
 /** Umpire sees the end of an event this late: devices reconnect, and the hosts have to be read again. */
 const RETURN_MS = 25 * SECOND_MS;
 
+/** A node that boots seems to have several faults in a row, and none of them is worth a message. */
+export const STABLE_MS = 30 * SECOND_MS;
+
 /** How long each kind of event may last before a person gets a message. */
 export const GRACE_PERIOD_MS: Readonly<Record<GracePeriodKind, number>> = {
-  superseded: 10 * SECOND_MS,
+  superseded: 0,
   crash: 30 * SECOND_MS,
+  refusal: MINUTE_MS,
   interruption: 2 * MINUTE_MS + RETURN_MS,
   unseen: 2 * MINUTE_MS + RETURN_MS,
   shutdown: 10 * MINUTE_MS + RETURN_MS,
@@ -23,53 +29,104 @@ export const GRACE_PERIOD_MS: Readonly<Record<GracePeriodKind, number>> = {
 /** Counts the grace period of one kind of event on one host, so that a second fault is treated as if it were alone. */
 export interface Timer {
   readonly kind: GracePeriodKind;
-  /** null if no single host is at fault. */
+  /** The name of a host, or the unit of a qnetd. null if none is at fault by itself. */
   readonly host: string | null;
+  /** The last cause that it has counted. */
+  readonly code: CauseCode;
   readonly since: Instant;
-  /** The host shows something else now. If this kind returns before the host is well, it gets no new grace period. */
-  readonly isDormant: boolean;
+  /** Since when it is hidden, or its host shows something else. It is not due meanwhile. */
+  readonly pausedAt?: Instant | undefined;
+  /** People know of it from another incident, so it gets no grace period. */
+  readonly isReported?: true | undefined;
 }
 
-type Event = Pick<Timer, 'kind' | 'host'>;
+type Event = Pick<Timer, 'kind' | 'host' | 'code'>;
 
-const isSame = (one: Event, other: Event): boolean => one.kind === other.kind && one.host === other.host;
+/** Events with the same topic are no news to people who have heard of one. */
+export const topicOf = ({ kind, host }: Pick<Timer, 'kind' | 'host'>): string => `${kind} ${host}`;
+
+export const namesHost = (topics: readonly string[], { host }: Timer): boolean =>
+  host !== null && topics.some((topic) => topic.endsWith(` ${host}`));
+
+export const eventsOf = ({ code, culprits, units }: Cause): Event[] =>
+  (units ?? (culprits.length > 0 ? culprits : [null])).map((host) => ({ kind: CAUSES[code].gracePeriod, host, code }));
+
+export const endOf = ({ kind, since }: Pick<Timer, 'kind' | 'since'>): Instant => plus(since, GRACE_PERIOD_MS[kind]);
 
 /** A lost quorum and two votes never wait, whatever has caused them. */
-const eventsIn = ({ key, causes }: Assessment): Event[] => {
-  if (key.startsWith(KEYS.quorum(''))) return [{ kind: 'none', host: null }];
-  const all = causes.flatMap(({ code, culprits }) =>
-    (culprits.length > 0 ? culprits : [null]).map((host) => ({ kind: CAUSES[code].gracePeriod, host })),
-  );
-  return all.filter((event, at) => all.findIndex((other) => isSame(event, other)) === at);
+export const QUORUM_EVENT: Event = { kind: 'superseded', host: null, code: 'too_few_votes' };
+
+/** Without a node's log, a shutdown cannot be told from a crash. */
+const eventsIn = ({ key, causes }: Assessment, before: readonly Timer[], { readsNoNode }: View): Event[] => {
+  const wasShutDown = ({ code, host }: Event): boolean =>
+    code === 'node_down' && readsNoNode && before.some((timer) => timer.kind === 'shutdown' && timer.host === host);
+  const all = [
+    ...(key.startsWith(KEYS.quorum('')) ? [QUORUM_EVENT] : []),
+    ...causes.flatMap(eventsOf).map((event): Event => (wasShutDown(event) ? { ...event, kind: 'shutdown' } : event)),
+  ];
+  return all.filter((event, at) => all.findIndex((other) => topicOf(event) === topicOf(other)) === at);
 };
 
-/** Whether the timer of an event that no longer shows is still needed. */
-const outlasts = ({ kind, host }: Timer, events: readonly Event[]): boolean => {
-  if (kind === 'crash' || kind === 'superseded' || kind === 'none') return false;
-  // A node that was shut down passes through the same causes again when it boots.
-  if (events.some((event) => isSame(event, { kind: 'shutdown', host }))) return false;
-  return events.some((event) => event.host === host) || events.every((event) => event.host === null);
+/** What has come into view may be left over from what hid it, so it has to show for a while. */
+const confirming = (event: Event, since: Instant, start: Instant): Timer => {
+  const latest = Math.min(start, start + SETTLING_MS - GRACE_PERIOD_MS[event.kind]);
+  return { ...event, since: instant(Math.max(since, latest)) };
 };
 
-/** The timers that run with this assessment. Idempotent. @param start for those that are new */
-export const timersFor = (assessment: Assessment, before: readonly Timer[], start: Instant): Timer[] => {
-  const events = eventsIn(assessment);
+const timerFor = (event: Event, before: readonly Timer[], start: Instant): Timer => {
+  const own = before.find((timer) => topicOf(timer) === topicOf(event));
+  if (own?.pausedAt && start - own.pausedAt > STABLE_MS)
+    return { ...own, pausedAt: undefined, ...confirming(event, own.since, start) };
+  if (own) return { ...own, ...event, pausedAt: undefined };
+  const running = before.filter((timer) => timer.host === event.host && !timer.pausedAt);
   // A shutdown begins when the first daemon stops.
-  const continues = (event: Event, timer: Timer): boolean =>
-    event.kind === 'shutdown' ? timer.host === event.host : isSame(event, timer);
-  const running = events.map((event) => {
-    const since = earliestOf(before.filter((timer) => continues(event, timer)).map((timer) => timer.since));
-    return { ...event, since: since ?? start, isDormant: false };
-  });
-  const others = before.filter((timer) => !events.some((event) => isSame(event, timer)) && outlasts(timer, events));
-  // A node is not back before it is well, so the time for its shutdown keeps running.
-  return [...running, ...others.map((timer) => ({ ...timer, isDormant: timer.kind !== 'shutdown' }))];
+  const stopping = running.find(({ since }) => event.kind === 'shutdown' && start - since < SETTLING_MS);
+  if (stopping) return { ...event, since: stopping.since };
+  // A host stays silent, whether or not the arbiter still sees it.
+  const silence = running.find(
+    (timer) => causeIs(timer.code, 'unread') && causeIs(event.code, 'unread') && start < endOf(timer),
+  );
+  return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };
 
-/** After the clock was set back, a grace period is counted from now. */
-export const notAfter = (timers: readonly Timer[], now: Instant): Timer[] =>
-  timers.map((timer) => ({ ...timer, since: instant(Math.min(timer.since, now)) }));
+/** What becomes of the timer of an event that no longer shows. @returns nothing if it has ended */
+const whileAway = (key: string, timer: Timer, events: readonly Event[], view: View, now: Instant): Timer[] => {
+  const { kind, host, code, since, pausedAt = now } = timer;
+  const ofHost = events.filter((event) => event.host === host);
+  // A node is not back before it is well, and passes through the same causes again when it boots.
+  if (kind === 'shutdown' && ofHost.length > 0) return [{ ...timer, pausedAt: undefined }];
+  if (ofHost.some((event) => event.kind === 'shutdown')) return [];
+  const mayReturn = ofHost.length > 0 && kind !== 'crash' && kind !== 'none' && now - pausedAt < SETTLING_MS;
+  const wasFirstSign = (causeIs(code, 'passing') || causeIs(code, 'whileBooting')) && pausedAt - since < STABLE_MS;
+  // Hosts time out one after another before the fault turns out to be Umpire's.
+  const wasUmpires = view.assessment?.key === KEYS.umpire && pausedAt < endOf(timer);
+  const stays = mayReturn || (isHidden(key, timer, view) && !wasFirstSign && !wasUmpires);
+  return stays ? [{ ...timer, pausedAt }] : [];
+};
+
+export interface Moment {
+  readonly view: View;
+  /** When the subject changed. */
+  readonly start: Instant;
+  readonly now: Instant;
+}
+
+/** The timers of the causes with one key. Idempotent. @param shown undefined if none of them shows now */
+export const timersFor = (
+  key: string,
+  shown: Assessment | undefined,
+  stored: readonly Timer[],
+  { view, start, now }: Moment,
+): Timer[] => {
+  // After the clock was set back, a grace period is counted from now.
+  const before = stored.map((timer) => (timer.since > now ? { ...timer, since: now } : timer));
+  const events = shown ? eventsIn(shown, before, view) : [];
+  const away = before.filter((timer) => !events.some((event) => topicOf(event) === topicOf(timer)));
+  return [
+    ...events.map((event) => timerFor(event, before, start)),
+    ...away.flatMap((timer) => whileAway(key, timer, events, view, now)),
+  ];
+};
 
 /** When the first grace period ends; null without a timer. */
-export const dueAt = (timers: readonly Timer[]): Instant | null =>
-  earliestOf(timers.filter(({ isDormant }) => !isDormant).map(({ kind, since }) => plus(since, GRACE_PERIOD_MS[kind])));
+export const dueAt = (timers: readonly Timer[]): Instant | null => earliestOf(timers.map(endOf));

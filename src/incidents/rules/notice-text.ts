@@ -59,8 +59,9 @@ const remedyOf = ({ action }: Diagnosis, { next }: Sentences, language: Language
   return `${next} ${where}${words.colon}\n${action.command}`;
 };
 
-/** The last message has no severity, so that it does not look like one more alarm. */
-const prefixOf = ({ action, severity, resolution }: IncidentNews, words: NoticeWords): string => {
+/** The last message has no severity, so that it does not look like one more alarm. After a power cut, its news comes first. */
+const prefixOf = ({ action, severity, resolution, diagnosis }: IncidentNews, words: NoticeWords): string => {
+  if (diagnosis.reason === 'power_failed') return '';
   if (action === 'resolve') return `${resolution === 'merged' ? words.merged : words.resolved}${words.colon} `;
   return `[${words.severities[severity]}] ${action === 'update' ? `${words.update}${words.colon} ` : ''}`;
 };
@@ -99,10 +100,12 @@ export const incidentText = (news: IncidentNews, language: Language): IncidentTe
     .join(' ');
   const details = isPast ? periodOf(news, words) : cluster ? [] : affectedLines(affected, words);
   const was = labelled('was', news.hasKeptRunning ? topic : sentences.what);
+  const closingOf = (ending: string): string[] =>
+    diagnosis.reason === 'power_failed' ? [sentences.what, ending] : [ending, ...endOf(news, language), ...was];
   const opening =
     resolution === null
       ? [`${sentences.what} ${sentences.meaning}`, ...details]
-      : [[words.resolutions[resolution], ...endOf(news, language), ...was].join(' ')];
+      : [closingOf(words.resolutions[resolution]).join(' ')];
   const problem = [...opening, ...guestLines(news.guests, words)].join('\n');
   const remedy = resolution === null ? remedyOf(diagnosis, sentences, language) : null;
   const facts = [

@@ -1,23 +1,25 @@
-import type { Assessment } from '../../diagnosis/rules/cause.ts';
-import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
+import { CAUSES, type Assessment, type CauseCode } from '../../diagnosis/rules/cause.ts';
+import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Resolution } from '../../alerts/rules/judge.ts';
-import type { AlertAction } from '../../alerts/rules/notice.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts';
-import { GRACE_PERIOD_MS, notAfter, timersFor } from './grace-period.ts';
-import { belongsToQuorum, STABLE_MS, withStart } from './cause-start.ts';
-import { withBreaks } from './frequent-breaks.ts';
-import { isFirstNoticeDue, longestOf, type Part, type Urgency, type Waiting } from './waiting.ts';
+import { withStart } from './cause-start.ts';
+import { dueTimers, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
+import type { Facts } from './facts.ts';
+import { GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf, type Timer } from './grace-period.ts';
+import { isAboutQuorum, runningTimers, type Owner, type Sighting } from './sighting.ts';
+import { longestOf, waitingOf, type Waiting } from './waiting.ts';
 
-/** `merged`: its alerts have moved to another incident, although its cause has not ended. */
+/** `merged`: the trouble goes on in another incident. */
 export type IncidentResolution = Resolution | 'merged';
-
-/** What is known now about the cause of an incident. */
-export type CauseStatus = Assessment | 'over' | 'unknown';
 
 /** What the last notice of an incident said. */
 export interface Notified {
   readonly severity: AlertSeverity;
   readonly assessment: Assessment;
+  /** Those of the timers that people know of. Missing if an earlier version has sent the notice. */
+  readonly topics?: readonly string[];
+  /** What each customer was told of its part in an incident of the provider, by its id. */
+  readonly parts?: Readonly<Record<string, CauseCode>>;
   /** Decided with the first notice, so that nobody gets only the later ones. */
   readonly isForProviderOnly?: true;
 }
@@ -34,36 +36,31 @@ export interface Reviewed {
   readonly mutedUntil: Instant | null;
 }
 
-/** What one round has found out about an incident. */
-export interface Observation extends Urgency {
-  readonly status: CauseStatus;
-  /** See `severityOf`. */
-  readonly severity: AlertSeverity;
-  /** Customers hear only of what lasts. */
-  readonly isAboutShortBreaks: boolean;
+/** What the rules need of an open incident. */
+export interface IncidentState extends Reviewed, Owner {
+  readonly id: string;
+  readonly key: string;
+  /** `remaining`: what is still wrong, although its own cause has ended. Until that ends too, it is not shown as over. */
+  readonly assessment: Assessment & { readonly remaining?: Assessment | undefined };
+  readonly notifiedCustomerIds: readonly string[];
 }
 
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
+/** Faults that began together become due some seconds apart. */
+const NEWS_EVERY_MS = 10 * SECOND_MS;
 
-const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
+export const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
   ALERT_SEVERITIES.indexOf(one) < ALERT_SEVERITIES.indexOf(other);
 
 /**
- * The worst of its open alerts. One whose problem has ended counts only up to the severity that people know: it holds that level in case
- * the problem returns, but wakes nobody for what is over. The same goes for a critical alert from the last seconds before a site went
- * dark, because it is chance whether Umpire has seen those.
+ * The worst of its open alerts. One that is not known to apply counts only up to the severity that people know: it holds that level in
+ * case the problem returns, but tells of nothing new.
  */
-export const severityOf = (
-  { severity, notified }: Reviewed,
-  alerts: readonly (Part & { readonly severity: AlertSeverity })[],
-  status: CauseStatus,
-): AlertSeverity => {
+const severityOf = ({ severity, notified }: Reviewed, sightings: readonly Sighting[]): AlertSeverity => {
   const isKnown = (level: AlertSeverity): boolean => notified !== null && !isWorse(level, notified.severity);
-  const counted = alerts.filter((alert) => alert.since !== null || isKnown(alert.severity));
-  const worst = ALERT_SEVERITIES.find((level) => counted.some((alert) => alert.severity === level)) ?? severity;
-  const isDark = typeof status === 'object' && status.causes[0]?.code === 'site_dark';
-  const isChosen = counted.some((alert) => alert.hasSetRule && alert.severity === worst);
-  return isDark && worst === 'critical' && !isKnown(worst) && !isChosen ? 'error' : worst;
+  const counted = sightings.flatMap(({ alerts }) => alerts).filter((alert) => alert.applies || isKnown(alert.severity));
+  const worst = ALERT_SEVERITIES.find((level) => counted.some((alert) => alert.severity === level));
+  return worst ?? notified?.severity ?? (isWorse(severity, 'error') ? 'error' : severity);
 };
 
 /** Changes when people have something else to do. That more clusters are affected is no such change. */
@@ -74,33 +71,41 @@ const causesIn = ({ causes }: Assessment): string =>
 const isUnblocked = ({ causes: [now] }: Assessment, { causes: [known] }: Assessment): boolean =>
   known?.blocked !== undefined && now?.blocked === undefined;
 
-const culpritsIn = ({ causes }: Assessment): string[] => causes.flatMap(({ culprits }) => culprits);
+/** A cause that people have not heard of must outlast its own grace period, also on a host that they have. */
+const stableAfter = ({ causes }: Assessment, known: Assessment): number => {
+  const others = causes.filter(({ code }) => !known.causes.some((cause) => cause.code === code));
+  return Math.max(
+    STABLE_MS,
+    ...others.map(({ code }) => Math.min(GRACE_PERIOD_MS[CAUSES[code].gracePeriod], GRACE_PERIOD_MS.unseen)),
+  );
+};
 
-/** A mute covers only the hosts that people were told about. */
-const hasNewCulprit = (assessment: Assessment, known: Assessment): boolean =>
-  culpritsIn(assessment).some((name) => !culpritsIn(known).includes(name));
-
-const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
-  const { severity, assessment, notified, changedAt, updateSentAt, mutedUntil } = incident;
+/** @param news the timers that have become due. @param isSettled whether no other is running or hidden */
+const isUpdateDue = (
+  incident: Reviewed,
+  next: Notified,
+  news: readonly Timer[],
+  isSettled: boolean,
+  now: Instant,
+): boolean => {
+  const { notified, changedAt, updateSentAt, mutedUntil } = incident;
   if (notified === null) return false;
+  const [{ assessment, severity }, known] = [next, notified.assessment];
   // It is as critical as the two qnetds or the lost quorum before it, but destroys data by the second.
-  if (assessment.meaning === 'runs_twice' && notified.assessment.meaning !== 'runs_twice') return true;
+  if (assessment.meaning === 'runs_twice' && known.meaning !== 'runs_twice') return true;
   // A lost quorum must not wait behind the check after a split brain.
-  if (notified.assessment.meaning === 'ran_twice' && assessment.meaning !== 'ran_twice') return true;
-  // A dark site that comes back seems worse for a moment: its nodes answer before their devices have reconnected.
-  const wasDark = notified.assessment.causes[0]?.code === 'site_dark';
-  // Its tunnels return later than its votes.
-  const isReturning = wasDark && assessment.causes[0]?.code === 'only_tunnel_absent';
-  const isStable = now - changedAt >= (isReturning ? GRACE_PERIOD_MS.unseen : STABLE_MS);
-  if (isWorse(severity, notified.severity)) return isStable || !wasDark;
-  if (assessment.meaning === 'ran_twice' && notified.assessment.meaning !== 'ran_twice') return isStable;
-  const isNews =
-    severity !== notified.severity ||
-    causesIn(assessment) !== causesIn(notified.assessment) ||
-    isUnblocked(assessment, notified.assessment);
-  const isPaced = updateSentAt === null || now - updateSentAt >= UPDATE_EVERY_MS;
-  const isMuted = now < (mutedUntil ?? now) && !hasNewCulprit(assessment, notified.assessment);
-  return isNews && isStable && isPaced && !isMuted;
+  if (known.meaning === 'ran_twice' && assessment.meaning !== 'ran_twice') return true;
+  const isMuted = now < (mutedUntil ?? now);
+  const isAfter = (ms: number): boolean => updateSentAt === null || now - updateSentAt >= ms;
+  // A mute covers only the hosts that people were told about.
+  if (news.some((timer) => !isMuted || (timer.host !== null && !namesHost(notified.topics ?? [], timer))))
+    return isAfter(NEWS_EVERY_MS);
+  if (!isSettled || now - changedAt < stableAfter(assessment, known)) return false;
+  if (isWorse(severity, notified.severity) || (assessment.meaning === 'ran_twice' && known.meaning !== 'ran_twice'))
+    return true;
+  const hasChanged =
+    severity !== notified.severity || causesIn(assessment) !== causesIn(known) || isUnblocked(assessment, known);
+  return hasChanged && isAfter(UPDATE_EVERY_MS) && !isMuted;
 };
 
 /** An incident ends with the words that people know, not with what a booting node seemed to suffer from last. */
@@ -110,47 +115,52 @@ export const finalAssessment = (incident: Reviewed, now: Instant): Assessment =>
 const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severity: AlertSeverity, now: Instant): T => {
   if (status === 'over')
     return { ...incident, assessment: finalAssessment(incident, now), clearedAt: incident.clearedAt ?? now };
-  if (status === 'unknown' || (belongsToQuorum(status) && !belongsToQuorum(incident.assessment)))
-    return isWorse(severity, incident.severity) ? { ...incident, severity, changedAt: now } : incident;
+  if (status === 'unknown') return incident;
   const hasChanged = severity !== incident.severity || causesIn(status) !== causesIn(incident.assessment);
-  return {
-    ...incident,
-    severity,
-    assessment: withStart(status, incident, now),
-    clearedAt: null,
-    changedAt: hasChanged ? now : incident.changedAt,
-  };
+  const assessment = withStart(status, incident, now);
+  return { ...incident, severity, assessment, clearedAt: null, changedAt: hasChanged ? now : incident.changedAt };
 };
 
-/** The timers keep running while the cause cannot be seen, because nothing shows that it is over. */
-const waitingOf = (before: Reviewed, after: Reviewed, now: Instant): Waiting => {
-  const timers = notAfter(before.waiting?.timers ?? [], now);
-  const hasChanged = after.changedAt !== before.changedAt || after.clearedAt !== null;
-  return {
-    timers: after.clearedAt === null ? timersFor(after.assessment, timers, now) : [],
-    longest: hasChanged ? longestOf(before, now) : (before.waiting?.longest ?? null),
-    breaks: withBreaks(before.waiting?.breaks ?? [], after.clearedAt === null ? [] : timers, now),
-  };
-};
+export interface Review<T> {
+  readonly incident: T;
+  readonly notice: 'open' | 'update' | null;
+  /** The sightings that people know of, or are told of now. */
+  readonly reported: readonly Sighting[];
+}
 
-/**
- * Brings an incident that still has open alerts up to date. Idempotent: applied to its own result, it changes nothing.
- * @returns with the notice that is due, if any
- */
-export const reviewIncident = <T extends Reviewed>(
+/** Brings an open incident up to date with its sightings. Idempotent: applied to its own result, it changes nothing. */
+export const reviewIncident = <T extends IncidentState>(
   before: T,
-  { status, severity, isAboutShortBreaks, ...urgency }: Observation,
-  now: Instant,
-): { readonly incident: T; readonly notice: Exclude<AlertAction, 'resolve'> | null } => {
-  const incident = withStatus(before, status, severity, now);
-  const notified = { ...incident.notified, severity: incident.severity, assessment: incident.assessment };
-  if (incident.notified === null) {
-    const waiting = waitingOf(before, incident, now);
-    const first: Notified = isAboutShortBreaks ? { ...notified, isForProviderOnly: true } : notified;
-    return incident.clearedAt === null && isFirstNoticeDue(waiting.timers, urgency, now)
-      ? { incident: { ...incident, notified: first, waiting: null }, notice: 'open' }
-      : { incident: { ...incident, waiting }, notice: null };
+  sightings: readonly Sighting[],
+  facts: Facts,
+): Review<T> => {
+  const { now } = facts;
+  const status = statusOf(sightings);
+  const incident = withStatus(before, status, severityOf(before, sightings), now);
+  const all = sightings.flatMap(({ timers }) => timers);
+  const known = new Set(before.notified && (before.notified.topics ?? all.map(topicOf)));
+  const isKnown = (timer: Timer): boolean => known.has(topicOf(timer));
+  const dueIn = new Map(sightings.map((one) => [one, dueTimers(one, before.notified === null, facts)]));
+  const news = [...dueIn.values()].flat().filter((timer) => !isKnown(timer));
+  // The first message about the quorum names all faults of its cluster.
+  const isWhole = isAboutQuorum(before) && before.notified === null && news.length > 0;
+  const told = isWhole ? all : [...all.filter(isKnown), ...news];
+  const reported = sightings.filter((one) => dueIn.get(one)?.length);
+  const due = typeof status === 'object' ? narrowedTo(incident.assessment, told) : null;
+  const assessment = due ?? (isAboutQuorum(before) && typeof status === 'object' ? incident.assessment : null);
+  const next = assessment && {
+    ...before.notified,
+    severity: incident.severity,
+    assessment,
+    topics: [...new Set(told.map(topicOf))],
+  };
+  if (before.notified === null) {
+    if (next && news.length > 0)
+      return { incident: { ...incident, notified: next, waiting: null }, notice: 'open', reported };
+    return { incident: { ...incident, waiting: waitingOf(before, incident, sightings, now) }, notice: null, reported };
   }
-  if (incident.clearedAt !== null || !isUpdateDue(incident, now)) return { incident, notice: null };
-  return { incident: { ...incident, notified, updateSentAt: now }, notice: 'update' };
+  const isSettled = all.every(isKnown) && sightings.flatMap(runningTimers).length === all.length;
+  if (next && isUpdateDue(incident, next, news, isSettled, now))
+    return { incident: { ...incident, notified: next, updateSentAt: now }, notice: 'update', reported };
+  return { incident: { ...incident, notified: { ...before.notified, topics: [...known] } }, notice: null, reported };
 };

@@ -3,6 +3,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { ruleIs } from '../../alerts/rules/rule.ts';
 import { ownKeyOf, type MemberAlert } from './alert-cause.ts';
+import type { Reviewed } from './review.ts';
 
 /** A device gives up a dead arbiter after 8 s at the earliest, but Umpire may need 10 s, and a few more to record it for a large fleet. */
 const ARBITER_CHECK_MS = 8 * SECOND_MS;
@@ -17,8 +18,8 @@ export interface Outlook {
   readonly assessment: Assessment | undefined;
   /** No cluster is known and some are silent, but too few to blame Umpire's own network. */
   readonly isFallingSilent: boolean;
-  /** The keys of the incidents whose port is still blocked. */
-  readonly blocked: ReadonlySet<string>;
+  /** The open incidents by their keys. */
+  readonly open: ReadonlyMap<string, Pick<Reviewed, 'assessment' | 'clearedAt'>>;
   readonly now: Instant;
 }
 
@@ -29,10 +30,12 @@ const contradictsArbiter = (alert: MemberAlert): boolean =>
   hasFinding(alert, 'device_not_connected') && hasFinding(alert, 'views_disagree');
 
 /** When a site's port is open again, its devices get through one after another. */
-const mayBeLastToReconnect = ({ customerId }: MemberAlert, { assessment, blocked }: Outlook): boolean => {
+const mayBeLastToReconnect = ({ customerId }: MemberAlert, { assessment, open }: Outlook): boolean => {
   const site = KEYS.site(customerId ?? '');
   const cause = assessment?.causes[0];
-  return blocked.has(site) && causeIs(cause?.code, 'unconnected') && cause?.key !== site;
+  const incident = open.get(site);
+  const isBlocked = incident?.clearedAt === null && causeIs(incident.assessment.causes[0]?.code, 'unconnected');
+  return isBlocked && causeIs(cause?.code, 'unconnected') && cause?.key !== site;
 };
 
 /** If an operator has shortened its delay, the alert of a cluster would open the incident that the arbiter's own alert still waits for. */

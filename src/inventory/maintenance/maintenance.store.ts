@@ -45,6 +45,11 @@ export class MaintenanceStore {
     return this.over(session, subject, { from: at, to: plus(at, 1) });
   }
 
+  /** The windows of all subjects that are open at a moment. */
+  openAt(session: Session, at: Instant): Promise<MaintenanceWindowRow[]> {
+    return entityRows(session, MaintenanceWindowRow, 'WHERE from_at <= ? AND to_at > ?', [at, at]);
+  }
+
   async insert(tx: Transaction, window: MaintenanceWindowRow): Promise<void> {
     await insertRows(tx, MaintenanceWindowRow, window);
   }

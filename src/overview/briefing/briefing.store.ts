@@ -16,7 +16,8 @@ export interface Excerpt<Item> {
 
 const OWN = 'customer_id = ?';
 /** A customer also sees the provider's incidents that affected it. */
-const OWN_OR_AFFECTING = `(${OWN} OR id IN (SELECT incident_id FROM alerts WHERE ${OWN}))`;
+const OWN_OR_AFFECTING = `(${OWN} OR id IN (SELECT incident_id FROM alerts WHERE ${OWN}
+  UNION SELECT incident_id FROM sightings WHERE ${OWN}))`;
 
 const within = (scope: Scope, owned: string, [sql, ...values]: Condition): Condition => {
   const customerId = customerOf(scope);

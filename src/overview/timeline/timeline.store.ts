@@ -27,12 +27,12 @@ type MessageRow = Pick<Delivery, 'event' | 'channel' | 'state'> & { at: number |
 
 const OWN = 'customer_id = COALESCE(?, customer_id)';
 
-/** Its own cluster, those of its site, and those of its alerts. */
+/** Its own cluster, those of its site, and those of its alerts and sightings. */
 const OF_ITS_CLUSTERS = `cluster_id IN (SELECT id FROM clusters WHERE id = ? UNION SELECT id FROM clusters WHERE customer_id = ?
-  UNION SELECT cluster_id FROM alerts WHERE incident_id = ?) AND ${OWN}`;
+  UNION SELECT cluster_id FROM alerts WHERE incident_id = ? UNION SELECT cluster_id FROM sightings WHERE incident_id = ?) AND ${OWN}`;
 
 const itsClusters = ({ incident: { id, clusterId, customerId: site }, customerId }: TimelineQuery) =>
-  [clusterId, clusterId === null ? site : null, id, customerId] as const;
+  [clusterId, clusterId === null ? site : null, id, id, customerId] as const;
 
 /** The events and the changes of the vote already tell what the other alerts of a cluster say. */
 const NOT_ABOUT_VOTES = ALERT_RULE_NAMES.filter((rule) => ruleIs(rule, 'ownCause') || ruleIs(rule, 'endedByPerson'));

@@ -12,6 +12,11 @@ import type { Source } from '../store/source.ts';
 const UNSETTLED_MS = 5 * MINUTE_MS;
 /** The shortest time between two extra checks of a cluster's nodes. */
 const PAUSE_MS = 2 * SECOND_MS;
+/**
+ * The longest, while no more than this many clusters are unhealthy. The arbiter shows neither that a node lets Umpire in again, nor that a
+ * cluster without its vote has stopped.
+ */
+const CLOSE_WATCH = { pauseMs: 10 * SECOND_MS, clusters: 400 };
 
 /**
  * The most extra checks per second over all clusters. When an arbiter that serves thousands of clusters fails, logging in to all their nodes
@@ -36,6 +41,8 @@ interface Note {
   /** When its nodes were last read before the evaluation. */
   readonly readAt: number;
   readonly isVoteAbsent: boolean;
+  /** Some node answers, and the arbiter does not show what happens to the cluster. */
+  readonly needsNodes: boolean;
   /** Whether it has had two votes, and no extra check of its nodes was granted since it is healthy again. */
   readonly hadTwoVotes: boolean;
   /** When anything in its stored state last changed. */
@@ -55,6 +62,7 @@ export class EvaluatedClusters {
   private readonly overdue = new Map<string, Note>();
   /** The instances whose arbiter did not answer its last check. */
   private readonly silent = new Set<string>();
+  private unhealthyCount = 0;
   private granted = { second: 0, checks: 0 };
 
   constructor(@Inject(CLOCK) private readonly clock: Clock) {}
@@ -77,6 +85,7 @@ export class EvaluatedClusters {
       checkedAt,
       readAt,
       isVoteAbsent,
+      needsNodes: vote.arbiter.vote !== 'ack' && vote.sources.some(({ source, fresh }) => source === 'node' && fresh),
       hadTwoVotes,
       storedAt,
     };
@@ -87,6 +96,7 @@ export class EvaluatedClusters {
     if (change.changedAt === null) return;
     const others = this.unhealthy.get(instanceId) ?? new Set();
     this.unhealthy.set(instanceId, others.add(id));
+    this.unhealthyCount += 1;
   }
 
   forget(clusterId: string): void {
@@ -94,7 +104,7 @@ export class EvaluatedClusters {
     if (!note) return;
     this.notes.delete(clusterId);
     this.overdue.delete(clusterId);
-    this.unhealthy.get(note.instanceId)?.delete(clusterId);
+    if (this.unhealthy.get(note.instanceId)?.delete(clusterId)) this.unhealthyCount -= 1;
   }
 
   /** Whether the cluster was evaluated with its current registration. */
@@ -130,7 +140,7 @@ export class EvaluatedClusters {
     const now = this.clock.now();
     for (const clusterId of [...this.silent].flatMap((instanceId) => [...(this.unhealthy.get(instanceId) ?? [])])) {
       const note = this.notes.get(clusterId);
-      if (note && isCheckDue(note, now)) this.overdue.set(clusterId, note);
+      if (note && isCheckDue(note, this.unhealthyCount, now)) this.overdue.set(clusterId, note);
     }
     const next = [...this.overdue].toSorted(([, a], [, b]) => byUrgency(a, b)).slice(0, MAX_PER_SECOND);
     return next.map(([clusterId]) => clusterId).filter((clusterId) => this.claimCheck(clusterId));
@@ -138,12 +148,12 @@ export class EvaluatedClusters {
 
   /**
    * Whether the caller is to check the nodes of a cluster now, in addition to the regular checks. That is so after the state of an unhealthy
-   * cluster changed, and then after three times as long each time, so that an unchanging fault costs little.
+   * cluster changed, and then after three times as long each time, up to `CLOSE_WATCH`.
    */
   claimCheck(clusterId: string): boolean {
     const note = this.notes.get(clusterId);
     const now = this.clock.now();
-    if (!note || !(this.overdue.has(clusterId) || isCheckDue(note, now))) return false;
+    if (!note || !(this.overdue.has(clusterId) || isCheckDue(note, this.unhealthyCount, now))) return false;
     if (!this.grant(now)) {
       this.overdue.set(clusterId, note);
       return false;
@@ -182,9 +192,12 @@ const changeSince = (
 /** A vote that is known to be missing can wait. Otherwise the nodes that were read last go first: their regular check is furthest away. */
 const byUrgency = (a: Note, b: Note): number => Number(a.isVoteAbsent) - Number(b.isVoteAbsent) || b.readAt - a.readAt;
 
-const isCheckDue = ({ changedAt, checkedAt }: Note, now: Instant): boolean => {
-  if (changedAt === null || hasElapsed(changedAt, UNSETTLED_MS, now)) return false;
-  return checkedAt === null || hasElapsed(checkedAt, Math.max(PAUSE_MS, 2 * (checkedAt - changedAt)), now);
+const isCheckDue = ({ changedAt, checkedAt, needsNodes }: Note, unhealthy: number, now: Instant): boolean => {
+  const isClose = unhealthy <= CLOSE_WATCH.clusters;
+  if (changedAt === null || (hasElapsed(changedAt, UNSETTLED_MS, now) && !(isClose && needsNodes))) return false;
+  if (checkedAt === null) return true;
+  const pauseMs = Math.max(PAUSE_MS, 2 * (checkedAt - changedAt));
+  return hasElapsed(checkedAt, isClose ? Math.min(pauseMs, CLOSE_WATCH.pauseMs) : pauseMs, now);
 };
 
 /** The version shows whether the cluster was off-boarded and onboarded again in the meantime. */

@@ -26,6 +26,7 @@ import { ProcessReadings } from '../evaluate/process-readings.ts';
 import { withoutUptime, type RawReading } from '../store/raw-reading.ts';
 import type { Answered } from './read-journals.ts';
 import { ReadingSessions } from './reading-sessions.ts';
+import { withSecondAttempt } from './second-attempt.ts';
 import { nodeSource, stockSource, type InstanceSource, type NewReading } from '../store/source.ts';
 
 /**
@@ -79,7 +80,10 @@ export class ReadVotes {
     session: HostSession,
   ): Promise<readonly string[]> {
     const asked = instances.map((instance) => ({ source: sourceOf(instance), key: placeOf(instance).key }));
-    const readings = await this.probeInstances(asked, session);
+    const readings = await withSecondAttempt(
+      () => this.probeInstances(asked, session),
+      ([first]) => first,
+    );
     await Promise.all(readings.map((reading) => this.readings.run([reading])));
     const isReached = readings.some(wasReached);
     for (const { id } of instances) this.evaluated.noteArbiterCheck(id, isReached);
@@ -101,7 +105,8 @@ export class ReadVotes {
     // Each reading is stored as soon as it arrives, so that it does not wait for a node that does not answer.
     const reached = await Promise.all(
       nodes.map(async (node) => {
-        const { reading, boot } = await this.probeNode(node, this.sessions.to(node));
+        const probe = (): ReturnType<ReadVotes['probeNode']> => this.probeNode(node, this.sessions.to(node));
+        const { reading, boot } = await withSecondAttempt(probe, (result) => result.reading);
         await this.readings.run([reading]);
         this.noteStamp(cluster, node, reading);
         return wasReached(reading) ? [{ node, boot, from: reading.askedAt ?? reading.at, to: reading.at }] : [];

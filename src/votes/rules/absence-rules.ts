@@ -3,7 +3,7 @@ import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { effectiveVote } from './opinion.ts';
 import { isSameRing } from './rings.ts';
-import { about, clientsOf, type NodeRule } from './rule.ts';
+import { about, clientsOf, ownCluster, type NodeRule } from './rule.ts';
 import { voteError } from './vote-finding.ts';
 
 /** qnetd gives it the vote for a membership without the other side, so it has outlived the split. */
@@ -37,10 +37,21 @@ const outdatedMembers = ({ nodes }: Evidence, { members }: QuorumStatus): string
     .filter(({ mayBeOutdated, nodeId }) => mayBeOutdated && members.some((member) => member.nodeId === nodeId))
     .map(({ name }) => name);
 
+/** If no node can be read, qnetd still knows the members of the partition that has its vote. */
+const isMemberAtArbiter: NodeRule = (evidence, node) => {
+  const voted = ownCluster(evidence)?.clients.find((client) => effectiveVote(client) === 'ack');
+  const members = voted?.membership;
+  if (!voted || !members || members.some((id) => id === node.nodeId) || node.quorum.kind === 'foreign') return null;
+  const seen = { seenBy: voted.nodeId, members: members.toSorted((a, b) => a - b), address: node.address };
+  const isCutOff = clientsOf(evidence, node).some((client) => client.membership?.includes(voted.nodeId) === false);
+  return voteError('node_offline', about(node), { ...seen, ...(isCutOff && { reason: 'cut_off' }) });
+};
+
 /** The node is a member of the partition from which the figures are taken. */
 export const isOnline: NodeRule = (evidence, node) => {
   const { reference } = evidence;
-  if (reference === null || node.nodeId === null) return null;
+  if (node.nodeId === null) return null;
+  if (reference === null) return isMemberAtArbiter(evidence, node);
   if (reference.members.some((member) => member.nodeId === node.nodeId)) return null;
   const reason = reasonOf(evidence, node, reference);
   // corosync begins in a ring of its own, and needs some seconds to find the others.

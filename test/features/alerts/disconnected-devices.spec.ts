@@ -58,13 +58,13 @@ onEachDatabasePreferringPostgres('a device without a connection', (start) => {
       return pairId;
     };
 
-    it('joins it if the same port opens again soon, and gets its own if it outlasts it', async () => {
+    it('waits while the same port is blocked, and sends a message only if it outlasts that', async () => {
       const pairId = await blockOtherCluster();
       await seconds(20, disconnected('duo'));
       expect(await openKeys()).toEqual([`site:${app.customerId}`]);
       await app.vote({}, pairId);
       await seconds(20, disconnected('duo'));
-      expect(await incidents()).toMatchObject([{ key: `site:${app.customerId}`, affected: { clusters: 2 } }]);
+      expect((await incidents()).filter(({ notified }) => notified)).toMatchObject([{ key: `site:${app.customerId}` }]);
       await seconds(180, disconnected('duo'));
       expect(await openKeys()).toEqual([`cluster:${app.clusterId}`]);
     });

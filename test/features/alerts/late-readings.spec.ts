@@ -49,7 +49,7 @@ describe('with short delays', () => {
 
   it('a returning node that is read late causes no second incident', async () => {
     await setRule('vote_unknown', 'error', 15);
-    await timeline.play([45, nodeDown('duo')], [30, NODE_NOT_READ_YET]);
+    await timeline.play([65, nodeDown('duo')], [30, NODE_NOT_READ_YET]);
     await expectOneIncident('node_down');
   });
 

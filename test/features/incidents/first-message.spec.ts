@@ -85,15 +85,12 @@ describe('while the first message waits', () => {
     ]);
   });
 
-  it('an incident that continues one that people know does not wait again', async () => {
+  it('an arbiter that was reported is not called resolved while Umpire is cut off, and that has its own grace period', async () => {
     await timeline.play([150, { state: 'unknown', presence: 'unknown', findings: [ARBITER_AWAY] }, ARBITER_DOWN]);
-    await app.database.write((tx) => tx.manager.update(Alert, { state: 'open' }, { updatedAt: app.clock.now() }));
-    await app.vote(silent('duo', ARBITER_AWAY));
-    await app.pass(5);
+    await timeline.play([180, silent('duo', ARBITER_AWAY), ARBITER_DOWN]);
     expect(timeline.messages).toMatchObject([
-      { second: 145, event: 'incident.opened' },
-      { second: 155, subject: expect.stringContaining('Continued in another incident') },
-      { second: 155, event: 'incident.opened' },
+      { second: 145, subject: expect.stringContaining('north does not answer') },
+      { second: 295, subject: expect.stringContaining('No site answers Umpire') },
     ]);
   });
 });

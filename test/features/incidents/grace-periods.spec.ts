@@ -132,7 +132,7 @@ onEachDatabase('with default settings', (start) => {
       255,
       'reach neither',
     ],
-    ['a node that stays off', reboot(TWO, 720).slice(0, 3), 625, TWO],
+    ['a node that stays off', reboot(TWO, 720).slice(0, 3), 630, TWO],
     [
       'a node that boots too late',
       [
@@ -158,7 +158,7 @@ onEachDatabase('with default settings', (start) => {
         [60, shutDown(TWO)],
         [180, withoutDevice(TWO)],
       ],
-      210,
+      205,
       'not running',
     ],
     ['a qnetd that stays stopped', [[180, withoutQnetd('duo'), QNETD_DOWN]], 145, 'qnetd'],
@@ -172,10 +172,10 @@ onEachDatabase('with default settings', (start) => {
 
   it.each<[string, Phase, Phase, number]>([
     ['a lost quorum during a reboot', [200, shutDown(TWO)], [30, stopped('duo')], 5],
-    ['a crash of the other node after a reboot', [200, shutDown(ONE)], [90, nodeDown('duo')], 35],
-    ['a crash of a node that was booting', [200, shutDown(TWO)], [90, nodeDown('duo')], 35],
-    ['a crash during a restart of its device', [60, withoutDevice(TWO)], [90, nodeDown('duo')], 35],
-    ['a stopped device after a reboot of the other node', [200, shutDown(ONE)], [180, withoutDevice(TWO)], 150],
+    ['a crash of the other node after a reboot', [200, shutDown(ONE)], [90, nodeDown('duo')], 30],
+    ['a crash of a node that was booting', [200, shutDown(TWO)], [90, nodeDown('duo')], 30],
+    ['a crash during a restart of its device', [60, withoutDevice(TWO)], [90, nodeDown('duo')], 30],
+    ['a stopped device after a reboot of the other node', [200, shutDown(ONE)], [180, withoutDevice(TWO)], 145],
     ['a dark site during a reboot', [60, shutDown(TWO)], [180, dark('duo')], 145],
   ])('%s is reported as if it were alone', async (_, first, second, after) => {
     await timeline.play(first, second);
@@ -275,7 +275,7 @@ onEachDatabase('with default settings', (start) => {
     const from = app.clock.now();
     await app.announce({ createdAt: plus(from, -MINUTE_MS), from, to: plus(from, 4 * MINUTE_MS) });
     await timeline.play([260, withoutDevice(TWO)]);
-    expect(timeline.messages).toMatchObject([{ second: 245 }]);
+    expect(timeline.messages).toMatchObject([{ second: 240 }]);
   });
 
   it('a clock that is set back starts the grace period again, instead of putting the message off for as long', async () => {

@@ -197,7 +197,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     await app.pass();
     await app.instance({});
     await all((name) => (name === 'pair' ? reconnecting(name) : {}));
-    await minutes(2.5);
+    await minutes(2);
     await app.database.write((tx) => tx.manager.update(Cluster, { id: ids['pair'] }, { state: 'registered' }));
     await app.database.write((tx) => tx.manager.delete(VoteStateRow, { clusterId: ids['pair'] }));
     await minutes(2);
@@ -299,7 +299,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
         ...uncalled('mill', reason, found('cluster_absent_at_arbiter', 'mill')),
         arbiterVote: 'none',
       });
-      await app.pass();
+      await minutes(1.5);
       expect((await open()).map(({ diagnosis }) => diagnosis.cause)).toEqual(['site_dark', 'tunnel_server_down']);
     });
 

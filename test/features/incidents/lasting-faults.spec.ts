@@ -142,8 +142,8 @@ describe('a fault that outlasts the cause of its incident', () => {
     it('is told also if another host cannot be checked', async () => {
       await lasts(stopped('duo'), 10);
       const findings = [found('node_unreachable', 'duo-2.example', { reason: 'ssh_connection_refused' })];
-      await lasts({ state: 'unknown', presence: 'unknown', findings }, 30);
-      expect(messages().at(-1)?.subject).toMatch(/Update: .*The cluster has its quorum, but/);
+      await lasts({ state: 'unknown', presence: 'unknown', findings }, 70);
+      expect(messages().at(-1)?.subject).toMatch(/Resolved: .*The cluster has its quorum again/);
     });
 
     it('does not page again each time it is lost within that minute', async () => {

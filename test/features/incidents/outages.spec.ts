@@ -132,7 +132,9 @@ describe('what the nodes tell afterwards', () => {
     await returns(noQuorum(2, 302), crash(1, 2, 290), crash(2, 2, 482));
     expect(firstLines()).toEqual([
       expect.stringContaining('reach neither'),
-      expect.stringContaining('The cluster had no quorum for 5 minutes.'),
+      expect.stringMatching(
+        /^Both nodes lost power. duo-1.example is back; duo-2.example is still down. The cluster had no quorum for 5 minutes\./,
+      ),
       expect.stringMatching(/^duo-2.example is down\./),
       expect.stringContaining('after 8 minutes. It was: duo-2.example is down.'),
     ]);

@@ -36,8 +36,10 @@ describe('the severity in the messages of an incident', () => {
     expect(kinds()).toEqual(['[error]', 'Resolved']);
   });
 
-  it('rises at once if the vote is lost, and does not fall while it comes and goes', async () => {
-    await timeline.play([150, degraded('duo', DEVICE_DOWN)], [5, BOTH_DEVICES_DOWN]);
+  it('rises when the vote has been lost for the grace period, and does not fall while it comes and goes', async () => {
+    await timeline.play([150, degraded('duo', DEVICE_DOWN)], [140, BOTH_DEVICES_DOWN]);
+    expect(kinds()).toEqual(['[error]']);
+    await timeline.play([5, BOTH_DEVICES_DOWN]);
     expect(kinds()).toEqual(['[error]', '[critical] Update']);
     await timeline.play([300, BOTH_DEVICES_DOWN], [50, degraded('duo', DEVICE_DOWN)]);
     expect(await timeline.incidents()).toMatchObject([{ severity: 'critical' }]);

@@ -122,7 +122,7 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
 
     it('is blamed on the arbiter if that stays away', async () => {
       await throughFailedReading(dark('duo'));
-      await new Timeline(app).play([60, silent('duo', ARBITER_AWAY), ARBITER_DOWN]);
+      await new Timeline(app).play([135, silent('duo', ARBITER_AWAY), ARBITER_DOWN]);
       expect(await notifiedCustomers()).toEqual([app.customerId]);
     });
   });

@@ -17,9 +17,12 @@ export interface Cause {
   /** While it lasts, and some host could show it. */
   readonly shows: Spans;
   readonly dueSeconds: number;
+  /** It is the same for other sites. */
+  readonly isShared: boolean;
 }
 
 interface Definition {
+  readonly isShared?: true;
   readonly topics: readonly Topic[];
   readonly dueSeconds: number;
   readonly lasts: () => boolean;
@@ -35,7 +38,7 @@ const ofNode = (node: Node): Record<string, Definition> => {
   const isListable = (): boolean =>
     sight.isArbiterReadable(site) && sight.qnetdRuns(site) && (sight.isReadable(peer) || sight.isConnected(peer));
   return {
-    crash: { topics: AWAY, dueSeconds: 90, lasts: () => sight.hasCrashed(node), shows: () => sight.hasWitness(node) },
+    crash: { topics: AWAY, dueSeconds: 90, lasts: () => sight.hasVanished(node), shows: () => sight.hasWitness(node) },
     absence: {
       topics: NO_VOTE,
       dueSeconds: 660,
@@ -97,8 +100,15 @@ const ofArbiter = (site: ModelSite): Record<string, Definition> => {
       lasts: () => !sight.qnetdRuns(site),
       shows: () => sight.isArbiterReadable(site),
     },
-    'dead arbiter': { topics: ['no arbiter'], dueSeconds: 180, lasts: () => !arbiter.isOn, shows: isWatching },
+    'dead arbiter': {
+      isShared: true,
+      topics: ['no arbiter'],
+      dueSeconds: 180,
+      lasts: () => !arbiter.isOn,
+      shows: isWatching,
+    },
     'lost access': {
+      isShared: true,
       topics: ['no arbiter', 'no sshd', 'no key'],
       dueSeconds: 240,
       lasts: () => arbiter.isOn && !sight.letsIn(arbiter),
@@ -108,7 +118,13 @@ const ofArbiter = (site: ModelSite): Record<string, Definition> => {
 };
 
 const ofUmpire = ({ server }: ModelSite): Record<string, Definition> => ({
-  'cut cable': { topics: ['Umpire cut off'], dueSeconds: 240, lasts: () => !server.isPlugged, shows: () => true },
+  'cut cable': {
+    isShared: true,
+    topics: ['Umpire cut off'],
+    dueSeconds: 240,
+    lasts: () => !server.isPlugged,
+    shows: () => true,
+  },
 });
 
 export const watchCauses = (site: Site, model: ModelSite, sampler: Sampler): Cause[] => {
@@ -117,12 +133,13 @@ export const watchCauses = (site: Site, model: ModelSite, sampler: Sampler): Cau
     of: string,
     hosts: readonly Pick<Arbiter, 'name'>[],
   ): Cause[] =>
-    Object.entries(definitions).map(([name, { topics, dueSeconds, lasts, shows }]) => ({
+    Object.entries(definitions).map(([name, { topics, dueSeconds, isShared = false, lasts, shows }]) => ({
       name: `${name} of ${of}`,
       site,
       topics,
       hosts: hosts.map((host) => host.name),
       dueSeconds,
+      isShared,
       lasts: sampler.watch(lasts),
       shows: sampler.watch(() => lasts() && shows()),
     }));

@@ -37,6 +37,7 @@ const REMARKS = [
   /^It is unknown whether|^That is what Umpire saw last|^This (is over|can cost)/,
   /^Clusters are without its vote|^One with two nodes stops|^The clusters may still have/,
   /^The wait for the other nodes has ended/,
+  /^Both nodes lost power\.$|^The problem is not over\.$|^It is now part of another incident\.$/,
 ];
 
 export const isRemark = (sentence: string): boolean => REMARKS.some((words) => words.test(sentence));
@@ -71,8 +72,9 @@ const ofNode = (node: Node): Definitions => {
     sight.hasCrashed(node) || (isOut() && !sight.isReadable(node) && !sight.peerSawGoodbye(node));
   return {
     down: [() => !node.isOn || (isOut() && !sight.isReadable(node)), 0, seemsDown],
-    'shut down': [() => node.corosync === null && !sight.hasCrashed(node), SHUTDOWN, lacksDevice],
-    'cut off': [() => !site.hasLink, 0],
+    'shut down': [() => node.corosync === null && !sight.hasVanished(node), SHUTDOWN, lacksDevice],
+    // Of a node that refuses the key, Umpire knows only that it runs and is no member.
+    'cut off': [() => !site.hasLink || (node.isOn && node.refusesKey && isOut()), 0],
     'no corosync': [() => node.isOn && node.corosync === null, BREAK, lacksDevice],
     'no device': [() => node.isOn && lacksDevice(), BREAK, lacksDevice],
     waits: [() => node.isOn && node.wait !== null, BREAK, lacksDevice],
@@ -81,7 +83,7 @@ const ofNode = (node: Node): Definitions => {
     'no tunnel': [() => !sight.isReached(node), BREAK, isShutOut],
     'no sshd': [() => node.isOn && !node.hasSshd, BREAK, isShutOut],
     'no key': [() => node.refusesKey, REFUSAL],
-    unreachable: [() => !sight.isReadable(node), BREAK, isShutOut],
+    unreachable: [() => !sight.answers(node) || !node.hasSshd, BREAK, isShutOut],
   };
 };
 

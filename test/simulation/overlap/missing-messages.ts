@@ -2,6 +2,7 @@ import { needsMessage } from '../../quiet/afterwards.ts';
 import type { Site } from '../../quiet/fleet.ts';
 import type { TrueEvent } from '../../quiet/truth.ts';
 import type { Cause } from './causes.ts';
+import type { Claim } from './claims.ts';
 import { isAlarm, type Message } from './messages.ts';
 import { recipientText, timeText, type Observed, type ObservedSite, type Violation } from './observed.ts';
 import { overlap, type Span } from './spans.ts';
@@ -43,9 +44,13 @@ const deadlineOf = ({ site, dueSeconds }: Cause, shown: Span, observed: Observed
   return deadline;
 };
 
-const tellsOf = (message: Message, { site, topics, hosts }: Cause): boolean =>
-  isAlarm(message) &&
-  message.claims.some((claim) => claim.site === site && topics.includes(claim.topic) && hosts.includes(claim.host));
+/** The provider needs no list to know whom a whole arbiter or Umpire itself affects. */
+const tellsOf = (message: Message, { site, topics, hosts, isShared }: Cause): boolean => {
+  const isAbout = (claim: Claim): boolean =>
+    (claim.site === site && hosts.includes(claim.host)) ||
+    (isShared && message.to === null && (claim.topic === 'Umpire cut off' || hosts.includes(claim.host)));
+  return isAlarm(message) && message.claims.some((claim) => topics.includes(claim.topic) && isAbout(claim));
+};
 
 /** It was told since it began, or it has returned while the last word about it still stands. */
 const isKnown = (cause: Cause, lasting: Span, deadline: number, messages: readonly Message[]): boolean =>

@@ -12,6 +12,8 @@ export interface ObservedSite {
   /** When none of its nodes answered Umpire. */
   readonly silent: Spans;
   readonly events: readonly TrueEvent[];
+  /** The times without power alone. A node may have been out of its cluster for longer. */
+  readonly crashes: readonly TrueEvent[];
   /** When readings of its nodes or its arbiter were made to fail. */
   readonly failedReadings: readonly number[];
 }

@@ -2,7 +2,7 @@ import type { Site } from '../../quiet/fleet.ts';
 import { addressOf } from '../../quiet/record.ts';
 import { siteText } from '../../quiet/score-table.ts';
 import { isTrueRecord, scoresOf } from '../../quiet/score.ts';
-import { trueEventsOf } from '../../quiet/truth.ts';
+import { conditionsAt, spanOf, trueEventsOf, type TrueEvent } from '../../quiet/truth.ts';
 import { pause } from '../model/time.ts';
 import type { Simulation } from '../simulate.ts';
 import { SimulatedFleet } from '../simulated-fleet.ts';
@@ -120,6 +120,11 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
       well,
       silent,
       events: trueEventsOf(site.cluster, record),
+      crashes: conditionsAt(site.cluster, record).flatMap((one): TrueEvent[] =>
+        one.state === 'crashed'
+          ? [{ kind: 'node_down', node: one.hosts[0] ?? '', beganWithCrash: true, ...spanOf(one) }]
+          : [],
+      ),
       failedReadings: hosts.flatMap((host) => ssh.failuresOf(host)),
     })),
     messages: await withPagerEnds(

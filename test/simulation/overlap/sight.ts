@@ -32,6 +32,9 @@ export const hasWitness = ({ peer }: Node): boolean => (isReadable(peer) && peer
 
 export const hasCrashed = (node: Node): boolean => !node.isOn && !node.boot.wasShutDown;
 
+/** A node whose corosync was stopped has left in good order, whatever happens to it afterwards. */
+export const hasVanished = (node: Node): boolean => hasCrashed(node) && node.boot.entries.at(-1)?.words !== 'stop';
+
 /** Only the log of its peer tells a clean stop from a crash. */
 export const peerSawGoodbye = ({ peer, id }: Node): boolean =>
   isReadable(peer) &&

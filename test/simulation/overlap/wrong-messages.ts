@@ -84,7 +84,8 @@ const inResolved = (message: Message, observed: Observed): Violation[] => {
 
 const aboutPast = (message: Message, observed: Observed): Violation[] => {
   const events = eventsAt(message, observed).filter(({ from }) => from <= message.at);
-  const wrong = message.past.find((claim) => !events.some((event) => describesPast(claim, event)));
+  const crashes = observed.sites.flatMap((one) => one.crashes);
+  const wrong = message.past.find((claim) => ![...events, ...crashes].some((event) => describesPast(claim, event)));
   if (wrong) return [about(message, 'FALSE', `"${wrong.sentence}" is not so`)];
   const alarm = alarmsBefore(message, observed)[0];
   const hadStopped = events.some(

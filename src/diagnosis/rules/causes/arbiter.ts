@@ -3,7 +3,7 @@ import type { Causes } from './declaration.ts';
 export const ARBITER = {
   arbiter_down: {
     gracePeriod: 'interruption',
-    traits: ['hostAway'],
+    traits: ['hostAway', 'unread'],
     en: ({ hosts }) => ({
       what: `${hosts} does not answer.`,
       next: 'Check its power and its network. Until it is back, do not restart any node.',
@@ -19,7 +19,7 @@ export const ARBITER = {
   },
   arbiter_replaced: {
     gracePeriod: 'none',
-    traits: ['hostAway'],
+    traits: ['hostAway', 'unread'],
     en: ({ hosts, detail }) => ({
       what: detail
         ? `The address of ${hosts} leads to its standby ${detail}, which has not been promoted.`
@@ -78,6 +78,7 @@ export const ARBITER = {
   },
   arbiter_unreadable: {
     gracePeriod: 'interruption',
+    traits: ['unread'],
     en: ({ hosts }) => ({
       what: `${hosts} could not be checked.`,
       next: 'Follow the findings of the arbiter, which say why. Until then, do not restart any node.',
@@ -93,7 +94,7 @@ export const ARBITER = {
   },
   arbiter_jump_host_failed: {
     gracePeriod: 'unseen',
-    traits: ['hostAway'],
+    traits: ['hostAway', 'unread'],
     en: ({ hosts, detail }) => ({
       what: `${hosts} is behind ${detail ? `the jump host ${detail}` : 'a jump host'}, and Umpire cannot get through that.`,
       next: 'Check the jump host; a test of the arbiter says what fails there. If votes are missing too, check the power and the internet connection of that site.',

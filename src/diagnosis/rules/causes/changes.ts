@@ -36,6 +36,7 @@ export const CHANGES = {
   },
   packages_changing: {
     gracePeriod: 'planned',
+    traits: ['endsWhenConnected'],
     en: ({ hosts }) => ({
       what: `The quorum device is off on ${hosts}, where apt or dpkg is at work.`,
       next: 'Wait until that has ended, and restart no other node. If it lasts, check whether it waits for an answer.',
@@ -51,7 +52,7 @@ export const CHANGES = {
   },
   device_not_installed: {
     gracePeriod: 'interruption',
-    traits: ['causedByJobs'],
+    traits: ['causedByJobs', 'endsWhenConnected'],
     en: ({ hosts }) => ({
       what: `The package corosync-qdevice or its certificate is missing on ${hosts}.`,
       next: 'Let Umpire install it again.',

@@ -3,6 +3,7 @@ import type { Causes } from './declaration.ts';
 export const DAEMONS = {
   corosync_stopped: {
     gracePeriod: 'interruption',
+    traits: ['endsWhenConnected'],
     en: ({ hosts }) => ({
       what: `Corosync is not running on ${hosts}.`,
       next: 'Start it.',
@@ -80,7 +81,7 @@ export const DAEMONS = {
   },
   device_stopped: {
     gracePeriod: 'interruption',
-    traits: ['causedByJobs'],
+    traits: ['causedByJobs', 'endsWhenConnected'],
     en: ({ hosts }) => ({
       what: `The quorum device is not running on ${hosts}.`,
       next: 'Start it. If it stops again, reconcile the cluster.',

@@ -17,6 +17,22 @@ export const PAST = {
       next: 'Vérifiez que tous les invités tournent de nouveau. Cherchez ensuite la raison, par exemple une coupure de courant ou un redémarrage du commutateur.',
     }),
   },
+  /** `detail` has the nodes that are back. */
+  power_failed: {
+    gracePeriod: 'none',
+    en: ({ hosts, isPlural, detail }) => ({
+      what: `${isPlural || detail.includes(',') ? 'All' : 'Both'} nodes lost power. ${detail} ${detail.includes(',') ? 'are' : 'is'} back; ${hosts} ${isPlural ? 'are' : 'is'} still down.`,
+      next: `Check the power of ${hosts}.`,
+    }),
+    de: ({ hosts, detail }) => ({
+      what: `Bei allen Knoten ist der Strom ausgefallen. Wieder da: ${detail}. Noch ausgefallen: ${hosts}.`,
+      next: `Prüfen Sie den Strom von ${hosts}.`,
+    }),
+    fr: ({ hosts, detail }) => ({
+      what: `Tous les nœuds ont perdu leur alimentation. De retour : ${detail}. Encore en panne : ${hosts}.`,
+      next: `Vérifiez l’alimentation de ${hosts}.`,
+    }),
+  },
   node_had_crashed: {
     gracePeriod: 'none',
     en: ({ hosts, span }) => ({

@@ -33,6 +33,7 @@ export const SAFEGUARDS = {
   },
   guests_frozen: {
     gracePeriod: 'planned',
+    traits: ['addsSentence'],
     en: ({ hosts }) => ({
       what: `The guests of ${hosts} are in HA’s state "freeze".`,
       next: `Bring ${hosts} back into the cluster. If that takes too long, make sure that the power is off there, and only then let HA restart the guests elsewhere.`,

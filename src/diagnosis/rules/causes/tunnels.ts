@@ -3,7 +3,7 @@ import type { Causes } from './declaration.ts';
 export const TUNNELS = {
   tunnel_absent: {
     gracePeriod: 'interruption',
-    traits: ['whileBooting', 'notTheTunnelServer', 'hostAway'],
+    traits: ['whileBooting', 'hostAway', 'unread'],
     en: ({ hosts, isPlural }) => ({
       what: `Umpire cannot reach ${hosts}, because ${isPlural ? 'their tunnels are' : 'its tunnel is'} not connected.`,
       next: `${hosts} may still be running. Check the power and the network at the site, then the tunnel on the console.`,
@@ -19,7 +19,7 @@ export const TUNNELS = {
   },
   only_tunnel_absent: {
     gracePeriod: 'unseen',
-    traits: ['whileReconnecting', 'whileBooting', 'hostAway'],
+    traits: ['whileReconnecting', 'whileBooting', 'hostAway', 'unread'],
     en: ({ hosts, isPlural }) => ({
       what: `${isPlural ? 'The tunnels' : 'The tunnel'} of ${hosts} ${isPlural ? 'are' : 'is'} not connected, but the arbiter still sees ${isPlural ? 'the nodes' : 'the node'}.`,
       next: 'Umpire cannot see why. Unless the customer has stopped the tunnel on purpose, start it on the console. If it cannot connect, its log says why, such as a name that does not resolve.',
@@ -37,7 +37,7 @@ export const TUNNELS = {
   },
   tunnel_key_unknown: {
     gracePeriod: 'none',
-    traits: ['notTheTunnelServer', 'hostAway'],
+    traits: ['hostAway', 'unread'],
     en: ({ hosts, isPlural }) => ({
       what: `Umpire has lost ${isPlural ? 'the tunnels' : 'the tunnel'} of ${hosts}, and since then a host at that site has been connecting with an unknown SSH host key.`,
       next: 'If the node was reinstalled or has new host keys, invite it again, and run the printed command on it.',
@@ -53,7 +53,7 @@ export const TUNNELS = {
   },
   tunnel_stalls: {
     gracePeriod: 'unseen',
-    traits: ['notTheTunnelServer', 'hostAway'],
+    traits: ['hostAway', 'unread'],
     en: ({ hosts, isPlural }) => ({
       what: `Umpire has lost ${isPlural ? 'the tunnels' : 'the tunnel'} of ${hosts}, and new connections from that site stall at their first large packet.`,
       next: 'The internet connection probably loses large packets. Switch on MSS clamping on the site’s router, or lower its MTU (/manual/how-to/routers#large-packets-get-lost).',
@@ -69,7 +69,6 @@ export const TUNNELS = {
   },
   tunnel_contested: {
     gracePeriod: 'unseen',
-    traits: ['notTheTunnelServer'],
     en: ({ hosts, isPlural }) => ({
       what: `Two hosts connect as ${isPlural ? 'each of ' : ''}${hosts}, so Umpire uses neither.`,
       next: 'Find the clone, such as a copied or restored virtual machine. It can take the node’s vote. Switch it off for good, or disable its corosync, its device and its tunnel, as root on the clone only. Umpire uses the tunnel again within two minutes.',

@@ -16,6 +16,7 @@ const END_WAIT = {
 export const WAITS = {
   waits_for_nodes: {
     gracePeriod: 'interruption',
+    traits: ['endsWhenConnected'],
     en: ({ hosts, isPlural, detail }) => ({
       what: `${hosts} ${isPlural ? 'have booted, and wait' : 'has booted, and waits'} up to ${detail} min more for the other nodes, which may have newer data.`,
       next: `Switch the other nodes on, and check the network between the nodes. ${END_WAIT.en(hosts)}`,
@@ -31,6 +32,7 @@ export const WAITS = {
   },
   waits_for_arbiter: {
     gracePeriod: 'interruption',
+    traits: ['endsWhenConnected'],
     en: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'have booted, and wait' : 'has booted, and waits'} until the arbiter has answered for 30 seconds, in case another node runs alone.`,
       next: `If that takes longer, check the connection from the site to the arbiter. ${END_WAIT.en(hosts)}`,
@@ -46,6 +48,7 @@ export const WAITS = {
   },
   waits_for_lone_node: {
     gracePeriod: 'interruption',
+    traits: ['endsWhenConnected'],
     en: ({ hosts }) => ({
       what: `The quorum device stays off on ${hosts} until the nodes have joined.`,
       next: `Repair the network between the nodes. ${END_WAIT.en(hosts)}`,
@@ -77,6 +80,7 @@ export const WAITS = {
   },
   may_be_outdated: {
     gracePeriod: 'planned',
+    traits: ['addsSentence'],
     en: ({ hosts }) => ({
       what: `The wait for the other nodes has ended without them, so the data on ${hosts} may be outdated.`,
       next: 'Check that the guests and their settings are up to date.',

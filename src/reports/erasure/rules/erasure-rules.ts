@@ -59,6 +59,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'alerts', action: 'delete', where: OWN },
   { table: 'alerts', action: 'keep', because: IN_FINDINGS },
   { table: 'incidents', action: 'delete', where: OWN },
+  { table: 'sightings', action: 'delete', where: OWN },
   { table: 'alert_rules', action: 'delete', where: OWN },
   {
     table: 'pending_alerts',

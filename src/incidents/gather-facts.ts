@@ -1,0 +1,113 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { AlertRulesStore } from '../alerts/alert-rules.store.ts';
+import { rulesInForce } from '../alerts/rules/settings.ts';
+import { Assess } from '../diagnosis/assess.ts';
+import { DiagnosisStore } from '../diagnosis/diagnosis.store.ts';
+import { KEYS } from '../diagnosis/rules/cause.ts';
+import { MaintenanceStore } from '../inventory/maintenance/maintenance.store.ts';
+import { isInFuture } from '../kernel/clock-change.ts';
+import { instant, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { Database } from '../platform/database/database.ts';
+import { GatherEvidence } from './gather-evidence.ts';
+import type { Incident } from './incident.entity.ts';
+import { IncidentsStore } from './incidents.store.ts';
+import { MembersStore } from './members.store.ts';
+import { isSilenceRule, subjectIdOf } from './rules/alert-cause.ts';
+import type { Facts, Watched } from './rules/facts.ts';
+import type { Sighting } from './rules/sighting.ts';
+import { SightingsStore } from './sightings.store.ts';
+
+/** The alerts of a cluster follow a change of its vote within this time, unless thousands change at once. */
+const LATELY_MS = 5 * SECOND_MS;
+/** Of the clusters that wait unchanged for their arbiter or for Umpire, so many are assessed in a round, in turn. */
+const MOST_UNCHANGED = 50;
+
+/** It may have thousands of clusters. */
+const isFleetWide = ({ key, arbiterId }: Pick<Sighting, 'key' | 'arbiterId'>): boolean =>
+  key === KEYS.umpire || key === KEYS.arbiter(arbiterId ?? '');
+
+const onlyWaits = (sightings: readonly Sighting[]): boolean =>
+  sightings.every(
+    (one) => isFleetWide(one) && one.clusterId !== null && one.incidentId !== null && one.endedAt === null,
+  );
+
+/** Reads what a round of incidents decides by. */
+@Injectable()
+export class GatherFacts {
+  private readonly startedAt: Instant;
+  private lastRoundAt: Instant;
+  private turn = 0;
+
+  constructor(
+    private readonly database: Database,
+    private readonly incidents: IncidentsStore,
+    private readonly sightings: SightingsStore,
+    private readonly members: MembersStore,
+    private readonly votes: DiagnosisStore,
+    private readonly settings: AlertRulesStore,
+    private readonly calendar: MaintenanceStore,
+    private readonly evidence: GatherEvidence,
+    private readonly assess: Assess,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {
+    this.startedAt = this.lastRoundAt = clock.now();
+  }
+
+  /** @returns null if all is well */
+  async run(): Promise<Facts<Incident> | null> {
+    const session = this.database.read;
+    const now = this.clock.now();
+    const lastRoundAt = instant(Math.min(this.lastRoundAt, now));
+    this.lastRoundAt = now;
+    const open = await this.incidents.open(session);
+    const stored = await this.sightings.open(session);
+    const bySubject = Map.groupBy(stored, subjectIdOf);
+    const sighted = new Set(stored.map(({ incidentId }) => incidentId));
+    const wideIds = open.filter((one) => isFleetWide(one) && sighted.has(one.id)).map(({ id }) => id);
+    const outside = await this.members.openOutside(session, wideIds);
+    const unwell = await this.votes.unwell(session, instant(lastRoundAt - LATELY_MS));
+    if (open.length + stored.length + outside.length + unwell.length === 0) return null;
+
+    const ids = new Set([...unwell, ...outside.map(subjectIdOf), ...this.inTurn(bySubject)]);
+    const inside = await this.members.openInside(
+      session,
+      wideIds,
+      [...ids].filter((id) => bySubject.has(id)),
+    );
+    const alerts = Map.groupBy([...outside, ...inside], subjectIdOf);
+    const { subjects, assessments } = await this.evidence.run(ids, alerts);
+    const set = await this.settings.all(session);
+    const watched = [...new Set([...ids, ...subjects.keys()])].map((id): Watched => {
+      const [own, sightings, subject] = [alerts.get(id) ?? [], bySubject.get(id) ?? [], subjects.get(id)];
+      const { customerId = null, clusterId = null, arbiterId = null } = subject?.owner ?? own[0] ?? sightings[0] ?? {};
+      const changedAt = instant(Math.min(now, Math.max(lastRoundAt, subject?.voteChangedAt ?? now)));
+      const setRules =
+        set.length === 0 ? [] : rulesInForce(set, customerId).filter(({ source }) => source !== 'default');
+      return { id, customerId, clusterId, arbiterId, changedAt, alerts: own, sightings, setRules };
+    });
+    const isSilenceNew = outside.some(({ rule, incidentId }) => isSilenceRule(rule) && incidentId === null);
+    return {
+      now,
+      uptimeMs: isInFuture(this.startedAt, now) ? Infinity : Math.max(0, now - this.startedAt),
+      open: new Map(open.map((incident) => [incident.key, incident])),
+      subjects,
+      assessments,
+      watched,
+      otherSightings: stored.filter((one) => !ids.has(subjectIdOf(one))),
+      windows: await this.calendar.openAt(session, now),
+      isFallingSilent: isSilenceNew && (await this.assess.isFleetFallingSilent()),
+      newId: randomUUIDv7,
+    };
+  }
+
+  /** The subjects with sightings that are assessed although they may not have changed. */
+  private inTurn(bySubject: ReadonlyMap<string, readonly Sighting[]>): string[] {
+    const { waiting = [], others = [] } = Object.groupBy(bySubject, ([, own]) =>
+      onlyWaits(own) ? 'waiting' : 'others',
+    );
+    this.turn = this.turn + MOST_UNCHANGED < waiting.length ? this.turn + MOST_UNCHANGED : 0;
+    return [...others, ...waiting.slice(this.turn, this.turn + MOST_UNCHANGED)].map(([id]) => id);
+  }
+}

@@ -1,0 +1,88 @@
+import { alertRule } from '../../alerts/rules/rule.ts';
+import { causeIs, KEYS, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
+import { countsFor } from '../../inventory/maintenance/rules/window.ts';
+import type { Facts } from './facts.ts';
+import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf, type Timer } from './grace-period.ts';
+import { isHeld, isShown, lasts, runningTimers, SETTLING_MS, type Owner, type Sighting } from './sighting.ts';
+
+/** What is known now about the cause of an incident. */
+export type CauseStatus = Assessment | 'over' | 'unknown';
+
+const covers = (window: Owner, { customerId, clusterId, arbiterId }: Owner): boolean => {
+  if (window.arbiterId !== null) return window.arbiterId === arbiterId;
+  return window.clusterId === null ? window.customerId === customerId : window.clusterId === clusterId;
+};
+
+export const isAnnounced = ({ since, isReported }: Timer, sighting: Sighting, { windows }: Facts): boolean =>
+  !isReported &&
+  windows.some((window) => covers(window, sighting) && countsFor(window, since)) &&
+  sighting.alerts.every(({ rule }) => alertRule(rule).quietInMaintenance);
+
+/** By then, the hosts that answer have been read. Umpire's own downtime also ends the tunnels, so what it cannot see waits longer. */
+const uptimeFor = ({ kind }: Timer): number => {
+  if (kind === 'none' || kind === 'superseded') return 0;
+  return kind === 'unseen' ? GRACE_PERIOD_MS.unseen : SETTLING_MS;
+};
+
+/** @param isFirst whether nobody has been told yet. The rule of an operator only shortens the wait for the first message */
+export const dueTimers = (sighting: Sighting, isFirst: boolean, facts: Facts): Timer[] => {
+  const { now, uptimeMs } = facts;
+  if (isFirst && sighting.alerts.some(({ isSet }) => isSet)) return runningTimers(sighting);
+  if (isHeld(sighting, now)) return [];
+  const isConfirmed = sighting.alerts.some(({ applies }) => applies);
+  const isOver = (timer: Timer): boolean =>
+    now >= Math.max(endOf(timer), isFirst ? 0 : timer.since + STABLE_MS) &&
+    uptimeMs >= uptimeFor(timer) &&
+    (timer.kind !== 'unconfirmed' || isConfirmed);
+  return runningTimers(sighting).filter(
+    (timer) => (timer.isReported ?? isOver(timer)) && !isAnnounced(timer, sighting, facts),
+  );
+};
+
+/** Each kind of fault, and each jump host, appears once. At a site it has the nodes of all clusters; the arbiter knows its own best. */
+const combined = (first: Assessment, all: readonly Assessment[]): Assessment => {
+  if (all.length === 1) return first;
+  const byCode = Map.groupBy(
+    all.flatMap(({ causes }) => causes),
+    ({ code, detail }) => (code === 'jump_host_failed' ? `${code} ${detail}` : code),
+  );
+  const causes = [...byCode.values()].flatMap((alike) =>
+    alike.slice(0, 1).map((cause) => {
+      if (!first.key.startsWith(KEYS.site(''))) return cause;
+      const culprits = [...new Set(alike.flatMap((one) => one.culprits))];
+      const hosts = [...new Set(alike.flatMap(({ action }) => action?.hosts ?? []))];
+      return { ...cause, culprits, action: cause.action && { ...cause.action, hosts } };
+    }),
+  );
+  return { ...first, causes };
+};
+
+/** A cause lasts while any subject shows it. */
+export const statusOf = (sightings: readonly Sighting[]): CauseStatus => {
+  const shown = sightings.filter(isShown);
+  const first = shown.find(({ clusterId }) => clusterId === null) ?? shown[0];
+  if (!first) return sightings.some(lasts) ? 'unknown' : 'over';
+  return combined(
+    first.assessment,
+    [first, ...shown.filter((one) => one !== first)].map((one) => one.assessment),
+  );
+};
+
+/** Leaves out the causes and hosts that are still in their grace period. @returns null if that leaves none */
+export const narrowedTo = (assessment: Assessment, timers: readonly Timer[]): Assessment | null => {
+  const topics = new Set(timers.map(topicOf));
+  // A node is not back from its shutdown before it is well.
+  const isDue = (event: Pick<Timer, 'kind' | 'host'>): boolean =>
+    topics.has(topicOf(event)) || topics.has(topicOf({ ...event, kind: 'shutdown' }));
+  const causes = assessment.causes.flatMap((cause): Cause[] => {
+    if (causeIs(cause.code, 'addsSentence')) return [cause];
+    const hosts = eventsOf(cause)
+      .filter(isDue)
+      .map(({ host }) => host);
+    if (hosts.length === 0) return [];
+    return [cause.units ? cause : { ...cause, culprits: cause.culprits.filter((name) => hosts.includes(name)) }];
+  });
+  const isAlone = assessment.causes.every(({ code }) => causeIs(code, 'addsSentence'));
+  const hasOwn = isAlone ? timers.length > 0 : causes.some(({ code }) => !causeIs(code, 'addsSentence'));
+  return hasOwn ? { ...assessment, causes } : null;
+};

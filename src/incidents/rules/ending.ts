@@ -1,0 +1,76 @@
+import { causeIs, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { isQuorumRule, subjectIdOf } from './alert-cause.ts';
+import type { Facts } from './facts.ts';
+import { namesHost, STABLE_MS, topicOf, type Timer } from './grace-period.ts';
+import type { IncidentState } from './review.ts';
+import { isAboutQuorum, isHeld, isShown, lasts, SKEW_MS, type Sighting } from './sighting.ts';
+
+/** A round's result, as far as the end of one incident depends on it. */
+export interface Aftermath {
+  /** Its own. */
+  readonly sightings: readonly Sighting[];
+  /** The others that last on the same subjects. */
+  readonly others: readonly Sighting[];
+  /** Those that have taken an alert from it in this round. */
+  readonly successors: readonly Sighting[];
+  /** Whether people know of a sighting after this round. */
+  readonly isReported: (sighting: Sighting) => boolean;
+}
+
+/** `alerts`: as its last alert has ended. */
+export type Ending = 'healthy' | 'merged' | 'alerts';
+
+/** Whether it had begun when a sighting of the incident ended, and at most so long before. */
+const follows = (next: Sighting, { sightings }: Aftermath, earlierMs: number): boolean =>
+  sightings.some(({ endedAt, ...one }) => {
+    const afterMs = next.since - (endedAt ?? next.since);
+    return subjectIdOf(one) === subjectIdOf(next) && afterMs <= SKEW_MS && afterMs >= -earlierMs;
+  });
+
+const isAway = ({ kind, code }: Timer): boolean =>
+  kind !== 'refusal' && (causeIs(code, 'unread') || causeIs(code, 'hostAway'));
+
+/** A message about the quorum names all faults of its cluster, and one about a site all its nodes. None is resolved while it lasts. */
+const stillNamed = ({ key, notified }: IncidentState, aftermath: Aftermath): Sighting[] => {
+  const topics = notified?.topics ?? [];
+  const isNamed = (timer: Timer): boolean =>
+    isAboutQuorum({ key })
+      ? topics.includes(topicOf(timer))
+      : key.startsWith(KEYS.site('')) && isAway(timer) && namesHost(topics, timer);
+  return aftermath.others.filter((other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity));
+};
+
+/** @returns null while it stays open */
+export const endingOf = (incident: IncidentState, aftermath: Aftermath, { now }: Facts): Ending | null => {
+  const { sightings, others, successors, isReported } = aftermath;
+  const { customerId, clearedAt, notified } = incident;
+  if (sightings.length === 0) return clearedAt === now && others.some(isAboutQuorum) ? 'merged' : 'alerts';
+  if (sightings.some((one) => lasts(one) || isHeld(one, now))) return null;
+  const [alerts, isQuorum] = [sightings.flatMap((one) => one.alerts), isAboutQuorum(incident)];
+  const named = stillNamed(incident, aftermath);
+  if (alerts.some(({ rule, isCleared }) => !isCleared || isQuorumRule(rule)) || !named.every(isReported)) return null;
+  const continues = (next: Sighting): boolean =>
+    follows(next, aftermath, isQuorum ? Infinity : STABLE_MS) &&
+    (notified === null || isReported(next) || next.key === KEYS.umpire);
+  // That of an arbiter is over when the arbiter is back, whatever happens to a single cluster.
+  const candidates = isQuorum ? others : successors.filter(() => customerId !== null || clearedAt === now);
+  if (named.length > 0 || candidates.some(continues)) return 'merged';
+  // Cleared alerts take a while to be resolved. People must hear at once that the cluster runs again, and before its next fault.
+  if (alerts.length > 0) return isQuorum || (customerId !== null && successors.length > 0) ? 'healthy' : null;
+  return successors.length > 0 ? 'healthy' : 'alerts';
+};
+
+/** What is still wrong with a subject of an incident whose own cause has ended, unless another incident shows that. */
+export const remainingOf = (
+  incident: IncidentState,
+  { sightings, others }: Aftermath,
+  facts: Facts,
+): Assessment | undefined => {
+  if (incident.customerId === null || incident.clearedAt === null) return undefined;
+  const isWaiting =
+    isAboutQuorum(incident) || sightings.some(({ alerts }) => alerts.some(({ isCleared }) => !isCleared));
+  const fault = others.find(
+    (other) => isShown(other) && !isAboutQuorum(other) && (isWaiting || other.incidentId === null),
+  );
+  return fault && (facts.assessments.get(subjectIdOf(fault)) ?? fault.assessment);
+};

@@ -1,0 +1,96 @@
+import { alertRule } from '../../alerts/rules/rule.ts';
+import { causeIs, KEYS } from '../../diagnosis/rules/cause.ts';
+import { SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { ownKeyOf } from './alert-cause.ts';
+import { isNewFault } from './cause-start.ts';
+import { isAnnounced } from './due-causes.ts';
+import type { Facts, Watched } from './facts.ts';
+import { endOf, STABLE_MS, type Timer } from './grace-period.ts';
+import {
+  isAboutNodes,
+  isAboutQuorum,
+  isHeld,
+  isShown,
+  lasts,
+  runningTimers,
+  SETTLING_MS,
+  type Sighting,
+} from './sighting.ts';
+
+/* Which sightings have an incident of their own, whether or not an alert needs one. */
+
+export const isPartOfRecovery = ({ code }: Timer): boolean =>
+  (['whileReconnecting', 'whileBooting', 'passing'] as const).some((trait) => causeIs(code, trait));
+
+/** What booting and reconnecting hosts show needs its whole grace period. */
+const hasLasted = (timer: Timer, now: Instant): boolean => {
+  if (timer.isReported || causeIs(timer.code, 'doneByHand')) return true;
+  const limit = isPartOfRecovery(timer) ? endOf(timer) : Math.min(endOf(timer), timer.since + SETTLING_MS);
+  return now >= Math.max(limit, timer.since + STABLE_MS);
+};
+
+/** The alert rules decide what is worth an incident. A host that cannot be read needs no alert, because any other fault puts that off. */
+const isWanted = (
+  { kind, code, since, isReported }: Timer,
+  { alerts, setRules, clusterId }: Watched,
+  now: Instant,
+): boolean => {
+  if (code === 'unknown_client') return false;
+  const lasting = alerts.filter((alert) => alert.clearedAt === null && ownKeyOf(alert) === null);
+  if (clusterId === null || (kind !== 'unseen' && kind !== 'refusal')) return isReported ?? lasting.length > 0;
+  const isDefault = !setRules.some(({ name }) => name === 'vote_unknown');
+  const isDue = isDefault && now - since >= alertRule('vote_unknown').afterSeconds * SECOND_MS;
+  return isDue || lasting.some(({ rule }) => rule === 'vote_unknown');
+};
+
+/** The incident of a cluster that has stopped replaces the one about its nodes, and names what else its site shows. */
+export const isPartOf = (quorum: Sighting | undefined, sighting: Sighting, now: Instant): boolean => {
+  const [cause] = sighting.assessment.causes;
+  if (
+    !quorum ||
+    !cause ||
+    sighting === quorum ||
+    !lasts(sighting) ||
+    cause.isAboutArbiter ||
+    sighting.key === KEYS.tunnels
+  )
+    return false;
+  const isNamed = sighting.incidentId === null && quorum.assessment.causes.includes(cause);
+  if (isShown(quorum) && quorum.assessment.meaning !== 'ran_twice') return isAboutNodes(sighting) || isNamed;
+  // The quorum may be lost again while the nodes settle, or may still be lost while they cannot be read.
+  const isOutdated = isShown(sighting) && now - (quorum.timers[0]?.pausedAt ?? now) >= SETTLING_MS;
+  return isAboutNodes(sighting) && sighting.incidentId === null && !causeIs(cause.code, 'doneByHand') && !isOutdated;
+};
+
+/** An incident that is over stays open for a while, in case its fault returns. It has to end before another fault gets its key. */
+export const awaitsKey = (sighting: Sighting, { alerts }: Watched, { open, now }: Facts): boolean => {
+  const incident = open.get(sighting.key);
+  if (!incident?.clearedAt || incident.clusterId === null || isAboutQuorum(incident) || !isShown(sighting))
+    return false;
+  const { id, clearedAt } = incident;
+  const hasLastedThrough = alerts.some(
+    ({ incidentId, lastingSince }) => incidentId === id && (lastingSince ?? Infinity) <= clearedAt,
+  );
+  return !hasLastedThrough && isNewFault(sighting.assessment, incident, now);
+};
+
+export const mayHaveIncident = (
+  sighting: Sighting,
+  quorum: Sighting | undefined,
+  watched: Watched,
+  facts: Facts,
+): boolean => {
+  const isDisabled = lasts(sighting) && watched.alerts.length === 0 && watched.setRules.some(({ enabled }) => !enabled);
+  return !isDisabled && !isPartOf(quorum, sighting, facts.now) && !awaitsKey(sighting, watched, facts);
+};
+
+/** Only its alert opens the incident about a quorum. */
+export const needsIncident = (sighting: Sighting, watched: Watched, facts: Facts): boolean => {
+  const { now } = facts;
+  const counts = (timer: Timer): boolean =>
+    hasLasted(timer, now) && isWanted(timer, watched, now) && !isAnnounced(timer, sighting, facts);
+  return (
+    sighting.incidentId !== null ||
+    (!isAboutQuorum(sighting) && !isHeld(sighting, now) && runningTimers(sighting).some(counts))
+  );
+};

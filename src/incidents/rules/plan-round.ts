@@ -1,0 +1,124 @@
+import { isAboutUmpire } from '../../diagnosis/rules/access.ts';
+import { KEYS } from '../../diagnosis/rules/cause.ts';
+import { instant } from '../../kernel/time.ts';
+import { ownKeyOf, subjectIdOf, type MemberAlert } from './alert-cause.ts';
+import { withCustomerParts } from './customer-parts.ts';
+import { endingOf, remainingOf, type Aftermath, type Ending } from './ending.ts';
+import type { Facts, Watched } from './facts.ts';
+import { followCauses } from './follow-causes.ts';
+import { warnsOfShortBreaks } from './frequent-breaks.ts';
+import { placeAlerts } from './placement.ts';
+import { reviewIncident, type IncidentState, type Review } from './review.ts';
+import { isShown, lasts, type AlertSummary, type Owner, type Sighting } from './sighting.ts';
+
+/** What becomes of one incident. */
+export interface Outcome extends Review<IncidentState> {
+  /** null if it stays open. */
+  readonly ending: Ending | null;
+  /** The keys of the incidents that have taken alerts from it. */
+  readonly successorKeys: readonly string[];
+}
+
+export interface Round {
+  /** Of the watched subjects. Those that are missing have ended. */
+  readonly sightings: readonly Sighting[];
+  /** The alerts that get another incident, with their new sightings. */
+  readonly moves: ReadonlyMap<MemberAlert, Sighting>;
+  readonly outcomes: readonly Outcome[];
+}
+
+const ownerOf = ({ key, customerId, clusterId, arbiterId }: Sighting): Owner => {
+  const nobody = { customerId: null, clusterId: null, arbiterId: null };
+  if (isAboutUmpire(key)) return nobody;
+  if ([KEYS.arbiter, KEYS.arbiterLine].some((of) => key === of(arbiterId ?? ''))) return { ...nobody, arbiterId };
+  if ([KEYS.site, KEYS.siteLine].some((of) => key === of(customerId ?? ''))) return { ...nobody, customerId };
+  return { customerId, clusterId, arbiterId };
+};
+
+/** While the vote is unknown, its other alerts stay open without saying anything about the present. */
+const summaryOf = (alert: MemberAlert, { id, setRules }: Watched, { subjects }: Facts): AlertSummary => {
+  const { rule, severity, clearedAt, lastingSince } = alert;
+  const isSet = setRules.some(({ name }) => name === rule);
+  const isOutdated =
+    subjects.get(id)?.isUnknown === true && rule !== 'vote_unknown' && ownKeyOf(alert) === null && !isSet;
+  return { rule, severity, isSet, isCleared: clearedAt !== null, applies: lastingSince !== null && !isOutdated };
+};
+
+const newIncident = (id: string, sightings: readonly [Sighting, ...Sighting[]], { now }: Facts): IncidentState => ({
+  id,
+  key: sightings[0].key,
+  ...ownerOf(sightings[0]),
+  severity: sightings[0].alerts[0]?.severity ?? 'error',
+  assessment: sightings[0].assessment,
+  since: instant(sightings.reduce((first: number, { since }) => Math.min(first, since), now)),
+  changedAt: now,
+  clearedAt: null,
+  notified: null,
+  notifiedCustomerIds: [],
+  updateSentAt: null,
+  mutedUntil: null,
+});
+
+const sightingsAfter = (facts: Facts): Pick<Round, 'sightings' | 'moves'> => {
+  const ids = new Map([...facts.open].map(([key, { id }]) => [key, id]));
+  const idOf = (key: string): string => ids.get(key) ?? ids.set(key, facts.newId()).get(key) ?? '';
+  const moves = new Map<MemberAlert, Sighting>();
+  const sightings = facts.watched.flatMap((watched) => {
+    const followed = followCauses(watched, facts);
+    const { homes, withIncident } = placeAlerts(followed, watched, facts);
+    return followed.flatMap((before) => {
+      const own = watched.alerts.filter((alert) => homes.get(alert) === before);
+      const incidentId = withIncident.has(before) ? idOf(before.key) : null;
+      const after = { ...before, incidentId, alerts: own.map((alert) => summaryOf(alert, watched, facts)) };
+      for (const alert of own) if (alert.incidentId !== incidentId) moves.set(alert, after);
+      return lasts(after) || incidentId !== null ? after : [];
+    });
+  });
+  return { sightings, moves };
+};
+
+/** Customers hear only of what lasts. */
+const isOnlyAboutBreaks = (id: string, moves: Round['moves']): boolean => {
+  const joining = [...moves].filter(([, { incidentId }]) => incidentId === id);
+  return joining.length > 0 && joining.every(([alert]) => warnsOfShortBreaks(alert));
+};
+
+/** Decides which causes last, which incident each of them and each alert has, and which messages are due. */
+export const planRound = (facts: Facts): Round => {
+  const { sightings, moves } = sightingsAfter(facts);
+  const byIncident = Map.groupBy([...sightings, ...facts.otherSightings], ({ incidentId }) => incidentId);
+  const opened = [...byIncident].flatMap(([id, [first, ...others]]) =>
+    id !== null && first && !facts.open.has(first.key) ? newIncident(id, [first, ...others], facts) : [],
+  );
+  const reviews = [...facts.open.values(), ...opened].map((before): Review<IncidentState> => {
+    const own = byIncident.get(before.id) ?? [];
+    const { incident, ...review } = reviewIncident(before, own, facts);
+    const isQuiet = review.notice === 'open' && incident.notified && isOnlyAboutBreaks(before.id, moves);
+    const notified = isQuiet ? { ...incident.notified, isForProviderOnly: true as const } : incident.notified;
+    return { ...review, incident: withCustomerParts({ ...incident, notified }, own, facts) };
+  });
+
+  const reportedIds = new Set<string | null>(reviews.flatMap(({ incident }) => (incident.notified ? incident.id : [])));
+  const lasting = Map.groupBy(sightings.filter(lasts), subjectIdOf);
+  const leaving = Map.groupBy(moves, ([{ incidentId }]) => incidentId);
+  const outcomes = reviews.map(({ incident, ...review }): Outcome => {
+    const own = byIncident.get(incident.id) ?? [];
+    const subjectIds = own.some(lasts) ? [] : new Set([incident.clusterId ?? '', ...own.map(subjectIdOf)]);
+    const aftermath: Aftermath = {
+      sightings: own,
+      others: [...subjectIds].flatMap((id) => lasting.get(id) ?? []),
+      successors: (leaving.get(incident.id) ?? []).map(([, next]) => next),
+      isReported: ({ incidentId }) => reportedIds.has(incidentId),
+    };
+    const isUnseen = incident.customerId !== null && own.some(lasts) && !own.some(isShown) ? true : undefined;
+    const assessment = { ...incident.assessment, remaining: remainingOf(incident, aftermath, facts), isUnseen };
+    const successorKeys = aftermath.successors.map(({ key }) => key);
+    return {
+      ...review,
+      incident: { ...incident, assessment },
+      ending: endingOf(incident, aftermath, facts),
+      successorKeys,
+    };
+  });
+  return { sightings, moves, outcomes };
+};

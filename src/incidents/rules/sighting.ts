@@ -1,0 +1,62 @@
+import type { AlertRuleName, AlertSeverity } from '../../alerts/rules/rule.ts';
+import { KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import type { Timer } from './grace-period.ts';
+
+/** The cluster or the arbiter that something is about. All are null for Umpire itself. */
+export interface Owner {
+  readonly customerId: string | null;
+  readonly clusterId: string | null;
+  readonly arbiterId: string | null;
+}
+
+/** What an incident needs to know of an open alert. */
+export interface AlertSummary {
+  readonly rule: AlertRuleName;
+  readonly severity: AlertSeverity;
+  readonly isCleared: boolean;
+  /** Its problem is known to be there now. */
+  readonly applies: boolean;
+  /** An operator has set its rule. */
+  readonly isSet: boolean;
+}
+
+/** That one cluster or arbiter shows the causes with one key. It has its own clocks, whatever else is wrong and wherever the alerts are. */
+export interface Sighting extends Owner {
+  readonly id: string;
+  readonly key: string;
+  /** null until it has lasted, or an alert needs it. */
+  readonly incidentId: string | null;
+  /** The last one that showed it. */
+  readonly assessment: Assessment;
+  /** None once it has ended. */
+  readonly timers: readonly Timer[];
+  /** The open alerts of its subject that are in its incident. */
+  readonly alerts: readonly AlertSummary[];
+  readonly since: Instant;
+  /** It is then kept until its incident ends. */
+  readonly endedAt: Instant | null;
+  /** Its subject is settling. Until then it sends no message: no first one while it lasts, and no last one after its end. */
+  readonly heldUntil: Instant | null;
+  readonly version: number;
+}
+
+/** After a power cut or a lost quorum, the hosts come back one after another, and each seems to have a fault of its own meanwhile. */
+export const SETTLING_MS = MINUTE_MS;
+
+/** The readings of a cluster's hosts arrive this far apart. */
+export const SKEW_MS = 10 * SECOND_MS;
+
+/** It is shown, or hidden by another fault. */
+export const lasts = ({ endedAt }: Sighting): boolean => endedAt === null;
+
+export const runningTimers = ({ timers }: Pick<Sighting, 'timers'>): Timer[] =>
+  timers.filter(({ pausedAt }) => !pausedAt);
+
+export const isShown = ({ timers }: Sighting): boolean => timers.some(({ pausedAt }) => !pausedAt);
+
+export const isHeld = ({ heldUntil }: Sighting, now: Instant): boolean => heldUntil !== null && now < heldUntil;
+
+export const isAboutQuorum = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.quorum(''));
+
+export const isAboutNodes = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.cluster(''));
