@@ -34,7 +34,7 @@ describe('the source tree', () => {
     const texts = globSync('web/**/*.{ts,tsx}', { cwd: ROOT }).map((path) => readFileSync(join(ROOT, path), 'utf8'));
     const imported = texts.flatMap((text) => text.match(/(?<=from '[./]+)src\/[^']+/g) ?? []);
     expect(imported).not.toEqual([]);
-    expect(imported.filter((path) => !path.startsWith('src/reports/rules/words/'))).toEqual([]);
+    expect(imported.filter((path) => !/^src\/(reports|diagnosis)\/rules\/words\//.test(path))).toEqual([]);
   });
 
   it('has no stale exemptions, and none without a reason', () => {

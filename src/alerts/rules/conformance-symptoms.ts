@@ -1,5 +1,6 @@
 import { isUnreached } from '../../conformance/rules/check.ts';
 import { isNoLongerCheckable, type KeptCheck } from '../../conformance/rules/judge.ts';
+import { CORRECT_FIRST } from '../../conformance/rules/pending-file.ts';
 import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
@@ -34,13 +35,17 @@ const MAX_FINDINGS = 20;
 const counted = (checks: readonly KeptCheck[], what: string): readonly string[] =>
   checks.length === 0 ? [] : [`${checks.length} ${checks.length === 1 ? 'check' : 'checks'} ${what}`];
 
+/** What keeps the usual cure from working. */
+const obstacleTo = ({ result, mend }: KeptCheck): Finding['params'] =>
+  result === 'unknown' ? { obstacle: 'unjudged' } : mend === CORRECT_FIRST ? { obstacle: 'file' } : {};
+
 /** A check is stored with its title and its fix, and an older version may have stored it. So its finding is made from those. */
-const findingOf = ({ code, subject }: KeptCheck, severity: Finding['severity'], message: string): Finding => ({
-  code,
+const findingOf = (check: KeptCheck, severity: Finding['severity'], message: string): Finding => ({
+  code: check.code,
   severity,
-  subject,
+  subject: check.subject,
   message,
-  params: {},
+  params: obstacleTo(check),
 });
 
 const failedFinding = (check: KeptCheck): Finding =>
@@ -69,7 +74,10 @@ export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedCon
     ({ code, isDue }) =>
       !isDue && code !== WITHOUT_ALERT && Object.values(OWN_RULES).every((own) => !own.checks.includes(code)),
   );
-  const failed = checks.filter(({ result }) => result === 'failed');
+  // The incident gives the cure of the first, which must fit the command that it offers.
+  const failed = checks
+    .filter(({ result }) => result === 'failed')
+    .toSorted((a, b) => Number(!a.action) - Number(!b.action));
   const hidden = checks.filter((check) => isNoLongerCheckable(check) && !isUnreached(check));
   const unclear = checks.filter((check) => isNoLongerCheckable(check) || hadFailed(check));
   const began = [...failed.map(({ known, since }) => known?.since ?? since), ...hidden.map(({ since }) => since)];

@@ -2,7 +2,7 @@ import { restoredConfig } from '../../corosync/conf/reverted.ts';
 import type { CheckedNow } from './check.ts';
 import type { NodeProbe } from './node-probe.ts';
 
-const CORRECT_FIRST =
+export const CORRECT_FIRST =
   'corosync.conf differs between the nodes, or from what corosync runs, so no job can change this cluster. First give all nodes the same file, with the device in it, and reload it with corosync-cfgtool -R.';
 
 const blocksJobs = (probes: readonly NodeProbe[]): boolean => {

@@ -4,6 +4,7 @@ import { arbiterCauses, ofArbiter, unknownClientAt } from '../../diagnosis/rules
 import { KEYS, type Assessment, type Cause, type CauseCode } from '../../diagnosis/rules/cause.ts';
 import { causeOfFrozenJob, pathOf, retry } from '../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../diagnosis/rules/connection-causes.ts';
+import { checksIn } from '../../diagnosis/rules/failed-checks.ts';
 import { sidesIn } from '../../diagnosis/rules/node-causes.ts';
 import { forbiddenWindows, signForJob } from '../../diagnosis/rules/restricted.ts';
 import { jobRequest, onHosts, umpireCommand, type Action } from '../../kernel/action.ts';
@@ -108,6 +109,7 @@ const actionFor = (alert: MemberAlert, { id, name, customer }: Subject): Action 
   if (rule === 'job_frozen') return signForJob(findings[0], customer?.name ?? null) ?? retry(path, subjectId);
   if (GUEST_RULES.includes(rule)) return umpireCommand(['guests', path]);
   if (rule === 'sbd_resets_nodes') return adjustSbd(path, id);
+  if (rule === 'not_conformant') return details?.fix ?? umpireCommand(['conformance', path]);
   if (rule !== 'certificate_expired' && rule !== 'certificate_ends_soon') return details?.fix ?? null;
   // Only the findings know which qnetd of an arbiter it is.
   return customer ? rotate({ id, name, customer }) : umpireCommand(['certificates', name]);
@@ -160,9 +162,10 @@ const causeOf = (alert: MemberAlert, subject: Subject, key: string): Cause => {
   const forbidden = alert.rule === 'job_frozen' && forbiddenWindows(alert.findings[0], subject.nodes);
   if (forbidden) return { ...forbidden, key, subject: subject.name, isAboutArbiter: subject.customer === null };
   const action = actionFor(alert, subject);
+  const checks = code === 'not_conformant' && { detail: checksIn(alert.findings) };
   if (subject.customer === null) {
     if (code === 'unknown_client') return unknownClientAt(subject);
-    return ofArbiter(subject, code === 'bad_line' ? 'arbiter_line_bad' : code, { key, action });
+    return ofArbiter(subject, code === 'bad_line' ? 'arbiter_line_bad' : code, { key, action, ...checks });
   }
   const named = subject.nodes.filter((node) =>
     alert.findings.some((finding) => finding.subject === subjectOf(node, subject.nodes)),
@@ -177,6 +180,7 @@ const causeOf = (alert: MemberAlert, subject: Subject, key: string): Cause => {
     subject: subject.name,
     isAboutArbiter: false,
     action,
+    ...checks,
     ...(split && sidesIn(split)),
     ...(ha && haRemedyIn(ha)),
     ...(GUEST_RULES.includes(alert.rule) && guestsIn(alert.findings)),

@@ -39,6 +39,21 @@ onEachDatabase('the advice about a failed check', (start) => {
     );
   });
 
+  it('names the failed check and its cure, in each language', () => {
+    const { diagnosis } = alerts.incidentNotices.find(({ data }) => data['rule'] === 'not_conformant')?.data ?? {};
+    const saying = (what: string, next: string) => ({
+      what: expect.stringContaining(what) as string,
+      next: expect.stringContaining(next) as string,
+    });
+    expect(diagnosis).toMatchObject({
+      ...saying('as it must be. Failed check: “The device would start after a reboot”.', 'Reconcile the cluster'),
+      translations: {
+        de: saying('Fehlgeschlagene Prüfung: „Das Device', 'Gleichen Sie den Cluster ab'),
+        fr: saying('Contrôle en échec', 'Réconciliez le cluster'),
+      },
+    });
+  });
+
   it('names the cluster in the notices of the alert and of the incident, also for the customer', () => {
     const notices = [...alerts.notices, ...alerts.incidentNotices].filter(
       ({ data }) => data['rule'] === 'not_conformant',

@@ -1,4 +1,4 @@
-import { FR_CHECKS } from '../../../src/reports/rules/words/fr-checks.ts';
+import { FR_CHECKS } from '../../../src/diagnosis/rules/words/fr-checks.ts';
 import { FR_GUESTS } from '../../../src/reports/rules/words/fr-guests.ts';
 import { FR_VOCABULARY } from '../../../src/reports/rules/words/fr-vocabulary.ts';
 import remediesByCode from './fr-remedies.json' with { type: 'json' };

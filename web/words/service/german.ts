@@ -1,4 +1,4 @@
-import { DE_CHECKS } from '../../../src/reports/rules/words/de-checks.ts';
+import { DE_CHECKS } from '../../../src/diagnosis/rules/words/de-checks.ts';
 import { DE_GUESTS } from '../../../src/reports/rules/words/de-guests.ts';
 import { DE_VOCABULARY } from '../../../src/reports/rules/words/de-vocabulary.ts';
 import remediesByCode from './de-remedies.json' with { type: 'json' };

@@ -1,3 +1,4 @@
+import { withChecks } from '../failed-checks.ts';
 import type { Causes } from './declaration.ts';
 
 export const SAFEGUARDS = {
@@ -94,18 +95,9 @@ export const SAFEGUARDS = {
   },
   not_conformant: {
     gracePeriod: 'unconfirmed',
-    en: ({ subject }) => ({
-      what: `${subject} is no longer configured as it must be.`,
-      next: 'Fix the failed checks, one after another. Each finding says how.',
-    }),
-    de: ({ subject }) => ({
-      what: `${subject} ist nicht mehr so konfiguriert wie nötig.`,
-      next: 'Beheben Sie die fehlgeschlagenen Prüfungen nacheinander. Jeder Befund sagt, wie.',
-    }),
-    fr: ({ subject }) => ({
-      what: `${subject} n’est plus configuré comme il le faut.`,
-      next: 'Corrigez les contrôles en échec, l’un après l’autre. Chaque constat indique comment.',
-    }),
+    en: (values) => withChecks(`${values.subject} is no longer configured as it must be.`, values, 'en'),
+    de: (values) => withChecks(`${values.subject} ist nicht mehr so konfiguriert wie nötig.`, values, 'de'),
+    fr: (values) => withChecks(`${values.subject} n’est plus configuré comme il le faut.`, values, 'fr'),
   },
   versions_differ: {
     gracePeriod: 'patching',

@@ -4,7 +4,7 @@ import type { ConformanceState, KeptCheck } from '../../../conformance/rules/jud
 import { isWithin, type Instant, type Period } from '../../../kernel/time.ts';
 import type { Body, Figure, ReportFrame, Table } from '../document.ts';
 import { customerField, figuresOf, sortedByName, tableOf } from '../tables.ts';
-import { CHECK_NAMES } from '../words/checks.ts';
+import { CHECK_NAMES } from '../../../diagnosis/rules/words/checks.ts';
 import type { Words as CommonWords } from '../words/words.ts';
 
 export interface CheckInReport extends Pick<KeptCheck, 'code' | 'since' | 'mend'> {

@@ -8,7 +8,7 @@ import { RESTRICTION_CHECKS } from '../../../../src/conformance/rules/restrictio
 import { HOUR_MS } from '../../../../src/kernel/time.ts';
 import { AUDIT_KINDS } from '../../../../src/audit/rules/event.ts';
 import { FRAMEWORKS, REPORT_KINDS, REPORT_LANGUAGES } from '../../../../src/reports/rules/report-kind.ts';
-import { CHECK_NAMES } from '../../../../src/reports/rules/words/checks.ts';
+import { CHECK_NAMES } from '../../../../src/diagnosis/rules/words/checks.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import { JOB_KINDS } from '../../../../src/changes/engine/records/job-requests.schema.ts';
 import type { ReportDocument } from '../../../../src/reports/rules/document.ts';

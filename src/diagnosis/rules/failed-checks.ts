@@ -1,0 +1,73 @@
+import type { Finding } from '../../kernel/finding.ts';
+import type { CheckCode } from '../../kernel/findings/conformance.ts';
+import type { Language } from '../../kernel/language.ts';
+import type { Values } from './causes/declaration.ts';
+import { CHECK_NAMES } from './words/checks.ts';
+import { CURES, OTHER_CURES } from './words/cures.ts';
+
+/** They are part of a headline. The findings have the rest. */
+const MOST_NAMED = 3;
+
+interface Phrases {
+  readonly failed: (count: number) => string;
+  readonly unjudged: string;
+  readonly quoted: (title: string) => string;
+  readonly more: (count: number) => string;
+}
+
+const PHRASES: Readonly<Record<Language, Phrases>> = {
+  en: {
+    failed: (count) => (count > 1 ? 'Failed checks:' : 'Failed check:'),
+    unjudged: 'Can no longer be checked:',
+    quoted: (title) => `“${title}”`,
+    more: (count) => `${count} more`,
+  },
+  de: {
+    failed: (count) => (count > 1 ? 'Fehlgeschlagene Prüfungen:' : 'Fehlgeschlagene Prüfung:'),
+    unjudged: 'Nicht mehr prüfbar:',
+    quoted: (title) => `„${title}“`,
+    more: (count) => (count > 1 ? `${count} weitere` : 'eine weitere'),
+  },
+  fr: {
+    failed: (count) => (count > 1 ? 'Contrôles en échec :' : 'Contrôle en échec :'),
+    unjudged: 'Ne peut plus être contrôlé :',
+    quoted: (title) => `« ${title} »`,
+    more: (count) => (count > 1 ? `${count} autres` : 'un autre'),
+  },
+};
+
+/** The `detail` of the cause: each check once, as `code` or `code:obstacle`. It is stored, and put into words for each reader. */
+export const checksIn = (findings: readonly Finding[]): string => {
+  const checks = findings.map(({ code, params: { obstacle } }) => (obstacle ? `${code}:${String(obstacle)}` : code));
+  return [...new Set(checks)].join(' ');
+};
+
+const isCheck = (code: string): code is CheckCode => Object.hasOwn(CURES, code);
+
+const listed = (label: string, codes: readonly CheckCode[], language: Language): string[] => {
+  const { quoted, more } = PHRASES[language];
+  const titles = codes.slice(0, MOST_NAMED).map((code) => quoted(CHECK_NAMES[language][code] ?? code));
+  const rest = codes.length > MOST_NAMED ? [more(codes.length - MOST_NAMED)] : [];
+  return codes.length === 0 ? [] : [`${label} ${new Intl.ListFormat(language).format([...titles, ...rest])}.`];
+};
+
+/**
+ * Names the checks after the opening sentence, and gives the cure of the first. The detail is empty in incidents of earlier versions,
+ * and for customers if it is about an arbiter.
+ */
+export const withChecks = (opening: string, { detail }: Values, language: Language): { what: string; next: string } => {
+  const checks = detail.split(' ').flatMap((word) => {
+    const [code = '', obstacle] = word.split(':');
+    return isCheck(code) ? [{ code, obstacle }] : [];
+  });
+  const failed = [...new Set(checks.flatMap(({ code, obstacle }) => (obstacle === 'unjudged' ? [] : code)))];
+  const unjudged = checks.map(({ code }) => code).filter((code) => !failed.includes(code));
+  const phrases = PHRASES[language];
+  const lists = [
+    ...listed(phrases.failed(failed.length), failed, language),
+    ...listed(phrases.unjudged, unjudged, language),
+  ];
+  const usual = failed[0] ? CURES[failed[0]] : OTHER_CURES[unjudged.length > 0 ? 'unjudged' : 'unnamed'];
+  const cure = checks.some(({ obstacle }) => obstacle === 'file') ? OTHER_CURES.file : usual;
+  return { what: [opening, ...lists].join(' '), next: cure[language] };
+};
