@@ -15,7 +15,7 @@ const SHOWN = ['installed', 'revoked'] satisfies CertificateState[];
 /** The columns that decide who accepts a certificate. */
 export type ShownCertificate = Pick<
   Certificate,
-  'id' | 'caId' | 'clusterId' | 'nodeId' | 'state' | 'notAfter' | 'revokedAt' | 'createdAt'
+  'id' | 'caId' | 'clusterId' | 'nodeId' | 'state' | 'notAfter' | 'revokedAt' | 'revocationReason' | 'createdAt'
 >;
 
 const oldestFirst = (session: Session, where: FindOptionsWhere<Certificate>): Promise<Certificate[]> =>
@@ -85,6 +85,7 @@ export class CertificatesStore {
         state: true,
         notAfter: true,
         revokedAt: true,
+        revocationReason: true,
         createdAt: true,
       },
       where: { clusterId: In([...clusterIds]), purpose: 'client', state: In(SHOWN), ...ownedBy(scope) },

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
-import { refusalOf, type RefusedClient } from './rules/refusal.ts';
+import { isBeingReplaced, refusalOf, type RefusedClient } from './rules/refusal.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Session } from '../platform/database/database.ts';
@@ -31,7 +31,8 @@ export class RefusedClients {
         const { notAfter, state, createdAt, caId } = certificate;
         const revokedAt = state === 'revoked' ? (certificate.revokedAt ?? createdAt) : null;
         const refusal = refusalOf({ notAfter, revokedAt, untrustedSince: untrusted.get(caId) }, now);
-        return refusal ? [{ ...refusal, cluster, hostId, nodeId, address }] : [];
+        const replaced = isBeingReplaced(revokedAt, certificate.revocationReason, now) && { isBeingReplaced: true };
+        return refusal ? [{ ...refusal, cluster, hostId, nodeId, address, ...replaced }] : [];
       }),
     );
   }

@@ -67,7 +67,7 @@ export const certificateSymptoms = (
   const soon = (one: Validity): Instant => soonFrom(one, renewal?.windowMs ?? undefined);
   const ended = installed.filter((one) => lifeStage(one, now) === 'expired');
   const ending = installed.filter((one) => !ended.includes(one) && now >= soon(one));
-  const connected = refused.filter((node) => node.connected === true);
+  const connected = refused.filter((node) => node.connected === true && !node.isBeingReplaced);
   const findings = [...ended.map((one) => expired(one, hasVote)), ...connected.map(refusal)];
   const moments = [...ends(ended), ...connected.flatMap(({ since }) => since ?? [])];
   const earliestEnd = earliestOf(ends(installed));

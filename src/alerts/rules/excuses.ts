@@ -32,6 +32,12 @@ const isOutdated = ({ findings, judgedAt }: Vote, now: Instant): boolean => {
 export const isExcused = (vote: Vote, isJobRunning: boolean, now: Instant): boolean =>
   withCodes(vote.findings, NOT_BY_JOBS).length === 0 && (isJobRunning || isOutdated(vote, now));
 
+/** The one subject of all faults, apart from the verdict that follows from them. */
+export const onlyCulpritOf = ({ findings }: Vote): string | undefined => {
+  const faults = findings.filter(({ code, severity }) => severity !== 'info' && code !== 'one_failure_from_loss');
+  return faults.every(({ subject }) => subject === faults[0]?.subject) ? faults[0]?.subject : undefined;
+};
+
 /** An unclear verdict neither opens an alert nor resolves one. */
 export const excused = (symptom: Symptom): Symptom =>
   symptom.verdict === 'bad' && ruleIs(symptom.rule, 'excusable') ? { ...symptom, verdict: 'unclear' } : symptom;

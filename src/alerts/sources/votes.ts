@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
-import { excused, isExcused } from '../rules/excuses.ts';
+import { RefusedClients } from '../../certificates/refused-clients.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { subjectsOf } from '../../inventory/clusters/rules/node-subject.ts';
+import { excused, isExcused, onlyCulpritOf } from '../rules/excuses.ts';
 import { forcedVoteSymptom } from '../rules/forced-vote-symptoms.ts';
 import { HA_RULES, haSymptoms } from '../rules/ha-symptoms.ts';
 import { lineSymptom } from '../rules/line-symptoms.ts';
@@ -36,6 +38,7 @@ export class VotesSource implements AlertSource {
   constructor(
     private readonly watched: WatchedStore,
     private readonly clusters: ClustersStore,
+    private readonly refused: RefusedClients,
   ) {
     this.schedule = watched.scheduleOf('vote_states', 'cluster_id');
   }
@@ -65,8 +68,15 @@ export class VotesSource implements AlertSource {
         outputSymptom({ ...row, clusterName }),
       ],
     };
-    if (row.state !== 'at-risk' || !isExcused(row, await this.watched.isJobRunningOn(session, cluster), now))
-      return status;
+    if (row.state !== 'at-risk' || !isExcused(row, await this.isWorkedOn(session, cluster, row), now)) return status;
     return { ...status, symptoms: status.symptoms.map(excused), recheckAt: plus(now, RECHECK_MS) };
+  }
+
+  /** No job runs between a revocation that has cut a node off and the rotation that brings it back. */
+  private async isWorkedOn(session: Session, cluster: ClusterWithNodes, vote: VoteStateRow): Promise<boolean> {
+    if (await this.watched.isJobRunningOn(session, cluster)) return true;
+    const culprit = onlyCulpritOf(vote);
+    const refused = culprit === undefined ? [] : await this.refused.of(session, [cluster]);
+    return refused.some((node) => node.isBeingReplaced && subjectsOf(cluster.nodes).get(node.hostId) === culprit);
   }
 }

@@ -1,4 +1,5 @@
-import { plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { hasElapsed } from '../../kernel/clock-change.ts';
+import { MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 
 /** The properties of a node's certificate for which qnetd may refuse it. */
 export interface ShownToQnetd {
@@ -26,6 +27,8 @@ export interface RefusedClient extends Refusal {
   readonly hostId: string;
   readonly nodeId: number | null;
   readonly address: string;
+  /** See `isBeingReplaced`. */
+  readonly isBeingReplaced?: boolean;
 }
 
 /** @returns null if qnetd accepts the certificate */
@@ -35,3 +38,10 @@ export const refusalOf = ({ notAfter, revokedAt, untrustedSince }: ShownToQnetd,
   if (notAfter !== null && now >= plus(notAfter, SECOND_MS)) return { cause: 'ended', since: notAfter };
   return untrustedSince === undefined ? null : { cause: 'ca_not_trusted', since: untrustedSince };
 };
+
+/** Long enough for the rest of the revocation and the rotation that follows it, which take about a minute each. */
+const REPLACED_WITHIN_MS = 5 * MINUTE_MS;
+
+/** Whether it was revoked as superseded so recently that Umpire is still expected to replace it by itself. */
+export const isBeingReplaced = (revokedAt: Instant | null, reason: string | null, now: Instant): boolean =>
+  reason === 'superseded' && revokedAt !== null && !hasElapsed(revokedAt, REPLACED_WITHIN_MS, now);
