@@ -78,6 +78,7 @@ import { TunnelAddresses1764000098500 } from './1764000098500-tunnel-addresses.t
 import { ReusableInvitations1764000099500 } from './1764000099500-reusable-invitations.ts';
 import { SuspendedAccess1764000100500 } from './1764000100500-suspended-access.ts';
 import { Sightings1764000101500 } from './1764000101500-sightings.ts';
+import { HaWindows1764000102500 } from './1764000102500-ha-windows.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -161,4 +162,5 @@ export const MIGRATIONS = [
   ReusableInvitations1764000099500,
   SuspendedAccess1764000100500,
   Sightings1764000101500,
+  HaWindows1764000102500,
 ];

@@ -80,7 +80,8 @@ export class RotationSchedules {
     const windows = await this.windows.over(session, subject, { from: now, to: plus(now, AHEAD_MS) });
     return {
       schedules: schedules.flatMap(openHours),
-      windows: windows.filter(({ arbiterId }) => (arbiterId === null) === isCluster),
+      // HA's maintenance mode is nobody's consent to a renewal, and no job runs during it.
+      windows: windows.filter(({ arbiterId, haNode }) => (arbiterId === null) === isCluster && haNode === null),
     };
   }
 

@@ -4,6 +4,7 @@ import { CustomersModule } from '../customers/customers.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
 import { RestrictionsModule } from '../inventory/permits/restrictions.module.ts';
 import { PortFirewalls } from './evaluate/port-firewalls.ts';
 import { TraceFirewall } from './read/trace-firewall.ts';
@@ -13,6 +14,7 @@ import { FreshnessStore } from './store/freshness.store.ts';
 import { EvaluateInstances } from './evaluate/evaluate-instances.ts';
 import { EvaluateVotes } from './evaluate/evaluate-votes.ts';
 import { EvaluatedClusters } from './evaluate/evaluated-clusters.ts';
+import { FollowHaMaintenance } from './evaluate/follow-ha-maintenance.ts';
 import { ProcessReadings } from './evaluate/process-readings.ts';
 import { StoreStates } from './evaluate/store-states.ts';
 import { LinesStore } from './store/lines.store.ts';
@@ -50,7 +52,15 @@ import { WatchersStore } from './store/watchers/watchers.store.ts';
 import { Watchers } from './store/watchers/watchers.ts';
 
 @Module({
-  imports: [AccessModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule, RestrictionsModule],
+  imports: [
+    AccessModule,
+    CustomersModule,
+    HostsModule,
+    ArbitersModule,
+    ClustersModule,
+    MaintenanceModule,
+    RestrictionsModule,
+  ],
   controllers: [VotesController, ClusterEventsController, ReportsController],
   providers: [
     StoppedUnits,
@@ -69,6 +79,7 @@ import { Watchers } from './store/watchers/watchers.ts';
     EvaluateVotes,
     EvaluateInstances,
     StoreStates,
+    FollowHaMaintenance,
     RecordHistory,
     RecentHistoryStore,
     ReportPace,

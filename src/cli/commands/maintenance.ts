@@ -95,7 +95,9 @@ const windowCalled = async (session: Session, text: string): Promise<Maintenance
   if (named) return named;
   const hit = await findSubject(session, text);
   const own = all.filter(({ clusterId, arbiterId, customerId }) => (clusterId ?? arbiterId ?? customerId) === hit.id);
-  const [window, another] = own;
+  // A window that Umpire has opened for HA's maintenance mode ends by itself.
+  const planned = own.filter(({ haNode }) => !haNode);
+  const [window, another] = planned.length > 0 ? planned : own;
   if (!window) throw new Stop(EXIT.no, 'no_maintenance', `No maintenance is announced for ${fullName(hit)} itself.`);
   if (!another) return window;
   const lines = own.map((one) => `  ${one.id}  ${periodOf(one)}  ${oneLine(one.reason)}`);

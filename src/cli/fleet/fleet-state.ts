@@ -35,7 +35,7 @@ export const readFleetState = async (umpire: Umpire): Promise<FleetState> => {
       throw thrown;
     }),
   ]);
-  const current = windows.filter(({ to }) => Date.parse(to) > Date.now());
+  const current = windows.filter(({ to, haNode }) => Date.parse(to) > Date.now() && !haNode);
   return {
     records,
     clusters,

@@ -30,3 +30,9 @@ export const haPauseIn = (sections: Sections): HaPause | null => {
   const isDisarmed = lines.has('disarmed');
   return isDisarmed || frozenGuests.length > 0 ? { isDisarmed, frozenGuests } : null;
 };
+
+/** The nodes for which somebody has run `ha-manager crm-command node-maintenance enable`, from the same section. */
+export const haMaintenanceIn = (sections: Sections): string[] =>
+  (answer(sections, 'haPause') ?? '')
+    .split('\n')
+    .flatMap((line) => /^maintenance ([\w.-]{1,64})$/.exec(line)?.[1] ?? []);

@@ -1,4 +1,4 @@
-import { count, id, instant, text } from '../../platform/database/columns.ts';
+import { count, id, instant, text, word } from '../../platform/database/columns.ts';
 import { table, type Row } from '../../platform/database/table.ts';
 
 /** A maintenance window for exactly one of: a cluster, all clusters of a customer, all clusters of an arbiter. */
@@ -14,5 +14,9 @@ export const MaintenanceWindowRow = table('maintenance_windows', {
   reason: text(),
   version: count(),
   createdAt: instant(),
-});
+  /** The name of the node for whose maintenance mode in HA Umpire has opened it. */
+  haNode: word().nullable(),
+  /** Only on that node's newest window, while the mode lasts. `dismissed`: a person has ended the window, so no other follows. */
+  haRequest: word<'followed' | 'dismissed'>().nullable(),
+}).index(['haRequest'], { name: 'windows_requested', where: 'ha_request IS NOT NULL' });
 export type MaintenanceWindowRow = Row<typeof MaintenanceWindowRow>;

@@ -8,6 +8,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
 import { FindSubject } from './find-subject.ts';
+import { HaWindowsStore } from './ha-windows.store.ts';
 import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 import type { NewWindow } from './maintenance.schema.ts';
 import { MaintenanceStore } from './maintenance.store.ts';
@@ -18,6 +19,7 @@ export class MaintenanceWindows {
   constructor(
     private readonly database: Database,
     private readonly windows: MaintenanceStore,
+    private readonly haWindows: HaWindowsStore,
     private readonly findSubject: FindSubject,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -40,6 +42,8 @@ export class MaintenanceWindows {
         reason,
         version: 1,
         createdAt,
+        haNode: null,
+        haRequest: null,
       };
       await this.windows.insert(tx, window);
       const { id: windowId, customerId, clusterId, arbiterId } = window;
@@ -60,8 +64,10 @@ export class MaintenanceWindows {
       requireMatch(ifMatch, window.version);
       const now = this.clock.now();
       if (window.to <= now) throw conflict('window_over');
-      const hasBegun = window.from < now;
-      requireWritten(hasBegun ? await this.windows.end(tx, window, now) : await this.windows.delete(tx, window));
+      const hasBegun = window.from < now || window.haRequest !== null;
+      if (window.haRequest)
+        requireWritten(await this.haWindows.change(tx, window, { to: now, haRequest: 'dismissed' }));
+      else requireWritten(hasBegun ? await this.windows.end(tx, window, now) : await this.windows.delete(tx, window));
       const { customerId, clusterId, arbiterId, reason } = window;
       await this.audit.record(tx, caller.actor, customerId, {
         kind: hasBegun ? 'maintenance.ended' : 'maintenance.cancelled',

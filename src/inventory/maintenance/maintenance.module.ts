@@ -3,6 +3,7 @@ import { ArbitersModule } from '../arbiters/arbiters.module.ts';
 import { ClustersModule } from '../clusters/clusters.module.ts';
 import { CustomersModule } from '../../customers/customers.module.ts';
 import { FindSubject } from './find-subject.ts';
+import { HaWindowsStore } from './ha-windows.store.ts';
 import { MaintenanceController } from './maintenance.controller.ts';
 import { MaintenanceStore } from './maintenance.store.ts';
 import { MaintenanceWindows } from './maintenance-windows.ts';
@@ -10,7 +11,7 @@ import { MaintenanceWindows } from './maintenance-windows.ts';
 @Module({
   imports: [CustomersModule, ArbitersModule, ClustersModule],
   controllers: [MaintenanceController],
-  providers: [MaintenanceStore, FindSubject, MaintenanceWindows],
-  exports: [MaintenanceStore, FindSubject],
+  providers: [MaintenanceStore, HaWindowsStore, FindSubject, MaintenanceWindows],
+  exports: [MaintenanceStore, HaWindowsStore, FindSubject],
 })
 export class MaintenanceModule {}

@@ -34,9 +34,11 @@ export const windowSchema = resource('MaintenanceWindow', {
   from: time,
   to: time,
   reason: z.string(),
+  haNode: z.string().nullable().describe('Set if Umpire has opened it, because this node is in HA’s maintenance mode.'),
   version: z.int(),
   createdAt: time.describe('The maintenance window excuses only outages that began after this.'),
 });
 export const windowPageSchema = pageOf(windowSchema);
 
-export const presentWindow = (window: MaintenanceWindowRow) => withIsoTimes(window, 'from', 'to', 'createdAt');
+export const presentWindow = ({ haRequest: _, ...window }: MaintenanceWindowRow) =>
+  withIsoTimes(window, 'from', 'to', 'createdAt');

@@ -16,17 +16,14 @@ import type { ClusterViews } from '../rules/views.ts';
 import type { Source } from '../store/source.ts';
 import { closing, gapBetween, stateChange, type StateChange } from './state-change.ts';
 import { EvaluatedClusters } from './evaluated-clusters.ts';
+import { FollowHaMaintenance, type Evaluated } from './follow-ha-maintenance.ts';
 import { RecordEvents, type Checked } from './record-events.ts';
 import { RecordHistory } from './record-history.ts';
 import type { VoteStateRow } from '../store/vote.entity.ts';
 import { VotesStore } from '../store/votes.store.ts';
 import { Watchers } from '../store/watchers/watchers.ts';
 
-interface Change extends StateChange {
-  readonly evaluation: Evaluation;
-  readonly known: VoteStateRow | undefined;
-  readonly unwatchedSince: Instant | undefined;
-}
+type Change = StateChange & Evaluated;
 
 /** Stores evaluations that differ from the last one, with a transition for each change of state or presence. */
 @Injectable()
@@ -40,6 +37,7 @@ export class StoreStates {
     private readonly audit: AuditStore,
     private readonly evaluated: EvaluatedClusters,
     private readonly extend: ExtendStates,
+    private readonly haMaintenance: FollowHaMaintenance,
     @Inject(Watchers) private readonly watchers: Pick<Watchers, 'owns'>,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -66,6 +64,7 @@ export class StoreStates {
       row && row.state !== known?.state && !flapping.has(row.clusterId) ? auditOf(row, known) : [],
     );
     await this.events.run(tx, changes.flatMap(checkedIn), this.clock.now());
+    await this.haMaintenance.run(tx, changes);
     await this.audit.recordAll(tx, THE_SERVICE, events);
     tx.afterCommit(() => {
       for (const { evaluation, row, known } of changes) {
@@ -84,6 +83,7 @@ export class StoreStates {
     await this.history.run(tx, transitions, now);
     const ends = [...known.values()].map((state) => lastCheckOf(state, now));
     await this.events.run(tx, ends, now);
+    await this.haMaintenance.forget(tx, clusterIds, now);
     for (const clusterId of clusterIds) {
       await this.votes.forgetCluster(tx, clusterId);
       await this.cursors.delete(tx, clusterId);

@@ -63,6 +63,7 @@ export interface NodeEvidence {
   readonly mayBeOutdated?: boolean;
   readonly forcedVotes?: ForcedVotes;
   readonly haPause?: HaPause;
+  readonly haMaintenance?: readonly string[];
   readonly lastAttempt?: LastAttempt;
   readonly departures?: CleanDepartures;
   readonly isCorosyncNew?: boolean;
@@ -146,6 +147,7 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: Clust
       mayBeOutdated: ownReading?.mayBeOutdated,
       forcedVotes: ownReading?.forcedVotes,
       haPause: ownReading?.haPause,
+      haMaintenance: ownReading?.haMaintenance,
       lacksItsDevice:
         inventory.device !== null &&
         reading.device.kind === 'down' &&

@@ -5,7 +5,7 @@ import { opinionOf } from './opinion.ts';
 import { clientsOf, type ClusterRule } from './rule.ts';
 import { voteError, voteInfo } from './vote-finding.ts';
 
-const isQuorate = ({ quorum }: NodeEvidence): boolean => {
+export const isQuorate = ({ quorum }: NodeEvidence): boolean => {
   const status = valueOf(quorum);
   return status !== null && opinionOf(status) === 'quorate';
 };

@@ -129,6 +129,8 @@ export type NodeView = Timed & {
         readonly isPveClusterStopped?: boolean;
         /** Missing while HA would recover every guest, and on nodes without Proxmox VE. */
         readonly haPause?: HaPause;
+        /** The names of the nodes in HA's maintenance mode; missing if there is none. */
+        readonly haMaintenance?: readonly string[];
         /** Only read if the device is not connected, or does not answer. */
         readonly lastAttempt?: LastAttempt;
         /** Only read while a node is absent. */

@@ -12,7 +12,7 @@ import { versionExitIn } from '../../corosync/tools/version-exit.ts';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
 import { deviceWaitIn, mayBeOutdated } from '../../corosync/facts/device-wait.ts';
 import { forcedVotesOf } from '../../corosync/facts/forced-votes.ts';
-import { haPauseIn } from '../../corosync/facts/ha-pause.ts';
+import { haMaintenanceIn, haPauseIn } from '../../corosync/facts/ha-pause.ts';
 import { obstacleIn } from '../../corosync/facts/obstacle.ts';
 import { routerGuestsOf } from '../../corosync/facts/guests.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
@@ -106,6 +106,7 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
   const obstacle = obstacleIn(sections);
   const wait = deviceWaitIn(sections);
   const haPause = haPauseIn(sections);
+  const haMaintenance = haMaintenanceIn(sections);
   const versionExit = versionExitIn(section(sections, 'versionExit'));
   const lastAttempt = lastAttemptIn(section(sections, 'rejected'), section(sections, 'handshake'));
   const departures = cleanDeparturesIn(section(sections, 'membershipLog'));
@@ -124,6 +125,7 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
     ...(wait ? { wait } : {}),
     ...(mayBeOutdated(sections) ? { mayBeOutdated: true } : {}),
     ...(haPause ? { haPause } : {}),
+    ...(haMaintenance.length > 0 ? { haMaintenance } : {}),
     ...(lastAttempt ? { lastAttempt } : {}),
     ...(departures ? { departures } : {}),
     // The script asks this only of a corosync that has not lasted.

@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { haPauseIn } from '../../../../src/corosync/facts/ha-pause.ts';
+import { haMaintenanceIn, haPauseIn } from '../../../../src/corosync/facts/ha-pause.ts';
 import { ScriptHost, scriptText } from './change-script.ts';
 
 const FUNCTIONS = scriptText('proxmox');
@@ -59,6 +59,20 @@ describe('the reading of HA on Proxmox VE', () => {
     expect(await printedFor({ timestamp: 1, service_status: reversed })).toEqual(
       await printedFor({ service_status: SERVICES, timestamp: 2 }),
     );
+  });
+
+  it('has the nodes whose maintenance an administrator has requested', async () => {
+    const nodesFor = async (status: object) => haMaintenanceIn(new Map([['haPause', await printedFor(status)]]));
+    const requested = {
+      node_request: { a: {}, b: { maintenance: 1 } },
+      node_status: { a: 'online', b: 'maintenance' },
+    };
+    expect(await nodesFor(requested)).toEqual(['b']);
+    expect(await pauseFor(requested)).toBeNull();
+    expect(await nodesFor({ node_request: { b: { maintenance: 1 }, a: { maintenance: 1 } } })).toEqual(['a', 'b']);
+    // A shutdown with the policy `migrate` sets only the state.
+    const migrating = { node_request: { b: {} }, node_status: { b: 'maintenance' }, service_status: SERVICES };
+    expect(await nodesFor(migrating)).toEqual([]);
   });
 
   it('takes no id that a shell would interpret', () => {

@@ -1,0 +1,100 @@
+import { Injectable } from '@nestjs/common';
+import { AuditStore } from '../../audit/audit.store.ts';
+import { HaWindowsStore } from '../../inventory/maintenance/ha-windows.store.ts';
+import type { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
+import { MaintenanceStore } from '../../inventory/maintenance/maintenance.store.ts';
+import type { MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
+import { iso, type Instant } from '../../kernel/time.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import type { Transaction } from '../../platform/database/database.ts';
+import { evidenceIn } from '../rules/evidence.ts';
+import { announcedSince, firstWindow, followWindow, isInHaMaintenance, restOf } from '../rules/ha-maintenance.ts';
+import type { Observed } from '../rules/ha-maintenance.ts';
+import { withoutPushes } from '../rules/pushes.ts';
+import type { VoteStateRow } from '../store/vote.entity.ts';
+import type { Evaluation } from './evaluate-votes.ts';
+
+export interface Evaluated {
+  readonly evaluation: Evaluation;
+  readonly known: VoteStateRow | undefined;
+  readonly unwatchedSince: Instant | undefined;
+}
+
+type Owner = Pick<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'haNode'>;
+
+const GONE: Observed = { isRequested: false, rest: 'faulty' };
+
+/**
+ * Opens and ends the maintenance windows of nodes in HA's maintenance mode. It shares the transaction of the vote states, so that no alert
+ * is judged with a new state and an old window.
+ */
+@Injectable()
+export class FollowHaMaintenance {
+  constructor(
+    private readonly windows: MaintenanceStore,
+    private readonly haWindows: HaWindowsStore,
+    private readonly audit: AuditStore,
+  ) {}
+
+  async run(tx: Transaction, all: readonly Evaluated[]): Promise<void> {
+    const ofProxmox = all.filter(({ evaluation }) => evaluation.cluster.kind === 'pve');
+    if (ofProxmox.length === 0) return;
+    const requested = Map.groupBy(await this.haWindows.requested(tx), ({ clusterId }) => clusterId);
+    for (const one of ofProxmox) await this.ofCluster(tx, one, requested.get(one.evaluation.cluster.id) ?? []);
+  }
+
+  /** For clusters that are no longer watched. */
+  async forget(tx: Transaction, clusterIds: readonly string[], now: Instant): Promise<void> {
+    for (const window of await this.haWindows.requested(tx))
+      if (clusterIds.includes(window.clusterId ?? '')) await this.follow(tx, window, GONE, now);
+  }
+
+  private async ofCluster(
+    tx: Transaction,
+    evaluated: Evaluated,
+    windows: readonly MaintenanceWindowRow[],
+  ): Promise<void> {
+    const { evaluation, known, unwatchedSince } = evaluated;
+    const { cluster, vote, views, at } = evaluation;
+    if (windows.length === 0 && !views.nodes.some((view) => 'haMaintenance' in view)) return;
+    const evidence = evidenceIn(withoutPushes(views));
+    for (const window of windows)
+      if (!evidence.nodes.some(({ name }) => name === window.haNode)) await this.follow(tx, window, GONE, at);
+    for (const { name, subject } of evidence.nodes) {
+      const observed = { isRequested: isInHaMaintenance(evidence, name), rest: restOf(vote, subject), unwatchedSince };
+      const window = windows.find(({ haNode }) => haNode === name);
+      if (window) await this.follow(tx, window, observed, at);
+      else if (observed.isRequested) {
+        const first = firstWindow(observed.rest, announcedSince(unwatchedSince ? undefined : known, subject, at), at);
+        if (first) await this.open(tx, { customerId: cluster.customerId, clusterId: cluster.id, haNode: name }, first);
+      }
+    }
+  }
+
+  private async follow(tx: Transaction, window: MaintenanceWindowRow, observed: Observed, now: Instant): Promise<void> {
+    if (window.haRequest === 'dismissed' && observed.isRequested !== false) return;
+    const { to, next } = followWindow(window, observed, now);
+    const haRequest = next || observed.isRequested === false ? null : window.haRequest;
+    if (to === window.to && haRequest === window.haRequest) return;
+    // A person has ended it meanwhile.
+    if (!(await this.haWindows.change(tx, window, { to, haRequest }))) return;
+    const { id: windowId, customerId, clusterId, arbiterId, reason } = window;
+    const data = { windowId, clusterId, arbiterId, reason };
+    if (to <= now && to < window.to)
+      await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'maintenance.ended', data });
+    if (next) await this.open(tx, window, next);
+  }
+
+  private async open(
+    tx: Transaction,
+    { customerId, clusterId, haNode }: Owner,
+    times: MaintenanceWindow,
+  ): Promise<void> {
+    const id = randomUUIDv7();
+    const about = { clusterId, arbiterId: null, reason: `${haNode} is in HA’s maintenance mode` };
+    await this.windows.insert(tx, { id, customerId, ...about, ...times, haNode, haRequest: 'followed', version: 1 });
+    const data = { windowId: id, ...about, from: iso(times.from), to: iso(times.to) };
+    await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'maintenance.planned', data });
+  }
+}
