@@ -64,6 +64,11 @@ const voteSummary = resource('VoteSummary', {
   presence: presence.describe('Whether the external vote is there.'),
   diagnosis: optionalDiagnosis,
   alertSeverity,
+  isAnnounced: z
+    .boolean()
+    .describe(
+      'It stopped being ok in a maintenance window that is still open, so it needs no attention. Never with a lost quorum, two votes or an `alertSeverity`.',
+    ),
 });
 
 export const listedClusterSchema = clusterSchema

@@ -11,6 +11,7 @@ import type { Scope } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
+import { AnnouncedStore } from '../reports/fleet/announced.store.ts';
 import { cursorAt, placeIn, presentVoteSummary, type ClusterQuery } from './cluster-list.schema.ts';
 import { ClusterListStore, type Mark } from './cluster-list.store.ts';
 
@@ -24,6 +25,7 @@ export class ListClusters {
     private readonly duplicates: DuplicatesStore,
     private readonly names: NamesStore,
     private readonly assess: Assess,
+    private readonly announced: AnnouncedStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -88,6 +90,7 @@ export class ListClusters {
     const votes = await this.list.votesOf(session, ids);
     const severities = await this.list.alertSeverities(session, scope, ids);
     const now = this.clock.now();
+    const announced = await this.announced.clusters(session, scope, now);
     const onboarded = [...found.values()].filter(({ state }) => state === 'onboarded');
     const assessments = await this.assess.clusters(
       onboarded.map((cluster) => ({ cluster, vote: voteNow(votes.get(cluster.id), now) })),
@@ -96,6 +99,7 @@ export class ListClusters {
       ...presentVoteSummary(votes.get(id), now),
       diagnosis: presentDiagnosis(assessments.get(id), scope),
       alertSeverity: severities.get(id) ?? null,
+      isAnnounced: announced.has(id),
     });
     return ids
       .flatMap((id) => found.get(id) ?? [])

@@ -14,6 +14,7 @@ import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
 import { ExposureModule } from '../reports/exposure/exposure.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
+import { FleetModule } from '../reports/fleet/fleet.module.ts';
 import { ActivityController } from './activity/activity.controller.ts';
 import { ListActivity } from './activity/list-activity.ts';
 import { BriefingController } from './briefing/briefing.controller.ts';
@@ -39,6 +40,7 @@ import { TimelineStore } from './timeline/timeline.store.ts';
 
 @Module({
   imports: [
+    FleetModule,
     CustomersModule,
     ArbitersModule,
     ClustersModule,

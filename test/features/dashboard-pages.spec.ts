@@ -70,6 +70,18 @@ describe('the pages about a fleet', () => {
     expect(await admin.inspect('now-healthy')).toEqual([]);
   });
 
+  it('do not count an announced reboot as needing attention', async () => {
+    const now = app.clock.now();
+    await app.announce({ from: now, to: plus(now, HOUR_MS), createdAt: now });
+    await Promise.all([app.vote(nodeDown('duo')), putInstanceState(app, app, 'ok')]);
+    await load('/');
+    await admin.heading('Nothing needs attention');
+    await admin.sees('1 cluster is in announced maintenance.');
+    await admin.page.getByRole('heading', { name: 'In maintenance' }).waitFor();
+    expect(await admin.page.locator('main').innerText()).not.toContain('without an incident');
+    await Promise.all([app.vote(HEALTHY), app.announce()]);
+  });
+
   it('begin each headline and row with the customer, also on a phone', async () => {
     await vote('pve', nodeDown('pve'));
     await loseLine('office');

@@ -19,7 +19,7 @@ const UNKNOWN_GUESTS = {
 
 export const staleCluster = (cluster: ClusterWithVote): ClusterWithVote => ({
   ...cluster,
-  vote: cluster.vote && { ...UNKNOWN, presence: 'unknown', alertSeverity: null },
+  vote: cluster.vote && { ...UNKNOWN, presence: 'unknown', alertSeverity: null, isAnnounced: false },
 });
 
 export const staleGuests = (answer: Guests): Guests => ({ ...answer, ...UNKNOWN_GUESTS, guests: [], warnings: [] });
@@ -45,7 +45,11 @@ export const staleWhatIf = (answer: WhatIf): WhatIf => ({
 
 export const staleSummary = (summary: FleetSummary): FleetSummary => ({
   ...summary,
-  clusters: { ...summary.clusters, byState: { ok: 0, 'at-risk': 0, lost: 0, unknown: summary.clusters.onboarded } },
+  clusters: {
+    ...summary.clusters,
+    announced: 0,
+    byState: { ok: 0, 'at-risk': 0, lost: 0, unknown: summary.clusters.onboarded },
+  },
 });
 
 export const staleCounts = (counts: ClusterCounts['items']): ClusterCounts['items'] =>

@@ -38,11 +38,23 @@ const columnsFor = ({ terminal }: Session): Columns<ClusterWithVote> => {
   };
 };
 
-const headline = (troubled: number, { clusters: { onboarded } }: FleetSummary, open: readonly Incident[]): string => {
+const isAnnounced = ({ vote }: ClusterWithVote): boolean => vote?.isAnnounced === true;
+
+const headline = (
+  unwell: readonly ClusterWithVote[],
+  { clusters: { onboarded } }: FleetSummary,
+  open: readonly Incident[],
+): string => {
+  const announced = unwell.filter(isAnnounced).length;
+  const troubled = unwell.length - announced;
   if (onboarded === 0)
     return 'No cluster has its vote yet. Start with: umpire onboard --customer NAME --arbiter HOST root@NODE\nOr, if it is behind a router: umpire invite --customer NAME';
   if (troubled === 0 && open.some(({ diagnosis }) => diagnosis.cause === 'split_brain_unchecked'))
     return 'The votes are ok, but guests may run twice.';
+  if (troubled === 0 && announced > 0)
+    return onboarded === 1
+      ? 'The cluster is in announced maintenance.'
+      : `${announced.toLocaleString('en')} of ${counted(onboarded, 'cluster')} ${announced === 1 ? 'is' : 'are'} in announced maintenance.`;
   if (troubled === 0) return onboarded === 1 ? 'The cluster is ok.' : `All ${counted(onboarded, 'cluster')} are ok.`;
   return `${troubled.toLocaleString('en')} of ${counted(onboarded, 'cluster')} ${troubled === 1 ? 'needs' : 'need'} attention`;
 };
@@ -52,7 +64,10 @@ const otherTrouble = ({ arbiters, jobs }: FleetSummary, freeze: Freeze, keys: Re
   ...(freeze.frozen ? [`Change freeze: ${freeze.reason ?? ''}`] : []),
   ...(arbiters?.notOk ?? [])
     .filter(({ arbiterId }) => !keys.has(`arbiter:${arbiterId}`) && !keys.has('umpire'))
-    .map(({ arbiter, instance, state }) => `The qnetd "${instance}" on ${arbiter} is ${state}.`),
+    .map(
+      (one) =>
+        `The qnetd "${one.instance}" on ${one.arbiter} is ${one.state}${one.isAnnounced ? ', as announced' : ''}.`,
+    ),
   ...(jobs.frozen > 0 ? [`Frozen: ${counted(jobs.frozen, 'job')}. See "umpire jobs --state frozen".`] : []),
 ];
 
@@ -105,12 +120,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     taken: (cluster: ClusterWithVote) => handlingOf(lasting.get(keyOf(cluster)) ?? NOT_HANDLED),
     why: ({ vote }: ClusterWithVote) => vote?.diagnosis?.what,
   };
-  const blocks = [
-    ...unready,
-    headline(clusters.length, summary, open),
-    ...incidents.map(incidentText),
-    ...withoutIncident,
-  ];
+  const blocks = [...unready, headline(clusters, summary, open), ...incidents.map(incidentText), ...withoutIncident];
   const invitations = unfinishedInvitations(onboardings.items);
   const outdated = [...(summary.arbiters?.outdated ?? []), summary.supportFiles].flatMap((one) =>
     one?.finding ? findingsText([one.finding]) : [],
@@ -134,9 +144,10 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     nameOf: pathOf,
     text,
   });
-  // A service of version 1.0 or older does not say it.
+  // A service of version 1.1 says only the second, and an older one neither.
+  const said: Partial<FleetSummary> = summary;
   const needsAttention =
-    (summary as Partial<FleetSummary>).needsAttention ?? clusters.length + lasting.size + others.length > 0;
+    said.hasUnannouncedTrouble ?? said.needsAttention ?? clusters.length + lasting.size + others.length > 0;
   return yesIf(!needsAttention && unready.length === 0);
 };
 

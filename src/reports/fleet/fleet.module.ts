@@ -6,6 +6,7 @@ import { DeliveryModule } from '../../delivery/delivery.module.ts';
 import { FailoverModule } from '../../failover/failover.module.ts';
 import { IncidentsModule } from '../../incidents/incidents.module.ts';
 import { ExposureModule } from '../exposure/exposure.module.ts';
+import { AnnouncedStore } from './announced.store.ts';
 import { FleetController } from './fleet.controller.ts';
 import { FleetMetrics } from './fleet-metrics.ts';
 import { FleetStore } from './fleet.store.ts';
@@ -16,6 +17,7 @@ import { WorkMetrics } from './work-metrics.ts';
 @Module({
   imports: [JobsModule, FreezeModule, FailoverModule, AlertsModule, IncidentsModule, DeliveryModule, ExposureModule],
   controllers: [FleetController],
-  providers: [FleetStore, SeriesStore, SummariseFleet, FleetMetrics, WorkMetrics],
+  providers: [AnnouncedStore, FleetStore, SeriesStore, SummariseFleet, FleetMetrics, WorkMetrics],
+  exports: [AnnouncedStore],
 })
 export class FleetModule {}

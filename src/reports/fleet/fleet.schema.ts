@@ -36,6 +36,7 @@ const instanceSchema = resource('InstanceHealth', {
     .describe('unknown before the first check, and if the last one is too old.'),
   since: time.nullable(),
   clients: z.int().nullable(),
+  isAnnounced: z.boolean().describe('It stopped being ok in a maintenance window of its arbiter that is still open.'),
   findings: z.array(findingSchema),
 });
 
@@ -46,9 +47,13 @@ export const fleetSummarySchema = resource('FleetSummary', {
     .describe(
       'Whether an incident lasts, a vote or a qnetd is not ok, a job is frozen, or a change freeze is in force.',
     ),
+  hasUnannouncedTrouble: z
+    .boolean()
+    .describe('Like `needsAttention`, but without the votes and qnetds that have `isAnnounced`.'),
   clusters: z.object({
     onboarded: count.describe('Clusters whose vote is monitored.'),
     byState: z.object({ ok: count, 'at-risk': count, lost: count, unknown: count }),
+    announced: count.describe('How many of those that are not ok have `isAnnounced`.'),
     byPresence: z.object({ present: count, degraded: count, absent: count, unknown: count }),
   }),
   worst: z.array(badClusterSchema).describe('Up to ten clusters with problems, most urgent first.'),
@@ -98,8 +103,9 @@ const presentBad = ({ lossesWithArbiter, lossesWithoutArbiter, since, ...cluster
 
 const conditionOf = ({ row }: InstanceHealth) => row?.state ?? 'unknown';
 
-const presentInstance = (health: InstanceHealth) => ({
+const presentInstance = (health: InstanceHealth, announced: ReadonlySet<string>) => ({
   ...health,
+  isAnnounced: announced.has(health.instanceId),
   state: conditionOf(health),
   since: isoOrNull(health.row?.since ?? health.readAt),
   clients: health.row?.clients ?? null,
@@ -115,9 +121,9 @@ const outdatedAmong = (instances: readonly InstanceHealth[]) => {
   }));
 };
 
-const presentArbiters = (instances: readonly InstanceHealth[]) => ({
+const presentArbiters = (instances: readonly InstanceHealth[], announced: ReadonlySet<string>) => ({
   byState: totals(instanceSchema.shape.state.options, instances, (health) => [conditionOf(health), 1]),
-  notOk: instances.filter((health) => conditionOf(health) !== 'ok').map(presentInstance),
+  notOk: instances.filter((health) => conditionOf(health) !== 'ok').map((health) => presentInstance(health, announced)),
   outdated: outdatedAmong(instances),
 });
 
@@ -133,6 +139,8 @@ const oldAddressOf = (tunnels: FleetSummary['unmovedTunnels']) => {
 export const presentFleet = ({
   at,
   needsAttention,
+  hasUnannouncedTrouble,
+  announced,
   counts,
   worst,
   instances,
@@ -146,13 +154,15 @@ export const presentFleet = ({
 }: FleetSummary) => ({
   at: iso(at),
   needsAttention,
+  hasUnannouncedTrouble,
   clusters: {
     onboarded: counts.reduce((sum, { clusters }) => sum + clusters, 0),
     byState: totals(state.options, counts, (vote) => [vote.state, vote.clusters]),
+    announced: announced.clusters.size,
     byPresence: totals(presence.options, counts, (vote) => [vote.presence, vote.clusters]),
   },
   worst: worst.map(presentBad),
-  arbiters: instances && presentArbiters(instances),
+  arbiters: instances && presentArbiters(instances, announced.instances),
   jobs: totals(['queued', 'running', 'frozen'], jobs, (open) => [open.state, open.jobs]),
   supportFiles: {
     due: supportDue,

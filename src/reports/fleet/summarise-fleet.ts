@@ -11,6 +11,7 @@ import { FindSilence, type NotificationsState } from '../../delivery/silence/fin
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
+import { AnnouncedStore } from './announced.store.ts';
 import { FleetStore, type FleetVotes, type InstanceHealth, type JobCount, type UnmovedTunnel } from './fleet.store.ts';
 import { endOfLifeOf } from './rules/end-of-life.ts';
 
@@ -30,6 +31,9 @@ export interface FleetSummary extends FleetVotes {
   readonly standbyCopy: CopyStatus | null;
   readonly endOfLife: Finding | null;
   readonly needsAttention: boolean;
+  /** The ids of what is not ok, as a maintenance window has announced. */
+  readonly announced: Readonly<Record<'clusters' | 'instances', ReadonlySet<string>>>;
+  readonly hasUnannouncedTrouble: boolean;
 }
 
 @Injectable()
@@ -37,6 +41,7 @@ export class SummariseFleet {
   constructor(
     private readonly database: Database,
     private readonly fleet: FleetStore,
+    private readonly announced: AnnouncedStore,
     private readonly alerts: AlertsStore,
     private readonly incidents: IncidentsStore,
     private readonly freeze: FreezeStore,
@@ -58,13 +63,14 @@ export class SummariseFleet {
       this.incidents.hasLasting(session, scope),
       this.freeze.find(session),
     ]);
+    const announced = {
+      clusters: await this.announced.clusters(session, scope, at),
+      instances: await this.announced.instances(session, instances ?? [], at),
+    };
     // Votes, qnetds and jobs count before they have an incident, and also if their alert rule is switched off.
-    const needsAttention =
-      hasIncident ||
-      freeze.frozen ||
-      votes.counts.some(({ state, clusters }) => state !== 'ok' && clusters > 0) ||
-      (instances ?? []).some(({ row }) => row?.state !== 'ok') ||
-      jobs.some(({ state }) => state === 'frozen');
+    const hasOtherTrouble = hasIncident || freeze.frozen || jobs.some(({ state }) => state === 'frozen');
+    const unwellClusters = votes.counts.reduce((sum, { state, clusters }) => sum + (state === 'ok' ? 0 : clusters), 0);
+    const unwellInstances = (instances ?? []).filter(({ row }) => row?.state !== 'ok').length;
     const standbyCopy = scope.kind === 'all' ? await this.standby.status() : null;
     const unmovedTunnels = scope.kind === 'all' ? await this.fleet.unmovedTunnels(session) : [];
     return {
@@ -78,7 +84,10 @@ export class SummariseFleet {
       notifications,
       standbyCopy,
       endOfLife: scope.kind === 'all' ? endOfLifeOf(process.versions.node, at) : null,
-      needsAttention,
+      needsAttention: hasOtherTrouble || unwellClusters > 0 || unwellInstances > 0,
+      announced,
+      hasUnannouncedTrouble:
+        hasOtherTrouble || unwellClusters > announced.clusters.size || unwellInstances > announced.instances.size,
     };
   }
 }

@@ -23,7 +23,7 @@ type Filter = NonNullable<ClustersListData['query']>;
 
 const FILTERS = {
   '': t('All'),
-  'not-ok': t('Need attention'),
+  'not-ok': t('Not ok'),
   'in-maintenance': t('In maintenance'),
   registered: t('Not onboarded'),
 };

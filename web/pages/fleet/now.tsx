@@ -21,10 +21,20 @@ import { OpenIncidents } from './open-incidents.tsx';
 /** Beyond this, a cluster is a mark instead of a row. */
 const MOST_ROWS = 12;
 
-const headlineOf = ({ needsAttention, clusters }: FleetSummary, worst: Incident | undefined, isStale: boolean) => {
-  const { onboarded, byState } = clusters;
-  const n = onboarded - byState.ok;
+const headlineOf = (
+  { hasUnannouncedTrouble: needsAttention, clusters }: FleetSummary,
+  worst: Incident | undefined,
+  isStale: boolean,
+) => {
+  const { onboarded, byState, announced } = clusters;
+  const n = onboarded - byState.ok - announced;
   if (isStale) return { tone: 'unknown', title: t('The state of the clusters is unknown') } as const;
+  if (n === 0 && announced > 0)
+    return {
+      tone: needsAttention ? STATES[worst?.severity ?? 'warning'][0] : 'ok',
+      title: needsAttention ? t('Something besides the maintenance needs attention') : t('Nothing needs attention'),
+      lead: t('{n} cluster is in announced maintenance.|{n} clusters are in announced maintenance.', { n: announced }),
+    } as const;
   if (n === 0)
     return {
       tone: needsAttention ? STATES[worst?.severity ?? 'warning'][0] : 'ok',

@@ -44,19 +44,30 @@ export const Trouble = ({ except: incidentKeys }: { except: readonly string[] })
     { on: ['vote', 'cluster'] },
   );
   if (isStale || !value) return null;
-  const lines = [...Map.groupBy(value.items, ({ vote }) => vote?.diagnosis?.key)].filter(
-    ([key]) => key !== undefined && !incidentKeys.includes(key),
-  );
+  const linesOf = (isAnnounced: boolean) => {
+    const clusters = value.items.filter(({ vote }) => vote?.isAnnounced === isAnnounced);
+    return [...Map.groupBy(clusters, ({ vote }) => vote?.diagnosis?.key)].filter(
+      ([key]) => key !== undefined && !incidentKeys.includes(key),
+    );
+  };
+  const sections = [
+    { title: t('Not ok, but without an incident'), lines: linesOf(false) },
+    { title: t('In maintenance'), lines: linesOf(true) },
+  ].filter(({ lines }) => lines.length > 0);
   const all = <a href={link('/clusters', NOT_OK)}>{t('All {n} clusters that are not ok', { n: value.total })}</a>;
-  const hasMore = lines.length > MOST_LINES || value.nextCursor !== null;
-  if (lines.length === 0) return hasMore ? <p>{all}</p> : null;
+  const hasNextPage = value.nextCursor !== null;
+  if (sections.length === 0) return hasNextPage ? <p>{all}</p> : null;
   return (
-    <Section title={t('Not ok, but without an incident')} actions={hasMore && all}>
-      <ul class="needs">
-        {lines.slice(0, MOST_LINES).map(([key, clusters]) => (
-          <Line key={key} clusters={clusters} />
-        ))}
-      </ul>
-    </Section>
+    <>
+      {sections.map(({ title, lines }) => (
+        <Section key={title} title={title} actions={(hasNextPage || lines.length > MOST_LINES) && all}>
+          <ul class="needs">
+            {lines.slice(0, MOST_LINES).map(([key, clusters]) => (
+              <Line key={key} clusters={clusters} />
+            ))}
+          </ul>
+        </Section>
+      ))}
+    </>
   );
 };

@@ -50,6 +50,7 @@ onEachDatabase('the fleet summary', (start) => {
     await state('c', 'lost');
     expect((await summary()).clusters).toEqual({
       onboarded: 5,
+      announced: 0,
       byState: { ok: 1, 'at-risk': 2, lost: 1, unknown: 1 },
       byPresence: { present: 1, degraded: 1, absent: 2, unknown: 1 },
     });

@@ -1,0 +1,85 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
+import { User } from '../../cli/user.ts';
+import { AT_RISK, found, HEALTHY, LOST, startAlertsApp, UNKNOWN, type AlertsApp } from '../alerts/alerts-app.ts';
+import { ADMIN_TOKEN } from '../app.ts';
+import { putInstanceState } from '../vote-rows.ts';
+
+describe('a cluster that is not ok in a maintenance window', () => {
+  let app: AlertsApp;
+  beforeEach(async () => {
+    app = await startAlertsApp();
+    await app.vote(HEALTHY);
+    await putInstanceState(app, { instanceId: app.instanceId, arbiterId: app.arbiterId }, 'ok');
+  });
+  afterEach(() => app.close());
+
+  const announce = async (subject: object = { clusterId: app.clusterId }): Promise<void> => {
+    const period = { from: iso(app.clock.now()), to: iso(plus(app.clock.now(), HOUR_MS)) };
+    await app.admin
+      .post('/v1/maintenance-windows')
+      .send({ ...subject, ...period, reason: 'Reboot' })
+      .expect(201);
+    app.clock.advance(1_000);
+  };
+  const shown = async () => {
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    const { exitCode, out } = await user.run('status');
+    const { body: summary } = await app.admin.get('/v1/fleet/summary').expect(200);
+    const { body: list } = await app.admin.get('/v1/clusters?state=not-ok').expect(200);
+    return { exitCode, out, summary, isAnnounced: list.items[0]?.vote.isAnnounced };
+  };
+  const ANNOUNCED = {
+    exitCode: 0,
+    out: expect.stringMatching(/^The cluster is in announced maintenance\./),
+    summary: { hasUnannouncedTrouble: false, clusters: { announced: 1 } },
+    isAnnounced: true,
+  };
+  const IN_TROUBLE = {
+    exitCode: 1,
+    out: expect.stringContaining('1 of 1 cluster needs attention'),
+    summary: { hasUnannouncedTrouble: true, clusters: { announced: 0 } },
+    isAnnounced: false,
+  };
+
+  it('needs no attention until the window ends, and the released fields say what they did', async () => {
+    await announce();
+    await app.vote(AT_RISK);
+    const during = await shown();
+    expect(during).toMatchObject(ANNOUNCED);
+    expect(during.summary).toMatchObject({ needsAttention: true, clusters: { byState: { 'at-risk': 1 } } });
+    app.clock.advance(HOUR_MS);
+    expect(await shown()).toMatchObject(IN_TROUBLE);
+  });
+
+  it('needs none while its arbiter reboots as announced, and neither does the qnetd', async () => {
+    await announce({ arbiterId: app.arbiterId });
+    await app.vote({ ...UNKNOWN, findings: found('arbiter_unreadable') });
+    await app.instance({ state: 'unreachable', findings: found('ssh_connect_timeout') });
+    expect(await shown()).toMatchObject(ANNOUNCED);
+  });
+
+  it('needs attention if its fault is older than the window', async () => {
+    await app.vote(AT_RISK);
+    app.clock.advance(1_000);
+    await announce();
+    expect(await shown()).toMatchObject(IN_TROUBLE);
+  });
+
+  it.each([
+    ['has lost its quorum', LOST],
+    ['has two votes', { ...LOST, findings: found('two_quorate_partitions') }],
+    ['has probably stopped', { ...UNKNOWN, findings: found('quorum_unproven', 'node_offline', 'arbiter_unreadable') }],
+  ])('needs attention if it %s', async (_, vote) => {
+    await announce();
+    await app.vote(vote);
+    expect(await shown()).toMatchObject(IN_TROUBLE);
+  });
+
+  it('needs attention if it has an alert that no window silences', async () => {
+    await announce();
+    await app.vote({ ...AT_RISK, findings: found('client_not_verified') });
+    await app.pass();
+    expect(await shown()).toMatchObject(IN_TROUBLE);
+  });
+});
