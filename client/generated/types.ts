@@ -1958,6 +1958,10 @@ export type MaintenanceWindow = {
     from: string;
     to: string;
     reason: string;
+    /**
+     * Set if Umpire has opened it, because this node is in HA’s maintenance mode.
+     */
+    haNode: string | null;
     version: number;
     /**
      * The maintenance window excuses only outages that began after this.
@@ -5466,6 +5470,10 @@ export type FleetSummary = {
      * Whether an incident lasts, a vote or a qnetd is not ok, a job is frozen, or a change freeze is in force.
      */
     needsAttention: boolean;
+    /**
+     * Like `needsAttention`, but without the votes and qnetds that have `isAnnounced`.
+     */
+    hasUnannouncedTrouble: boolean;
     clusters: {
         /**
          * Clusters whose vote is monitored.
@@ -5477,6 +5485,10 @@ export type FleetSummary = {
             lost: number;
             unknown: number;
         };
+        /**
+         * How many of those that are not ok have `isAnnounced`.
+         */
+        announced: number;
         byPresence: {
             present: number;
             degraded: number;
@@ -5599,6 +5611,10 @@ export type InstanceHealth = {
     state: 'ok' | 'degraded' | 'unreachable' | 'unknown';
     since: string | null;
     clients: number | null;
+    /**
+     * It stopped being ok in a maintenance window of its arbiter that is still open.
+     */
+    isAnnounced: boolean;
     findings: Array<Finding>;
 };
 
@@ -5946,6 +5962,10 @@ export type VoteSummary = {
      * Of its worst alert whose problem lasts; null if that is only a warning. Its vote may still be ok.
      */
     alertSeverity: 'critical' | 'error' | null;
+    /**
+     * It stopped being ok in a maintenance window that is still open, so it needs no attention. Never with a lost quorum, two votes or an `alertSeverity`.
+     */
+    isAnnounced: boolean;
 };
 
 export type Field = {
