@@ -76,8 +76,8 @@ export class UpdateIncidents {
       const changed = { ...before, ...incident, version: before.version + 1 };
       const notice = ending ? before.notified && 'resolve' : outcome.notice;
       const next = ending ? await this.resolved(tx, changed, outcome, now) : changed;
-      const after =
-        ending || notice === 'open' ? await this.complete.run(tx, next, now, before.assessment.remaining) : next;
+      const remaining = ending === 'merged' ? before.assessment.remaining : undefined;
+      const after = ending || notice === 'open' ? await this.complete.run(tx, next, now, remaining) : next;
       if (!(await this.incidents.update(tx, after, before.version))) throw new Overtaken(before.key);
       const clusterIds = reported.flatMap(({ clusterId }) => clusterId ?? []);
       await this.notices.run(

@@ -91,7 +91,10 @@ const lostNodes = (facts: ClusterFacts): KnownNode[] =>
 
 /** They are running, although Umpire cannot log in. */
 const refusingNodes = (facts: ClusterFacts): KnownNode[] =>
-  unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
+  facts.nodes.filter(
+    (node) =>
+      node.isTunnelOpen || unreachableBecause(facts, (code) => code === 'ssh_authentication_failed').includes(node),
+  );
 
 /** Comes before the absent nodes, because it is no longer safe to just switch them on. */
 export const forcedVotes: CauseRule = (facts) => {
@@ -119,7 +122,11 @@ export const absentNodes: CauseRule = (known) => {
     facts,
     stopped.filter((finding) => reasonOf(finding) === 'config_outdated'),
   );
-  const refusing = refusingNodes(facts).filter((node) => nodesWith(facts, 'node_offline').includes(node));
+  const offline = nodesIn(
+    facts,
+    findingsOf(facts, 'node_offline').filter(({ params }) => !params['isStarting']),
+  );
+  const refusing = refusingNodes(facts).filter((node) => offline.includes(node));
   const hasLeft = refusing.filter((node) => shutDownNodes(facts).includes(node));
   const withoutCorosync = [...nodesIn(facts, stopped), ...hasLeft];
   const cutOff = facts.nodes.filter((node) => [...cutOffNodes(facts), ...without(refusing, hasLeft)].includes(node));

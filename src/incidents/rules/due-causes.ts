@@ -3,7 +3,7 @@ import { causeIs, KEYS, type Assessment, type Cause } from '../../diagnosis/rule
 import { countsFor } from '../../inventory/maintenance/rules/window.ts';
 import type { Facts } from './facts.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf, type Timer } from './grace-period.ts';
-import { isHeld, isShown, lasts, runningTimers, SETTLING_MS, type Owner, type Sighting } from './sighting.ts';
+import { isShown, lasts, runningTimers, SETTLING_MS, unheldTimers, type Owner, type Sighting } from './sighting.ts';
 
 /** What is known now about the cause of an incident. */
 export type CauseStatus = Assessment | 'over' | 'unknown';
@@ -28,15 +28,17 @@ const uptimeFor = ({ kind }: Timer): number => {
 export const dueTimers = (sighting: Sighting, isFirst: boolean, facts: Facts): Timer[] => {
   const { now, uptimeMs } = facts;
   if (isFirst && sighting.alerts.some(({ isSet }) => isSet)) return runningTimers(sighting);
-  if (isHeld(sighting, now)) return [];
   const isConfirmed = sighting.alerts.some(({ applies }) => applies);
   const isOver = (timer: Timer): boolean =>
     now >= Math.max(endOf(timer), isFirst ? 0 : timer.since + STABLE_MS) &&
     uptimeMs >= uptimeFor(timer) &&
     (timer.kind !== 'unconfirmed' || isConfirmed);
-  return runningTimers(sighting).filter(
+  const due = unheldTimers(sighting, now).filter(
     (timer) => (timer.isReported ?? isOver(timer)) && !isAnnounced(timer, sighting, facts),
   );
+  // What hits a whole site has hit all its nodes, although they were not missed at the same moment.
+  const isAlike = (timer: Timer): boolean => due.some(({ code }) => code === timer.code);
+  return sighting.key.startsWith(KEYS.site('')) ? runningTimers(sighting).filter(isAlike) : due;
 };
 
 /** Each kind of fault, and each jump host, appears once. At a site it has the nodes of all clusters; the arbiter knows its own best. */

@@ -7,13 +7,13 @@ import { isAnnounced } from './due-causes.ts';
 import type { Facts, Watched } from './facts.ts';
 import { endOf, STABLE_MS, type Timer } from './grace-period.ts';
 import {
+  isAboutAccess,
   isAboutNodes,
   isAboutQuorum,
-  isHeld,
   isShown,
   lasts,
-  runningTimers,
   SETTLING_MS,
+  unheldTimers,
   type Sighting,
 } from './sighting.ts';
 
@@ -30,14 +30,11 @@ const hasLasted = (timer: Timer, now: Instant): boolean => {
 };
 
 /** The alert rules decide what is worth an incident. A host that cannot be read needs no alert, because any other fault puts that off. */
-const isWanted = (
-  { kind, code, since, isReported }: Timer,
-  { alerts, setRules, clusterId }: Watched,
-  now: Instant,
-): boolean => {
+const isWanted = (timer: Timer, { alerts, setRules, clusterId }: Watched, now: Instant): boolean => {
+  const { code, since, isReported } = timer;
   if (code === 'unknown_client') return false;
   const lasting = alerts.filter((alert) => alert.clearedAt === null && ownKeyOf(alert) === null);
-  if (clusterId === null || (kind !== 'unseen' && kind !== 'refusal')) return isReported ?? lasting.length > 0;
+  if (clusterId === null || !isAboutAccess(timer)) return isReported ?? lasting.length > 0;
   const isDefault = !setRules.some(({ name }) => name === 'vote_unknown');
   const isDue = isDefault && now - since >= alertRule('vote_unknown').afterSeconds * SECOND_MS;
   return isDue || lasting.some(({ rule }) => rule === 'vote_unknown');
@@ -89,8 +86,5 @@ export const needsIncident = (sighting: Sighting, watched: Watched, facts: Facts
   const { now } = facts;
   const counts = (timer: Timer): boolean =>
     hasLasted(timer, now) && isWanted(timer, watched, now) && !isAnnounced(timer, sighting, facts);
-  return (
-    sighting.incidentId !== null ||
-    (!isAboutQuorum(sighting) && !isHeld(sighting, now) && runningTimers(sighting).some(counts))
-  );
+  return sighting.incidentId !== null || (!isAboutQuorum(sighting) && unheldTimers(sighting, now).some(counts));
 };

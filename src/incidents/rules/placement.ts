@@ -1,10 +1,20 @@
 import { KEYS } from '../../diagnosis/rules/cause.ts';
+import { MINUTE_MS } from '../../kernel/time.ts';
 import type { MemberAlert } from './alert-cause.ts';
 import type { Facts, Watched } from './facts.ts';
 import { hasQuorumAlert, isReported, keyOfAlert } from './follow-causes.ts';
 import { STABLE_MS } from './grace-period.ts';
 import { awaitsKey, isPartOf, isPartOfRecovery, mayHaveIncident, needsIncident } from './own-incident.ts';
-import { isAboutQuorum, isHeld, isShown, lasts, runningTimers, SETTLING_MS, type Sighting } from './sighting.ts';
+import {
+  isAboutAccess,
+  isAboutQuorum,
+  isHeld,
+  isShown,
+  lasts,
+  runningTimers,
+  SETTLING_MS,
+  type Sighting,
+} from './sighting.ts';
 import { isTooEarly, opensNoIncident } from './too-early.ts';
 
 /* Where an alert is decides only the severity of an incident. No message depends on it, so a wrong place hides nothing. */
@@ -25,13 +35,21 @@ interface Scene extends Pick<Placement, 'withIncident'> {
   readonly causes: readonly Sighting[];
 }
 
+/** The end of an incident does not wait for announced maintenance, or for one short fault after another. */
+const LONGEST_STAY_MS = 3 * MINUTE_MS;
+
 /** It may await a person for days, and explains nothing that happens meanwhile. */
 const awaitsPerson = ({ assessment }: Sighting): boolean => assessment.meaning === 'ran_twice';
 
-/** An alert is about the cause that began with it, and of those the most urgent. */
-const nearestTo = ({ lastingSince, since }: MemberAlert, sightings: readonly Sighting[]): Sighting | undefined => {
+/** An alert is about the cause that began with it, and of those the most urgent. Only one rule is about Umpire's access. */
+const nearestTo = (
+  { rule, lastingSince, since }: MemberAlert,
+  sightings: readonly Sighting[],
+): Sighting | undefined => {
+  const fitOf = (one: Sighting): number =>
+    isShown(one) ? 1 + Number(rule === 'vote_unknown' || !one.timers.every(isAboutAccess)) : 0;
   const distanceOf = (one: Sighting): number => Math.floor(Math.abs(one.since - (lastingSince ?? since)) / STABLE_MS);
-  return sightings.toSorted((a, b) => Number(isShown(b)) - Number(isShown(a)) || distanceOf(a) - distanceOf(b))[0];
+  return sightings.toSorted((a, b) => fitOf(b) - fitOf(a) || distanceOf(a) - distanceOf(b))[0];
 };
 
 /** It opens the incident of its cause, unless its cluster may still be recovering from another one. */
@@ -52,17 +70,12 @@ const homeOfNew = (alert: MemberAlert, { watched, facts, causes, withIncident }:
 const homeAfter = (alert: MemberAlert, current: Sighting, { facts, quorum, causes, withIncident }: Scene): Sighting => {
   if (alert.clearedAt !== null || (lasts(current) && !awaitsPerson(current))) return current;
   if (quorum && isShown(quorum)) return quorum;
-  const isSettling = isReported(current, facts) && facts.now - (current.endedAt ?? -Infinity) < SETTLING_MS;
+  const overMs = facts.now - (current.endedAt ?? -Infinity);
+  const isSettling = current === quorum || (isReported(current, facts) && overMs < SETTLING_MS);
   // The first hosts to time out may have got an incident before the fault turned out to be Umpire's.
   const umpire = causes.find(({ key }) => key === KEYS.umpire);
-  const next =
-    isSettling || current === quorum
-      ? undefined
-      : nearestTo(
-          alert,
-          causes.filter((one) => withIncident.has(one)),
-        );
-  return umpire ?? next ?? current;
+  const lasted = causes.filter((one) => withIncident.has(one) || overMs >= LONGEST_STAY_MS);
+  return umpire ?? (isSettling ? undefined : nearestTo(alert, lasted)) ?? current;
 };
 
 const homeOf = (alert: MemberAlert, scene: Scene): Sighting | undefined => {

@@ -9,7 +9,7 @@ import { followCauses } from './follow-causes.ts';
 import { warnsOfShortBreaks } from './frequent-breaks.ts';
 import { placeAlerts } from './placement.ts';
 import { reviewIncident, type IncidentState, type Review } from './review.ts';
-import { isShown, lasts, type AlertSummary, type Owner, type Sighting } from './sighting.ts';
+import { isAboutAccess, isShown, lasts, type AlertSummary, type Owner, type Sighting } from './sighting.ts';
 
 /** What becomes of one incident. */
 export interface Outcome extends Review<IncidentState> {
@@ -35,13 +35,19 @@ const ownerOf = ({ key, customerId, clusterId, arbiterId }: Sighting): Owner => 
   return { customerId, clusterId, arbiterId };
 };
 
-/** While the vote is unknown, its other alerts stay open without saying anything about the present. */
-const summaryOf = (alert: MemberAlert, { id, setRules }: Watched, { subjects }: Facts): AlertSummary => {
+/** While the vote is unknown, its other alerts say nothing about the present. Nor do they make a fault of Umpire's access worse. */
+const summaryOf = (
+  alert: MemberAlert,
+  home: Sighting,
+  { id, setRules }: Watched,
+  { subjects }: Facts,
+): AlertSummary => {
   const { rule, severity, clearedAt, lastingSince } = alert;
   const isSet = setRules.some(({ name }) => name === rule);
-  const isOutdated =
-    subjects.get(id)?.isUnknown === true && rule !== 'vote_unknown' && ownKeyOf(alert) === null && !isSet;
-  return { rule, severity, isSet, isCleared: clearedAt !== null, applies: lastingSince !== null && !isOutdated };
+  const isBlind =
+    subjects.get(id)?.isUnknown === true || (home.key === KEYS.access(id) && home.timers.every(isAboutAccess));
+  const isBeside = isBlind && rule !== 'vote_unknown' && ownKeyOf(alert) === null && !isSet;
+  return { rule, severity, isSet, isCleared: clearedAt !== null, applies: lastingSince !== null && !isBeside };
 };
 
 const newIncident = (id: string, sightings: readonly [Sighting, ...Sighting[]], { now }: Facts): IncidentState => ({
@@ -69,7 +75,7 @@ const sightingsAfter = (facts: Facts): Pick<Round, 'sightings' | 'moves'> => {
     return followed.flatMap((before) => {
       const own = watched.alerts.filter((alert) => homes.get(alert) === before);
       const incidentId = withIncident.has(before) ? idOf(before.key) : null;
-      const after = { ...before, incidentId, alerts: own.map((alert) => summaryOf(alert, watched, facts)) };
+      const after = { ...before, incidentId, alerts: own.map((alert) => summaryOf(alert, before, watched, facts)) };
       for (const alert of own) if (alert.incidentId !== incidentId) moves.set(alert, after);
       return lasts(after) || incidentId !== null ? after : [];
     });
@@ -98,7 +104,11 @@ export const planRound = (facts: Facts): Round => {
     return { ...review, incident: withCustomerParts({ ...incident, notified }, own, facts) };
   });
 
-  const reportedIds = new Set<string | null>(reviews.flatMap(({ incident }) => (incident.notified ? incident.id : [])));
+  const reportedIds = new Set<string | null>(
+    reviews.flatMap(({ incident }) => (incident.notified && incident.customerId ? incident.id : [])),
+  );
+  // An incident of the provider may have been reported for other clusters only.
+  const due = new Set(reviews.flatMap(({ incident, reported }) => (incident.notified ? reported : [])));
   const lasting = Map.groupBy(sightings.filter(lasts), subjectIdOf);
   const leaving = Map.groupBy(moves, ([{ incidentId }]) => incidentId);
   const outcomes = reviews.map(({ incident, ...review }): Outcome => {
@@ -108,7 +118,7 @@ export const planRound = (facts: Facts): Round => {
       sightings: own,
       others: [...subjectIds].flatMap((id) => lasting.get(id) ?? []),
       successors: (leaving.get(incident.id) ?? []).map(([, next]) => next),
-      isReported: ({ incidentId }) => reportedIds.has(incidentId),
+      isReported: (sighting) => reportedIds.has(sighting.incidentId) || due.has(sighting),
     };
     const isUnseen = incident.customerId !== null && own.some(lasts) && !own.some(isShown) ? true : undefined;
     const assessment = { ...incident.assessment, remaining: remainingOf(incident, aftermath, facts), isUnseen };

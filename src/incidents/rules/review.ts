@@ -3,7 +3,7 @@ import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Resolution } from '../../alerts/rules/judge.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts';
 import { withStart } from './cause-start.ts';
-import { dueTimers, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
+import { dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
 import type { Facts } from './facts.ts';
 import { GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf, type Timer } from './grace-period.ts';
 import { isAboutQuorum, runningTimers, type Owner, type Sighting } from './sighting.ts';
@@ -145,7 +145,10 @@ export const reviewIncident = <T extends IncidentState>(
   // The first message about the quorum names all faults of its cluster.
   const isWhole = isAboutQuorum(before) && before.notified === null && news.length > 0;
   const told = isWhole ? all : [...all.filter(isKnown), ...news];
-  const reported = sightings.filter((one) => dueIn.get(one)?.length);
+  const topics = new Set(news.map(topicOf));
+  const hasNews = (one: Sighting): boolean =>
+    runningTimers(one).some((timer) => topics.has(topicOf(timer)) && !isAnnounced(timer, one, facts));
+  const reported = sightings.filter((one) => dueIn.get(one)?.length || hasNews(one));
   const due = typeof status === 'object' ? narrowedTo(incident.assessment, told) : null;
   const assessment = due ?? (isAboutQuorum(before) && typeof status === 'object' ? incident.assessment : null);
   const next = assessment && {

@@ -57,6 +57,17 @@ export const isShown = ({ timers }: Sighting): boolean => timers.some(({ pausedA
 
 export const isHeld = ({ heldUntil }: Sighting, now: Instant): boolean => heldUntil !== null && now < heldUntil;
 
+/** Those that run, without what has only come up while its subject is settling. */
+export const unheldTimers = (sighting: Sighting, now: Instant): Timer[] => {
+  const settlingSince = isHeld(sighting, now) ? (sighting.heldUntil ?? now) - SETTLING_MS - SKEW_MS : null;
+  return runningTimers(sighting).filter(
+    ({ since, isReported }) => settlingSince === null || (since < settlingSince && !isReported),
+  );
+};
+
+/** Umpire cannot log in, and the votes may be fine. */
+export const isAboutAccess = ({ kind }: Timer): boolean => kind === 'unseen' || kind === 'refusal';
+
 export const isAboutQuorum = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.quorum(''));
 
 export const isAboutNodes = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.cluster(''));

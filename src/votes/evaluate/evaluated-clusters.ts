@@ -41,7 +41,7 @@ interface Note {
   /** When its nodes were last read before the evaluation. */
   readonly readAt: number;
   readonly isVoteAbsent: boolean;
-  /** Some node answers, and the arbiter does not show what happens to the cluster. */
+  /** The arbiter does not show what happens to the cluster. */
   readonly needsNodes: boolean;
   /** Whether it has had two votes, and no extra check of its nodes was granted since it is healthy again. */
   readonly hadTwoVotes: boolean;
@@ -85,7 +85,7 @@ export class EvaluatedClusters {
       checkedAt,
       readAt,
       isVoteAbsent,
-      needsNodes: vote.arbiter.vote !== 'ack' && vote.sources.some(({ source, fresh }) => source === 'node' && fresh),
+      needsNodes: vote.arbiter.vote !== 'ack',
       hadTwoVotes,
       storedAt,
     };

@@ -1,8 +1,8 @@
 import type { AbsenceReason } from '../../kernel/findings/vote-nodes.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
-import { effectiveVote } from './opinion.ts';
-import { isSameRing } from './rings.ts';
+import { effectiveVote, opinionOf } from './opinion.ts';
+import { isSameRing, joiningMembers } from './rings.ts';
 import { about, clientsOf, ownCluster, type NodeRule } from './rule.ts';
 import { voteError } from './vote-finding.ts';
 
@@ -53,9 +53,15 @@ export const isOnline: NodeRule = (evidence, node) => {
   if (node.nodeId === null) return null;
   if (reference === null) return isMemberAtArbiter(evidence, node);
   if (reference.members.some((member) => member.nodeId === node.nodeId)) return null;
+  const isJoining = evidence.nodes.some(({ quorum, device }) => {
+    const status = valueOf(quorum);
+    return status && opinionOf(reference) !== 'quorate' && joiningMembers(status, valueOf(device)).length > 0;
+  });
+  if (isJoining) return null;
   const reason = reasonOf(evidence, node, reference);
   // corosync begins in a ring of its own, and needs some seconds to find the others.
-  const isStarting = valueOf(node.quorum) !== null && node.isCorosyncNew;
+  const isWitnessStarting = evidence.nodes.some((one) => one.nodeId === reference.nodeId && one.isCorosyncStarting);
+  const isStarting = valueOf(node.quorum) === null ? isWitnessStarting : node.isCorosyncNew;
   const outdated = outdatedMembers(evidence, reference);
   return voteError('node_offline', about(node), {
     seenBy: reference.nodeId,

@@ -37,6 +37,10 @@ const wasAskedAfter = ({ clustersUnchanged: list }: Evidence, { unchanged }: Nod
 /** At the last outside address, it may be a connection that the node has lost, and qnetd has not dropped yet. */
 const originAtLastAddress = (evidence: Evidence, node: NodeEvidence, dropMs: number): Origin => {
   if (saysConnected(node) !== false) return 'own';
+  // The list may be unchanged for days, and only now have lost its connection to a member of the cluster.
+  const isOfCluster = clientsOf(evidence, node).some(({ membership }) => (membership?.length ?? 0) > 1);
+  const listedForMs = (evidence.clustersUnchanged?.to ?? 0) - (node.unchanged?.from ?? 0);
+  if (isOfCluster && node.device.kind !== 'down' && listedForMs < JOIN_MS) return 'unconfirmed';
   return wasAskedAfter(evidence, node, dropMs) ? 'foreign' : 'unconfirmed';
 };
 

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/names.ts';
+import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import type { RingId } from '../../corosync/tools/tool.ts';
 import { opinionOf } from './opinion.ts';
@@ -17,6 +18,12 @@ const sequenceOf = ({ sequence }: RingId): bigint => BigInt(`0x${sequence}`);
 /** Whether a member has moved on to a later ring. The status then describes a membership that has ended, however fresh it is. */
 export const isSupersededBy = (status: QuorumStatus, { nodeId, ringId }: RingOfNode): boolean =>
   status.members.some((member) => member.nodeId === nodeId) && sequenceOf(ringId) > sequenceOf(status.ringId);
+
+/** The members that the node's device has heard of, while corosync still shows the ring before they joined. */
+export const joiningMembers = (status: QuorumStatus, daemon: QdeviceStatus | null): readonly NodeId[] =>
+  daemon && sequenceOf(daemon.ringId) > sequenceOf(status.ringId)
+    ? daemon.membership.filter((id) => !status.members.some(({ nodeId }) => nodeId === id))
+    : [];
 
 /**
  * A survivor lists a dead node until its own device has voted. If the dead node's device was stopped, its last status has the same total

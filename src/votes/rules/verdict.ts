@@ -2,6 +2,7 @@ import type { NodeId } from '../../kernel/names.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { effectiveVote, opinionOf, type Opinion } from './opinion.ts';
+import { joiningMembers } from './rings.ts';
 import { clientsOf, expectedQuorum, ownCluster, type ClusterRule } from './rule.ts';
 import { voteError, voteWarning, type VoteFindingCode } from './vote-finding.ts';
 
@@ -30,7 +31,8 @@ const isAboutToAskForVote = (evidence: Evidence, node: NodeEvidence): boolean =>
 const opinionOfNode = (evidence: Evidence, node: NodeEvidence): Opinion => {
   if (node.quorum.kind === 'known') {
     const opinion = opinionOf(node.quorum.value);
-    return opinion === 'inquorate' && mayHaveGainedQuorum(evidence, node) ? 'unclear' : opinion;
+    const isJoining = joiningMembers(node.quorum.value, valueOf(node.device)).length > 0;
+    return opinion === 'inquorate' && (isJoining || mayHaveGainedQuorum(evidence, node)) ? 'unclear' : opinion;
   }
   const isOut = node.quorum.kind === 'down' && evidence.inventory.device !== null && !isSeenByOthers(evidence, node);
   return isOut ? 'inquorate' : 'unclear';

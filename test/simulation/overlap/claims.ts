@@ -73,8 +73,8 @@ const ofNode = (node: Node): Definitions => {
   return {
     down: [() => !node.isOn || (isOut() && !sight.isReadable(node)), 0, seemsDown],
     'shut down': [() => node.corosync === null && !sight.hasVanished(node), SHUTDOWN, lacksDevice],
-    // Of a node that refuses the key, Umpire knows only that it runs and is no member.
-    'cut off': [() => !site.hasLink || (node.isOn && node.refusesKey && isOut()), 0],
+    // Of a node that answers with a refusal, Umpire knows only that it runs and is no member.
+    'cut off': [() => !site.hasLink || (sight.answers(node) && !sight.letsIn(node) && isOut()), 0],
     'no corosync': [() => node.isOn && node.corosync === null, BREAK, lacksDevice],
     'no device': [() => node.isOn && lacksDevice(), BREAK, lacksDevice],
     waits: [() => node.isOn && node.wait !== null, BREAK, lacksDevice],

@@ -33,8 +33,10 @@ const kindOf = ({ subject, text }: Mail): Message['kind'] => {
 };
 
 const sitesIn = ({ subject, text }: Mail, sites: readonly Site[]): Site[] =>
-  sites.filter(({ cluster, nodes }) =>
-    [cluster, ...nodes.map(({ name }) => name)].some((name) => `${subject}\n${text}`.includes(name)),
+  sites.filter(({ name, cluster, nodes }) =>
+    [cluster, `Cluster ${name} had`, ...nodes.map((node) => node.name)].some((words) =>
+      `${subject}\n${text}`.includes(words),
+    ),
   );
 
 /** With several clusters, a sentence names its own. */
@@ -47,7 +49,9 @@ export const messageOf = (mail: ThreadedMail, sites: readonly Site[], claims: re
   const named = sitesIn(mail, sites);
   const claimsIn = (sentence: string): Claim[] => {
     const possible = claims.filter(({ topic, site }) => topic === topicOf(sentence) && named.includes(site));
-    const ofNodes = possible.filter(({ host, site }) => host !== site.name && sentence.includes(host));
+    const ofNodes = possible.filter(
+      ({ host, site }) => host !== site.name && sentence.replace(/^.* is back; /, '').includes(host),
+    );
     if (ofNodes.length > 0) return ofNodes;
     const isAboutArbiter = sentence.startsWith('The arbiter');
     return possible.filter(({ host, site }) => host === (isAboutArbiter ? site.arbiter.name : site.name));

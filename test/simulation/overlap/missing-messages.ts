@@ -48,7 +48,7 @@ const deadlineOf = ({ site, dueSeconds }: Cause, shown: Span, observed: Observed
 const tellsOf = (message: Message, { site, topics, hosts, isShared }: Cause): boolean => {
   const isAbout = (claim: Claim): boolean =>
     (claim.site === site && hosts.includes(claim.host)) ||
-    (isShared && message.to === null && (claim.topic === 'Umpire cut off' || hosts.includes(claim.host)));
+    (isShared && (claim.topic === 'Umpire cut off' || (message.to === null && hosts.includes(claim.host))));
   return isAlarm(message) && message.claims.some((claim) => topics.includes(claim.topic) && isAbout(claim));
 };
 
@@ -97,7 +97,10 @@ export const untoldOutages = (observed: Observed): Violation[] =>
     const crashes = events.filter(({ causes }) => causes?.[0] === 'crashed');
     const isAnnounced = (event: Span): boolean =>
       observed.windows.some((window) => window.sites.includes(site) && overlap(window, event));
-    const due = [...stops, ...crashes.filter((crash) => !stops.some((stop) => overlap(stop, crash)))];
+    const due = [
+      ...stops,
+      ...crashes.filter((crash) => !events.some((stop) => stop.kind === 'no_quorum' && overlap(stop, crash))),
+    ];
     return due
       .filter((event) => needsMessage(event) && !isAnnounced(event))
       .flatMap((event): Violation[] => {

@@ -61,7 +61,11 @@ const eventsAt = ({ sites }: Message, observed: Observed): TrueEvent[] =>
 
 const inAlarm = (message: Message, observed: Observed): Violation[] => {
   const moment = justBefore(message, observed);
-  const untrue = message.claims.find(({ isTrue }) => !isTrue.some((span) => overlap(span, moment)));
+  // A node that has lost its peer keeps its quorum while it waits for its device.
+  const soon = { ...moment, to: moment.to + 10_000 };
+  const untrue = message.claims.find(
+    ({ topic, isTrue }) => !isTrue.some((span) => overlap(span, topic === 'no quorum' ? soon : moment)),
+  );
   if (untrue) return [about(message, 'FALSE', `${claimText(untrue)} is not so`)];
   const hasStopped = eventsAt(message, observed).some(
     ({ kind, from, to }) => kind === 'no_quorum' && from < moment.from && message.at < to,
@@ -70,6 +74,9 @@ const inAlarm = (message: Message, observed: Observed): Violation[] => {
     return [about(message, 'FALSE', 'the cluster has stopped')];
   const last = alarmsBefore(message, observed).at(-1);
   if (last && message.kind === 'alarm') return [about(message, 'NEEDLESS', 'its thread is open')];
+  const isAboutAccess = message.claims.every(({ topic }) => ['no sshd', 'no key', 'no tunnel'].includes(topic));
+  if (isAboutAccess && message.sites.length === 1 && last?.subject.endsWith(message.subject.replace(/^.*Update: /, '')))
+    return [about(message, 'NEEDLESS', 'that has been said')];
   const why = message.claims.map((claim) => whyNeedless(claim, message, observed)).find(Boolean);
   return why ? [about(message, 'NEEDLESS', why)] : [];
 };

@@ -19,7 +19,7 @@ const alertOf = (
 
 const waits = (alert: MemberAlert, cause: CauseCode, seconds: number, isFallingSilent = false): boolean => {
   const assessment = { causes: [{ code: cause }] } as unknown as Assessment;
-  return isTooEarly(alert, { assessment, isFallingSilent, blocked: new Set(), now: instant(seconds * SECOND_MS) });
+  return isTooEarly(alert, { assessment, isFallingSilent, open: new Map(), now: instant(seconds * SECOND_MS) });
 };
 
 const CONTRADICTION = ['device_not_connected', 'views_disagree'];
@@ -56,7 +56,8 @@ describe('an alert while a port of its site is blocked', () => {
   const waitsWith = (code: CauseCode, key: string, seconds: number, site = 'site:bakery'): boolean => {
     const assessment = { causes: [{ code, key }] } as unknown as Assessment;
     const now = instant(seconds * SECOND_MS);
-    return isTooEarly(alert, { assessment, isFallingSilent: false, blocked: new Set([site]), now });
+    const blocked = { clearedAt: null, assessment: { causes: [{ code: 'port_blocked' }] } as unknown as Assessment };
+    return isTooEarly(alert, { assessment, isFallingSilent: false, open: new Map([[site, blocked]]), now });
   };
 
   it('waits up to 30 s for the last node to reconnect', () => {

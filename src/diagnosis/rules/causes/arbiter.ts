@@ -18,7 +18,7 @@ export const ARBITER = {
     }),
   },
   arbiter_replaced: {
-    gracePeriod: 'none',
+    gracePeriod: 'interruption',
     traits: ['hostAway', 'unread'],
     en: ({ hosts, detail }) => ({
       what: detail
