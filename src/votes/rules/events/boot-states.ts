@@ -10,8 +10,15 @@ export type NodePhase = { readonly from: number } & (
       readonly members: readonly number[];
       readonly isQuorate: boolean;
       readonly hasVote: boolean;
+      /** It has quorum in a ring of its own, which only the vote can give. */
+      readonly hasWonVote?: boolean;
     }
-  | { readonly kind: 'down'; readonly cause: DownCause | null; readonly latest?: number }
+  | {
+      readonly kind: 'down';
+      readonly cause: DownCause | null;
+      readonly latest?: number;
+      readonly hadLostQuorum?: boolean;
+    }
   | { readonly kind: 'unknown' }
 );
 
@@ -37,6 +44,14 @@ const ATTEMPT_MS = 11 * SECOND_MS;
 /** After a shorter pause of corosync, the other nodes have not given it up yet. */
 const HANG_MS = 10 * SECOND_MS;
 
+/** From the end of the device until the end of corosync is logged. */
+const STOPPING_MS = 2 * SECOND_MS;
+
+/** systemd stops the device first, and corosync leaves the cluster at once, but takes a moment to exit. */
+const beginOfStop = (stop: number, entries: readonly JournalEntry[]): number =>
+  entries.find(({ kind, atMs }) => kind === 'device_stop' && stop - STOPPING_MS <= atMs && atMs <= stop)?.atMs ??
+  stop - STOPPING_MS / 2;
+
 /** The members, or null while corosync does not run. A member that has vanished counts as gone from its last token on. */
 const membersIn = ({ from, members, entries }: BootPart): Step<readonly number[] | null>[] => {
   const steps = [{ from, value: members }];
@@ -45,7 +60,7 @@ const membersIn = ({ from, members, entries }: BootPart): Step<readonly number[]
     const last = steps.at(-1) ?? { from, value: null };
     const notBefore = (at: number): number => Math.max(at, last.from);
     if (entry.kind === 'silence') silentSince = Math.min(silentSince, entry.atMs - entry.forMs);
-    if (entry.kind === 'stop') steps.push({ from: notBefore(entry.atMs), value: null });
+    if (entry.kind === 'stop') steps.push({ from: notBefore(beginOfStop(entry.atMs, entries)), value: null });
     if (entry.kind === 'hang' && entry.forMs > HANG_MS)
       steps.push({ from: notBefore(entry.atMs - entry.forMs), value: null }, { ...last, from: notBefore(entry.atMs) });
     if (entry.kind !== 'members') continue;
@@ -84,7 +99,10 @@ const withoutVoteIn = ({ from, members, entries, end }: BootPart): Span[] => {
 /** @returns oldest first */
 export const statesInBoot = (boot: BootPart): NodePhase[] => {
   const [members, quorum, withoutVote] = [membersIn(boot), quorumIn(boot), withoutVoteIn(boot)];
-  const changes = [...members, ...quorum].map(({ from }) => from);
+  const rings = boot.entries.flatMap((entry) =>
+    entry.kind === 'members' ? { from: entry.atMs, size: entry.nodeIds.length } : [],
+  );
+  const changes = [...members, ...quorum, ...rings].map(({ from }) => from);
   const moments = inOrder([...changes, ...withoutVote.flatMap(({ from, to }) => [from, to])]);
   return moments
     .filter((from) => from >= boot.from && from < Infinity)
@@ -93,6 +111,9 @@ export const statesInBoot = (boot: BootPart): NodePhase[] => {
       const hasNotStarted = step === members[0];
       if (!step?.value) return { from, kind: 'down', cause: hasNotStarted ? null : 'corosync_stopped' };
       const isQuorate = stepAt(quorum, from)?.value ?? false;
-      return { from, kind: 'running', members: step.value, isQuorate, hasVote: !covers(withoutVote, from) };
+      // The failures of the device before and after such a time may be one series.
+      const hasWonVote = isQuorate && stepAt(rings, from)?.size === 1;
+      const hasVote = hasWonVote || !covers(withoutVote, from);
+      return { from, kind: 'running', members: step.value, isQuorate, hasVote, hasWonVote };
     });
 };

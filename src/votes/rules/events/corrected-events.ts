@@ -2,7 +2,7 @@ import { SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import type { NodePhase } from './boot-states.ts';
 import { DOWN_CAUSES, isSameCondition, ofCluster, type Condition, type EventDraft } from './event.ts';
 import { isQuorate, LAG_MS, type Moment } from './moments.ts';
-import { joined, overlap, spanOf, without, type Span } from './spans.ts';
+import { joined, overlap, spanOf, stepAt, without, type Span } from './spans.ts';
 
 /** What the journals say about one condition. */
 interface Question {
@@ -23,6 +23,9 @@ export interface NamedNode extends Pick<Condition, 'address' | 'nodeName'> {
 /** A member that has vanished is noticed by some nodes before others have lost anything. */
 const LEAD_MS = 30 * SECOND_MS;
 
+/** A device logs neither that it has its vote again, nor always that it has lost it, so those times can be off by this much. */
+export const ERROR_MS = 5 * SECOND_MS;
+
 /** The time in which Umpire's checks may show what happened in these spans. */
 export const asSeenLate = (spans: readonly Span[]): Span[] =>
   joined(spans.map(({ from, to }) => ({ from: from - LEAD_MS, to: to + LAG_MS })));
@@ -33,16 +36,21 @@ const isUnknown = ({ kind }: NodePhase): boolean => kind === 'unknown';
 const NO_QUORUM: Question = {
   condition: ofCluster('no_quorum'),
   holds: (states) => (states.some(isQuorate) ? false : states.some(isUnknown) ? null : true),
-  about: statesAt,
+  about: (moment) => statesAt(moment).filter((state) => state.kind !== 'down' || !state.hadLostQuorum),
   shortestMs: () => 2 * SECOND_MS,
 };
 
+export const hasStopped = (moment: Moment): boolean => NO_QUORUM.holds(statesAt(moment), moment) === true;
+
 const NO_VOTE: Question = {
   condition: ofCluster('no_vote'),
-  holds: (states) =>
-    states.some((state) => state.kind === 'running' && !state.hasVote) ? true : states.some(isUnknown) ? null : false,
+  holds: (states, moment) => {
+    // With the vote, a node would have had quorum, whatever its device has logged.
+    const isLacking = states.some((state) => state.kind === 'running' && (!state.hasVote || hasStopped(moment)));
+    return isLacking ? true : states.some(isUnknown) ? null : false;
+  },
   about: () => [],
-  shortestMs: () => 5 * SECOND_MS,
+  shortestMs: () => ERROR_MS,
 };
 
 const isDown = ({ nodeId, address, nodeName }: NamedNode): Question => ({
@@ -53,7 +61,7 @@ const isDown = ({ nodeId, address, nodeName }: NamedNode): Question => ({
     return kind === 'unknown' && !isListed ? null : kind === 'down';
   },
   about: ({ nodes }) => [nodes.get(nodeId) ?? []].flat(),
-  shortestMs: (cause) => (cause === 'cut_off' ? 10 * SECOND_MS : 0),
+  shortestMs: (cause) => (cause === 'cut_off' ? 9 * SECOND_MS : 0),
 });
 
 const answerAt = ({ holds }: Question, moment: Moment): boolean | null => holds(statesAt(moment), moment);
@@ -85,11 +93,17 @@ const causeOf = (states: readonly Pick<Condition, 'cause'>[]): Condition['cause'
 
 const foundBy = (question: Question, moments: readonly Moment[], blind: readonly Span[]): Found[] => {
   const known = knownTo(question, moments);
-  return spansWhere(moments, (moment) => answerAt(question, moment) === true).map(({ from, to }) => {
+  const holding = moments.filter((moment) => answerAt(question, moment) === true);
+  return joined(holding, question === NO_VOTE ? ERROR_MS : 0).map(({ from, to }) => {
     const own = moments.filter((moment) => overlap(moment, { from, to }));
     const atStart = downIn(question, own.slice(0, 1));
     const earliest = atStart.length > 0 ? earliestStart(from, known, blind) : from;
-    const latest = Math.min(to, Math.max(from, ...atStart.map((state) => state.latest ?? from)));
+    // A node that was cut off just before all quorum ended is down again only when it has died.
+    const unsure = downIn(
+      question,
+      own.filter((moment) => moment.from < from + ERROR_MS && hasStopped(moment)),
+    );
+    const latest = Math.min(to, Math.max(from, ...[...atStart, ...unsure].map((state) => state.latest ?? from)));
     const cause = question.condition.kind === 'node_down' ? causeOf(downIn(question, own)) : null;
     return { from: earliest, to, cause, latest: latest > earliest ? latest : null };
   });
@@ -97,17 +111,18 @@ const foundBy = (question: Question, moments: readonly Moment[], blind: readonly
 
 /** The journals decide where they know. Elsewhere the record stays. An event keeps its id if any of its time remains. */
 const merged = (
-  condition: Condition,
+  { condition, shortestMs }: Pick<Question, 'condition' | 'shortestMs'>,
   recorded: readonly EventDraft[],
   found: readonly Found[],
   known: readonly Span[],
 ): EventDraft[] => {
   const remains = recorded.flatMap((event) => without(spanOf(event), known));
   const unused = new Set(recorded);
-  return joined([...found, ...remains]).map((span) => {
+  return joined([...found, ...remains]).flatMap((span) => {
     const earlier = recorded.filter((event) => event.from === span.from || overlap(spanOf(event), span));
-    const reused = earlier.find((event) => unused.delete(event));
     const own = found.filter((one) => overlap(one, span));
+    if (own[0] && span.to - span.from < shortestMs(own[0].cause)) return [];
+    const reused = earlier.find((event) => unused.delete(event));
     const [first] = earlier;
     const latest = own[0]?.from === span.from ? own[0].latest : first?.from === span.from ? first.fromLatest : null;
     return {
@@ -115,12 +130,25 @@ const merged = (
       id: reused?.id,
       cause: own.find(({ cause }) => cause)?.cause ?? first?.cause ?? null,
       from: span.from as Instant,
-      fromLatest: latest as Instant | null,
+      fromLatest: (latest && Math.min(latest, span.to)) as Instant | null,
       to: span.to === Infinity ? null : (span.to as Instant),
       savedByVote: first?.savedByVote ?? false,
       source: own.length > 0 ? 'journal' : (first?.source ?? 'check'),
     };
   });
+};
+
+/** A device whose qnetd has said goodbye logs nothing until its next attempt has failed. */
+const UNLOGGED_START_MS = 13 * SECOND_MS;
+
+/** The time before the journals show the vote to be missing, if a check had seen that already. */
+const unloggedStartOf = (seen: Span, logged: readonly Span[], moments: readonly Moment[]): Span[] => {
+  const moment = stepAt(moments, seen.from);
+  if (!moment || !statesAt(moment).every(isQuorate)) return [];
+  return logged
+    .filter((one) => overlap(one, seen) && one.to - one.from >= ERROR_MS)
+    .map(({ from }) => ({ from: seen.from, to: from }))
+    .filter(({ from, to }) => from < to && to - from <= UNLOGGED_START_MS);
 };
 
 /**
@@ -143,21 +171,25 @@ export const correctedEvents = (
     ({ source, to }) => source === 'journal' && (to ?? Infinity) <= (moments[0]?.from ?? 0),
   );
   const explained = asSeenLate([...justBefore.map(spanOf), ...answers.flatMap(({ all }) => all)]);
+  const logged = foundBy(NO_VOTE, moments, blind);
   const unlogged = recordOf(NO_VOTE.condition)
     .map(spanOf)
-    .filter((span) => !explained.some(({ from, to }) => from <= span.from && span.to <= to));
+    .flatMap((span) => (without(span, explained).length > 0 ? span : unloggedStartOf(span, logged, moments)));
   const events = answers.flatMap(({ question, all }) => {
-    const found = all
-      .map((one) => (one.to === now ? { ...one, to: Infinity } : one))
-      .filter(({ from, to, cause }) => to - from >= question.shortestMs(cause));
+    const found = all.map((one) => (one.to === now ? { ...one, to: Infinity } : one));
     const known = knownTo(question, moments).flatMap((span) => without(span, question === NO_VOTE ? unlogged : []));
-    return merged(question.condition, recordOf(question.condition), found, known);
+    return merged(question, recordOf(question.condition), found, known);
   });
   const stops = events.filter(({ kind }) => kind === 'no_quorum').map(spanOf);
   const conditions = [ofCluster('unchecked'), ...questions.map(({ condition }) => condition)];
   return [
     ...events,
-    ...merged(ofCluster('unchecked'), unchecked, [], [...knownTo(NO_QUORUM, moments), ...stops]),
+    ...merged(
+      { condition: ofCluster('unchecked'), shortestMs: () => 0 },
+      unchecked,
+      [],
+      [...knownTo(NO_QUORUM, moments), ...stops],
+    ),
     ...recorded.filter((event) => !conditions.some((condition) => isSameCondition(event, condition))),
   ];
 };

@@ -5,11 +5,11 @@ import { hasTwoVotes } from '../split-brain.ts';
 import { voteError } from '../vote-finding.ts';
 import type { State } from '../vote-state.ts';
 import { briefDoubtsIn } from './brief-doubts.ts';
-import { asSeenLate, type NamedNode } from './corrected-events.ts';
-import type { EventKind } from './event.ts';
+import { asSeenLate, ERROR_MS, type NamedNode } from './corrected-events.ts';
+import { ofCluster, type Condition, type EventKind } from './event.ts';
 import type { Moment } from './moments.ts';
 import type { Reconstruction } from './reconstruct.ts';
-import { covers, inOrder, spanOf, stepAt } from './spans.ts';
+import { covers, inOrder, joined, overlap, spanOf, stepAt, without, type Span } from './spans.ts';
 
 /** An entry of the vote history. */
 export interface HistoryEntry {
@@ -29,13 +29,36 @@ export interface Corrections extends Reconstruction {
 }
 
 const WELL: Standing = { state: 'ok', presence: 'present', findings: [] };
+const UNSURE: Standing = { state: 'unknown', presence: 'unknown', findings: [] };
 
 const isSame = (one: Standing, other: Standing): boolean =>
   one.state === other.state && one.presence === other.presence && hasTwoVotes(one) === hasTwoVotes(other);
 
-/** @returns null if the journals show no event at that time */
-const loggedAt = (at: number, moment: Moment, { events, nodes, clusterName, quorum }: Corrections): Standing | null => {
-  const own = events.filter((event) => event.source === 'journal' && covers([spanOf(event)], at));
+/** Also those that are too short for an event. */
+const faultsAt = (moment: Moment, nodes: readonly NamedNode[]): Condition[] =>
+  nodes.flatMap(({ nodeId, ...named }) => {
+    const state = moment.nodes.get(nodeId);
+    if (state?.kind === 'down') return { ...ofCluster('node_down'), ...named };
+    return state?.kind === 'running' && !state.hasVote ? ofCluster('no_vote') : [];
+  });
+
+/**
+ * The times between or next to events that belong to the same outage: faults that are too short for an event of their own, and pauses
+ * within the error of the times.
+ */
+const seamsOf = (events: readonly Span[], faults: readonly Span[]): Span[] =>
+  joined([...events, ...faults], ERROR_MS)
+    .filter((outage) => events.some((event) => overlap(event, outage)))
+    .flatMap((outage) =>
+      without(outage, events).filter(({ from, to }) => (outage.from < from && to < outage.to) || to - from >= ERROR_MS),
+    );
+
+/** @returns null if nothing was wrong */
+const standingWith = (
+  own: readonly Condition[],
+  moment: Moment,
+  { nodes, clusterName, quorum }: Corrections,
+): Standing | null => {
   const has = (kind: EventKind): boolean => own.some((event) => event.kind === kind);
   if (own.length === 0) return null;
   const subjectOf = ({ address, nodeName }: Omit<NamedNode, 'nodeId'>) => ({
@@ -80,11 +103,12 @@ const withoutRepeats = (
  * @param seen what Umpire saw, oldest first, from the last change before the moments on
  */
 export const correctedHistory = (seen: readonly HistoryEntry[], corrections: Corrections): HistoryEntry[] => {
-  const { events, moments } = corrections;
+  const { events, moments, nodes } = corrections;
   const [first, last] = [seen[0], seen.at(-1)];
   if (!first || !last) return [];
   const journaled = events.filter(({ source }) => source === 'journal');
-  const late = asSeenLate(journaled.map(spanOf));
+  const faults = moments.filter((moment) => faultsAt(moment, nodes).length > 0);
+  const late = asSeenLate([...journaled.map(spanOf), ...faults]);
   // An event can pass between two checks. The present state then holds only from its end.
   const unseenEnds = journaled.flatMap(({ from, to }) => (to && (from > last.from || last.state === 'ok') ? to : []));
   const presentSince = Math.max(last.from, ...unseenEnds);
@@ -95,12 +119,19 @@ export const correctedHistory = (seen: readonly HistoryEntry[], corrections: Cor
     late.some(({ from, to }) => from <= change.from && (seen[index + 1]?.from ?? Infinity) <= to);
   const lasting = seen.filter((one, index) => one.state === 'ok' || (!hasTwoVotes(one) && !isRefutable(one, index)));
   const recorded = events.map(spanOf);
+  const seams = seamsOf(journaled.map(spanOf), faults);
 
   const standingAt = (at: number): Standing => {
     const shown = stepAt(seen, at) ?? first;
     const moment = stepAt(moments, at);
     if (!moment || at >= presentSince || hasTwoVotes(shown)) return shown;
-    const logged = loggedAt(at, moment, corrections);
+    const logged = covers(seams, at)
+      ? (standingWith(faultsAt(moment, nodes), moment, corrections) ?? UNSURE)
+      : standingWith(
+          journaled.filter((event) => covers([spanOf(event)], at)),
+          moment,
+          corrections,
+        );
     if (logged) return isSame(logged, shown) ? shown : logged;
     const isAllKnown = [...moment.nodes.values()].every(({ kind }) => kind !== 'unknown');
     if (!isAllKnown || lasting.includes(shown) || covers(recorded, at)) return shown;

@@ -55,10 +55,12 @@ export const isWhole = ({ members, isQuorate, hasVote, isDeviceDown }: NodeStatu
 
 /** Without NTP, a node's uptime drifts by some seconds a day. Less is not worth storing. */
 const DRIFT_MS = 2 * SECOND_MS;
+/** A slow reading dates the boot too late, and with it the last sign of life before a crash. A quicker one corrects that. */
+const LATE_MS = SECOND_MS / 2;
 
 /** When the node has booted. An earlier result stays while the reading agrees with it, so that the times of events do not waver. */
 export const bootStartOf = ({ uptimeMs, from, to }: TimedUptime, known: number | undefined): number =>
-  known !== undefined && from - DRIFT_MS <= known + uptimeMs && known + uptimeMs <= to + DRIFT_MS
+  known !== undefined && from - DRIFT_MS <= known + uptimeMs && known + uptimeMs <= to + LATE_MS
     ? known
     : to - uptimeMs;
 

@@ -22,9 +22,11 @@ export const latestDeath = (lastSign: number, recorded: readonly EventDraft[]): 
       return from + SURELY_LOGGED_MS <= Math.min(noVote.to, unchecked.to) ? from + ON_DISK_MS : [];
     }),
   );
-  // An earlier correction has replaced those events with this bound.
+  // An earlier correction has replaced those events with this bound. A nearer one was a guess, made without the node's journal.
   const byEarlierRound = recorded.flatMap(({ kind, fromLatest, to }) =>
-    kind === 'no_quorum' && fromLatest !== null && fromLatest > lastSign && fromLatest !== to ? fromLatest : [],
+    kind === 'no_quorum' && fromLatest !== null && fromLatest >= lastSign + ON_DISK_MS && fromLatest !== to
+      ? fromLatest
+      : [],
   );
   return Math.min(...byArbiter, ...byEarlierRound);
 };

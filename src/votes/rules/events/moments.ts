@@ -19,6 +19,8 @@ const DETECTION_MS = 10 * SECOND_MS;
 const lists = (state: NodePhase | undefined, nodeId: number): boolean =>
   state?.kind === 'running' && state.members.includes(nodeId);
 
+export const isQuorate = (state: NodePhase): boolean => state.kind === 'running' && state.isQuorate;
+
 /** A peer that has outlived a node knows when that died. One that died with it only knows that it lived nearly as long. */
 const datedByPeer = (state: NodePhase, nodeId: number, peer: readonly NodePhase[]): NodePhase => {
   if (state.kind !== 'down' || state.latest === undefined) return state;
@@ -30,15 +32,27 @@ const datedByPeer = (state: NodePhase, nodeId: number, peer: readonly NodePhase[
     : { ...state, from: Math.max(state.from, change.from - DETECTION_MS) };
 };
 
+/** Dead or not, a node is down once a peer has got quorum without it. */
+const boundedByPeer = (state: NodePhase, nodeId: number, peer: readonly NodePhase[]): NodePhase => {
+  if (state.kind !== 'down' || state.latest === undefined) return state;
+  const alone = peer.find((one) => one.from > state.from && isQuorate(one) && !lists(one, nodeId));
+  return { ...state, latest: Math.min(state.latest, alone?.from ?? Infinity) };
+};
+
 const withDatedCrashes = (all: StatesByNode): StatesByNode =>
   new Map(
     [...all].map(([nodeId, states]) => {
-      const peers = [...all].flatMap(([id, own]) => (id === nodeId ? [] : [own]));
-      return [nodeId, states.map((state) => peers.reduce((one, peer) => datedByPeer(one, nodeId, peer), state))];
+      const peers = [...all].filter(([id]) => id !== nodeId);
+      const dated = states.map((state, index) =>
+        peers.reduce((one, [id, peer]) => {
+          // A peer from which it had been parted before has not seen it die.
+          const seen = lists(states[index - 1], id) ? datedByPeer(one, nodeId, peer) : one;
+          return boundedByPeer(seen, nodeId, peer);
+        }, state),
+      );
+      return [nodeId, dated];
     }),
   );
-
-export const isQuorate = (state: NodePhase): boolean => state.kind === 'running' && state.isQuorate;
 
 const asPeersSeeIt = (nodeId: number, state: NodePhase, peers: readonly NodePhase[]): NodePhase => {
   const quorate = peers.filter(isQuorate);

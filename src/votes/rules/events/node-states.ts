@@ -94,11 +94,11 @@ const afterBoot = (
 ): NodePhase => {
   const from = Math.max(boot.lastMs, last.from);
   if (next === null || last.kind === 'unknown') return { from, ...UNKNOWN };
-  if (boot.wasShutDown && last.kind === 'down') return { from, kind: 'down', cause: 'shut_down' };
+  if (last.kind === 'down') return { from, kind: 'down', cause: boot.wasShutDown ? 'shut_down' : 'crashed' };
   const lastSign = Math.max(from, ...readAt.filter((at) => at < next.firstMs));
-  const latest = last.kind === 'running' && last.hasVote ? latestDeath(lastSign + 1, recorded) : Infinity;
+  const latest = Math.min(next.firstMs, last.hasVote ? latestDeath(lastSign + 1, recorded) : Infinity);
   // What it logged last has held for a moment at least, so an absence that had just ended stays an event of its own.
-  return { from: lastSign + 1, kind: 'down', cause: 'crashed', latest: Math.min(next.firstMs, latest) };
+  return { from: lastSign + 1, kind: 'down', cause: 'crashed', latest, hadLostQuorum: !last.isQuorate };
 };
 
 /** Without a journal, a new boot id still proves that the node was down just before that boot. */

@@ -43,5 +43,5 @@ export const reconstruct = (
   );
   const moments = momentsOf(states, period, recorded);
   const events = correctedEvents(recorded, moments, nodes, blindSpans(recorded, nodes, period.from));
-  return { events: withSavedByVote(events, period.from, nodes.length), moments };
+  return { events: withSavedByVote(events, period.from, nodes.length, moments), moments };
 };

@@ -1,10 +1,27 @@
+import { SECOND_MS } from '../../../kernel/time.ts';
+import { hasStopped } from './corrected-events.ts';
 import type { EventDraft } from './event.ts';
+import type { Moment } from './moments.ts';
 import { overlap, spanOf } from './spans.ts';
 
 /** More than half of the nodes would have had a majority in a cluster without an arbiter too. */
-const isSaved = (event: EventDraft, events: readonly EventDraft[], nodeCount: number): boolean => {
-  const meanwhile = events.filter((other) => other === event || overlap(spanOf(event), spanOf(other)));
-  if (event.kind !== 'node_down' || meanwhile.some(({ kind }) => kind !== 'node_down')) return false;
+const isSaved = (
+  event: EventDraft,
+  events: readonly EventDraft[],
+  nodeCount: number,
+  moments: readonly Moment[],
+): boolean => {
+  // The vote of a node that stops goes to the other at once, and two journals never date that alike.
+  const own = moments.filter((moment) => overlap({ ...spanOf(event), from: event.from + SECOND_MS }, moment));
+  // A vote that was missing for a while may have come back before it was needed.
+  const hasWonVote = own.some(({ nodes }) =>
+    [...nodes.values()].some((one) => one.kind === 'running' && one.hasWonVote),
+  );
+  const meanwhile = events
+    .filter((other) => other === event || overlap(spanOf(event), spanOf(other)))
+    .filter(({ kind }) => kind !== 'no_vote' || !hasWonVote);
+  if (event.kind !== 'node_down' || own.some(hasStopped) || meanwhile.some(({ kind }) => kind !== 'node_down'))
+    return false;
   const downAt = (at: number): number => meanwhile.filter((one) => one.from <= at && at <= spanOf(one).to).length;
   return meanwhile.some(({ from }) => 2 * downAt(Math.max(from, event.from)) >= nodeCount);
 };
@@ -12,6 +29,14 @@ const isSaved = (event: EventDraft, events: readonly EventDraft[], nodeCount: nu
 /**
  * Decides for each absent node whether the arbiter's vote kept the others running.
  * @param events all events of a cluster that had not ended at `since`. Those that began earlier stay as they are
+ * @param moments what the journals show, also stops that are too short for an event
  */
-export const withSavedByVote = (events: readonly EventDraft[], since: number, nodeCount: number): EventDraft[] =>
-  events.map((event) => (event.from < since ? event : { ...event, savedByVote: isSaved(event, events, nodeCount) }));
+export const withSavedByVote = (
+  events: readonly EventDraft[],
+  since: number,
+  nodeCount: number,
+  moments: readonly Moment[] = [],
+): EventDraft[] =>
+  events.map((event) =>
+    event.from < since ? event : { ...event, savedByVote: isSaved(event, events, nodeCount, moments) },
+  );

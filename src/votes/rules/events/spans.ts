@@ -14,12 +14,12 @@ export const overlap = (one: Span, other: Span): boolean => one.from < other.to 
 export const covers = (spans: readonly Span[], at: number): boolean =>
   spans.some(({ from, to }) => from <= at && at < to);
 
-/** Joins the spans that overlap or touch. @returns oldest first */
-export const joined = (spans: readonly Span[]): Span[] => {
+/** Joins the spans that overlap, or are at most `apartMs` apart. @returns oldest first */
+export const joined = (spans: readonly Span[], apartMs = 0): Span[] => {
   const result: Span[] = [];
   for (const { from, to } of spans.toSorted((a, b) => a.from - b.from)) {
     const last = result.at(-1);
-    if (last && from <= last.to) result[result.length - 1] = { from: last.from, to: Math.max(last.to, to) };
+    if (last && from <= last.to + apartMs) result[result.length - 1] = { from: last.from, to: Math.max(last.to, to) };
     else result.push({ from, to });
   }
   return result;

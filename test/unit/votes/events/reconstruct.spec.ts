@@ -62,7 +62,7 @@ describe('the record agrees with the nodes (invariant 44)', () => {
     expect(told(nodes, PERIOD, BLIND)).toEqual([
       '80~275-275 no_quorum',
       '80~256-275 pve-1 crashed',
-      '80~279-300 pve-2 crashed',
+      '80~275-300 pve-2 crashed',
     ]);
   });
 
@@ -129,7 +129,7 @@ describe('while a node does not answer', () => {
 
   it('the cluster had stopped if the other got the vote only later', () => {
     expect(told([null, alone('diesWhileOffline')], PERIOD, BLIND)).toEqual([
-      '100-276 no_vote',
+      '100-275 no_vote',
       '115- pve-1 down',
       '122-275 no_quorum',
     ]);

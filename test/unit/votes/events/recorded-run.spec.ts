@@ -18,17 +18,16 @@ it('tells from two real journals what was done to the nodes while Umpire saw not
   // The comments have the times at which the lab's samples changed, or the power went.
   expect(linesOf(events)).toEqual([
     '23969-23999 no_vote', // line cut: 23968.7 to 23999.4
+    '24030-24077 no_vote', // switch off: 24030.3 to 24073.6
     '24031-24072 no_quorum', // 24031.3 to 24071.6
-    '24031-24077 no_vote', // switch off: 24030.3 to 24073.6
-    '24094-24114 no_vote', // qnetd stopped: 24093.4 to 24110.7
-    '24118-24127 no_vote', // a device stopped: 24118.5 to 24126.9. One that was killed at 24134.7 lost no vote
+    '24094-24127 no_vote', // qnetd stopped: 24093.4 to 24110.7, then a device: 24118.5 to 24126.9. One that was killed at 24134.7 lost no vote
     '24145-24175 pve-2 crashed, saved', // 24145.8 to 24174.6
     '24194-24215 pve-2 cut_off, saved', // 24193.7 to 24214.8
-    '24229-24246 pve-2 shut_down, saved', // 24228.2 to 24246.1
-    '24259-24262 pve-2 corosync_stopped, saved', // killed: 24258.8 to 24262.3
+    '24228-24246 pve-2 shut_down, saved', // 24228.2 to 24246.1
+    '24258-24262 pve-2 corosync_stopped, saved', // killed: 24258.8 to 24262.3
     '24274-24278 pve-2 corosync_stopped, saved', // restarted: 24274.2 to 24277.6
     '24278~24298-24298 no_quorum', // power cut: 24285.5 to 24297.7
-    '24278~24313-24315 pve-1 crashed', // until 24315.3
+    '24278~24298-24315 pve-1 crashed', // until 24315.3
     '24278~24297-24297 pve-2 crashed', // until 24297.4
   ]);
 });
