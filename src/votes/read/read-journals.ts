@@ -21,6 +21,8 @@ import { ReadingSessions } from './reading-sessions.ts';
 
 /** The nodes of the cluster are not read again before that. */
 const READ_MS = 10 * SECOND_MS;
+/** Then the node counts as having no journal, so that it is not asked for ever. That cannot be undone, so chance must not suffice. */
+const MOST_FAILURES = 5;
 
 /** A node that has answered a reading. */
 export interface Answered extends Period {
@@ -34,8 +36,8 @@ interface Round {
   readonly marks: string;
   /** By the id of the boot. */
   readonly bootStarts: Readonly<Record<string, number>>;
-  /** Whether a journal could not be read. */
-  readonly hasFailed?: boolean;
+  /** In how many such rounds in a row a journal could not be read. */
+  readonly failures?: number;
 }
 
 /** Asks the nodes what has happened, if a reading shows that something has. A healthy node is never asked. */
@@ -62,23 +64,24 @@ export class ReadJournals {
     if (statuses.size === 0) return;
     const last = this.lastRounds.get(cluster.id);
     const round = this.roundOf(cluster.id, statuses, last);
-    const isRepeated = round.marks === last?.marks;
-    if (isRepeated && !last.hasFailed) return;
+    if (round.marks === last?.marks && !last.failures) return;
+    const failures = 1 + (round.marks === last?.marks ? (last.failures ?? 0) : 0);
+    const givesUp = failures === MOST_FAILURES;
     const cursor = await this.cursorOf(cluster, at);
     const accounts = new Map<string, NodeAccount>();
     await Promise.all(
       cluster.nodes.map(async (node) => {
         const [own, status] = [cursor?.nodes[node.id], statuses.get(node.id)];
         if (!cursor || !own || !status) return;
-        // After a second failure the node counts as having no journal, so that it is not asked for ever.
-        const boots = status.mark === own.mark ? [] : ((await this.read(node, own)) ?? (isRepeated ? [] : null));
+        const boots = status.mark === own.mark ? [] : ((await this.read(node, own)) ?? (givesUp ? [] : null));
         const hasBooted = status.bootId !== own.bootId;
         const readAt = hasBooted ? await this.votes.answerTimes(this.database.read, node.id, cursor.at) : [];
         if (boots) accounts.set(node.id, { cursor: withBootOf(own, status), status, boots, readAt });
       }),
     );
     await this.correct.run({ cluster, cursor, statuses, accounts, at }, this.clock.now());
-    this.lastRounds.set(cluster.id, { ...round, hasFailed: cursor !== null && accounts.size < statuses.size });
+    const hasFailed = cursor !== null && accounts.size < statuses.size;
+    this.lastRounds.set(cluster.id, { ...round, failures: hasFailed ? failures : 0 });
   }
 
   forget(clusterId: string): void {

@@ -149,7 +149,7 @@ onEachDatabase('the journals of the nodes', (start) => {
     const learned = { source: 'journal', learnedAt: iso(app.clock.now()) };
     expect((await events()).toSorted((a, b) => a.kind.localeCompare(b.kind))).toMatchObject([
       { kind: 'no_quorum', from: at(100), to: at(168), ...learned },
-      { kind: 'no_vote', from: at(100), to: at(164), ...learned },
+      { kind: 'no_vote', from: at(100), to: at(168), ...learned },
     ]);
     expect(await history()).toMatchObject([
       {
@@ -173,12 +173,24 @@ onEachDatabase('the journals of the nodes', (start) => {
       Promise.reject(new SshFailure('ssh_connect_timeout', address as HostAddress)),
     );
     leaveUnwatched();
-    for (let round = 0; round < 4; round += 1) await read(...SWITCH);
+    for (let round = 0; round < 7; round += 1) await read(...SWITCH);
     expect(await events()).toMatchObject([{ kind: 'unchecked', source: 'check', to: iso(app.clock.now()) }]);
     expect((await history()).map(({ to }) => to)).toEqual(['unknown', 'ok']);
     const before = asked();
     await read(...SWITCH);
     expect(asked()).toBe(before);
+  });
+
+  it('are still read after a few failures', async () => {
+    let failures = 6;
+    app.hosts.before('look-journal.sh', ({ address }) =>
+      (failures -= 1) < 0
+        ? Promise.resolve()
+        : Promise.reject(new SshFailure('ssh_connect_timeout', address as HostAddress)),
+    );
+    leaveUnwatched();
+    for (let round = 0; round < 5; round += 1) await read(...SWITCH);
+    expect(await events()).toContainEqual(expect.objectContaining({ kind: 'no_quorum', source: 'journal' }));
   });
 
   it('are listed page by page in the order in which things happened', async () => {
