@@ -7,11 +7,17 @@ export interface Mismatch {
   readonly error: 'missed' | 'invented' | 'misdated';
   readonly why?: string;
   readonly truth?: TrueEvent | undefined;
-  readonly recorded?: RecordedEvent;
+  readonly recorded?: RecordedEvent | undefined;
 }
 
 /** The samples date nothing more exactly than this, and may miss what is shorter. */
 const RESOLUTION_MS = 1_000;
+
+/** A device pauses for up to 4.5 s, and logs its next attempt only if that fails, up to 8 s later. */
+const ATTEMPT_MS = 13_000;
+
+const isWithinAttempt = (at: number, { beganWithVote, from }: TrueEvent): boolean =>
+  beganWithVote && from <= at && at < from + ATTEMPT_MS;
 
 const isNear = (one: number, other: number): boolean => Math.abs(one - other) <= TOLERANCE_MS;
 const widened = ({ from, to }: Span): Span => ({ from: from - TOLERANCE_MS, to: to + TOLERANCE_MS });
@@ -27,7 +33,8 @@ const beginsRight = (recorded: RecordedEvent, truth: TrueEvent, bounded: readonl
   const { from, fromLatest } = recorded;
   if (fromLatest === undefined) {
     const hasBoth = (event: RecordedEvent): boolean => isInBounds(truth.from, event) && isInBounds(from, event);
-    return isNear(from, truth.from) || (truth.beganWithCrash && bounded.some(hasBoth));
+    const alike = bounded.filter((event) => recorded.kind !== 'node_down' || event.node === recorded.node);
+    return isNear(from, truth.from) || isWithinAttempt(from, truth) || (truth.beganWithCrash && alike.some(hasBoth));
   }
   const isNarrow = isNear(from, truth.from) && isNear(fromLatest, truth.from);
   return isInBounds(truth.from, recorded) && (truth.beganWithCrash || isNarrow);
@@ -79,7 +86,8 @@ const compareAlike = (
       mismatches.push({ error: 'invented', why: 'it is there twice', truth: near[0], recorded });
     else if (recorded.to - recorded.from >= RESOLUTION_MS) mismatches.push({ error: 'invented', recorded });
   }
-  return [...mismatches, ...[...free].filter(isLong).map((truth): Mismatch => ({ error: 'missed', truth }))];
+  const missed = [...free].filter((truth) => isLong(truth) && !isWithinAttempt(truth.to, truth));
+  return [...mismatches, ...missed.map((truth): Mismatch => ({ error: 'missed', truth }))];
 };
 
 const keyOf = ({ kind, node }: RecordedEvent | TrueEvent): string => `${kind} ${node}`;

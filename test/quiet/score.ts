@@ -1,7 +1,8 @@
 import { accountsOf, recordedEventsOf, type Account } from './accounts.ts';
 import type { Answers } from './answers.ts';
-import { compare, type Mismatch } from './compare.ts';
+import type { Mismatch } from './compare.ts';
 import type { RunRecord } from './record.ts';
+import { compareWithoutSilences } from './silences.ts';
 import { conditionsAt, isLong, overlap, spanOf, trueEventsOf, type Span, type TrueEvent } from './truth.ts';
 
 export interface ScoredAccount extends Pick<Account, 'source'> {
@@ -41,15 +42,19 @@ const scoreSite = (customer: string, record: RunRecord): SiteScore => {
   const truth = trueEventsOf(customer, record);
   const answers = record.answers[customer];
   if (answers === undefined) return { customer, truth, accounts: [], interruptions: {} };
-  const twoVotes = conditionsAt(customer, record)
-    .filter(({ state }) => state === 'two-votes')
-    .map(spanOf);
+  const conditions = conditionsAt(customer, record);
+  const twoVotes = conditions.filter(({ state }) => state === 'two-votes').map(spanOf);
   const scoreAccount = ({ source, kinds, events }: Account): ScoredAccount => {
     // Two qnetds take the protection away, and the history calls that lost, but no node can tell.
     const isScored = (span: Span): boolean =>
       !kinds.includes('interruption') || !twoVotes.some((one) => overlap(one, span));
     const due = truth.filter((event) => kinds.includes(event.kind) && isScored(event));
-    const mismatches = compare(events.filter(isScored), due, recordedEventsOf(answers.events));
+    const mismatches = compareWithoutSilences(
+      events.filter(isScored),
+      due,
+      recordedEventsOf(answers.events),
+      conditions,
+    );
     return { source, due: due.filter(isLong).length, mismatches };
   };
   return {

@@ -17,6 +17,8 @@ export interface TrueEvent extends Span {
   readonly kind: EventKind;
   /** Whether it began with a power cut, which may have erased its exact time. */
   readonly beganWithCrash: boolean;
+  /** Whether at first only the vote was missing, of which a device may log nothing until an attempt has failed. */
+  readonly beganWithVote: boolean;
   /** This and the rest only for `node_down`. */
   readonly node?: string;
   /** More than one if the node was down for one reason, and then for another. */
@@ -58,6 +60,8 @@ const nodesThatAre = (wanted: NodeChange['state'], { nodes }: Phase): NodeChange
 
 const hasNoQuorum = (phase: Phase): boolean => nodesThatAre('quorate', phase).length === 0;
 
+const areAllQuorate = (phase: Phase): boolean => nodesThatAre('quorate', phase).length === phase.nodes.size;
+
 /** While no node has quorum, there is no partition that a running node could be outside of. */
 const isDown = (node: string, phase: Phase): boolean => {
   const state = phase.nodes.get(node)?.state;
@@ -89,7 +93,9 @@ const causesOf = (node: string, span: Span, phases: readonly Phase[], conditions
 
 const wasSavedByVote = (span: Span, phases: readonly Phase[]): boolean => {
   const meanwhile = phases.filter((phase) => overlap(phase, span));
-  const needsVote = (phase: Phase): boolean => nodesThatAre('quorate', phase).some((node) => node.needsVote);
+  // A node that stalls keeps its quorum for a while, also without the vote.
+  const needsVote = (phase: Phase): boolean =>
+    nodesThatAre('quorate', phase).some((node) => node.needsVote && node.hasVote);
   return !meanwhile.some(hasNoQuorum) && meanwhile.some(needsVote);
 };
 
@@ -108,6 +114,9 @@ export const trueEventsOf = (customer: string, record: RunRecord): TrueEvent[] =
       kind,
       ...span,
       beganWithCrash: crashes.some(({ from }) => Math.abs(span.from - from) <= TOLERANCE_MS),
+      beganWithVote: phases.every(
+        (phase) => !overlap(phase, { from: span.from, to: span.from + TOLERANCE_MS }) || areAllQuorate(phase),
+      ),
     }));
   const outagesOf = (node: string): TrueEvent[] =>
     eventsOf('node_down', (phase) => isDown(node, phase)).map((event) => ({

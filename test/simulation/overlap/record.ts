@@ -57,6 +57,16 @@ const withoutOthers = (answers: Answers, { cluster }: Site, others: readonly Ans
   };
 };
 
+/** If the record of one site has changed while it was read, so have the reports of its customer's other site. */
+const askTogether = async (fleet: SimulatedFleet, sites: readonly Site[], period: Span) => {
+  const ask = () => Promise.all(sites.map(async (site) => [site, await collectAnswers(fleet, site, period)] as const));
+  const asked = await ask();
+  const totals = asked.map(([, { summaryReport, availabilityReport }]) =>
+    [summaryReport, availabilityReport].map(({ summary }) => summary.incidents).join(),
+  );
+  return new Set(totals).size > 1 ? ask() : asked;
+};
+
 /** @param sites those that had a fault. Asking about the others would only take time */
 export const recordOf = async (
   fleet: SimulatedFleet,
@@ -74,16 +84,11 @@ export const recordOf = async (
     answers: {},
   };
   for (const site of fleet.sites) Object.assign(record.samples, { [site.cluster]: await fleet.samplesOf(site) });
-  const asked = new Map(
-    await Promise.all(sites.map(async (site) => [site, await collectAnswers(fleet, site, period)] as const)),
-  );
-  for (const [site, answers] of asked) {
-    const others = [...asked].filter(([other]) => other !== site && other.customer === site.customer);
-    record.answers[site.cluster] = withoutOthers(
-      answers,
-      site,
-      others.map(([, their]) => their),
-    );
-  }
+  const ofCustomers = [...Map.groupBy(sites, ({ customer }) => customer).values()];
+  for (const asked of await Promise.all(ofCustomers.map((own) => askTogether(fleet, own, period))))
+    for (const [site, answers] of asked) {
+      const others = asked.flatMap(([other, their]) => (other === site ? [] : their));
+      record.answers[site.cluster] = withoutOthers(answers, site, others);
+    }
   return record;
 };
