@@ -74,6 +74,8 @@ const knownTo = (question: Question, moments: readonly Moment[]): Span[] =>
 
 interface Found extends Span, Pick<Condition, 'cause'> {
   readonly latest: number | null;
+  /** It ends where the journal of the quorate peer ends, which may have lived on. */
+  readonly mayHaveLasted: boolean;
 }
 
 /** If it already holds when the journals begin to speak, it may have begun at any time before at which Umpire could not see either. */
@@ -105,7 +107,10 @@ const foundBy = (question: Question, moments: readonly Moment[], blind: readonly
     );
     const latest = Math.min(to, Math.max(from, ...[...atStart, ...unsure].map((state) => state.latest ?? from)));
     const cause = question.condition.kind === 'node_down' ? causeOf(downIn(question, own)) : null;
-    return { from: earliest, to, cause, latest: latest > earliest ? latest : null };
+    const afterwards = moments.filter((moment) => moment.from === to).flatMap(statesAt);
+    const mayHaveLasted =
+      cause === 'cut_off' && afterwards.some((one) => one.kind === 'down' && (one.latest ?? to) > to);
+    return { from: earliest, to, cause, latest: latest > earliest ? latest : null, mayHaveLasted };
   });
 };
 
@@ -121,7 +126,7 @@ const merged = (
   return joined([...found, ...remains]).flatMap((span) => {
     const earlier = recorded.filter((event) => event.from === span.from || overlap(spanOf(event), span));
     const own = found.filter((one) => overlap(one, span));
-    if (own[0] && span.to - span.from < shortestMs(own[0].cause)) return [];
+    if (own[0] && !own[0].mayHaveLasted && span.to - span.from < shortestMs(own[0].cause)) return [];
     const reused = earlier.find((event) => unused.delete(event));
     const [first] = earlier;
     const latest = own[0]?.from === span.from ? own[0].latest : first?.from === span.from ? first.fromLatest : null;

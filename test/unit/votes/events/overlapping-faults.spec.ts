@@ -110,6 +110,12 @@ describe('a crash', () => {
     expect(eventsAfter([first, second])).toContain('100-302 no_quorum');
   });
 
+  it('of the quorate node does not hide that the other was cut off', () => {
+    const first = { 103: 'silence 3000', 107: 'inquorate, members 1', 302: BACK };
+    const second = { 103: 'silence 3000', 108: 'members 2', 300: 'boot', 302: BACK };
+    expect(eventsAfter([first, second])).toContain('107-108 pve-1 cut_off, saved');
+  });
+
   it('is not dated too late by one slow reading', () => {
     expect(bootStartOf({ bootId: 'a', uptimeMs: 9_000, from: instant(9_900), to: instant(10_000) }, 2_900)).toBe(1_000);
   });
