@@ -42,10 +42,7 @@ const isStarting = ({ findings }: JudgedVote): boolean =>
 
 const lossVerdict = (vote: JudgedVote): SymptomVerdict => {
   if (hasProbablyStopped(vote)) return 'bad';
-  // A node that is quorate proves that, although another report is missing.
-  const codes = vote.findings.map(({ code }) => code);
-  const isUnknown = vote.state === 'unknown' && (codes.length === 0 || isUnproven(codes));
-  return isUnknown || isStarting(vote) ? 'unclear' : bad(hasStopped(vote));
+  return vote.state === 'unknown' || isStarting(vote) ? 'unclear' : bad(hasStopped(vote));
 };
 
 const RECONNECT_SECONDS = 15;

@@ -34,9 +34,9 @@ entries() {
       { at = substr($0, 2, index($0, "]") - 2) + 0 }
       at <= since { end_series(); print "complete"; exit }
       /Connect timeout|Can.t connect to qnetd|Server didn.t send|Unhandled error .* server|Received init reply|POLL_ERR/ {
-        if (last && first - at > 15) end_series()
+        # After a timeout the next attempt begins at once, so a longer pause was a connection.
+        if (last && began - at > (/Connect timeout/ ? 10 : 15)) end_series()
         if (!last) last = at
-        first = at
         began = at - (/Connect timeout/ ? 8 : 0)
       }
       /A new membership \([0-9a-f]+\.[0-9a-f]+\)/ { say("ring " part("membership \\([0-9a-f.]+", 12)) }

@@ -1,6 +1,6 @@
 import { umpireCommand, jobRequest, type Action } from '../../kernel/action.ts';
 import { reloadRedirect } from '../../kernel/findings/actions.ts';
-import { isUnanswered } from './access.ts';
+import { isTunnelMissing, isUnanswered } from './access.ts';
 import { arbiterCauses, ofArbiter } from './arbiter-causes.ts';
 import { KEYS, type Cause } from './cause.ts';
 import { areClientsClones } from './clones.ts';
@@ -64,14 +64,12 @@ const disconnectedNodes = (facts: ClusterFacts): KnownNode[] => {
     'votes_set_by_hand',
   );
   const reporting = nodesWith(facts, 'device_not_connected');
-  // A node that cannot be read is running if it is a member, or has answered with a refusal.
-  const isMember = unseenNodes(facts).length < facts.nodes.length || !has(facts, 'cluster_absent_at_arbiter');
-  const mayBeOff = isMember
-    ? []
-    : without(
-        unseenNodes(facts),
-        unreachableBecause(facts, (code) => !isUnanswered(code)),
-      );
+  // A node that cannot be read is running if its peer or the arbiter has it as a member, or if it has answered with a refusal.
+  const witnesses = without(facts.nodes, [...unseenNodes(facts), ...nodesWith(facts, 'corosync_down')]);
+  const isMember = witnesses.length > 0 || !has(facts, 'cluster_absent_at_arbiter');
+  const refusing = unreachableBecause(facts, (code) => !isUnanswered(code));
+  // A missing tunnel is a cause that already says that the vote is missing too.
+  const mayBeOff = isMember ? unreachableBecause(facts, isTunnelMissing) : without(unseenNodes(facts), refusing);
   const silent = without(unlisted, [...explained, ...mayBeOff]);
   return facts.nodes.filter((node) => reporting.includes(node) || silent.includes(node));
 };

@@ -65,11 +65,21 @@ const newIncident = (id: string, sightings: readonly [Sighting, ...Sighting[]], 
   mutedUntil: null,
 });
 
+/** The alert about a lost quorum stays open while any report is missing, although a node that answers has its quorum again. */
+const withoutOutdated = (watched: Watched, { assessments }: Facts): Watched =>
+  assessments.get(watched.id)?.meaning === 'vote_unconfirmed'
+    ? {
+        ...watched,
+        alerts: watched.alerts.filter(({ rule, incidentId }) => rule !== 'vote_lost' || incidentId === null),
+      }
+    : watched;
+
 const sightingsAfter = (facts: Facts): Pick<Round, 'sightings' | 'moves'> => {
   const ids = new Map([...facts.open].map(([key, { id }]) => [key, id]));
   const idOf = (key: string): string => ids.get(key) ?? ids.set(key, facts.newId()).get(key) ?? '';
   const moves = new Map<MemberAlert, Sighting>();
-  const sightings = facts.watched.flatMap((watched) => {
+  const sightings = facts.watched.flatMap((stored) => {
+    const watched = withoutOutdated(stored, facts);
     const followed = followCauses(watched, facts);
     const { homes, withIncident } = placeAlerts(followed, watched, facts);
     return followed.flatMap((before) => {

@@ -58,9 +58,11 @@ export const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
  */
 const severityOf = ({ severity, notified }: Reviewed, sightings: readonly Sighting[]): AlertSeverity => {
   const isKnown = (level: AlertSeverity): boolean => notified !== null && !isWorse(level, notified.severity);
-  const counted = sightings.flatMap(({ alerts }) => alerts).filter((alert) => alert.applies || isKnown(alert.severity));
+  const all = sightings.flatMap(({ alerts }) => alerts);
+  if (notified && !all.some(({ applies }) => applies)) return notified.severity;
+  const counted = all.filter((alert) => alert.applies || isKnown(alert.severity));
   const worst = ALERT_SEVERITIES.find((level) => counted.some((alert) => alert.severity === level));
-  return worst ?? notified?.severity ?? (isWorse(severity, 'error') ? 'error' : severity);
+  return worst ?? (isWorse(severity, 'error') ? 'error' : severity);
 };
 
 /** Changes when people have something else to do. That more clusters are affected is no such change. */

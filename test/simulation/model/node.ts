@@ -29,6 +29,7 @@ export class Node extends Machine {
   #qnetdPort: number;
   #corosyncDelayMs = 0;
   #ranLast = false;
+  #isStopping = false;
 
   constructor(seed: number, site: Site, id: number, address: string) {
     super(seed, `${site.name}-${id}`, address);
@@ -61,7 +62,7 @@ export class Node extends Machine {
   supervise(): void {
     const { corosync, wait } = this;
     if (corosync?.isQuorate && corosync.shown === corosync.ring) this.#ranLast = corosync.ring.members.length === 1;
-    if (corosync === null || wait === null) return;
+    if (corosync === null || wait === null || this.#isStopping) return;
     wait.step();
     if (corosync.isQuorate) this.wait = null;
     if (corosync.isQuorate || wait.letsDeviceRun) this.#startDevice();
@@ -142,8 +143,11 @@ export class Node extends Machine {
   /** The device stops in any case, because it requires corosync. */
   async #stop(hasCorosync: boolean): Promise<void> {
     this.#stopDevice();
+    this.#isStopping = true;
     await pause(this.between(0.05, 0.4));
+    this.#isStopping = false;
     if (!hasCorosync || this.corosync === null) return;
+    this.#stopDevice();
     this.corosync.sayGoodbye();
     this.corosync = null;
     await pause(this.between(0.3, 1.5));
@@ -151,7 +155,7 @@ export class Node extends Machine {
   }
 
   #startCorosync(): void {
-    if (this.isOn) this.corosync ??= new Corosync(this);
+    if (this.isOn && !this.boot.wasShutDown) this.corosync ??= new Corosync(this);
   }
 
   #stopDevice(): void {

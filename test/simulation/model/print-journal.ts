@@ -6,16 +6,19 @@ const MOST_BOOTS = 10;
 const FIRST_LINE_MS = 500;
 /** Failures that are further apart belong to different series. */
 const SERIES_GAP_MS = 15_000;
+const TIMEOUT_GAP_MS = 10_000;
 
 const inSeconds = (ms: number): string => (ms / 1_000).toFixed(3);
 
 /** Each series of failures is one line, with the time of the last and the length of all. */
 const seriesOf = (failures: Boot['failures']): Boot['entries'] => {
-  const series: { from: number; to: number }[] = [];
+  const series: { from: number; to: number; gapMs: number }[] = [];
   for (const { at, failure } of failures) {
     const last = series.at(-1);
-    if (last && at - last.to <= SERIES_GAP_MS) last.to = at;
-    else series.push({ from: failure === 'timeout' ? at - CONNECT_TIMEOUT_MS : at, to: at });
+    const from = failure === 'timeout' ? at - CONNECT_TIMEOUT_MS : at;
+    const gapMs = failure === 'timeout' ? TIMEOUT_GAP_MS : SERIES_GAP_MS;
+    if (last && from - last.to <= last.gapMs) Object.assign(last, { to: at, gapMs });
+    else series.push({ from, to: at, gapMs });
   }
   return series.map(({ from, to }) => ({ at: to, words: `unconnected ${to - from}` }));
 };

@@ -22,7 +22,7 @@ const WORDS = {
   dark: /reach neither Umpire nor the arbiter/,
   'no tunnel': /tunnels?.* not connected/,
   'no sshd': /refuses? SSH connections/,
-  'no key': /refuses? Umpire’s SSH key/,
+  'no key': /refuses? Umpire’s SSH key|does not let Umpire in/,
   unreachable: /^Umpire cannot (reach|log in on)/,
   breaks: /keeps having short outages|bad connection/,
 } as const;
