@@ -84,7 +84,7 @@ const timerFor = (event: Event, before: readonly Timer[], start: Instant): Timer
   if (stopping) return { ...event, since: stopping.since };
   // A host stays silent, whether or not the arbiter still sees it.
   const silence = running.find(
-    (timer) => causeIs(timer.code, 'unread') && causeIs(event.code, 'unread') && start < endOf(timer),
+    (timer) => causeIs(timer.code, 'unread') && causeIs(event.code, 'unread') && start < endOf(timer) + STABLE_MS,
   );
   return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };

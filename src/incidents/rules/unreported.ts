@@ -1,5 +1,5 @@
 import type { RuleInForce } from '../../alerts/rules/settings.ts';
-import { KEYS } from '../../diagnosis/rules/cause.ts';
+import { causeIs, KEYS } from '../../diagnosis/rules/cause.ts';
 import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import { MINUTE_MS, plus, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
 import { overlap, type Span } from '../../votes/rules/events/spans.ts';
@@ -32,7 +32,8 @@ const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean
   if (!told || !coincides(incident, event)) return false;
   if (toldOfStop(incident, clusterId, event)) return true;
   const isAboutNodes = [KEYS.quorum(clusterId), KEYS.cluster(clusterId)].includes(incident.key);
-  return isAboutNodes && told.causes.some(({ culprits }) => event.node !== null && culprits.includes(event.node));
+  const absent = told.causes.filter(({ code }) => causeIs(code, 'hostAway')).flatMap(({ culprits }) => culprits);
+  return isAboutNodes && event.node !== null && absent.includes(event.node);
 };
 
 /**

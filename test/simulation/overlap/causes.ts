@@ -78,7 +78,7 @@ const ofSite = (site: ModelSite): Record<string, Definition> => {
       topics: AWAY,
       dueSeconds: 90,
       lasts: () => !site.hasLink,
-      shows: () => nodes.every(({ corosync }) => corosync) && nodes.some(sight.hasWitness),
+      shows: () => nodes.every((node) => node.corosync && !sight.seemsStopped(node)) && nodes.some(sight.hasWitness),
     },
     'dark site': {
       topics: UNSEEN,

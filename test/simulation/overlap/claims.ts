@@ -64,7 +64,7 @@ const [BREAK, SHUTDOWN, REFUSAL] = [120, 600, 45];
 
 const ofNode = (node: Node): Definitions => {
   const { site } = node;
-  const lacksDevice = (): boolean => node.device === null;
+  const lacksDevice = (): boolean => node.device === null || sight.seemsStopped(node);
   const lacksVote = (): boolean => lacksDevice() || !node.reaches(site.arbiter) || !sight.qnetdRuns(site);
   const isShutOut = (): boolean => !sight.hasWay(node) || !sight.letsIn(node) || !site.server.runsUmpire;
   const isOut = (): boolean => node.corosync === null || !site.hasLink;
@@ -72,13 +72,17 @@ const ofNode = (node: Node): Definitions => {
     sight.hasCrashed(node) || (isOut() && !sight.isReadable(node) && !sight.peerSawGoodbye(node));
   return {
     down: [() => !node.isOn || (isOut() && !sight.isReadable(node)), 0, seemsDown],
-    'shut down': [() => node.corosync === null && !sight.hasVanished(node), SHUTDOWN, lacksDevice],
+    'shut down': [
+      () => (node.corosync === null && !sight.hasVanished(node)) || sight.seemsStopped(node),
+      SHUTDOWN,
+      lacksDevice,
+    ],
     // Of a node that answers with a refusal, Umpire knows only that it runs and is no member.
     'cut off': [() => !site.hasLink || (sight.answers(node) && !sight.letsIn(node) && isOut()), 0],
-    'no corosync': [() => node.isOn && node.corosync === null, BREAK, lacksDevice],
+    'no corosync': [() => (node.isOn && node.corosync === null) || sight.seemsStopped(node), BREAK, lacksDevice],
     'no device': [() => node.isOn && lacksDevice(), BREAK, lacksDevice],
     waits: [() => node.isOn && node.wait !== null, BREAK, lacksDevice],
-    'not connected': [() => !sight.isConnected(node), BREAK, lacksVote],
+    'not connected': [() => !sight.isConnected(node), BREAK, () => lacksDevice() || !node.reaches(site.server)],
     dark: [() => !sight.answers(node) && !sight.isConnected(node), BREAK, () => lacksVote() || isShutOut()],
     'no tunnel': [() => !sight.isReached(node), BREAK, isShutOut],
     'no sshd': [() => node.isOn && !node.hasSshd, BREAK, isShutOut],

@@ -32,12 +32,15 @@ const kindOf = ({ subject, text }: Mail): Message['kind'] => {
   return text.includes('another incident') ? 'continued' : 'alarm';
 };
 
-const sitesIn = ({ subject, text }: Mail, sites: readonly Site[]): Site[] =>
-  sites.filter(({ name, cluster, nodes }) =>
-    [cluster, `Cluster ${name} had`, ...nodes.map((node) => node.name)].some((words) =>
-      `${subject}\n${text}`.includes(words),
-    ),
+const sitesIn = ({ subject, text }: Mail, sites: readonly Site[]): Site[] => {
+  const has = (words: string): boolean => `${subject}\n${text}`.includes(words);
+  return sites.filter(
+    ({ customer, cluster, nodes }) =>
+      has(cluster) ||
+      nodes.some(({ name }) => has(name)) ||
+      (has(customer) && has(`Cluster ${cluster.split('/')[1]} had`)),
   );
+};
 
 /** With several clusters, a sentence names its own. */
 const pastIn = (sentence: string): PastClaim | undefined =>

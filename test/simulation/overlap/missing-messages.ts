@@ -93,14 +93,14 @@ const wasTold = (event: TrueEvent, site: Site, messages: readonly Message[]): bo
 /** A stop or a crash is told while it lasts, or afterwards. A crash during a stop needs no word of its own. */
 export const untoldOutages = (observed: Observed): Violation[] =>
   observed.sites.flatMap(({ site, events }) => {
-    const stops = events.filter(({ kind, from, to }) => kind === 'no_quorum' && to - from >= 12 * SECOND);
+    const all = events.filter(({ kind }) => kind === 'no_quorum');
+    // One message covers stops that follow each other within seconds.
+    const isLast = ({ to }: Span): boolean => !all.some(({ from }) => to <= from && from < to + 15 * SECOND);
+    const stops = all.filter((stop) => stop.to - stop.from >= 12 * SECOND && isLast(stop));
     const crashes = events.filter(({ causes }) => causes?.[0] === 'crashed');
     const isAnnounced = (event: Span): boolean =>
       observed.windows.some((window) => window.sites.includes(site) && overlap(window, event));
-    const due = [
-      ...stops,
-      ...crashes.filter((crash) => !events.some((stop) => stop.kind === 'no_quorum' && overlap(stop, crash))),
-    ];
+    const due = [...stops, ...crashes.filter((crash) => !all.some((stop) => overlap(stop, crash)))];
     return due
       .filter((event) => needsMessage(event) && !isAnnounced(event))
       .flatMap((event): Violation[] => {

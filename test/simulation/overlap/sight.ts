@@ -41,6 +41,9 @@ export const peerSawGoodbye = ({ peer, id }: Node): boolean =>
   peer.corosync !== null &&
   (peer.boot.membershipLog.at(-3)?.includes(`Node ${id} was shut`) ?? false);
 
+/** Its goodbye is the last that anybody has heard of it. */
+export const seemsStopped = (node: Node): boolean => !isReadable(node) && !isListed(node) && peerSawGoodbye(node);
+
 export const hasQuorum = ({ nodes }: Site): boolean => nodes.some(({ corosync }) => corosync?.isQuorate);
 
 /** A node that cannot be read may be quorate with the vote, unless the arbiter can be read. */

@@ -5,7 +5,7 @@ import type { TrueEvent } from '../../quiet/truth.ts';
 import { topicOf, type Claim } from './claims.ts';
 import { isAlarm, type Message } from './messages.ts';
 import { about, alarmsBefore, type Observed, type Violation } from './observed.ts';
-import { joined, msWithin, overlap, type Span } from './spans.ts';
+import { joined, msWithin, overlap, type Span, type Spans } from './spans.ts';
 
 /* Each message is true and needed. */
 
@@ -30,15 +30,19 @@ const troubleBehind = (claim: Claim, moment: Span): Span | undefined =>
 const isAboutQuorum = ({ subject }: Message): boolean => topicOf(subject) === 'no quorum';
 
 /** A host that people have heard of gets no further grace period before it is well. */
-const isKnown = ({ host, site }: Claim, since: number, message: Message, { messages }: Observed): boolean =>
-  messages.some(
+const isKnown = ({ host, site }: Claim, since: number, message: Message, { messages }: Observed): boolean => {
+  const inbox = messages.filter(({ to, at }) => to === message.to && at < message.at);
+  const stands = (alarm: Message): boolean =>
+    alarm.at >= since || !inbox.some(({ thread, at }) => thread === alarm.thread && alarm.at < at && at <= since);
+  const isAway = ({ topic }: Claim, alarm: Message): boolean =>
+    alarm.at >= since || ['dark', 'unreachable', 'no tunnel'].includes(topic);
+  return inbox.some(
     (one) =>
-      one.to === message.to &&
-      since <= one.at &&
-      one.at < message.at &&
       isAlarm(one) &&
-      one.claims.some((claim) => claim.host === host && claim.site === site),
+      stands(one) &&
+      one.claims.some((claim) => claim.host === host && claim.site === site && isAway(claim, one)),
   );
+};
 
 const whyNeedless = (claim: Claim, message: Message, observed: Observed): string | undefined => {
   if (claim.topic === 'no quorum' && !isAboutQuorum(message)) return undefined;
@@ -85,7 +89,10 @@ const inAlarm = (message: Message, observed: Observed): Violation[] => {
 const inResolved = (message: Message, observed: Observed): Violation[] => {
   const alarm = alarmsBefore(message, observed).at(-1);
   if (!alarm) return [about(message, 'NEEDLESS', 'it ends no alarm')];
-  const lasting = alarm.claims.find(({ isTrue }) => isTrue.some(({ from, to }) => from <= alarm.at && message.at < to));
+  const lastsIn = (spans: Spans): boolean => spans.some(({ from, to }) => from <= alarm.at && message.at < to);
+  const lasting = alarm.claims.find(
+    ({ topic, isTrue, trouble }) => lastsIn(isTrue) && (topic !== 'not connected' || lastsIn(trouble)),
+  );
   return lasting ? [about(message, 'NOT OVER', `${claimText(lasting)} lasts`)] : [];
 };
 
