@@ -15,7 +15,10 @@ interface Seen {
 
 const UNREAD = { why: 'the state of the support files could not be read' };
 
-/** The digests of the support files of earlier versions: 1.1.0, and the last one without the wait after a boot. Those before had none. */
+/**
+ * The digests of the support files of earlier versions: 1.1.0, and the last one without the wait after a boot. Those before had none.
+ * `support_state` must go on printing them for those files, which released-support.spec.ts tests.
+ */
 const RELEASED_DIGESTS: readonly string[] = [
   'd241e9178001874f3b52100708128e042c359601ca9b33cd0db562a7810f2efe',
   '49986394e083e0435a4fa4c72395000de298a2469f4c83c27450cb52d99fe99f',

@@ -3,6 +3,8 @@
 # HA's unit is read through its link, without which it does nothing. The drop-ins of the VPNs have one text, which counts once.
 support_texts() {
   cat "$supervisor" "$supervisor_unit" "$supervisor_drop_in" "$alone_command" "$stop_order_unit" "$ha_wait_link" "$vpn_order_unit"
+  # Earlier releases have no files for VPNs. Their files must keep the digest that they had, or an upgrade would take them for changed.
+  [ -e "$vpn_order_unit" ] || return 0
   # shellcheck disable=SC2086 # one word a file
   awk '!seen[$0]++' $vpn_drop_ins || echo missing
 }
