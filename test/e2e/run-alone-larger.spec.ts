@@ -2,9 +2,11 @@ import { beforeAll, expect, it } from 'vitest';
 import { untilFormed } from '../lab/formation.ts';
 import { until } from '../lab/waiting.ts';
 import { UNSAFE } from '../lab/unsafe.ts';
+import { untilVoted } from './arbiter-life.ts';
 import { addLine, newer, onEach, rewrite, untilItSees } from './hand-edits.ts';
 import {
   answering,
+  deviceRuns,
   hasHadQuorum,
   isQuorate,
   LastNodeScene,
@@ -44,11 +46,33 @@ describeWorld('The last node of a larger cluster (invariant 39)', {}, (world) =>
     expect(await runsAlone(last)).toBe(true);
 
     await scene.startArbiter();
+    // With the arbiter's vote, the lone node keeps its quorum at the join, and has to notice that it shuts the other out.
+    await untilConnected(last);
     await lab.host('trio-2').powerOn();
     await untilNotAlone(last);
+    await untilVoted([last, lab.host('trio-2')]);
+    expect(await Promise.all([last, lab.host('trio-2')].map(isQuorate))).toEqual([true, true]);
     await until('two nodes count the device', async () => (await shownOn(last, 'Total votes')) === '4');
     expect(await shownOn(last, 'Quorum')).toBe('3');
     await scene.recover();
+  });
+
+  it('gives a second node quorum as soon as the arbiter is back, if that has joined without it', async () => {
+    const { last } = trio;
+    const second = world().lab.host('trio-2');
+    await trio.strand();
+    await runAlone(last);
+    await second.powerOn();
+    await untilNotAlone(last);
+    expect([await isQuorate(last), await hasHadQuorum(second), await deviceRuns(second)]).toEqual([
+      false,
+      false,
+      false,
+    ]);
+    await trio.startArbiter();
+    await untilVoted([last, second]);
+    expect(await Promise.all([last, second].map(isQuorate))).toEqual([true, true]);
+    await trio.recover();
   });
 
   it('keeps the vote from two nodes that start together, and gives up if they reach the arbiter first', async () => {

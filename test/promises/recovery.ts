@@ -82,6 +82,7 @@ export const RECOVERY: readonly SafetyPromise[] = [
     proofs: [
       ['unit/corosync/scripts/support-files.spec.ts', 'gets quorum from a person'],
       ['unit/corosync/scripts/umpire-alone.spec.ts', 'a node that runs alone and loses quorum'],
+      ['unit/corosync/scripts/umpire-alone.spec.ts', 'it ends if its reservation keeps the vote from nodes'],
       ['e2e/run-alone.spec.ts', 'gets quorum from a person, without Umpire and the arbiter'],
       ['e2e/run-alone.spec.ts', 'does not run alone while it has quorum, or while the other node has the vote'],
       ['e2e/run-alone.spec.ts', 'gets its device back when the other node has joined, and never loses quorum'],
@@ -103,6 +104,13 @@ export const RECOVERY: readonly SafetyPromise[] = [
         file: 'src/corosync/scripts/umpire-alone.sh',
         from: '$(corosync_run) $joins"',
         to: '$(corosync_run)"',
+      },
+      {
+        what: 'keeps the vote from a node that has joined',
+        file: 'src/corosync/scripts/umpire-alone.sh',
+        from: ' || others_need_vote; then',
+        to: '; then',
+        first: ['unit/corosync/scripts/umpire-alone.spec.ts', 'it ends if its reservation keeps the vote from nodes'],
       },
     ],
   },

@@ -84,6 +84,13 @@ has_enough_nodes() {
   [ "$(joined_nodes)" -gt $((votes / 2)) ]
 }
 
+# With lms, a node that joins brings the votes of the device back, so quorum is no longer forced. A reservation would then give the
+# arbiter's vote only to this node, and leave those that have joined without quorum.
+others_need_vote() {
+  quorum=$(shown Quorum | tr -cd 0-9)
+  uses_lms && [ "$(joined_nodes)" -gt 1 ] && [ "${quorum:-0}" -gt "$(joined_nodes)" ]
+}
+
 # With ffsplit and more than two nodes, the arbiter never votes for a single one.
 can_have_vote_alone() { uses_lms || [ "$(listed_nodes)" = 2 ]; }
 
@@ -287,7 +294,7 @@ check_lone_node() {
   if [ "$(cut -d ' ' -f 1 "$marker")" != "$(corosync_run)" ]; then
     rm -f "$settings"
     rejoin
-  elif has_enough_nodes; then
+  elif has_enough_nodes || others_need_vote; then
     rejoin
   elif [ "$(membership)" != "$(cat "$marker")" ]; then
     is_quorate || rejoin

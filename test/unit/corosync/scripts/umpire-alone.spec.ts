@@ -70,14 +70,38 @@ describe('a node that runs alone and loses quorum', () => {
 });
 
 describe('a node runs alone until the nodes have quorum without the arbiter', () => {
+  /** Other nodes have joined, and corosync asks for this many votes. */
+  const afterJoin = (nodes: number, online: number, quorum: number) =>
+    checkAfter(
+      nodes,
+      all(corosync(quorate(cluster(nodes, online, 2))), (host) =>
+        host.write(`${STATE}/quorum`, host.read(`${STATE}/quorum`)?.replace(/^(Quorum: +)\d+/m, `$1${quorum}`)),
+      ),
+    );
+
   it.each([
     [3, 3],
     [4, 3],
     [5, 5],
-  ])('of %i nodes, that takes %i', async (nodes, needed) => {
-    const withOnline = (online: number) => checkAfter(nodes, corosync(quorate(cluster(nodes, online, 2))));
-    expect(await withOnline(needed - 1)).toEqual(STAYS);
-    expect(await withOnline(needed)).toEqual(ENDS);
+  ])('of %i nodes, that takes %i, as long as its quorum is still lowered', async (nodes, needed) => {
+    expect(await afterJoin(nodes, needed - 1, needed - 1)).toEqual(STAYS);
+    expect(await afterJoin(nodes, needed, needed)).toEqual(ENDS);
+  });
+
+  // Measured with three nodes: after the join, corosync expects four votes, and only the node with the reservation has them.
+  it.each([
+    [3, 2, 3],
+    [5, 2, 4],
+    [5, 4, 5],
+  ])(
+    'with lms, it ends if its reservation keeps the vote from nodes that have joined: %i nodes, %i online',
+    async (nodes, online, quorum) => {
+      expect(await afterJoin(nodes, online, quorum)).toEqual(ENDS);
+    },
+  );
+
+  it('keeps its reservation if they have left again', async () => {
+    expect(await afterJoin(3, 1, 3)).toEqual(STAYS);
   });
 });
 
