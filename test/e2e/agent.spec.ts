@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { describeWorld, configsAt, differencesSince, stepsOf, treesAt, watched } from './world.ts';
+import { untilVoted } from './arbiter-life.ts';
 import type { Finding, VoteView } from './client.ts';
 import { eventually } from './eventually.ts';
 
@@ -132,6 +133,9 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
       (now) => now > taken,
     );
     expect(await metric('replayed')).toBe(0);
+    // The agent reports before the node has joined, and its device starts only then. The next test watches its quorum.
+    await untilVoted([node]);
+    await verified();
   });
 
   it('leaves no trace when a job removes it', THOROUGH, async () => {
