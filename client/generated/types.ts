@@ -4483,7 +4483,7 @@ export type Diagnosis = {
     /**
      * A finer reason for the cause, if Umpire knows one.
      */
-    reason: 'device_not_installed' | 'lone_node_silent' | 'may_be_outdated' | 'named_by_finding' | 'packages_changing' | 'redirect_missing' | 'renumbered' | 'waits_for_arbiter' | 'waits_for_lone_node' | 'waits_for_nodes' | 'windows_forbidden' | null;
+    reason: 'device_not_installed' | 'lone_node_silent' | 'may_be_outdated' | 'named_by_finding' | 'packages_changing' | 'power_failed' | 'redirect_missing' | 'renumbered' | 'waits_for_arbiter' | 'waits_for_lone_node' | 'waits_for_nodes' | 'windows_forbidden' | null;
     /**
      * The names of the hosts at fault; empty if no single host is.
      */
@@ -4824,7 +4824,7 @@ export type Incident = {
     key: string;
     state: 'open' | 'resolved';
     /**
-     * That of its worst alert.
+     * That of its worst alert, or `error` if it has none.
      */
     severity: 'critical' | 'error' | 'warning' | 'info';
     /**
@@ -4876,7 +4876,7 @@ export type Incident = {
     clearedAt: string | null;
     resolvedAt: string | null;
     /**
-     * As for alerts. merged: the problem is not over, and its alerts have moved to another incident.
+     * As for alerts. merged: the problem is not over, and goes on in another incident.
      */
     resolution: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
     /**
@@ -6310,7 +6310,7 @@ export type TimelineEntry = {
      */
     actor?: Actor | null;
     /**
-     * As for alerts. merged: the problem is not over, and its alerts have moved to another incident.
+     * As for alerts. merged: the problem is not over, and goes on in another incident.
      */
     resolution?: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
     /**

@@ -5,7 +5,7 @@ import { optional } from '../platform/database/index-choice.ts';
 import type { Ticket } from '../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../alerts/rules/rule.ts';
 import type { Outage } from './rules/outages.ts';
-import type { IncidentResolution, IncidentState, Notified } from './rules/review.ts';
+import type { IncidentResolution, IncidentState, Notified } from './rules/incident-state.ts';
 import type { Waiting } from './rules/waiting.ts';
 
 /** One cause, on all clusters that show it. People hear of incidents, and not of alerts. */

@@ -1,7 +1,7 @@
 import { KEYS, type CauseCode } from '../../diagnosis/rules/cause.ts';
 import { dueTimers } from './due-causes.ts';
 import type { Facts } from './facts.ts';
-import type { IncidentState } from './review.ts';
+import type { IncidentState } from './incident-state.ts';
 import { lasts, SETTLING_MS, type Sighting } from './sighting.ts';
 
 /** Without the tunnel server the votes are fine, and customers can do nothing. */

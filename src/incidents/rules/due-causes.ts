@@ -2,8 +2,17 @@ import { alertRule } from '../../alerts/rules/rule.ts';
 import { causeIs, KEYS, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
 import { countsFor } from '../../inventory/maintenance/rules/window.ts';
 import type { Facts } from './facts.ts';
-import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf, type Timer } from './grace-period.ts';
-import { isShown, lasts, runningTimers, SETTLING_MS, unheldTimers, type Owner, type Sighting } from './sighting.ts';
+import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf } from './grace-period.ts';
+import {
+  isShown,
+  lasts,
+  runningTimers,
+  SETTLING_MS,
+  unheldTimers,
+  type Owner,
+  type Sighting,
+  type Timer,
+} from './sighting.ts';
 
 /** What is known now about the cause of an incident. */
 export type CauseStatus = Assessment | 'over' | 'unknown';

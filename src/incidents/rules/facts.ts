@@ -3,7 +3,7 @@ import type { Assessment } from '../../diagnosis/rules/cause.ts';
 import type { MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { MemberAlert, Subject } from './alert-cause.ts';
-import type { IncidentState } from './review.ts';
+import type { IncidentState } from './incident-state.ts';
 import type { Owner, Sighting } from './sighting.ts';
 
 /** What is known about clusters and arbiters now, by their ids. */

@@ -3,10 +3,19 @@ import { causeIs, CAUSES, KEYS, narrowTo, type Assessment } from '../../diagnosi
 import { instant, plus, type Instant } from '../../kernel/time.ts';
 import { assessAlert, isQuorumRule, ownKeyOf, subjectOfAlert, type MemberAlert } from './alert-cause.ts';
 import type { Facts, Watched } from './facts.ts';
-import { namesHost, timersFor, topicOf, type Timer } from './grace-period.ts';
+import { namesHost, timersFor, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
-import type { IncidentState } from './review.ts';
-import { isAboutNodes, isAboutQuorum, isShown, lasts, SETTLING_MS, SKEW_MS, type Sighting } from './sighting.ts';
+import type { IncidentState } from './incident-state.ts';
+import {
+  isAboutNodes,
+  isAboutQuorum,
+  isShown,
+  lasts,
+  SETTLING_MS,
+  SKEW_MS,
+  type Sighting,
+  type Timer,
+} from './sighting.ts';
 import { isTooEarly } from './too-early.ts';
 
 /** The key that an alert has whatever else is wrong. A host that is away explains a failed job, and a clone its client. */

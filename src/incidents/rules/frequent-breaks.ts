@@ -2,7 +2,7 @@ import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { HOUR_MS, type Instant } from '../../kernel/time.ts';
 import type { MemberAlert } from './alert-cause.ts';
-import type { Timer } from './grace-period.ts';
+import type { Timer } from './sighting.ts';
 
 /** An outage of one host that ended within its grace period. An incident has several if they follow each other closely. */
 export interface Break {

@@ -1,10 +1,10 @@
 import { CONFIRM_AFTER_MS } from '../../conformance/rules/judge.ts';
-import { causeIs, CAUSES, KEYS, type Assessment, type Cause, type CauseCode } from '../../diagnosis/rules/cause.ts';
+import { causeIs, CAUSES, KEYS, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
 import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
 import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { earliestOf } from '../../alerts/rules/judge.ts';
 import { isHidden, type View } from './hidden-causes.ts';
-import { SETTLING_MS } from './sighting.ts';
+import { SETTLING_MS, type Timer } from './sighting.ts';
 
 /** Umpire sees the end of an event this late: devices reconnect, and the hosts have to be read again. */
 const RETURN_MS = 25 * SECOND_MS;
@@ -25,20 +25,6 @@ export const GRACE_PERIOD_MS: Readonly<Record<GracePeriodKind, number>> = {
   patching: DAY_MS,
   none: 0,
 };
-
-/** Counts the grace period of one kind of event on one host, so that a second fault is treated as if it were alone. */
-export interface Timer {
-  readonly kind: GracePeriodKind;
-  /** The name of a host, or the unit of a qnetd. null if none is at fault by itself. */
-  readonly host: string | null;
-  /** The last cause that it has counted. */
-  readonly code: CauseCode;
-  readonly since: Instant;
-  /** Since when it is hidden, or its host shows something else. It is not due meanwhile. */
-  readonly pausedAt?: Instant | undefined;
-  /** People know of it from another incident, so it gets no grace period. */
-  readonly isReported?: true | undefined;
-}
 
 type Event = Pick<Timer, 'kind' | 'host' | 'code'>;
 

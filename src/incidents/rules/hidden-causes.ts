@@ -4,7 +4,7 @@ import { reasonOf } from '../../diagnosis/rules/cluster-facts.ts';
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import type { VoteFindingCode } from '../../votes/rules/vote-finding.ts';
 import type { Subject } from './alert-cause.ts';
-import type { Timer } from './grace-period.ts';
+import type { Timer } from './sighting.ts';
 
 /** What Umpire can see of a cluster or an arbiter now. */
 export interface View {

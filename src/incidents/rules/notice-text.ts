@@ -8,7 +8,7 @@ import type { Affected } from './affected.ts';
 import { guestLines, type GuestNews } from './guest-news.ts';
 import { NOTICE_WORDS, type NoticeWords } from './notice-words.ts';
 import { isAboutOutage } from './outages.ts';
-import type { IncidentResolution } from './review.ts';
+import type { IncidentResolution } from './incident-state.ts';
 
 /** The part of a notice's data from which its words are made, in any language. */
 export interface IncidentNews extends Names {

@@ -1,6 +1,6 @@
 import type { Language } from '../../kernel/language.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
-import type { IncidentResolution } from './review.ts';
+import type { IncidentResolution } from './incident-state.ts';
 
 export interface NoticeWords {
   readonly severities: Readonly<Record<AlertSeverity, string>>;

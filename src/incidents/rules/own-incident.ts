@@ -5,7 +5,7 @@ import { ownKeyOf } from './alert-cause.ts';
 import { isNewFault } from './cause-start.ts';
 import { isAnnounced } from './due-causes.ts';
 import type { Facts, Watched } from './facts.ts';
-import { endOf, STABLE_MS, type Timer } from './grace-period.ts';
+import { endOf, STABLE_MS } from './grace-period.ts';
 import {
   isAboutAccess,
   isAboutNodes,
@@ -15,6 +15,7 @@ import {
   SETTLING_MS,
   unheldTimers,
   type Sighting,
+  type Timer,
 } from './sighting.ts';
 
 /* Which sightings have an incident of their own, whether or not an alert needs one. */

@@ -8,7 +8,8 @@ import type { Facts, Watched } from './facts.ts';
 import { followCauses } from './follow-causes.ts';
 import { warnsOfShortBreaks } from './frequent-breaks.ts';
 import { placeAlerts } from './placement.ts';
-import { reviewIncident, type IncidentState, type Review } from './review.ts';
+import { reviewIncident, type Review } from './review.ts';
+import type { IncidentState } from './incident-state.ts';
 import { isAboutAccess, isShown, lasts, type AlertSummary, type Owner, type Sighting } from './sighting.ts';
 
 /** What becomes of one incident. */

@@ -1,49 +1,13 @@
-import { CAUSES, type Assessment, type CauseCode } from '../../diagnosis/rules/cause.ts';
+import { CAUSES, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import type { Resolution } from '../../alerts/rules/judge.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts';
 import { withStart } from './cause-start.ts';
 import { dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
 import type { Facts } from './facts.ts';
-import { GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf, type Timer } from './grace-period.ts';
-import { isAboutQuorum, runningTimers, type Owner, type Sighting } from './sighting.ts';
-import { longestOf, waitingOf, type Waiting } from './waiting.ts';
-
-/** `merged`: the trouble goes on in another incident. */
-export type IncidentResolution = Resolution | 'merged';
-
-/** What the last notice of an incident said. */
-export interface Notified {
-  readonly severity: AlertSeverity;
-  readonly assessment: Assessment;
-  /** Those of the timers that people know of. Missing if an earlier version has sent the notice. */
-  readonly topics?: readonly string[];
-  /** What each customer was told of its part in an incident of the provider, by its id. */
-  readonly parts?: Readonly<Record<string, CauseCode>>;
-  /** Decided with the first notice, so that nobody gets only the later ones. */
-  readonly isForProviderOnly?: true;
-}
-
-export interface Reviewed {
-  readonly since: Instant;
-  readonly severity: AlertSeverity;
-  readonly assessment: Assessment;
-  readonly changedAt: Instant;
-  readonly clearedAt: Instant | null;
-  readonly notified: Notified | null;
-  readonly waiting?: Waiting | null | undefined;
-  readonly updateSentAt: Instant | null;
-  readonly mutedUntil: Instant | null;
-}
-
-/** What the rules need of an open incident. */
-export interface IncidentState extends Reviewed, Owner {
-  readonly id: string;
-  readonly key: string;
-  /** `remaining`: what is still wrong, although its own cause has ended. Until that ends too, it is not shown as over. */
-  readonly assessment: Assessment & { readonly remaining?: Assessment | undefined };
-  readonly notifiedCustomerIds: readonly string[];
-}
+import { GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
+import type { IncidentState, Notified, Reviewed } from './incident-state.ts';
+import { isAboutQuorum, runningTimers, type Sighting, type Timer } from './sighting.ts';
+import { longestOf, waitingOf } from './waiting.ts';
 
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
 /** Faults that began together become due some seconds apart. */

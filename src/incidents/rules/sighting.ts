@@ -1,7 +1,7 @@
 import type { AlertRuleName, AlertSeverity } from '../../alerts/rules/rule.ts';
-import { KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { KEYS, type Assessment, type CauseCode } from '../../diagnosis/rules/cause.ts';
+import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import type { Timer } from './grace-period.ts';
 
 /** The cluster or the arbiter that something is about. All are null for Umpire itself. */
 export interface Owner {
@@ -19,6 +19,20 @@ export interface AlertSummary {
   readonly applies: boolean;
   /** An operator has set its rule. */
   readonly isSet: boolean;
+}
+
+/** Counts the grace period of one kind of event on one host, so that a second fault is treated as if it were alone. */
+export interface Timer {
+  readonly kind: GracePeriodKind;
+  /** The name of a host, or the unit of a qnetd. null if none is at fault by itself. */
+  readonly host: string | null;
+  /** The last cause that it has counted. */
+  readonly code: CauseCode;
+  readonly since: Instant;
+  /** Since when it is hidden, or its host shows something else. It is not due meanwhile. */
+  readonly pausedAt?: Instant | undefined;
+  /** People know of it from another incident, so it gets no grace period. */
+  readonly isReported?: true | undefined;
 }
 
 /** That one cluster or arbiter shows the causes with one key. It has its own clocks, whatever else is wrong and wherever the alerts are. */

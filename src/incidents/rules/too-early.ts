@@ -3,7 +3,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { ruleIs } from '../../alerts/rules/rule.ts';
 import { ownKeyOf, type MemberAlert } from './alert-cause.ts';
-import type { Reviewed } from './review.ts';
+import type { Reviewed } from './incident-state.ts';
 
 /** A device gives up a dead arbiter after 8 s at the earliest, but Umpire may need 10 s, and a few more to record it for a large fleet. */
 const ARBITER_CHECK_MS = 8 * SECOND_MS;

@@ -4,7 +4,7 @@ import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/ma
 import { MINUTE_MS, plus, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
 import { overlap, type Span } from '../../votes/rules/events/spans.ts';
 import type { Outage, PastEvent } from './outages.ts';
-import type { Reviewed } from './review.ts';
+import type { Reviewed } from './incident-state.ts';
 
 /** An incident of the cluster or of its site. */
 export interface Related extends Reviewed {

@@ -1,8 +1,8 @@
 import type { Assessment } from '../../diagnosis/rules/cause.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { withBreaks, type Break } from './frequent-breaks.ts';
-import { topicOf, type Timer } from './grace-period.ts';
-import { runningTimers, type Sighting } from './sighting.ts';
+import { topicOf } from './grace-period.ts';
+import { runningTimers, type Sighting, type Timer } from './sighting.ts';
 
 /** What is stored about an incident that has sent no message. */
 export interface Waiting {

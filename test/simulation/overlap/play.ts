@@ -122,7 +122,15 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
       events: trueEventsOf(site.cluster, record),
       crashes: conditionsAt(site.cluster, record).flatMap((one): TrueEvent[] =>
         one.state === 'crashed'
-          ? [{ kind: 'node_down', node: one.hosts[0] ?? '', beganWithCrash: true, ...spanOf(one) }]
+          ? [
+              {
+                kind: 'node_down',
+                node: one.hosts[0] ?? '',
+                beganWithCrash: true,
+                beganWithVote: false,
+                ...spanOf(one),
+              },
+            ]
           : [],
       ),
       failedReadings: hosts.flatMap((host) => ssh.failuresOf(host)),

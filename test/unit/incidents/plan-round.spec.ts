@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { KEYS, type Assessment, type Cause, type CauseCode } from '../../../src/diagnosis/rules/cause.ts';
 import type { MemberAlert } from '../../../src/incidents/rules/alert-cause.ts';
 import { planRound } from '../../../src/incidents/rules/plan-round.ts';
-import type { IncidentState } from '../../../src/incidents/rules/review.ts';
+import type { IncidentState } from '../../../src/incidents/rules/incident-state.ts';
 import type { Sighting } from '../../../src/incidents/rules/sighting.ts';
 import { instant, SECOND_MS } from '../../../src/kernel/time.ts';
 

@@ -1,0 +1,42 @@
+import type { Resolution } from '../../alerts/rules/judge.ts';
+import type { AlertSeverity } from '../../alerts/rules/rule.ts';
+import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
+import type { Instant } from '../../kernel/time.ts';
+import type { Owner } from './sighting.ts';
+import type { Waiting } from './waiting.ts';
+
+/** `merged`: the trouble goes on in another incident. */
+export type IncidentResolution = Resolution | 'merged';
+
+/** What the last notice of an incident said. */
+export interface Notified {
+  readonly severity: AlertSeverity;
+  readonly assessment: Assessment;
+  /** Those of the timers that people know of. Missing if an earlier version has sent the notice. */
+  readonly topics?: readonly string[];
+  /** What each customer was told of its part in an incident of the provider, by its id. */
+  readonly parts?: Readonly<Record<string, CauseCode>>;
+  /** Decided with the first notice, so that nobody gets only the later ones. */
+  readonly isForProviderOnly?: true;
+}
+
+export interface Reviewed {
+  readonly since: Instant;
+  readonly severity: AlertSeverity;
+  readonly assessment: Assessment;
+  readonly changedAt: Instant;
+  readonly clearedAt: Instant | null;
+  readonly notified: Notified | null;
+  readonly waiting?: Waiting | null | undefined;
+  readonly updateSentAt: Instant | null;
+  readonly mutedUntil: Instant | null;
+}
+
+/** What the rules need of an open incident. */
+export interface IncidentState extends Reviewed, Owner {
+  readonly id: string;
+  readonly key: string;
+  /** `remaining`: what is still wrong, although its own cause has ended. Until that ends too, it is not shown as over. */
+  readonly assessment: Assessment & { readonly remaining?: Assessment | undefined };
+  readonly notifiedCustomerIds: readonly string[];
+}
