@@ -67,6 +67,10 @@ const originWithoutWitness = (evidence: Evidence, dropMs: number): Origin => {
   return hasLasted && !hasSeveral && !shareOneAddress(ownCluster(evidence)?.clients ?? []) ? 'foreign' : 'unconfirmed';
 };
 
+/** Its corosync runs and its device does not yet, so it may be about to join the others. */
+const isStarting = ({ device, unchanged }: NodeEvidence): boolean =>
+  device.kind === 'down' && unchanged !== null && unchanged.to - unchanged.from < JOIN_MS;
+
 /** The node itself decides. If it does not tell, the members of its cluster do. */
 const originAtNewAddress = (evidence: Evidence, node: NodeEvidence, dropMs: number): Origin => {
   const says = saysConnected(node);
@@ -77,7 +81,8 @@ const originAtNewAddress = (evidence: Evidence, node: NodeEvidence, dropMs: numb
   const witnesses = evidence.nodes.filter(({ quorum }) => quorum.kind === 'known');
   if (witnesses.length === 0 && isBehindRouter) return originWithoutWitness(evidence, dropMs);
   const waitMs = isBehindRouter ? dropMs : JOIN_MS;
-  if (witnesses.length > 0 && !witnesses.some((one) => wasAskedAfter(evidence, one, waitMs))) return 'unconfirmed';
+  const canTell = (witness: NodeEvidence): boolean => !isStarting(witness) && wasAskedAfter(evidence, witness, waitMs);
+  if (witnesses.length > 0 && !witnesses.some(canTell)) return 'unconfirmed';
   return hasLeft ? 'renumbered-or-foreign' : 'foreign';
 };
 

@@ -1,4 +1,3 @@
-import type { Site } from '../../quiet/fleet.ts';
 import { addressOf } from '../../quiet/record.ts';
 import { siteText } from '../../quiet/score-table.ts';
 import { isTrueRecord, scoresOf } from '../../quiet/score.ts';
@@ -68,7 +67,7 @@ const playFaults = async (faults: readonly Fault[], fleet: SimulatedFleet, trace
   const play = async (fault: Fault): Promise<void> => {
     await pause(fault.from * 1_000);
     trace.note(faultText(fault));
-    const site = fleet.sites.find(({ name }) => name === fault.site) ?? (fleet.sites[0] as Site);
+    const site = fleet.sites.find(({ name }) => name === fault.site) ?? fleet.sites[0];
     const node = fleet.world.site(site.name).nodes[fault.node];
     await ACTS[fault.kind]({ fleet, diary, ms: fault.seconds * 1_000, site, node });
   };

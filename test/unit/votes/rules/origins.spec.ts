@@ -42,6 +42,7 @@ const seenWithoutVote = withQuorum(1, (status) => ({
   ...status,
   members: status.members.map((row) => (row.nodeId === 2 ? { ...row, device: 'not-registered' } : row)),
 }));
+const justStarted = faults(readingOfNode(1, 'device', 'down'), withView(1, { unchanged: { from: NOW, to: NOW } }));
 const withUplinks = withInventory((inventory) => ({
   ...inventory,
   nodes: inventory.nodes.map((node) => ({ ...node, wayIn: `198.51.100.${node.nodeId}` })),
@@ -80,6 +81,10 @@ describe('a client of a node behind a router', () => {
       [atNewAddress, unreachable(2), seenWithoutVote, unchangedFor(DROP_MS - 1)],
     ],
     ['the other node sees it vote', [atNewAddress, unreachable(2), unchangedFor(DROP_MS)]],
+    [
+      'the other node has only just started',
+      [atNewAddress, unreachable(2), seenWithoutVote, unchangedFor(DROP_MS), justStarted],
+    ],
     [
       'no node of a site with two addresses can be read',
       [withUplinks, atNewAddress, bothUnreachable, unchangedFor(DROP_MS)],
