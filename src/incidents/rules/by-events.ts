@@ -61,11 +61,13 @@ const powerFailureIn = (
   remaining: Assessment | undefined,
 ): Cause | null => {
   const [dark] = incident.assessment.causes;
-  const down = remaining?.causes.find(({ code }) => code === 'node_down')?.culprits ?? [];
+  const lastDown = remaining?.causes.find(({ code }) => code === 'node_down')?.culprits ?? [];
   const back = events.flatMap((event) => {
     const wasOff = event.cause === 'crashed' && event.to !== null && event.from <= causeSinceOf(incident) + STABLE_MS;
     return (wasOff && nodeOf(event)) || [];
   });
+  // A node that has come back since the last reading is no longer down.
+  const down = lastDown.filter((name) => !back.includes(name));
   if (dark?.code !== 'site_dark' || down.length === 0 || back.length === 0) return null;
   return { ...dark, code: 'power_failed', culprits: down, detail: back.join(', ') };
 };

@@ -51,7 +51,9 @@ export const messageOf = (mail: ThreadedMail, sites: readonly Site[], claims: re
   const sentences = firstLine.replace(/^.*It was: /, '').split(/(?<=\.) /);
   const named = sitesIn(mail, sites);
   const claimsIn = (sentence: string): Claim[] => {
-    const possible = claims.filter(({ topic, site }) => topic === topicOf(sentence) && named.includes(site));
+    const isMeant = (site: Site): boolean =>
+      named.length > 0 ? named.includes(site) : sentence.startsWith(`The arbiter ${site.arbiter.name} `);
+    const possible = claims.filter(({ topic, site }) => topic === topicOf(sentence) && isMeant(site));
     const ofNodes = possible.filter(
       ({ host, site }) => host !== site.name && sentence.replace(/^.* is back; /, '').includes(host),
     );
