@@ -7,6 +7,7 @@ export const VOTES: Worlds = {
   'changed-sites': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'stock', minutes: 6 },
   situations: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
   'split-alerts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
+  'overlapping-faults': { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 20, isQuick: true },
   advice: { clusters: ['life:3'], arbiter: 'stock', minutes: 7, slices: [4] },
   'advice-device': { clusters: ['life:2'], arbiter: 'fresh', minutes: 16, slices: [3] },
   'advice-arbiter': { clusters: ['life:2'], arbiter: 'fresh', minutes: 7, slices: [1] },
