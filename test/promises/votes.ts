@@ -146,6 +146,37 @@ export const VOTES: readonly SafetyPromise[] = [
     ],
   },
   {
+    never:
+      '**Let one fault hide another**. Every cause that outlasts its grace period is reported, and none is called resolved while it lasts.',
+    invariants: [48],
+    proofs: [
+      ['unit/incidents/plan-round.spec.ts', '(invariant 48)'],
+      ['features/incidents/overlapping-faults.spec.ts', '(invariant 48)'],
+      ['e2e/overlapping-faults.spec.ts', '(invariant 48)'],
+    ],
+    more: [['e2e/overlapping-faults.spec.ts', 'with default settings']],
+    mutations: [
+      {
+        what: 'opens an incident only for the cause that has the alert',
+        file: 'src/incidents/rules/own-incident.ts',
+        from: '.some(counts)',
+        to: '.some(() => false)',
+      },
+      {
+        what: 'ends an incident although its cause shows',
+        file: 'src/incidents/rules/ending.ts',
+        from: 'lasts(one) || isHeld',
+        to: 'isHeld',
+      },
+      {
+        what: 'sends no update about a second fault in the same incident',
+        file: 'src/incidents/rules/review.ts',
+        from: 'isAfter(NEWS_EVERY_MS)',
+        to: 'false',
+      },
+    ],
+  },
+  {
     never: '**Stop votes when Umpire stops**. Nodes and arbiter talk to each other directly.',
     invariants: [30],
     proofs: [
