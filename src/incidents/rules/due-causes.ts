@@ -33,13 +33,19 @@ const uptimeFor = ({ kind }: Timer): number => {
   return kind === 'unseen' ? GRACE_PERIOD_MS.unseen : SETTLING_MS;
 };
 
-/** @param isFirst whether nobody has been told yet. The rule of an operator only shortens the wait for the first message */
+/** A fault that was reported for a site has reached another of its clusters. */
+const hasSpread = ({ code }: Timer, { key }: Sighting, { open }: Facts): boolean =>
+  key.startsWith(KEYS.site('')) && (open.get(key)?.notified?.assessment.causes ?? []).some((one) => one.code === code);
+
+/** @param isFirst whether nobody has been told yet. Afterwards, the rule of an operator only shortens the wait for what has spread */
 export const dueTimers = (sighting: Sighting, isFirst: boolean, facts: Facts): Timer[] => {
   const { now, uptimeMs } = facts;
-  if (isFirst && sighting.alerts.some(({ isSet }) => isSet)) return runningTimers(sighting);
+  const hasSetRule = sighting.alerts.some(({ isSet }) => isSet);
+  if (isFirst && hasSetRule) return runningTimers(sighting);
+  const graceEndOf = (timer: Timer): number => (hasSetRule && hasSpread(timer, sighting, facts) ? 0 : endOf(timer));
   const isConfirmed = sighting.alerts.some(({ applies }) => applies);
   const isOver = (timer: Timer): boolean =>
-    now >= Math.max(endOf(timer), isFirst ? 0 : timer.since + STABLE_MS) &&
+    now >= Math.max(graceEndOf(timer), isFirst ? 0 : timer.since + STABLE_MS) &&
     uptimeMs >= uptimeFor(timer) &&
     (timer.kind !== 'unconfirmed' || isConfirmed);
   const due = unheldTimers(sighting, now).filter(

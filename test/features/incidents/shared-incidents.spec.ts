@@ -65,6 +65,19 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
     expect(await messagesOf([180, {}])).toEqual([expect.stringContaining('has a qnetd that is not running')]);
   };
 
+  it('gets no grace period under a rule that an operator has set, although another cluster had the fault first', async () => {
+    const rule = { enabled: true, severity: 'critical', afterSeconds: 0, resolveAfterSeconds: 0 };
+    await app.admin.put('/v1/alert-rules/vote_absent').send(rule).expect(200);
+    const [shop, timeline] = [await app.cluster('shop'), new Timeline(app)];
+    await timeline.play([20, reconnecting('duo')]);
+    await app.vote(reconnecting('shop'), shop);
+    await timeline.play([40, reconnecting('duo')]);
+    expect(timeline.messages).toMatchObject([
+      { event: 'incident.opened' },
+      { event: 'incident.updated', subject: expect.stringContaining('shop-1.example') },
+    ]);
+  });
+
   it('is reported in time if the arbiter was away too briefly for a message', async () => {
     await new Timeline(app).play(FIRST_SIGN, [20, withoutArbiter('duo'), ARBITER_DOWN]);
     expect(await messagesOf([45, nodeDown('duo')])).toEqual([expect.stringContaining('duo-2.example is down')]);
