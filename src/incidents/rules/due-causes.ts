@@ -56,6 +56,14 @@ export const dueTimers = (sighting: Sighting, isFirst: boolean, facts: Facts): T
   return sighting.key.startsWith(KEYS.site('')) ? runningTimers(sighting).filter(isAlike) : due;
 };
 
+/** The clusters of a site are missed some seconds apart, and one message names them all. @returns the timers that began with these */
+export const begunWith = (due: readonly Timer[], sighting: Sighting, facts: Facts): Timer[] => {
+  if (!sighting.key.startsWith(KEYS.site(''))) return [];
+  const isAlike = (timer: Timer): boolean =>
+    due.some(({ code, since }) => code === timer.code && Math.abs(timer.since - since) <= STABLE_MS);
+  return unheldTimers(sighting, facts.now).filter((timer) => isAlike(timer) && !isAnnounced(timer, sighting, facts));
+};
+
 /** Each kind of fault, and each jump host, appears once. At a site it has the nodes of all clusters; the arbiter knows its own best. */
 const combined = (first: Assessment, all: readonly Assessment[]): Assessment => {
   if (all.length === 1) return first;

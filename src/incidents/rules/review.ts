@@ -2,7 +2,7 @@ import { CAUSES, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts';
 import { withStart } from './cause-start.ts';
-import { dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
+import { begunWith, dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
 import type { Facts } from './facts.ts';
 import { GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import type { IncidentState, Notified, Reviewed } from './incident-state.ts';
@@ -107,7 +107,8 @@ export const reviewIncident = <T extends IncidentState>(
   const known = new Set(before.notified && (before.notified.topics ?? all.map(topicOf)));
   const isKnown = (timer: Timer): boolean => known.has(topicOf(timer));
   const dueIn = new Map(sightings.map((one) => [one, dueTimers(one, before.notified === null, facts)]));
-  const news = [...dueIn.values()].flat().filter((timer) => !isKnown(timer));
+  const overdue = [...dueIn.values()].flat().filter((timer) => !isKnown(timer));
+  const news = [...overdue, ...sightings.flatMap((one) => begunWith(overdue, one, facts))];
   // The first message about the quorum names all faults of its cluster.
   const isWhole = isAboutQuorum(before) && before.notified === null && news.length > 0;
   const told = isWhole ? all : [...all.filter(isKnown), ...news];

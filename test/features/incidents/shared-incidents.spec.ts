@@ -78,6 +78,14 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
     ]);
   });
 
+  it('is in the first message if it began a few seconds after that of another cluster', async () => {
+    const [shop, timeline] = [await app.cluster('shop'), new Timeline(app)];
+    await timeline.play([10, reconnecting('duo')]);
+    await app.vote(reconnecting('shop'), shop);
+    await timeline.play([200, reconnecting('duo')]);
+    expect(timeline.messages).toMatchObject([{ second: 145, subject: expect.stringMatching(/duo-1.*shop-1/) }]);
+  });
+
   it('is reported in time if the arbiter was away too briefly for a message', async () => {
     await new Timeline(app).play(FIRST_SIGN, [20, withoutArbiter('duo'), ARBITER_DOWN]);
     expect(await messagesOf([45, nodeDown('duo')])).toEqual([expect.stringContaining('duo-2.example is down')]);
