@@ -13,6 +13,7 @@ import {
   readingOfNode,
   unchangedFor,
   unreachable,
+  waitingForArbiter,
   withClient,
   withClients,
   withInventory,
@@ -43,6 +44,14 @@ const seenWithoutVote = withQuorum(1, (status) => ({
   members: status.members.map((row) => (row.nodeId === 2 ? { ...row, device: 'not-registered' } : row)),
 }));
 const justStarted = faults(readingOfNode(1, 'device', 'down'), withView(1, { unchanged: { from: NOW, to: NOW } }));
+/** The second node has booted this long ago, and qnetd has listed its client for much longer. */
+const waitingSince = (ms: number): Fault =>
+  faults(
+    alone,
+    waitingForArbiter(2),
+    unchangedFor(60_000),
+    withView(2, { unchanged: { from: instant(NOW - ms), to: NOW } }),
+  );
 const withUplinks = withInventory((inventory) => ({
   ...inventory,
   nodes: inventory.nodes.map((node) => ({ ...node, wayIn: `198.51.100.${node.nodeId}` })),
@@ -90,6 +99,7 @@ describe('a client of a node behind a router', () => {
       [withUplinks, atNewAddress, bothUnreachable, unchangedFor(DROP_MS)],
     ],
     ['it is the only one, and its node cannot be read', [atNewAddress, alone, unreachable(2), unchangedFor(DROP_MS)]],
+    ['it may be from before its node was reset', [waitingSince(DROP_MS - 1)]],
     ['it may be the connection that its node has lost', [alone, connecting, unchangedFor(DROP_MS - 1)]],
   ])('is neither an intruder nor trusted while %s', (_what, list) => {
     expect(outcomeOf(list)).toMatchObject({ isIntruder: false, recorded: undefined, isOk: false, isReadAgain: true });
@@ -108,6 +118,7 @@ describe('a client of a node behind a router', () => {
       [withUplinks, atNewAddress, unreachable(2), seenWithoutVote, unchangedFor(DROP_MS)],
     ],
     ['at the site’s address when it outlasts a lost connection', [alone, connecting, unchangedFor(DROP_MS)]],
+    ['when it outlasts the reset of its node', [waitingSince(DROP_MS)]],
     ['at once if it has no certificate', [withClient(2, { tls: { active: true, certificateVerified: false } })]],
   ])('is an intruder %s', (_what, list) => {
     expect(outcomeOf(list)).toMatchObject({ isIntruder: true, recorded: undefined });

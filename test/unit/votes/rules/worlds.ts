@@ -322,6 +322,12 @@ export const readingOfNode = (id: number, part: 'quorum' | 'device', kind: 'down
       : view,
   );
 
+export const waitingForArbiter = (id: number): Fault =>
+  faults(
+    readingOfNode(id, 'device', 'down'),
+    node(id, (view) => ({ ...view, wait: { waitsFor: 'arbiter' } })),
+  );
+
 /** The device was removed from corosync.conf, and corosync was reloaded. */
 export const withoutDeviceSection = (id: number): Fault =>
   faults(
