@@ -57,21 +57,25 @@ onEachDatabase('a site whose switch returns', (start) => {
     expect(timeline.messages).toMatchObject([{ second: 55, subject: expect.stringContaining('[critical]') }]);
   });
 
-  it.each<[string, Vote, Vote]>([
-    ['Umpire has seen the cluster all the time', { state: 'at-risk', presence: 'absent', findings: [] }, FIRST_ANSWER],
+  it('pages at once if Umpire has seen the cluster all the time', async () => {
+    await play(20, { state: 'at-risk', presence: 'absent', findings: [] });
+    await play(5, FIRST_ANSWER);
+    expect(timeline.messages).toMatchObject([{ second: 25, subject: expect.stringContaining('[critical]') }]);
+  });
+
+  // Two nodes that have joined need no vote for their quorum.
+  it.each<[string, Vote]>([
     [
       'no device runs',
-      dark('duo'),
       stopped('duo', found('cluster_absent_at_arbiter', 'duo'), found('qdevice_down', 'duo-1.example')),
     ],
     [
       'its qnetd is stopped',
-      dark('duo'),
       stopped('duo', found('qnetd_down', 'arbiter'), found('device_not_connected', 'duo-1.example')),
     ],
-  ])('pages at once if %s', async (_, before, now) => {
-    await play(20, before);
-    await play(5, now);
-    expect(timeline.messages).toMatchObject([{ second: 25, subject: expect.stringContaining('[critical]') }]);
+  ])('waits only for its nodes to join if %s', async (_, vote) => {
+    await play(20, dark('duo'));
+    await play(15, vote);
+    expect(timeline.messages).toMatchObject([{ second: 30, subject: expect.stringContaining('[critical]') }]);
   });
 });

@@ -109,7 +109,7 @@ onEachDatabase('The first page', (start) => {
     }
     expect((await briefing()).backups).toEqual({ state: 'ok', everyHours: 24, lastAt: iso(app.clock.now()) });
     expect(readdirSync(directory)).toEqual(Array(3).fill(expect.stringMatching(/-extra\.sqlite$/)));
-    expect((await app.admin.get('/v1/audit/events?kind=backup.requested')).body.items).toHaveLength(8);
+    expect((await app.admin.get('/v1/audit/events?kind=backup.requested')).body.items).toHaveLength(12);
   });
 
   it('says why no backup could be made', async () => {

@@ -18,8 +18,10 @@ let clock: TestClock;
 let judged: EvaluatedClusters;
 /** What the next evaluations find. */
 let findings: readonly Finding[];
+let arbiter: Pick<VoteState['arbiter'], 'vote'>;
 beforeEach(() => {
   findings = [];
+  arbiter = { vote: 'ack' };
   clock = new TestClock();
   judged = new EvaluatedClusters(clock);
 });
@@ -28,13 +30,17 @@ const found = (state: State, id = 'a', instanceId = 'one', sinceMsAgo?: number, 
   const at = clock.now();
   const evaluation = {
     cluster: clusterOf(id, instanceId),
-    vote: { state, presence: state === 'at-risk' ? 'absent' : 'unknown', findings } as VoteState,
+    vote: { state, presence: state === 'at-risk' ? 'absent' : 'unknown', findings, arbiter } as VoteState,
     at,
     sources: [],
   };
   const since = sinceMsAgo === undefined ? undefined : ((at - sinceMsAgo) as typeof at);
   const views = { nodes: [{ at: at - readMsAgo }] } as unknown as ClusterViews;
   judged.note({ ...evaluation, views, freshUntil: null }, since);
+};
+
+const troubleOthers = (): void => {
+  for (let index = 0; index < 400; index += 1) found('at-risk', `other ${index}`, 'two');
 };
 
 /** The seconds at which a check is granted if one is requested every second. */
@@ -46,10 +52,25 @@ const askedAt = (seconds: number): number[] =>
   }).flat();
 
 describe('the nodes of an unhealthy cluster', () => {
-  it('are checked right after a change, and then at intervals that triple', () => {
+  it('are checked right after a change, and then at intervals that triple, up to ten seconds', () => {
     found('ok');
     found('at-risk');
-    expect(askedAt(300)).toEqual([0, 2, 6, 18, 54, 162]);
+    expect(askedAt(60)).toEqual([0, 2, 6, 16, 26, 36, 46, 56]);
+  });
+
+  it('are checked at ever longer intervals while over 400 clusters are unhealthy', () => {
+    troubleOthers();
+    found('ok');
+    found('at-risk');
+    expect(askedAt(600)).toEqual([0, 2, 6, 18, 54, 162]);
+  });
+
+  it('are checked every ten seconds for as long as the arbiter gives no vote', () => {
+    arbiter = { vote: 'unknown' };
+    found('ok');
+    found('lost');
+    clock.advance(60 * MINUTE_MS);
+    expect(askedAt(30)).toEqual([0, 10, 20]);
   });
 
   it('get no extra checks after five minutes without a change', () => {
@@ -76,6 +97,7 @@ describe('the nodes of an unhealthy cluster', () => {
     ['between two states', [notConnected('connecting'), notConnected('connect-failed')], [0, 2, 6, 18, 54, 162]],
     ['between two findings', [notConnected('connecting'), HUNG], [0, 2, 6, 18, 54, 162]],
   ])('are checked less and less often while a device alternates %s', (_, alternating, expected) => {
+    troubleOthers();
     found('ok');
     const asked: number[] = [];
     const read = (): void => {

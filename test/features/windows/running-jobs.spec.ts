@@ -67,7 +67,11 @@ describe('a move whose window ends', () => {
 
     await app.tick('evaluate-alerts', 'update-incidents');
     const { items } = (await app.admin.get('/v1/incidents?state=open').expect(200)).body;
-    expect(items).toMatchObject([{ diagnosis: { cause: 'job_waits_for_permit', action: WAITING.finding.action } }]);
+    // No host was read while the clock advanced, which is an incident of its own.
+    expect(items.toSorted((a: { key: string }, b: { key: string }) => a.key.localeCompare(b.key))).toMatchObject([
+      { key: 'checks' },
+      { diagnosis: { cause: 'job_waits_for_permit', action: WAITING.finding.action } },
+    ]);
 
     app.clock.advance(HOUR_MS);
     expect(await resumed(job)).toMatchObject(WAITING);
