@@ -84,7 +84,8 @@ const combined = (first: Assessment, all: readonly Assessment[]): Assessment => 
 
 /** A cause lasts while any subject shows it. */
 export const statusOf = (sightings: readonly Sighting[]): CauseStatus => {
-  const shown = sightings.filter(isShown);
+  // They come in another order from round to round, which would look like a change and send an update.
+  const shown = sightings.filter(isShown).toSorted((a, b) => a.since - b.since || (a.id < b.id ? -1 : 1));
   const first = shown.find(({ clusterId }) => clusterId === null) ?? shown[0];
   if (!first) return sightings.some(lasts) ? 'unknown' : 'over';
   return combined(
