@@ -33,6 +33,9 @@ const MINUTE_MS = 60_000;
  */
 const SECONDS_THAT_PASS = [55, 55, 55, 115, 595, 895].flatMap((seconds) => [seconds, 5]);
 
+/** An incident about one cluster has more fields, and no other needs a host to answer. */
+const UNTIL_CERTIFICATES_EXPIRE = [3 * 365 * 24 * 60 * MINUTE_MS, MINUTE_MS, 5_000];
+
 /** A list that a release does not have yet exits with 2, and is left out. */
 const LISTS =
   `alerts, approvals, arbiters, audit, campaign list, certificates, clusters, colleagues, customers, guests, history,
@@ -156,6 +159,8 @@ export const observe = async (
   const exitCodesWhenMuted = await exitCodesOf([...checks, 'status']);
   await mute(null);
   for (const seconds of SECONDS_THAT_PASS) await service.work(seconds * 1000);
+  const { events } = eventsOf(service);
+  for (const ms of UNTIL_CERTIFICATES_EXPIRE) await service.work(ms);
   return {
     exitCodes,
     exitCodesWhenMuted,
@@ -163,6 +168,7 @@ export const observe = async (
     metricLabels: Object.fromEntries(series.map(labelsOf)),
     series: series.filter((one) => /[{,](cluster|arbiter|customer|state|rule)=/.test(one)),
     causes: Object.fromEntries(open.map(({ key, diagnosis }) => [key, diagnosis.cause])),
-    ...eventsOf(service),
+    events,
+    eventFields: eventsOf(service).eventFields,
   };
 };

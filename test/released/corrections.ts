@@ -69,6 +69,12 @@ const CORRECTIONS: readonly Correction[] = [
     reason:
       '`job_frozen` meant that a job could neither finish nor be undone, which was false for one that a change freeze had stopped.',
   },
+  {
+    releases: ['v1.1.0'],
+    difference: /^the event incident\.opened cluster:01a2ce4c-\S+ error device_stopped is missing$/,
+    reason:
+      'The device was last read seconds after it had stopped, so nothing showed that it had outlasted its grace period.',
+  },
 ];
 
 const applies = ({ difference, onlyWith }: Correction, line: string, all: readonly string[]): boolean => {
