@@ -1,9 +1,8 @@
-/* Each was seen to be clean with the full plan. Many others fail: README.md has the known faults. */
+/* Each was seen to be clean with the full plan. Others fail: README.md has the known faults. */
 
-export const CI_SEEDS: readonly number[] = [3, 4, 5];
+/** Each has found a fault. */
+export const CI_SEEDS: readonly number[] = [1, 2, 3, 4, 5, 13, 17, 21, 67, 68, 78];
 
-export const RELEASE_SEEDS: readonly number[] = [
-  3, 4, 5, 7, 13, 15, 16, 17, 18, 24, 28, 30, 33, 36, 37, 38, 68, 70, 74, 75,
-];
+export const RELEASE_SEEDS: readonly number[] = [...CI_SEEDS, 20, 26, 27, 28, 29, 31, 32, 33, 36];
 
 export const SINGLY_SEEDS: readonly number[] = [1];

@@ -51,8 +51,10 @@ export const messageOf = (mail: ThreadedMail, sites: readonly Site[], claims: re
   const sentences = firstLine.replace(/^.*It was: /, '').split(/(?<=\.) /);
   const named = sitesIn(mail, sites);
   const claimsIn = (sentence: string): Claim[] => {
+    // What is said of a whole arbiter holds for all its sites, but "a qnetd" is that of only one.
+    const isOfAll = named.length === 0 && topicOf(sentence) !== 'no qnetd';
     const isMeant = (site: Site): boolean =>
-      named.length > 0 ? named.includes(site) : sentence.startsWith(`The arbiter ${site.arbiter.name} `);
+      isOfAll ? sentence.startsWith(`The arbiter ${site.arbiter.name} `) : named.includes(site);
     const possible = claims.filter(({ topic, site }) => topic === topicOf(sentence) && isMeant(site));
     const ofNodes = possible.filter(
       ({ host, site }) => host !== site.name && sentence.replace(/^.* is back; /, '').includes(host),

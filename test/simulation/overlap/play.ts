@@ -68,6 +68,7 @@ const playFaults = async (faults: readonly Fault[], fleet: SimulatedFleet, trace
     await pause(fault.from * 1_000);
     trace.note(faultText(fault));
     const site = fleet.sites.find(({ name }) => name === fault.site) ?? fleet.sites[0];
+    if (!site) throw new Error('the fleet has no site');
     const node = fleet.world.site(site.name).nodes[fault.node];
     await ACTS[fault.kind]({ fleet, diary, ms: fault.seconds * 1_000, site, node });
   };
