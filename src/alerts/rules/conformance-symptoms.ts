@@ -35,9 +35,11 @@ const MAX_FINDINGS = 20;
 const counted = (checks: readonly KeptCheck[], what: string): readonly string[] =>
   checks.length === 0 ? [] : [`${checks.length} ${checks.length === 1 ? 'check' : 'checks'} ${what}`];
 
-/** What keeps the usual cure from working. */
-const obstacleTo = ({ result, mend }: KeptCheck): Finding['params'] =>
-  result === 'unknown' ? { obstacle: 'unjudged' } : mend === CORRECT_FIRST ? { obstacle: 'file' } : {};
+/** Why the usual fix would not work. */
+const obstacleTo = ({ result, mend }: KeptCheck): Finding['params'] => {
+  if (result === 'unknown') return { obstacle: 'unknown' };
+  return mend === CORRECT_FIRST ? { obstacle: 'file' } : {};
+};
 
 /** A check is stored with its title and its fix, and an older version may have stored it. So its finding is made from those. */
 const findingOf = (check: KeptCheck, severity: Finding['severity'], message: string): Finding => ({

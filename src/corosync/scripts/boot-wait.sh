@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# The part of umpire-supervisor that keeps the device off after a boot. qnetd votes for whoever is there: also for a node with outdated
-# data, and for the peer of a node that runs alone and has not yet reserved the vote. docs/explanation/last-node.md has the rule.
+# The part of umpire-supervisor that keeps the device off after a boot. qnetd votes for any connected node, even one with outdated
+# data, or the peer of a node that runs alone and has not yet reserved the vote. docs/explanation/last-node.md has the rule.
 
 # The seconds for which a node waits for the others, and for which the arbiter must have answered before the device starts.
 patience=300

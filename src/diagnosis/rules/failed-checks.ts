@@ -10,7 +10,7 @@ const MOST_NAMED = 3;
 
 interface Phrases {
   readonly failed: (count: number) => string;
-  readonly unjudged: string;
+  readonly uncheckable: string;
   readonly quoted: (title: string) => string;
   readonly more: (count: number) => string;
 }
@@ -18,19 +18,19 @@ interface Phrases {
 const PHRASES: Readonly<Record<Language, Phrases>> = {
   en: {
     failed: (count) => (count > 1 ? 'Failed checks:' : 'Failed check:'),
-    unjudged: 'Can no longer be checked:',
+    uncheckable: 'Can no longer be checked:',
     quoted: (title) => `“${title}”`,
     more: (count) => `${count} more`,
   },
   de: {
     failed: (count) => (count > 1 ? 'Fehlgeschlagene Prüfungen:' : 'Fehlgeschlagene Prüfung:'),
-    unjudged: 'Nicht mehr prüfbar:',
+    uncheckable: 'Nicht mehr prüfbar:',
     quoted: (title) => `„${title}“`,
     more: (count) => (count > 1 ? `${count} weitere` : 'eine weitere'),
   },
   fr: {
     failed: (count) => (count > 1 ? 'Contrôles en échec :' : 'Contrôle en échec :'),
-    unjudged: 'Ne peut plus être contrôlé :',
+    uncheckable: 'Ne peut plus être contrôlé :',
     quoted: (title) => `« ${title} »`,
     more: (count) => (count > 1 ? `${count} autres` : 'un autre'),
   },
@@ -60,14 +60,14 @@ export const withChecks = (opening: string, { detail }: Values, language: Langua
     const [code = '', obstacle] = word.split(':');
     return isCheck(code) ? [{ code, obstacle }] : [];
   });
-  const failed = [...new Set(checks.flatMap(({ code, obstacle }) => (obstacle === 'unjudged' ? [] : code)))];
-  const unjudged = checks.map(({ code }) => code).filter((code) => !failed.includes(code));
+  const failed = [...new Set(checks.flatMap(({ code, obstacle }) => (obstacle === 'unknown' ? [] : code)))];
+  const uncheckable = checks.map(({ code }) => code).filter((code) => !failed.includes(code));
   const phrases = PHRASES[language];
   const lists = [
     ...listed(phrases.failed(failed.length), failed, language),
-    ...listed(phrases.unjudged, unjudged, language),
+    ...listed(phrases.uncheckable, uncheckable, language),
   ];
-  const usual = failed[0] ? CURES[failed[0]] : OTHER_CURES[unjudged.length > 0 ? 'unjudged' : 'unnamed'];
+  const usual = failed[0] ? CURES[failed[0]] : OTHER_CURES[uncheckable.length > 0 ? 'uncheckable' : 'unnamed'];
   const cure = checks.some(({ obstacle }) => obstacle === 'file') ? OTHER_CURES.file : usual;
   return { what: [opening, ...lists].join(' '), next: cure[language] };
 };

@@ -9,8 +9,8 @@ const isForCustomers = ({ key, customerId, notified }: IncidentState): boolean =
   customerId === null && key !== KEYS.tunnels && notified !== null && !notified.isForProviderOnly;
 
 /**
- * In an incident of the provider, a customer is told of its own clusters: when one has had a cause for its grace period, and when all
- * have been well for a minute.
+ * A provider-wide incident notifies each customer only about its own clusters: once a fault on one of them has outlasted its grace
+ * period, and again once all of them have been healthy for a minute.
  */
 export const withCustomerParts = <T extends IncidentState>(
   incident: T,

@@ -16,7 +16,7 @@ export interface Notified {
   readonly topics?: readonly string[];
   /** What each customer was told of its part in an incident of the provider, by its id. */
   readonly parts?: Readonly<Record<string, CauseCode>>;
-  /** Decided with the first notice, so that nobody gets only the later ones. */
+  /** Set when the first notice is sent, so that no customer gets an update without it. */
   readonly isForProviderOnly?: true;
 }
 

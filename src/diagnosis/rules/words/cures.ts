@@ -181,7 +181,7 @@ export const OTHER_CURES = {
     de: 'Laden oder starten Sie corosync noch nicht neu: corosync.conf weicht von dem ab, was läuft, und die Stimme könnte verloren gehen. Geben Sie allen Knoten dieselbe Datei mit dem Quorum-Device, und laden Sie erst dann neu.',
     fr: 'Ne rechargez ni ne redémarrez corosync pour l’instant : corosync.conf diffère de ce qui tourne, et la voix pourrait être perdue. Donnez à tous les nœuds le même fichier, avec le dispositif de quorum, et rechargez seulement ensuite.',
   },
-  unjudged: {
+  uncheckable: {
     en: 'Find out what prevents the check, and correct that.',
     de: 'Klären Sie, was die Prüfung verhindert, und beheben Sie das.',
     fr: 'Cherchez ce qui empêche le contrôle, et corrigez-le.',
