@@ -22,11 +22,17 @@ const comparedRestore = async ({ terminal }: Session, umpire: Umpire, freeze: Fr
 /** After a restore, the release is the agreement to what was found on the hosts. */
 export const releaseFreeze = async (session: Session, umpire: Umpire, freeze: Freeze): Promise<void> => {
   const restore = await comparedRestore(session, umpire, freeze);
-  if (!restore?.summary) return umpire.freeze.release();
+  if (!restore) return umpire.freeze.release();
+  const details = { label: 'all details', text: findingsText([...restore.adopted, ...restore.unresolved]) };
+  // A service of version 1.1 or older sends no summary, and suspends nothing.
+  if (!restore.summary) {
+    session.terminal.say(details.text);
+    await session.confirm('A backup was restored. Allow jobs again?');
+    return umpire.freeze.release();
+  }
   const { paragraphs, findings, recommendation } = restore.summary;
   session.terminal.say([...paragraphs, findingsText(findings)].filter(Boolean).join('\n\n'));
   if (!session.flags.yes) session.terminal.say(`\n${recommendation}`);
-  const details = { label: 'all details', text: findingsText([...restore.adopted, ...restore.unresolved]) };
   await session.confirm('Allow jobs again?', details);
   await umpire.freeze.release();
   await offerToKeep(session, umpire);
