@@ -10,7 +10,8 @@ import { insertRows, replaceRow } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Alert, PendingAlert } from './alert.entity.ts';
 import { changeRows } from '../platform/database/each-row.ts';
-import { rowsWhere } from '../platform/database/entity-rows.ts';
+import { marks, rowsWhere } from '../platform/database/entity-rows.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
 import { broadFilters } from '../platform/database/index-choice.ts';
 
 type AlertFilter = Partial<
@@ -75,13 +76,11 @@ export class AlertsStore {
   }
 
   /** The subjects with an open or pending alert of one of these rules. */
-  async withAlerts(session: Session, rules: readonly AlertRuleName[]): Promise<AlertSubject[]> {
-    const select = { subjectKind: true, subjectId: true } as const;
-    const rule = In([...rules]);
-    const open = await session.manager.find(Alert, { select, where: { rule, state: 'open' } });
-    const pending = await session.manager.find(PendingAlert, { select, where: { rule } });
-    const subjects = [...open, ...pending].map((row) => ({ kind: row.subjectKind, id: row.subjectId }));
-    return [...new Map(subjects.map((subject) => [`${subject.kind} ${subject.id}`, subject])).values()];
+  withAlerts(session: Session, rules: readonly AlertRuleName[]): Promise<AlertSubject[]> {
+    const from = (table: string): string =>
+      `SELECT subject_kind AS kind, subject_id AS id FROM ${table} WHERE rule IN (${marks(rules)})`;
+    const sql = `${from('alerts')} AND state = 'open' UNION ${from('pending_alerts')}`;
+    return plainRows<Pick<AlertSubject, 'kind' | 'id'>>(session, sql, [...rules, ...rules]);
   }
 
   async countOpen(session: Session, scope: Scope): Promise<readonly (readonly [AlertSeverity, number])[]> {

@@ -116,7 +116,7 @@ export class WatchedStore {
   }
 
   async frozenJobs(session: Session): Promise<string[]> {
-    const rows = await session.manager.find(Job, { select: { id: true }, where: { state: 'frozen' } });
+    const rows = await plainRows<{ id: string }>(session, `SELECT id FROM jobs WHERE state = 'frozen'`, []);
     return rows.map(({ id }) => id);
   }
 

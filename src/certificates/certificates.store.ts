@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThanOrEqual, MoreThan, Not, Raw, type FindOptionsWhere } from 'typeorm';
+import { entityRows } from '../platform/database/entity-rows.ts';
 import { pageInScope } from '../platform/database/filters.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
@@ -216,10 +217,7 @@ export class CertificatesStore {
   }
 
   distrustedAuthorities(session: Session): Promise<Pick<CertificateAuthority, 'id' | 'distrustedAt'>[]> {
-    return session.manager.find(CertificateAuthority, {
-      select: { id: true, distrustedAt: true },
-      where: { distrustedAt: Not(IsNull()) },
-    });
+    return entityRows(session, CertificateAuthority, 'WHERE distrusted_at IS NOT NULL', []);
   }
 
   generationsOf(session: Session, instanceId: string): Promise<CertificateAuthority[]> {

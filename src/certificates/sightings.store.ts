@@ -7,6 +7,8 @@ import type { CertificateOrigin } from './rules/origin.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
+import type { Bound } from '../platform/database/prepared.ts';
 import { insertRows, updateRow } from '../platform/database/rows.ts';
 import { covers, ownedBy, type Scope } from '../kernel/scope.ts';
 import { CertificateScan, SightedCertificate } from './sighted-certificate.entity.ts';
@@ -54,15 +56,13 @@ export class SightingsStore {
 
   /** CAs of this service that their arbiters no longer trust: they were removed there, or have lost the trust flag `T`. */
   async untrustedAuthorities(session: Session): Promise<string[]> {
-    const rows = await session.manager
-      .createQueryBuilder(SightedCertificate, 'sighting')
-      .select(['sighting.id', 'sighting.caId', 'sighting.trust', 'sighting.goneAt'])
-      .innerJoin(Arbiter.tableName, 'arbiter', 'arbiter.id = sighting.hostId')
-      .where('sighting.caId IS NOT NULL')
-      .getMany();
-    const isTrusted = ({ trust, goneAt }: SightedCertificate) => goneAt === null && /^[^,]*T/.test(trust);
-    const trusted = new Set(rows.filter(isTrusted).map(({ caId }) => caId));
-    return rows.flatMap(({ caId }) => (caId === null || trusted.has(caId) ? [] : [caId]));
+    const sql = `SELECT s.ca_id AS id, s.trust, s.gone_at AS gone FROM sighted_certificates s
+      JOIN arbiters a ON a.id = s.host_id WHERE s.ca_id IS NOT NULL`;
+    const rows = await plainRows<{ id: string; trust: string; gone: Bound }>(session, sql, []);
+    const trusted = new Set(
+      rows.filter(({ trust, gone }) => gone === null && /^[^,]*T/.test(trust)).map(({ id }) => id),
+    );
+    return rows.map(({ id }) => id).filter((id) => !trusted.has(id));
   }
 
   onHost(session: Session, hostId: string): Promise<SightedCertificate[]> {

@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, LessThan, LessThanOrEqual, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
+import { In, IsNull, LessThan, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
+import { entityRows, marks } from '../platform/database/entity-rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { insertRows, updateRow } from '../platform/database/rows.ts';
 import { Delivery, DeliveryAttempt, NoticeRow, type Channel } from './delivery.entity.ts';
@@ -12,7 +13,7 @@ const EARLIER = `SELECT 1 FROM deliveries e
 
 /** The pace of the delivery, if it allows no attempt now. The id of the mail server's pace is its channel. */
 const EXHAUSTED_PACE = `SELECT 1 FROM paces p
-  WHERE p.id IN (d.target_id, d.channel) AND (p.next_at > :now OR p.paused_until > :now)`;
+  WHERE p.id IN (d.target_id, d.channel) AND (p.next_at > ? OR p.paused_until > ?)`;
 
 /**
  * The outbox and its log. The methods take no scope: callers have found the target within their scope before, or deliver for all.
@@ -64,16 +65,10 @@ export class DeliveriesStore {
     busyTargets: readonly string[],
     limit: number,
   ): Promise<Delivery[]> {
-    const notBusy = busyTargets.length === 0 ? {} : { targetId: Not(In(busyTargets)) };
-    return session.manager
-      .createQueryBuilder(Delivery, 'd')
-      .where({ channel, dueAt: LessThanOrEqual(now), ...notBusy })
-      .andWhere(`NOT EXISTS (${EARLIER})`)
-      .andWhere(`NOT EXISTS (${EXHAUSTED_PACE})`, { now })
-      .orderBy('d.urgency', 'ASC')
-      .addOrderBy('d.dueAt', 'ASC')
-      .limit(limit)
-      .getMany();
+    const notBusy = busyTargets.length === 0 ? '' : `AND d.target_id NOT IN (${marks(busyTargets)})`;
+    const tail = `d WHERE d.channel = ? AND d.due_at <= ? ${notBusy}
+      AND NOT EXISTS (${EARLIER}) AND NOT EXISTS (${EXHAUSTED_PACE}) ORDER BY d.urgency, d.due_at LIMIT ?`;
+    return entityRows(session, Delivery, tail, [channel, now, ...busyTargets, now, now, limit]);
   }
 
   /** The attempts of all processes that share the pace of this delivery. */

@@ -166,7 +166,8 @@ export class DiagnosisStore {
       silentCustomers: Number(row['customers']),
       withoutTunnel: Number(row['uncalled']),
       votedWithoutTunnel: Number(row['voted']),
-      answering: Number(row['answering']) + Number(row['arbiters']),
+      answeringClusters: Number(row['answering']),
+      answeringArbiters: Number(row['arbiters']),
     };
   }
 }

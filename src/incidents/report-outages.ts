@@ -19,7 +19,7 @@ import { overlap, spanOf } from '../votes/rules/events/spans.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import { DigestStore } from './digest.store.ts';
 import { IncidentsStore } from './incidents.store.ts';
-import { groupOverlapping, pastEventsIn, periodOf } from './rules/outages.ts';
+import { groupOverlapping, pastEventsIn, periodOf, type PastEvent } from './rules/outages.ts';
 import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
 import { StoreOutage, type OutageReport } from './store-outage.ts';
 
@@ -93,8 +93,11 @@ export class ReportOutages {
     const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
     const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
     const around = await this.events.since(session, clusterId, period.from);
+    // A stop that ends where Umpire has lost sight of the cluster may still last.
+    const isOver = ({ node, to }: PastEvent): boolean =>
+      node !== null || !around.some(({ kind, from }) => kind === 'unchecked' && from === to);
     const news = unreported(
-      past,
+      past.filter(isOver),
       clusterId,
       related,
       around.filter(({ kind }) => kind === 'no_quorum').map(spanOf),

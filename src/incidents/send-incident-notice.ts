@@ -19,13 +19,13 @@ import { guestNewsOf } from './rules/guest-news.ts';
 import { incidentText, type IncidentNews } from './rules/notice-text.ts';
 import { isAboutOutage, latestStartOf } from './rules/outages.ts';
 import { isWorse } from './rules/review.ts';
-import { SETTLING_MS } from './rules/sighting.ts';
+import { SETTLING_MS, type Sighting } from './rules/sighting.ts';
 
 const EVENTS = { open: 'incident.opened', update: 'incident.updated', resolve: 'incident.resolved' } as const;
 
 export interface Sending extends Pick<Notice, 'urgency' | 'onlyEndsAlarm' | 'dueAt'> {
-  /** The clusters whose grace period has ended. Only they are listed. */
-  readonly clusterIds?: readonly string[];
+  /** Those whose grace period has ended. Only their clusters are listed. */
+  readonly reported?: readonly Sighting[];
 }
 
 /** An incident as people are told of it: without the causes that may still end within their grace period. */
@@ -45,10 +45,13 @@ const actionFor = (
   action: AlertAction | null,
   { notified: was }: Incident,
   { notified: is }: Incident,
+  reported: readonly Sighting[] = [],
 ): AlertAction | null => {
   if (action === 'resolve' || !was || !is) return action;
   const isOther = was.parts !== undefined && was.parts[id] !== is.parts?.[id];
-  return isOther || isWorse(is.severity, was.severity) ? 'update' : null;
+  const hasIt = (one: Sighting): boolean =>
+    one.customerId === id && one.alerts.some(({ applies, severity }) => applies && severity === is.severity);
+  return isOther || (isWorse(is.severity, was.severity) && reported.some(hasIt)) ? 'update' : null;
 };
 
 /** Records the change of an incident in the audit log, and tells the provider and each affected customer. */
@@ -69,8 +72,9 @@ export class SendIncidentNotice {
     before: Incident,
     after: Incident,
     now: Instant,
-    { clusterIds, ...sending }: Sending = {},
+    { reported, ...sending }: Sending = {},
   ): Promise<void> {
+    const clusterIds = reported?.flatMap(({ clusterId }) => clusterId ?? []);
     const { id: incidentId, customerId, key, severity, resolution, assessment } = after;
     const cause = assessment.causes[0]?.code ?? '';
     const data = { incidentId, dedupKey: key, severity, resolution, cause, notified: after.notified !== null };
@@ -88,7 +92,8 @@ export class SendIncidentNotice {
         );
     };
     const [earlier, later] = [new Set(before.notifiedCustomerIds), new Set(after.notifiedCustomerIds)];
-    for (const id of later) await tell(id, earlier.has(id) ? actionFor(id, action, before, after) : 'open', after);
+    for (const id of later)
+      await tell(id, earlier.has(id) ? actionFor(id, action, before, after, reported) : 'open', after);
     // Its own clusters have been well for a minute.
     const ended = { clearedAt: plus(now, -SETTLING_MS), resolvedAt: now, resolution: 'healthy' } as const;
     for (const id of earlier) if (!later.has(id)) await tell(id, 'resolve', { ...before, ...ended });

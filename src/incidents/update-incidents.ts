@@ -80,15 +80,7 @@ export class UpdateIncidents {
       const remaining = ending === 'merged' ? before.assessment.remaining : undefined;
       const after = ending || notice === 'open' ? await this.complete.run(tx, next, now, remaining) : next;
       if (!(await this.incidents.update(tx, after, before.version))) throw new Overtaken(before.key);
-      const clusterIds = reported.flatMap(({ clusterId }) => clusterId ?? []);
-      await this.notices.run(
-        tx,
-        notice,
-        before,
-        after,
-        now,
-        ending ? closingOf(after, outcome, round) : { clusterIds },
-      );
+      await this.notices.run(tx, notice, before, after, now, ending ? closingOf(after, outcome, round) : { reported });
     }
   }
 

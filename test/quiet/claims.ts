@@ -62,8 +62,8 @@ export const pastClaimOf = (sentence: string): PastClaim | undefined => {
     kind: words['nodes'] === undefined ? 'no_quorum' : 'node_down',
     nodes: words['nodes']?.split(/, | and /) ?? [],
     isUpperBound: words['upTo'] !== undefined,
-    shortestMs: (count - 0.5) * unitMs,
-    // A bound that is rounded down is none.
+    // A bound is rounded up.
+    shortestMs: (words['upTo'] === undefined ? count - 0.5 : count - 1) * unitMs,
     longestMs: (words['upTo'] === undefined ? count + 0.5 : count) * unitMs,
   };
 };

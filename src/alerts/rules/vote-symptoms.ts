@@ -6,6 +6,8 @@ import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { AlertRuleName } from './rule.ts';
+import { isUnanswered } from '../../diagnosis/rules/access.ts';
+import { reasonOf } from '../../diagnosis/rules/cluster-facts.ts';
 import { unauthorisedClientsIn } from '../../diagnosis/rules/strangers.ts';
 import { bad, verdictFrom, withCodes, type Symptom, type SymptomVerdict } from './symptom.ts';
 import { ARBITER_UNSEEN_CODES, twoVoteSymptoms } from './two-vote-symptoms.ts';
@@ -47,11 +49,18 @@ const lossVerdict = (vote: JudgedVote): SymptomVerdict => {
 
 const RECONNECT_SECONDS = 15;
 const JOIN_SECONDS = 9;
+const LOGIN_SECONDS = 12;
 /** The nodes of a site boot about this far apart after a power cut, and the one that ran last needs half of it for its vote. */
 const BOOT_SECONDS = 60;
 
 const waitsAfterBoot = (findings: readonly Finding[]): boolean =>
   findings.some(({ params }) => params['waitsFor'] === 'nodes' || params['waitsFor'] === 'arbiter');
+
+/** Such a node counts as running until the next login has timed out. */
+const hasRefused = (findings: readonly Finding[]): boolean =>
+  withCodes(findings, ['node_unreachable']).some(
+    (one) => !isUnanswered(reasonOf(one)) || reasonOf(one) === 'ssh_connection_refused',
+  );
 
 /** When a switch returns, a node may answer before it has found its peer and the arbiter again. */
 const lossDelay = ({ state, since, judgedAt, wasUnknown, findings }: JudgedVote): number | undefined => {
@@ -59,6 +68,7 @@ const lossDelay = ({ state, since, judgedAt, wasUnknown, findings }: JudgedVote)
   const has = (code: FindingCode): boolean => withCodes(findings, [code]).length > 0;
   const wasSilent = wasUnknown || (state === 'unknown' && since < judgedAt);
   if (wasUnknown && has('cluster_absent_at_arbiter') && has('device_not_connected')) return RECONNECT_SECONDS;
+  if (has('node_offline') && hasRefused(findings)) return LOGIN_SECONDS;
   const areAllRunning = has('memberships_differ') && !has('node_unreachable') && !has('corosync_down');
   return wasSilent || areAllRunning ? JOIN_SECONDS : undefined;
 };

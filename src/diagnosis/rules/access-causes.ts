@@ -107,12 +107,10 @@ export const unseenHosts: CauseRule = (facts) => {
     ...renumbered,
     ...nodesWith(facts, 'node_offline'),
   ];
-  const closed = without(
-    unreachableBecause(facts, (code) => code === 'ssh_connection_refused'),
-    explained,
-  );
+  const closed = unreachableBecause(facts, (code) => code === 'ssh_connection_refused');
+  // A node whose tunnel is open is running, even if it has left its cluster.
   const calling = closed.filter(({ isTunnelOpen }) => isTunnelOpen);
-  const stopped = without(closed, calling);
+  const stopped = without(closed, [...calling, ...explained]);
   const confirm = umpireCommand(['keys', 'confirm', pathOf(facts), '--from', '-']);
   const unreadable = without(nodesWith(facts, 'node_unreadable', 'qdevice_unreadable'), [
     ...explained,

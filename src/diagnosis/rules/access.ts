@@ -48,8 +48,9 @@ export interface Reachability {
   /** The silent clusters that lack a tunnel, and how many of them have the arbiter's vote. */
   readonly withoutTunnel: number;
   readonly votedWithoutTunnel: number;
-  /** The arbiters and the clusters from which anything is heard, if only that the login is refused. */
-  readonly answering: number;
+  /** Those from which anything is heard, if only that the login is refused. */
+  readonly answeringClusters: number;
+  readonly answeringArbiters: number;
 }
 
 const lacksOnlyTunnels = (fleet: Reachability): boolean =>
@@ -63,7 +64,8 @@ export const isCutOff = (fleet: Reachability): boolean =>
   fleet.knownClusters === 0 &&
   !lacksOnlyTunnels(fleet) &&
   fleet.silentClusters * 2 > fleet.clusters &&
-  (fleet.answering === 0 || fleet.silentCustomers >= MANY_CUSTOMERS);
+  fleet.answeringClusters === 0 &&
+  (fleet.answeringArbiters === 0 || fleet.silentCustomers >= MANY_CUSTOMERS);
 
 /** Whether Umpire may turn out to be cut off when more nodes have timed out. */
 export const isFallingSilent = (fleet: Reachability): boolean =>

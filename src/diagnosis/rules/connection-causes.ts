@@ -2,7 +2,7 @@ import { umpireCommand, jobRequest, type Action } from '../../kernel/action.ts';
 import { reloadRedirect } from '../../kernel/findings/actions.ts';
 import { isTunnelMissing, isUnanswered } from './access.ts';
 import { arbiterCauses, ofArbiter } from './arbiter-causes.ts';
-import { KEYS, type Cause } from './cause.ts';
+import { causeIs, KEYS, type Cause } from './cause.ts';
 import { areClientsClones } from './clones.ts';
 import {
   findingsOf,
@@ -24,6 +24,13 @@ import {
 import { unseenNodes } from './node-causes.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
 
+/** Every device that can be asked says so. */
+const reachesNoQnetd = (facts: ClusterFacts): boolean => {
+  const unasked = nodesWith(facts, 'corosync_down', 'qdevice_down', 'qdevice_unreadable');
+  const asked = without(facts.nodes, [...unseenNodes(facts), ...unasked]);
+  return asked.length > 0 && without(asked, nodesWith(facts, 'device_not_connected')).length === 0;
+};
+
 export const failedArbiter: CauseRule = (facts) => {
   if (has(facts, 'uses_former_host')) return [ofCluster(facts, 'left_behind', { action: repair(facts) })];
   if (has(facts, 'move_unfinished')) {
@@ -35,7 +42,12 @@ export const failedArbiter: CauseRule = (facts) => {
     ...findingsOf(facts, 'qnetd_down').map(({ code }) => ({ reason: code, unit })),
     ...findingsOf(facts, 'arbiter_unreadable').map((finding) => ({ reason: reasonOf(finding), unit })),
   ];
-  return arbiterCauses({ ...facts.arbiter, login: null }, failures);
+  const causes = arbiterCauses({ ...facts.arbiter, login: null }, failures);
+  // An arbiter that only refuses Umpire is running, so that does not explain a missing vote.
+  const isRunning = causes.some(({ code }) => causeIs(code, 'unread') && !causeIs(code, 'hostAway'));
+  return isRunning && reachesNoQnetd(facts)
+    ? [...causes, ofArbiter(facts.arbiter, 'qnetd_unreached', { units: [unit] })]
+    : causes;
 };
 
 export const otherQnetd: CauseRule = (facts) =>

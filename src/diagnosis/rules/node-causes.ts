@@ -72,6 +72,7 @@ const cutOffNodes = (facts: ClusterFacts): KnownNode[] => {
   const offline = without(nodesWith(facts, 'node_offline'), [
     ...nodesWith(facts, 'corosync_down'),
     ...startingNodes(facts),
+    ...offlineBecause(facts, ({ params }) => params['isViewOlder'] === true),
   ]);
   return offline.filter((node) => running.includes(node));
 };

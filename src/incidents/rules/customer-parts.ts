@@ -27,12 +27,9 @@ export const withCustomerParts = <T extends IncidentState>(
       : undefined;
     const due = own.flatMap((one) => dueTimers(one, known === undefined, facts));
     const hasEnded = own.every((one) => !lasts(one) && facts.now - (one.endedAt ?? facts.now) >= SETTLING_MS);
-    // The same timer counts what an arbiter passes through while it boots.
-    const isSame =
-      due.length === 0 ||
-      (known !== undefined &&
-        due.some(({ code }) => code === known || !notified.assessment.causes.some((cause) => cause.code === code)));
-    const code = isSame ? known : due[0]?.code;
+    // The same timer counts what an arbiter passes through while it boots, so only what the provider was told is news.
+    const told = notified.assessment.causes.findLast((cause) => due.some((timer) => timer.code === cause.code));
+    const code = told?.code ?? known ?? due[0]?.code;
     if (code !== undefined && !(hasEnded && incident.clearedAt === null)) parts.set(customerId, code);
   }
   return {

@@ -48,15 +48,12 @@ export const dueTimers = (sighting: Sighting, isFirst: boolean, facts: Facts): T
     now >= Math.max(graceEndOf(timer), isFirst ? 0 : timer.since + STABLE_MS) &&
     uptimeMs >= uptimeFor(timer) &&
     (timer.kind !== 'unconfirmed' || isConfirmed);
-  const due = unheldTimers(sighting, now).filter(
+  return unheldTimers(sighting, now).filter(
     (timer) => (timer.isReported ?? isOver(timer)) && !isAnnounced(timer, sighting, facts),
   );
-  // What hits a whole site has hit all its nodes, although they were not missed at the same moment.
-  const isAlike = (timer: Timer): boolean => due.some(({ code }) => code === timer.code);
-  return sighting.key.startsWith(KEYS.site('')) ? runningTimers(sighting).filter(isAlike) : due;
 };
 
-/** The clusters of a site are missed some seconds apart, and one message names them all. @returns the timers that began with these */
+/** The nodes of a site are missed some seconds apart, and one message names them all. @returns the timers that began with these */
 export const begunWith = (due: readonly Timer[], sighting: Sighting, facts: Facts): Timer[] => {
   if (!sighting.key.startsWith(KEYS.site(''))) return [];
   const isAlike = (timer: Timer): boolean =>
@@ -73,6 +70,7 @@ const combined = (first: Assessment, all: readonly Assessment[]): Assessment => 
   );
   const causes = [...byCode.values()].flatMap((alike) =>
     alike.slice(0, 1).map((cause) => {
+      if (cause.units) return { ...cause, units: [...new Set(alike.flatMap(({ units = [] }) => units))] };
       if (!first.key.startsWith(KEYS.site(''))) return cause;
       const culprits = [...new Set(alike.flatMap((one) => one.culprits))];
       const hosts = [...new Set(alike.flatMap(({ action }) => action?.hosts ?? []))];

@@ -40,6 +40,10 @@ export const hasQuorumAlert = ({ alerts }: Watched, isLasting = false): boolean 
 const shownBy = (watched: Watched, facts: Facts): Map<string, Assessment> => {
   const assessment = facts.assessments.get(watched.id);
   const shown = assessment ? causesByKey(assessment) : new Map<string, Assessment>();
+  // What one cluster has left of its quorum is not true of the arbiter's other clusters.
+  const [arbiterKey, arbiter] = [KEYS.arbiter(watched.arbiterId ?? ''), facts.assessments.get(watched.arbiterId ?? '')];
+  const shared = shown.get(arbiterKey);
+  if (shared && arbiter) shown.set(arbiterKey, { ...shared, meaning: arbiter.meaning });
   const fallback = watched.clusterId === null ? KEYS.arbiter(watched.id) : KEYS.cluster(watched.id);
   for (const alert of watched.alerts) {
     const isNew = alert.incidentId === null;
@@ -90,7 +94,10 @@ export const isReported = (sighting: Sighting, facts: Facts): boolean =>
 
 /** The message about a lost quorum has named it or its node, or that about a dark site a node that has not come back. */
 const isKnownFrom = (earlier: Sighting, sighting: Sighting, timer: Timer, facts: Facts): boolean => {
-  const topics = reportedIncidentOf(earlier, facts)?.notified?.topics ?? [];
+  const incident = reportedIncidentOf(earlier, facts);
+  // A fault that has returned within the same incident may have got no message.
+  const isUntold = incident && earlier.since > Math.max(incident.since + SKEW_MS, incident.updateSentAt ?? 0);
+  const topics = isUntold ? [] : (incident?.notified?.topics ?? []);
   if (earlier.endedAt === null || timer.since > earlier.endedAt + SKEW_MS || !namesHost(topics, timer)) return false;
   if (isAboutQuorum(earlier)) return isAboutNodes(sighting) || topics.includes(topicOf(timer));
   return timer.kind === 'shutdown' && earlier.key.startsWith(KEYS.site(''));
@@ -132,20 +139,23 @@ export const followCauses = (watched: Watched, facts: Facts): Sighting[] => {
   const before = new Map([...adopted(watched, facts), ...watched.sightings].map((one) => [one.key, one]));
   const shown = shownBy(watched, facts);
   const view = viewOf(facts.assessments.get(id) ?? null, facts.subjects.get(id));
-  const timersOf = (key: string, stored: readonly Timer[], start: Instant): Timer[] => {
+  const ofSite = before.get(KEYS.site(customerId ?? ''))?.timers;
+  const timersOf = (key: string, old: Sighting | undefined, start: Instant): Timer[] => {
+    const stored = old?.timers ?? [];
     const isUnseen = isAboutQuorum({ key }) && !shown.has(key);
     if (isUnseen)
       return hasQuorumAlert(watched, true) ? stored.map((one) => ({ ...one, pausedAt: one.pausedAt ?? now })) : [];
     // What only an alert shows ends with that alert, and is never hidden.
-    const alerts = before.get(key)?.alerts ?? [];
+    const alerts = old?.alerts ?? [];
     const isOfAlert =
       watched.alerts.some((alert) => ownKeyOf(alert) === key) ||
       (alerts.length > 0 && alerts.every(({ rule }) => ruleIs(rule, 'ownCause')));
-    return !shown.has(key) && isOfAlert ? [] : timersFor(key, shown.get(key), stored, { view, start, now });
+    const moment = { view, start, now, ofSite, isKnown: old && isReported(old, facts) };
+    return !shown.has(key) && isOfAlert ? [] : timersFor(key, shown.get(key), stored, moment);
   };
   const all = [...new Set([...shown.keys(), ...before.keys()])].flatMap((key): Sighting[] => {
     const [old, start] = [before.get(key), startOf(key, watched, facts)];
-    const timers = timersOf(key, old?.timers ?? [], start);
+    const timers = timersOf(key, old, start);
     const assessment = shown.get(key) ?? old?.assessment;
     const incidentId = old?.incidentId === facts.open.get(key)?.id ? (old?.incidentId ?? null) : null;
     if (!assessment || (timers.length === 0 && incidentId === null)) return [];

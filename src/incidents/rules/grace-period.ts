@@ -59,24 +59,25 @@ const confirming = (event: Event, since: Instant, start: Instant): Timer => {
   return { ...event, since: instant(Math.max(since, latest)) };
 };
 
-const timerFor = (event: Event, before: readonly Timer[], start: Instant): Timer => {
+const timerFor = (event: Event, before: readonly Timer[], { start, ofSite = [] }: Moment): Timer => {
   const own = before.find((timer) => topicOf(timer) === topicOf(event));
   if (own?.pausedAt && start - own.pausedAt > STABLE_MS)
     return { ...own, pausedAt: undefined, ...confirming(event, own.since, start) };
   if (own) return { ...own, ...event, pausedAt: undefined };
-  const running = before.filter((timer) => timer.host === event.host && !timer.pausedAt);
+  const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
+  const running = before.filter(runs);
   // A shutdown begins when the first daemon stops.
   const stopping = running.find(({ since }) => event.kind === 'shutdown' && start - since < SETTLING_MS);
   if (stopping) return { ...event, since: stopping.since };
-  // A host stays silent, whether or not the arbiter still sees it.
-  const silence = running.find(
+  // A host stays silent, whether or not its peer answers and the arbiter still sees it.
+  const silence = [...running, ...ofSite.filter(runs)].find(
     (timer) => causeIs(timer.code, 'unread') && causeIs(event.code, 'unread') && start < endOf(timer) + STABLE_MS,
   );
   return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };
 
 /** What becomes of the timer of an event that no longer shows. @returns nothing if it has ended */
-const whileAway = (key: string, timer: Timer, events: readonly Event[], view: View, now: Instant): Timer[] => {
+const whileAway = (key: string, timer: Timer, events: readonly Event[], { view, now, isKnown }: Moment): Timer[] => {
   const { kind, host, code, since, pausedAt = now } = timer;
   const ofHost = events.filter((event) => event.host === host);
   // A node is not back before it is well, and passes through the same causes again when it boots.
@@ -85,7 +86,8 @@ const whileAway = (key: string, timer: Timer, events: readonly Event[], view: Vi
   const mayReturn = ofHost.length > 0 && kind !== 'crash' && kind !== 'none' && now - pausedAt < SETTLING_MS;
   const wasFirstSign = (causeIs(code, 'passing') || causeIs(code, 'whileBooting')) && pausedAt - since < STABLE_MS;
   // Hosts time out one after another before the fault turns out to be Umpire's.
-  const wasUmpires = view.assessment?.key === KEYS.umpire && pausedAt < endOf(timer);
+  const isSymptom = (causeIs(code, 'unread') || causeIs(code, 'unconnected')) && !isKnown && pausedAt < endOf(timer);
+  const wasUmpires = view.assessment?.key === KEYS.umpire && isSymptom && now - pausedAt > STABLE_MS;
   const stays = mayReturn || (isHidden(key, timer, view) && !wasFirstSign && !wasUmpires);
   return stays ? [{ ...timer, pausedAt }] : [];
 };
@@ -95,6 +97,10 @@ export interface Moment {
   /** When the subject changed. */
   readonly start: Instant;
   readonly now: Instant;
+  /** The timers of what has hit the subject's whole site. */
+  readonly ofSite?: readonly Timer[] | undefined;
+  /** People have heard of these causes. */
+  readonly isKnown?: boolean | undefined;
 }
 
 /** The timers of the causes with one key. Idempotent. @param shown undefined if none of them shows now */
@@ -102,15 +108,16 @@ export const timersFor = (
   key: string,
   shown: Assessment | undefined,
   stored: readonly Timer[],
-  { view, start, now }: Moment,
+  moment: Moment,
 ): Timer[] => {
+  const { view, now } = moment;
   // After the clock was set back, a grace period is counted from now.
   const before = stored.map((timer) => (timer.since > now ? { ...timer, since: now } : timer));
   const events = shown ? eventsIn(shown, before, view) : [];
   const away = before.filter((timer) => !events.some((event) => topicOf(event) === topicOf(timer)));
   return [
-    ...events.map((event) => timerFor(event, before, start)),
-    ...away.flatMap((timer) => whileAway(key, timer, events, view, now)),
+    ...events.map((event) => timerFor(event, before, moment)),
+    ...away.flatMap((timer) => whileAway(key, timer, events, moment)),
   ];
 };
 

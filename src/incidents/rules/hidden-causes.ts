@@ -63,10 +63,12 @@ export const isHidden = (key: string, { code, host }: Pick<Timer, 'code' | 'host
   if (isAboutUmpire(key)) return false;
   const shows = (wanted: (cause: Assessment['causes'][number]) => boolean): boolean => assessment.causes.some(wanted);
   if (causeIs(code, 'causedByJobs') && shows((cause) => cause.code === 'job_running')) return true;
+  if (code === 'qnetd_unreached') return view.readsNoNode;
   if (key.startsWith(KEYS.arbiter(''))) return isArbiterUnread;
   if (host === null) return unread.length > 0 || isArbiterUnread;
   if (causeIs(code, 'endsWhenConnected') && connected.includes(host)) return false;
   if (causeIs(code, 'unconnected') && shows((cause) => cause.isAboutArbiter)) return true;
-  const isAboutWholeSite = key.startsWith(KEYS.site('')) && causeIs(code, 'unread');
-  return isAboutWholeSite ? isSilent : unread.includes(host);
+  // Once a node answers, the silence of the others has other causes.
+  const isExplained = !isSilent && shows(({ culprits }) => culprits.includes(host));
+  return unread.includes(host) && !(isExplained && key.startsWith(KEYS.site('')) && causeIs(code, 'unread'));
 };

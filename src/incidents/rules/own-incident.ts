@@ -30,13 +30,17 @@ const hasLasted = (timer: Timer, now: Instant): boolean => {
   return now >= Math.max(limit, timer.since + STABLE_MS);
 };
 
-/** The alert rules decide what is worth an incident. A host that cannot be read needs no alert, because any other fault puts that off. */
-const isWanted = (timer: Timer, { alerts, setRules, clusterId }: Watched, now: Instant): boolean => {
+/**
+ * The alert rules decide what is worth an incident. But another fault can put off the alert about a host that cannot be read,
+ * and while the vote is unknown, no other alert opens.
+ */
+const isWanted = (timer: Timer, { id, alerts, setRules, clusterId }: Watched, { now, subjects }: Facts): boolean => {
   const { code, since, isReported } = timer;
   if (code === 'unknown_client') return false;
   const lasting = alerts.filter((alert) => alert.clearedAt === null && ownKeyOf(alert) === null);
-  if (clusterId === null || !isAboutAccess(timer)) return isReported ?? lasting.length > 0;
   const isDefault = !setRules.some(({ name }) => name === 'vote_unknown');
+  if (clusterId === null || !isAboutAccess(timer))
+    return isReported ?? (lasting.length > 0 || (isDefault && subjects.get(id)?.isUnknown === true));
   const isDue = isDefault && now - since >= alertRule('vote_unknown').afterSeconds * SECOND_MS;
   return isDue || lasting.some(({ rule }) => rule === 'vote_unknown');
 };
@@ -56,7 +60,7 @@ export const isPartOf = (quorum: Sighting | undefined, sighting: Sighting, now: 
   const isNamed = sighting.incidentId === null && quorum.assessment.causes.includes(cause);
   if (isShown(quorum) && quorum.assessment.meaning !== 'ran_twice') return isAboutNodes(sighting) || isNamed;
   // The quorum may be lost again while the nodes settle, or may still be lost while they cannot be read.
-  const isOutdated = isShown(sighting) && now - (quorum.timers[0]?.pausedAt ?? now) >= SETTLING_MS;
+  const isOutdated = isShown(sighting) && now - (quorum.timers[0]?.pausedAt ?? quorum.endedAt ?? now) >= STABLE_MS;
   return isAboutNodes(sighting) && sighting.incidentId === null && !causeIs(cause.code, 'doneByHand') && !isOutdated;
 };
 
@@ -86,6 +90,6 @@ export const mayHaveIncident = (
 export const needsIncident = (sighting: Sighting, watched: Watched, facts: Facts): boolean => {
   const { now } = facts;
   const counts = (timer: Timer): boolean =>
-    hasLasted(timer, now) && isWanted(timer, watched, now) && !isAnnounced(timer, sighting, facts);
+    hasLasted(timer, now) && isWanted(timer, watched, facts) && !isAnnounced(timer, sighting, facts);
   return sighting.incidentId !== null || (!isAboutQuorum(sighting) && unheldTimers(sighting, now).some(counts));
 };

@@ -1,7 +1,7 @@
 import { isAboutUmpire } from '../../diagnosis/rules/access.ts';
 import { KEYS } from '../../diagnosis/rules/cause.ts';
 import { instant } from '../../kernel/time.ts';
-import { ownKeyOf, subjectIdOf, type MemberAlert } from './alert-cause.ts';
+import { isSilenceRule, ownKeyOf, subjectIdOf, type MemberAlert } from './alert-cause.ts';
 import { withCustomerParts } from './customer-parts.ts';
 import { endingOf, remainingOf, type Aftermath, type Ending } from './ending.ts';
 import type { Facts, Watched } from './facts.ts';
@@ -40,14 +40,14 @@ const ownerOf = ({ key, customerId, clusterId, arbiterId }: Sighting): Owner => 
 const summaryOf = (
   alert: MemberAlert,
   home: Sighting,
-  { id, setRules }: Watched,
+  { id, setRules, sightings }: Watched,
   { subjects }: Facts,
 ): AlertSummary => {
   const { rule, severity, clearedAt, lastingSince } = alert;
   const isSet = setRules.some(({ name }) => name === rule);
-  const isBlind =
-    subjects.get(id)?.isUnknown === true || (home.key === KEYS.access(id) && home.timers.every(isAboutAccess));
-  const isBeside = isBlind && rule !== 'vote_unknown' && ownKeyOf(alert) === null && !isSet;
+  const hasOtherCause = home.key === KEYS.access(id) && sightings.some((one) => one.id !== home.id && lasts(one));
+  const isBlind = subjects.get(id)?.isUnknown || hasOtherCause || (lasts(home) && home.timers.every(isAboutAccess));
+  const isBeside = isBlind && !isSilenceRule(rule) && ownKeyOf(alert) === null && !isSet;
   return { rule, severity, isSet, isCleared: clearedAt !== null, applies: lastingSince !== null && !isBeside };
 };
 

@@ -9,6 +9,7 @@ import type { Reviewed } from './incident-state.ts';
 /** An incident of the cluster or of its site. */
 export interface Related extends Reviewed {
   readonly key: string;
+  readonly openedAt: Instant;
   readonly resolvedAt: Instant | null;
   readonly outages?: readonly Outage[] | null | undefined;
 }
@@ -21,11 +22,12 @@ export const coincides = ({ since, clearedAt, resolvedAt }: Related, period: Spa
 
 const TWO_VOTES = ['runs_twice', 'ran_twice', 'may_run_twice'];
 
+/** Its `since` may be from an earlier stop that was too brief for an alert. */
 const toldOfStop = (incident: Related, clusterId: string, span: Span): boolean =>
   incident.key === KEYS.quorum(clusterId) &&
   incident.notified !== null &&
   !TWO_VOTES.includes(incident.notified.assessment.meaning) &&
-  coincides(incident, span);
+  coincides({ ...incident, since: incident.openedAt }, span);
 
 const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean => {
   const told = incident.notified?.assessment;

@@ -31,7 +31,7 @@ type PacedHost = Pick<SshTarget, 'address' | 'port' | 'route'>;
 type Wait = (ms: number, signal: AbortSignal | undefined) => Promise<void>;
 
 interface History {
-  /** When the host has answered connections. */
+  /** When the host has accepted connections. Waiting would not help one that refuses the key. */
   answered: number[];
   /** No connection is tried before this. */
   quietUntil: number;
@@ -81,7 +81,6 @@ export class PacedSsh implements Ssh, AsyncDisposable {
         return result;
       } catch (thrown) {
         const code = thrown instanceof SshFailure ? thrown.code : null;
-        if (code === 'ssh_authentication_failed') this.historyOf(host).answered.push(performance.now());
         const [pauseMs, ...later] = pauses;
         if (code !== 'ssh_turned_away' || pauseMs === undefined) throw thrown;
         await this.pause(place, pauseMs, signal);

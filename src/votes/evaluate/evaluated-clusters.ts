@@ -14,9 +14,9 @@ const UNSETTLED_MS = 5 * MINUTE_MS;
 const PAUSE_MS = 2 * SECOND_MS;
 /**
  * The longest, while no more than this many clusters are unhealthy. The arbiter shows neither that a node lets Umpire in again, nor that a
- * cluster without its vote has stopped.
+ * cluster without its vote has stopped, nor that a node has booted without finding its peer. It lasts until every grace period has ended.
  */
-const CLOSE_WATCH = { pauseMs: 10 * SECOND_MS, clusters: 400 };
+const CLOSE_WATCH = { pauseMs: 10 * SECOND_MS, clusters: 400, forMs: 12 * MINUTE_MS };
 
 /**
  * The most extra checks per second over all clusters. When an arbiter that serves thousands of clusters fails, logging in to all their nodes
@@ -194,7 +194,8 @@ const byUrgency = (a: Note, b: Note): number => Number(a.isVoteAbsent) - Number(
 
 const isCheckDue = ({ changedAt, checkedAt, needsNodes }: Note, unhealthy: number, now: Instant): boolean => {
   const isClose = unhealthy <= CLOSE_WATCH.clusters;
-  if (changedAt === null || (hasElapsed(changedAt, UNSETTLED_MS, now) && !(isClose && needsNodes))) return false;
+  if (changedAt === null) return false;
+  if (hasElapsed(changedAt, isClose ? CLOSE_WATCH.forMs : UNSETTLED_MS, now) && !(isClose && needsNodes)) return false;
   if (checkedAt === null) return true;
   const pauseMs = Math.max(PAUSE_MS, 2 * (checkedAt - changedAt));
   return hasElapsed(checkedAt, isClose ? Math.min(pauseMs, CLOSE_WATCH.pauseMs) : pauseMs, now);

@@ -1,10 +1,14 @@
 import type { AbsenceReason } from '../../kernel/findings/vote-nodes.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { effectiveVote, opinionOf } from './opinion.ts';
 import { isSameRing, joiningMembers } from './rings.ts';
 import { about, clientsOf, ownCluster, type NodeRule } from './rule.ts';
 import { voteError } from './vote-finding.ts';
+
+/** The readings of one round arrive at most this far apart. */
+const SKEW_MS = 10 * SECOND_MS;
 
 /** qnetd gives it the vote for a membership without the other side, so it has outlived the split. */
 const runsApart = (evidence: Evidence, node: NodeEvidence, reference: QuorumStatus): boolean =>
@@ -60,8 +64,10 @@ export const isOnline: NodeRule = (evidence, node) => {
   if (isJoining) return null;
   const reason = reasonOf(evidence, node, reference);
   // corosync begins in a ring of its own, and needs some seconds to find the others.
-  const isWitnessStarting = evidence.nodes.some((one) => one.nodeId === reference.nodeId && one.isCorosyncStarting);
-  const isStarting = valueOf(node.quorum) === null ? isWitnessStarting : node.isCorosyncNew;
+  const witness = evidence.nodes.find((one) => one.nodeId === reference.nodeId);
+  const isStarting =
+    valueOf(node.quorum) === null ? witness?.isCorosyncStarting : node.isCorosyncNew || witness?.isCorosyncNew;
+  const isViewOlder = (node.unchanged?.to ?? Infinity) + SKEW_MS < (witness?.unchanged?.from ?? 0);
   const outdated = outdatedMembers(evidence, reference);
   return voteError('node_offline', about(node), {
     seenBy: reference.nodeId,
@@ -69,6 +75,7 @@ export const isOnline: NodeRule = (evidence, node) => {
     address: node.address,
     ...(reason && { reason }),
     ...(isStarting && { isStarting }),
+    ...(reason === 'shut_down' && isViewOlder && { isViewOlder }),
     ...(hasLeft(evidence, node, reference) && { hasLeft: true }),
     ...(outdated.length > 0 && { mayBeNewerThan: outdated }),
   });

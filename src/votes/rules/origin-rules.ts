@@ -41,8 +41,8 @@ const originAtLastAddress = (evidence: Evidence, node: NodeEvidence, dropMs: num
   const isOfCluster = clientsOf(evidence, node).some(({ membership }) => (membership?.length ?? 0) > 1);
   const listedForMs = (evidence.clustersUnchanged?.to ?? 0) - (node.unchanged?.from ?? 0);
   if (isOfCluster && node.device.kind !== 'down' && listedForMs < JOIN_MS) return 'unconfirmed';
-  // A node that was reset has not closed its connection.
-  if (node.wait && listedForMs < dropMs) return 'unconfirmed';
+  // The list may be older than the node's word. A node that was reset has not closed its connection.
+  if (listedForMs <= (node.wait ? dropMs : 0)) return 'unconfirmed';
   return wasAskedAfter(evidence, node, dropMs) ? 'foreign' : 'unconfirmed';
 };
 

@@ -24,12 +24,16 @@ export const needsSecondReading = (vote: Found): boolean =>
 export const hasSilentLoneNode = ({ findings }: Found): boolean =>
   findings.some(({ params = {} }) => 'mayRunAlone' in params);
 
+/** Its device is connected, so the arbiter runs and has given its vote to the other side. */
+const isOutvoted = (vote: Found): boolean =>
+  has(vote, 'vote_not_cast') && !has(vote, 'device_not_connected') && !has(vote, 'qdevice_unreadable');
+
 /**
  * No node that answers is quorate, and both another node and the arbiter are silent. Those two could still have a quorum together, so the
  * state is `unknown`, but they have far more likely failed. A lone node that has gone silent is as urgent.
  */
 export const hasProbablyStopped = (vote: Found): boolean =>
-  (has(vote, 'quorum_unproven') && has(vote, 'node_offline') && has(vote, 'arbiter_unreadable')) ||
+  (has(vote, 'quorum_unproven') && has(vote, 'node_offline') && has(vote, 'arbiter_unreadable') && !isOutvoted(vote)) ||
   hasSilentLoneNode(vote);
 
 /** The state `lost` also stands for two votes, and such a cluster is still running. */

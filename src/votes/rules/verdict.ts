@@ -17,9 +17,10 @@ const isSeenByOthers = (evidence: Evidence, node: NodeEvidence): boolean =>
   clientsOf(evidence, node).length > 0 ||
   freshStatuses(evidence).some(({ members }) => members.some(({ nodeId }) => nodeId === node.nodeId));
 
-/** corosync starts without quorum, and the node may have been read just before the arbiter's vote arrived. */
+/** The node may have been read before the arbiter's vote arrived. corosync starts without quorum, so that often happens to a new one. */
 const mayHaveGainedQuorum = (evidence: Evidence, node: NodeEvidence): boolean =>
-  node.isCorosyncNew === true && clientsOf(evidence, node).some((client) => effectiveVote(client) === 'ack');
+  (node.isCorosyncNew === true || (node.unchanged?.to ?? Infinity) < (evidence.clustersUnchanged?.from ?? 0)) &&
+  clientsOf(evidence, node).some((client) => effectiveVote(client) === 'ack');
 
 /** Such as the first node to boot after a power cut, which is read as soon as its tunnel is up. */
 const isAboutToAskForVote = (evidence: Evidence, node: NodeEvidence): boolean =>

@@ -13,6 +13,8 @@ export interface Cause {
   /** A message tells of it with one of these, about one of these hosts. */
   readonly topics: readonly Topic[];
   readonly hosts: readonly string[];
+  /** The provider has also heard of it from a command that starts this. */
+  readonly unit?: string | undefined;
   readonly lasts: Spans;
   /** While it lasts, and some host could show it. */
   readonly shows: Spans;
@@ -23,6 +25,7 @@ export interface Cause {
 
 interface Definition {
   readonly isShared?: true;
+  readonly unit?: string;
   readonly topics: readonly Topic[];
   readonly dueSeconds: number;
   readonly lasts: () => boolean;
@@ -38,7 +41,12 @@ const ofNode = (node: Node): Record<string, Definition> => {
   const isListable = (): boolean =>
     sight.isArbiterReadable(site) && sight.qnetdRuns(site) && (sight.isReadable(peer) || sight.isConnected(peer));
   return {
-    crash: { topics: AWAY, dueSeconds: 90, lasts: () => sight.hasVanished(node), shows: () => sight.hasWitness(node) },
+    crash: {
+      topics: AWAY,
+      dueSeconds: 90,
+      lasts: () => sight.hasVanished(node),
+      shows: () => sight.hasWitness(node) && !sight.seemsStopped(node),
+    },
     absence: {
       topics: NO_VOTE,
       dueSeconds: 660,
@@ -56,7 +64,8 @@ const ofNode = (node: Node): Record<string, Definition> => {
       dueSeconds: 240,
       lasts: () => node.isOn && !(sight.hasWay(node) && sight.letsIn(node)),
       // If no node answers, the whole site is unreachable, which is another cause.
-      shows: () => sight.isWatching(site) && site.nodes.some(sight.answers),
+      shows: () =>
+        sight.isWatching(site) && site.nodes.some(sight.answers) && (sight.answers(node) || !sight.seemsStopped(node)),
     },
   };
 };
@@ -95,10 +104,13 @@ const ofArbiter = (site: ModelSite): Record<string, Definition> => {
   const isWatching = (): boolean => sight.isWatching(site);
   return {
     'stopped qnetd': {
-      topics: ['no qnetd'],
+      topics: ['no qnetd', 'unreached qnetd'],
+      unit: `umpire-qnetd@${site.port}`,
       dueSeconds: 180,
       lasts: () => !sight.qnetdRuns(site),
-      shows: () => sight.isArbiterReadable(site),
+      shows: () =>
+        sight.isArbiterReadable(site) ||
+        (arbiter.isOnline && site.nodes.some((node) => sight.isReadable(node) && node.device !== null)),
     },
     'dead arbiter': {
       isShared: true,
@@ -133,10 +145,11 @@ export const watchCauses = (site: Site, model: ModelSite, sampler: Sampler): Cau
     of: string,
     hosts: readonly Pick<Arbiter, 'name'>[],
   ): Cause[] =>
-    Object.entries(definitions).map(([name, { topics, dueSeconds, isShared = false, lasts, shows }]) => ({
+    Object.entries(definitions).map(([name, { topics, unit, dueSeconds, isShared = false, lasts, shows }]) => ({
       name: `${name} of ${of}`,
       site,
       topics,
+      unit,
       hosts: hosts.map((host) => host.name),
       dueSeconds,
       isShared,

@@ -11,6 +11,7 @@ const WORDS = {
   'no quorum': /has lost its quorum|has probably stopped|has too few votes/,
   'Umpire cut off': /^No site answers Umpire/,
   'no qnetd': /has a qnetd that is not running/,
+  'unreached qnetd': /has a qnetd that the nodes cannot reach/,
   'no arbiter': /^The arbiter.* does not answer/,
   'shut down': /\b(was|were) shut down/,
   down: /\b(is|are) (still )?down\b/,
@@ -78,7 +79,10 @@ const ofNode = (node: Node): Definitions => {
       lacksDevice,
     ],
     // Of a node that answers with a refusal, Umpire knows only that it runs and is no member.
-    'cut off': [() => !site.hasLink || (sight.answers(node) && !sight.letsIn(node) && isOut()), 0],
+    'cut off': [
+      () => !site.hasLink || (node.isOn && !node.isPlugged) || (sight.answers(node) && !sight.letsIn(node) && isOut()),
+      0,
+    ],
     'no corosync': [() => (node.isOn && node.corosync === null) || sight.seemsStopped(node), BREAK, lacksDevice],
     'no device': [() => node.isOn && lacksDevice(), BREAK, lacksDevice],
     waits: [() => node.isOn && node.wait !== null, BREAK, lacksDevice],
@@ -96,6 +100,7 @@ const ofArbiter = (site: ModelSite): Definitions => {
   const isShutOut = (): boolean => !sight.isArbiterReadable(site);
   return {
     'no qnetd': [() => arbiter.isOn && !sight.qnetdRuns(site), BREAK, () => !sight.qnetdRuns(site)],
+    'unreached qnetd': [() => !site.nodes.some(sight.isConnected), BREAK, () => !sight.qnetdRuns(site)],
     'no arbiter': [() => !arbiter.isOn || (arbiter !== site.server && !site.server.isOnline), BREAK, isShutOut],
     'no sshd': [() => arbiter.isOn && !arbiter.hasSshd, BREAK, isShutOut],
     'no key': [() => arbiter.refusesKey, REFUSAL],

@@ -50,7 +50,16 @@ export const messageOf = (mail: ThreadedMail, sites: readonly Site[], claims: re
   const [firstLine = ''] = mail.text.split('\n');
   const sentences = firstLine.replace(/^.*It was: /, '').split(/(?<=\.) /);
   const named = sitesIn(mail, sites);
+  // The list has all clusters of an arbiter that Umpire cannot read, so it does not say whose qnetd is meant.
+  const unreached = claims.filter(
+    ({ topic, site, trouble }) =>
+      topic === 'unreached qnetd' &&
+      (mail.to ?? site.customer) === site.customer &&
+      trouble.some(({ from, to }) => from + 120_000 < mail.at && mail.at < to + 30_000),
+  );
   const claimsIn = (sentence: string): Claim[] => {
+    const isAboutArbiterAlone = sentences.every((one) => topicOf(one) !== 'no quorum');
+    if (topicOf(sentence) === 'unreached qnetd' && isAboutArbiterAlone && unreached.length > 0) return unreached;
     // What is said of a whole arbiter holds for all its sites, but "a qnetd" is that of only one.
     const isOfAll = named.length === 0 && topicOf(sentence) !== 'no qnetd';
     const isMeant = (site: Site): boolean =>

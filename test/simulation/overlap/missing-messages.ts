@@ -45,11 +45,14 @@ const deadlineOf = ({ site, dueSeconds }: Cause, shown: Span, observed: Observed
 };
 
 /** The provider needs no list to know whom a whole arbiter or Umpire itself affects. */
-const tellsOf = (message: Message, { site, topics, hosts, isShared }: Cause): boolean => {
+const tellsOf = (message: Message, { site, topics, hosts, unit, isShared }: Cause): boolean => {
+  const startsIt = message.subject.includes(site.arbiter.name) && unit !== undefined && message.text.includes(unit);
   const isAbout = (claim: Claim): boolean =>
     (claim.site === site && hosts.includes(claim.host)) ||
     (isShared && (claim.topic === 'Umpire cut off' || (message.to === null && hosts.includes(claim.host))));
-  return isAlarm(message) && message.claims.some((claim) => topics.includes(claim.topic) && isAbout(claim));
+  return (
+    isAlarm(message) && (startsIt || message.claims.some((claim) => topics.includes(claim.topic) && isAbout(claim)))
+  );
 };
 
 /** It was told since it began, or it has returned while the last word about it still stands. */

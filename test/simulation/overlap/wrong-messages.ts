@@ -53,7 +53,11 @@ const whyNeedless = (claim: Claim, message: Message, observed: Observed): string
   const window = observed.windows.find(
     ({ sites, from, to }) => sites.includes(claim.site) && from + 5_000 < message.at && message.at < to,
   );
-  if (window && window.announcedAt < since && (claim.topic === 'no quorum' || !isAboutQuorum(message)))
+  // Maintenance does not hold back what has become of a host that people have heard of.
+  const isFollowUp = alarmsBefore(message, observed).some(({ claims }) =>
+    claims.some(({ host }) => host === claim.host),
+  );
+  if (window && window.announcedAt < since && !isFollowUp && (claim.topic === 'no quorum' || !isAboutQuorum(message)))
     return `${claimText(claim)} was announced`;
   if (isAboutQuorum(message) && message.kind === 'alarm') return undefined;
   const hasLasted = trouble !== undefined && trouble.to - trouble.from >= claim.graceSeconds * 1_000;
@@ -62,6 +66,8 @@ const whyNeedless = (claim: Claim, message: Message, observed: Observed): string
 
 const eventsAt = ({ sites }: Message, observed: Observed): TrueEvent[] =>
   observed.sites.filter(({ site }) => sites.includes(site)).flatMap(({ events }) => events);
+
+const wordsOf = ({ subject }: Message): string => subject.replace(/^.*\] (Update: )?/, '');
 
 const inAlarm = (message: Message, observed: Observed): Violation[] => {
   const moment = justBefore(message, observed);
@@ -79,9 +85,11 @@ const inAlarm = (message: Message, observed: Observed): Violation[] => {
   const last = alarmsBefore(message, observed).at(-1);
   if (last && message.kind === 'alarm') return [about(message, 'NEEDLESS', 'its thread is open')];
   const isAboutAccess = message.claims.every(({ topic }) => ['no sshd', 'no key', 'no tunnel'].includes(topic));
-  if (isAboutAccess && message.sites.length === 1 && last?.subject.endsWith(message.subject.replace(/^.*Update: /, '')))
+  if (isAboutAccess && message.sites.length === 1 && last && wordsOf(last) === wordsOf(message))
     return [about(message, 'NEEDLESS', 'that has been said')];
-  const why = message.claims.map((claim) => whyNeedless(claim, message, observed)).find(Boolean);
+  const reasons = message.claims.map((claim) => whyNeedless(claim, message, observed));
+  // What is said of a whole arbiter is needed if it is for one of its sites.
+  const why = message.sites.length === 0 && reasons.includes(undefined) ? undefined : reasons.find(Boolean);
   return why ? [about(message, 'NEEDLESS', why)] : [];
 };
 

@@ -76,6 +76,22 @@ export const ARBITER = {
       next: 'Redémarrez-le. Les nœuds se reconnectent d’eux-mêmes ; d’ici là, n’en redémarrez aucun.',
     }),
   },
+  qnetd_unreached: {
+    gracePeriod: 'interruption',
+    traits: ['causedByJobs'],
+    en: ({ hosts }) => ({
+      what: `${hosts} has a qnetd that the nodes cannot reach.`,
+      next: 'Check on its console whether every qnetd runs. Until the nodes have reconnected, do not restart any.',
+    }),
+    de: ({ hosts }) => ({
+      what: `${hosts} hat einen qnetd, den die Knoten nicht erreichen.`,
+      next: 'Prüfen Sie an seiner Konsole, ob jeder qnetd läuft. Starten Sie keinen Knoten neu, bis sie wieder verbunden sind.',
+    }),
+    fr: ({ hosts }) => ({
+      what: `${hosts} a un qnetd que les nœuds ne peuvent pas joindre.`,
+      next: 'Vérifiez sur sa console que chaque qnetd tourne. Ne redémarrez aucun nœud avant leur reconnexion.',
+    }),
+  },
   arbiter_unreadable: {
     gracePeriod: 'interruption',
     traits: ['unread'],

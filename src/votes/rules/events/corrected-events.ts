@@ -56,9 +56,11 @@ const NO_VOTE: Question = {
 const isDown = ({ nodeId, address, nodeName }: NamedNode): Question => ({
   condition: { ...ofCluster('node_down'), address, nodeName },
   holds: (states, { nodes }) => {
-    const { kind } = nodes.get(nodeId) ?? { kind: 'unknown' };
+    const own = nodes.get(nodeId) ?? { kind: 'unknown' };
+    // It was cut off if a node that has not told its part had quorum.
+    if (own.kind === 'running' && !own.isQuorate && states.some(isUnknown)) return null;
     const isListed = states.some((peer) => peer.kind === 'running' && peer.members.includes(nodeId));
-    return kind === 'unknown' && !isListed ? null : kind === 'down';
+    return own.kind === 'unknown' && !isListed ? null : own.kind === 'down';
   },
   about: ({ nodes }) => [nodes.get(nodeId) ?? []].flat(),
   shortestMs: (cause) => (cause === 'cut_off' ? 9 * SECOND_MS : 0),

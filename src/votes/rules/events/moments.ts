@@ -1,7 +1,7 @@
 import { MINUTE_MS, SECOND_MS } from '../../../kernel/time.ts';
 import type { NodePhase } from './boot-states.ts';
 import type { EventDraft } from './event.ts';
-import { inOrder, overlap, spanOf, stepAt, type Span } from './spans.ts';
+import { inOrder, overlap, spanOf, stepAt, without, type Span } from './spans.ts';
 
 /** The states of each node, oldest first, by its id in corosync. */
 export type StatesByNode = ReadonlyMap<number, readonly NodePhase[]>;
@@ -99,9 +99,10 @@ export const momentsOf = (states: StatesByNode, period: Span, recorded: readonly
     const nodes = new Map(own.map(([nodeId, state]) => [nodeId, asPeersSeeIt(nodeId, state, peersOf(nodeId))]));
     return { from, to: starts[index + 1] ?? period.to, nodes };
   });
+  const hadQuorum = recorded.filter(({ cause, savedByVote }) => cause === 'cut_off' || savedByVote).map(spanOf);
   const blind = recorded
     .filter(({ kind }) => kind === 'unchecked' || kind === 'no_quorum')
-    .map((event) => ({ ...spanOf(event), from: event.from - LAG_MS }));
+    .flatMap((event) => [spanOf(event), ...without({ from: event.from - LAG_MS, to: event.from }, hadQuorum)]);
   const unheard = dated.flatMap(([nodeId, own]) => (own.length === 0 ? nodeId : []));
   return unheard.reduce((all, nodeId) => withAbsenceExtended(all, nodeId, blind), moments);
 };

@@ -17,9 +17,11 @@ const isSaved = (
   const hasWonVote = own.some(({ nodes }) =>
     [...nodes.values()].some((one) => one.kind === 'running' && one.hasWonVote),
   );
+  // A device that is waiting for qnetd tells corosync only when the node has rejoined.
+  const wasNeeded = ({ from }: EventDraft): boolean => !hasWonVote && from < spanOf(event).to - SECOND_MS;
   const meanwhile = events
     .filter((other) => other === event || overlap(spanOf(event), spanOf(other)))
-    .filter(({ kind }) => kind !== 'no_vote' || !hasWonVote);
+    .filter((other) => other.kind !== 'no_vote' || wasNeeded(other));
   if (event.kind !== 'node_down' || own.some(hasStopped) || meanwhile.some(({ kind }) => kind !== 'node_down'))
     return false;
   const downAt = (at: number): number => meanwhile.filter((one) => one.from <= at && at <= spanOf(one).to).length;
