@@ -94,14 +94,15 @@ export class ReportOutages {
     const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
     const around = await this.events.since(session, clusterId, period.from);
     // A stop that ends where Umpire has lost sight of the cluster may still last.
-    const isOver = ({ node, to }: PastEvent): boolean =>
-      node !== null || !around.some(({ kind, from }) => kind === 'unchecked' && from === to);
+    const isOver = (end: Instant): boolean => !around.some(({ kind, from }) => kind === 'unchecked' && from === end);
+    const counts = ({ node, from, to }: PastEvent): boolean =>
+      node !== null || (to - from >= rule.afterSeconds * SECOND_MS && isOver(to));
     const news = unreported(
-      past.filter(isOver),
+      past,
       clusterId,
       related,
       around.filter(({ kind }) => kind === 'no_quorum').map(spanOf),
-    ).filter((event) => event.to - event.from >= rule.afterSeconds * SECOND_MS && !isInMaintenance(event, windows));
+    ).filter((event) => counts(event) && !isInMaintenance(event, windows));
     // A node that is still away or without quorum, or has not told its part yet, may add to the same outage.
     const unsettled = around.filter(({ kind, to }) => kind === 'unchecked' || (kind !== 'no_vote' && to === null));
     const restoredAt = (await this.digest.restoredAt(session, now)) ?? -Infinity;

@@ -19,7 +19,7 @@ import { guestNewsOf } from './rules/guest-news.ts';
 import { incidentText, type IncidentNews } from './rules/notice-text.ts';
 import { isAboutOutage, latestStartOf } from './rules/outages.ts';
 import { isWorse } from './rules/review.ts';
-import { SETTLING_MS, type Sighting } from './rules/sighting.ts';
+import { runningTimers, SETTLING_MS, type Sighting } from './rules/sighting.ts';
 
 const EVENTS = { open: 'incident.opened', update: 'incident.updated', resolve: 'incident.resolved' } as const;
 
@@ -50,7 +50,9 @@ const actionFor = (
   if (action === 'resolve' || !was || !is) return action;
   const isOther = was.parts !== undefined && was.parts[id] !== is.parts?.[id];
   const hasIt = (one: Sighting): boolean =>
-    one.customerId === id && one.alerts.some(({ applies, severity }) => applies && severity === is.severity);
+    one.customerId === id &&
+    runningTimers(one).every(({ code }) => code === is.parts?.[id]) &&
+    one.alerts.some(({ applies, severity }) => applies && severity === is.severity);
   return isOther || (isWorse(is.severity, was.severity) && reported.some(hasIt)) ? 'update' : null;
 };
 

@@ -88,7 +88,7 @@ export class UpdateIncidents {
   private async insert(tx: Transaction, state: IncidentState, now: Instant): Promise<Incident> {
     const last = await this.incidents.lastNotified(tx, state.key);
     const ticket = last?.resolvedAt && mayReopen(last.resolvedAt, now) ? last.ticket : null;
-    const incident: Incident = { ...state, ...BLANK, openKey: state.key, state: 'open', openedAt: now, ticket };
+    const incident: Incident = { ...state, ...BLANK, openKey: state.key, state: 'open', ticket };
     await this.incidents.insert(tx, incident);
     return incident;
   }

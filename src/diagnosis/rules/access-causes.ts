@@ -74,10 +74,17 @@ const pausingDevices = (facts: ClusterFacts): KnownNode[] => {
   return nodesIn(facts, unanswered).filter((node) => disconnected.includes(node));
 };
 
+/** Their absence is a cause of its own. A peer that has just started does not know yet whether they are absent. */
+const missedNodes = (facts: ClusterFacts): KnownNode[] =>
+  nodesIn(
+    facts,
+    findingsOf(facts, 'node_offline').filter(({ params }) => !params['isStarting'] || 'reason' in params),
+  );
+
 /** Why Umpire cannot see nodes that may be fine. */
 export const unseenHosts: CauseRule = (facts) => {
   const behind = unreachableBecause(facts, isJumpHostFailure);
-  const uncalled = without(unreachableBecause(facts, isTunnelMissing), nodesWith(facts, 'node_offline'));
+  const uncalled = without(unreachableBecause(facts, isTunnelMissing), missedNodes(facts));
   const routed = [...behind, ...uncalled];
   // At a dark site, the jump host and the tunnels are only more things that are off.
   const isCalling =
@@ -105,7 +112,7 @@ export const unseenHosts: CauseRule = (facts) => {
     ...changed,
     ...refusing,
     ...renumbered,
-    ...nodesWith(facts, 'node_offline'),
+    ...missedNodes(facts),
   ];
   const closed = unreachableBecause(facts, (code) => code === 'ssh_connection_refused');
   // A node whose tunnel is open is running, even if it has left its cluster.

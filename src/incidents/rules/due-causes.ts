@@ -46,10 +46,10 @@ export const dueTimers = (sighting: Sighting, isFirst: boolean, facts: Facts): T
   const isConfirmed = sighting.alerts.some(({ applies }) => applies);
   const isOver = (timer: Timer): boolean =>
     now >= Math.max(graceEndOf(timer), isFirst ? 0 : timer.since + STABLE_MS) &&
-    uptimeMs >= uptimeFor(timer) &&
     (timer.kind !== 'unconfirmed' || isConfirmed);
   return unheldTimers(sighting, now).filter(
-    (timer) => (timer.isReported ?? isOver(timer)) && !isAnnounced(timer, sighting, facts),
+    (timer) =>
+      (timer.isReported ?? isOver(timer)) && uptimeMs >= uptimeFor(timer) && !isAnnounced(timer, sighting, facts),
   );
 };
 

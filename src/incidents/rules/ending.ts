@@ -48,7 +48,10 @@ export const endingOf = (incident: IncidentState, aftermath: Aftermath, { now }:
   if (sightings.some((one) => lasts(one) || isHeld(one, now))) return null;
   const [alerts, isQuorum] = [sightings.flatMap((one) => one.alerts), isAboutQuorum(incident)];
   const named = stillNamed(incident, aftermath);
-  if (alerts.some(({ rule, isCleared }) => !isCleared || isQuorumRule(rule)) || !named.every(isReported)) return null;
+  // What is hidden cannot be reported, so it is enough if people know what hides it.
+  const isKnown = (one: Sighting): boolean =>
+    (isShown(one) ? [one] : [one, ...others.filter(isShown)]).some(isReported);
+  if (alerts.some(({ rule, isCleared }) => !isCleared || isQuorumRule(rule)) || !named.every(isKnown)) return null;
   const continues = (next: Sighting): boolean =>
     follows(next, aftermath, isQuorum ? Infinity : STABLE_MS) &&
     (notified === null || isReported(next) || next.key === KEYS.umpire);

@@ -96,7 +96,7 @@ export const isReported = (sighting: Sighting, facts: Facts): boolean =>
 const isKnownFrom = (earlier: Sighting, sighting: Sighting, timer: Timer, facts: Facts): boolean => {
   const incident = reportedIncidentOf(earlier, facts);
   // A fault that has returned within the same incident may have got no message.
-  const isUntold = incident && earlier.since > Math.max(incident.since + SKEW_MS, incident.updateSentAt ?? 0);
+  const isUntold = incident && earlier.since > (incident.updateSentAt ?? incident.openedAt);
   const topics = isUntold ? [] : (incident?.notified?.topics ?? []);
   if (earlier.endedAt === null || timer.since > earlier.endedAt + SKEW_MS || !namesHost(topics, timer)) return false;
   if (isAboutQuorum(earlier)) return isAboutNodes(sighting) || topics.includes(topicOf(timer));

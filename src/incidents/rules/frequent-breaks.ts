@@ -45,14 +45,14 @@ interface SilentIncident {
 }
 
 /**
- * Counts each host by itself, and on an arbiter each qnetd, which its command names. So a round of patches is no reason to warn.
+ * Counts each host by itself, and on an arbiter each qnetd. So a round of patches is no reason to warn.
  * @param incidents those of one cluster or arbiter
  */
 export const hasFrequentBreaks = (incidents: readonly SilentIncident[], now: Instant): boolean => {
   const places = incidents.flatMap(({ assessment, waiting }) => {
     const [cause] = (waiting?.longest?.assessment ?? assessment).causes;
     if (!waiting || !cause || !COUNTED.includes(cause.code)) return [];
-    return recent(waiting.breaks, now).map(({ host }) => (cause.isAboutArbiter ? cause.action?.command : null) ?? host);
+    return recent(waiting.breaks, now).map(({ host }) => host);
   });
   return [...Map.groupBy(places, (place) => place).values()].some(({ length }) => length > MOST_BREAKS);
 };

@@ -54,25 +54,26 @@ const eventsIn = ({ key, causes }: Assessment, before: readonly Timer[], { reads
 };
 
 /** What has come into view may be left over from what hid it, so it has to show for a while. */
-const confirming = (event: Event, since: Instant, start: Instant): Timer => {
-  const latest = Math.min(start, start + SETTLING_MS - GRACE_PERIOD_MS[event.kind]);
+const confirming = (event: Event, since: Instant, start: Instant, notAfter = start): Timer => {
+  const latest = Math.min(notAfter, start + SETTLING_MS - GRACE_PERIOD_MS[event.kind]);
   return { ...event, since: instant(Math.max(since, latest)) };
 };
 
 const timerFor = (event: Event, before: readonly Timer[], { start, ofSite = [] }: Moment): Timer => {
   const own = before.find((timer) => topicOf(timer) === topicOf(event));
-  if (own?.pausedAt && start - own.pausedAt > STABLE_MS)
-    return { ...own, pausedAt: undefined, ...confirming(event, own.since, start) };
-  if (own) return { ...own, ...event, pausedAt: undefined };
+  if (own && start - (own.pausedAt ?? start) <= STABLE_MS) return { ...own, ...event, pausedAt: undefined };
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
-  const running = before.filter(runs);
-  // A shutdown begins when the first daemon stops.
-  const stopping = running.find(({ since }) => event.kind === 'shutdown' && start - since < SETTLING_MS);
-  if (stopping) return { ...event, since: stopping.since };
   // A host stays silent, whether or not its peer answers and the arbiter still sees it.
-  const silence = [...running, ...ofSite.filter(runs)].find(
-    (timer) => causeIs(timer.code, 'unread') && causeIs(event.code, 'unread') && start < endOf(timer) + STABLE_MS,
+  const silence = [...before, ...ofSite].find(
+    (timer) =>
+      runs(timer) && causeIs(timer.code, 'unread') && causeIs(event.code, 'unread') && start < endOf(timer) + STABLE_MS,
   );
+  if (own) return { ...own, pausedAt: undefined, ...confirming(event, own.since, start, silence?.since) };
+  // A shutdown begins when the first daemon stops.
+  const stopping = before.find(
+    (timer) => runs(timer) && event.kind === 'shutdown' && start - timer.since < SETTLING_MS,
+  );
+  if (stopping) return { ...event, since: stopping.since };
   return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };
 

@@ -22,6 +22,7 @@ export interface Notified {
 
 export interface Reviewed {
   readonly since: Instant;
+  readonly openedAt: Instant;
   readonly severity: AlertSeverity;
   readonly assessment: Assessment;
   readonly changedAt: Instant;

@@ -46,9 +46,15 @@ const summaryOf = (
   const { rule, severity, clearedAt, lastingSince } = alert;
   const isSet = setRules.some(({ name }) => name === rule);
   const hasOtherCause = home.key === KEYS.access(id) && sightings.some((one) => one.id !== home.id && lasts(one));
-  const isBlind = subjects.get(id)?.isUnknown || hasOtherCause || (lasts(home) && home.timers.every(isAboutAccess));
+  const isBlind = subjects.get(id)?.isUnknown || hasOtherCause || home.timers.every(isAboutAccess);
   const isBeside = isBlind && !isSilenceRule(rule) && ownKeyOf(alert) === null && !isSet;
-  return { rule, severity, isSet, isCleared: clearedAt !== null, applies: lastingSince !== null && !isBeside };
+  return {
+    rule,
+    severity,
+    isSet,
+    isCleared: clearedAt !== null,
+    applies: lastingSince !== null && lasts(home) && !isBeside,
+  };
 };
 
 const newIncident = (id: string, sightings: readonly [Sighting, ...Sighting[]], { now }: Facts): IncidentState => ({
@@ -58,6 +64,7 @@ const newIncident = (id: string, sightings: readonly [Sighting, ...Sighting[]], 
   severity: sightings[0].alerts[0]?.severity ?? 'error',
   assessment: sightings[0].assessment,
   since: instant(sightings.reduce((first: number, { since }) => Math.min(first, since), now)),
+  openedAt: now,
   changedAt: now,
   clearedAt: null,
   notified: null,

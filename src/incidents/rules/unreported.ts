@@ -9,7 +9,6 @@ import type { Reviewed } from './incident-state.ts';
 /** An incident of the cluster or of its site. */
 export interface Related extends Reviewed {
   readonly key: string;
-  readonly openedAt: Instant;
   readonly resolvedAt: Instant | null;
   readonly outages?: readonly Outage[] | null | undefined;
 }

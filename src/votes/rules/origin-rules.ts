@@ -37,13 +37,9 @@ const wasAskedAfter = ({ clustersUnchanged: list }: Evidence, { unchanged }: Nod
 /** At the last outside address, it may be a connection that the node has lost, and qnetd has not dropped yet. */
 const originAtLastAddress = (evidence: Evidence, node: NodeEvidence, dropMs: number): Origin => {
   if (saysConnected(node) !== false) return 'own';
-  // The list may be unchanged for days, and only now have lost its connection to a member of the cluster.
-  const isOfCluster = clientsOf(evidence, node).some(({ membership }) => (membership?.length ?? 0) > 1);
+  // The list may be unchanged for days, and only now have lost its connection.
   const listedForMs = (evidence.clustersUnchanged?.to ?? 0) - (node.unchanged?.from ?? 0);
-  if (isOfCluster && node.device.kind !== 'down' && listedForMs < JOIN_MS) return 'unconfirmed';
-  // The list may be older than the node's word. A node that was reset has not closed its connection.
-  if (listedForMs <= (node.wait ? dropMs : 0)) return 'unconfirmed';
-  return wasAskedAfter(evidence, node, dropMs) ? 'foreign' : 'unconfirmed';
+  return listedForMs >= dropMs && wasAskedAfter(evidence, node, dropMs) ? 'foreign' : 'unconfirmed';
 };
 
 /** Nodes exchange their flags. A node whose device casts the vote is connected, so the listed client is its own. */

@@ -54,7 +54,7 @@ export const messageOf = (mail: ThreadedMail, sites: readonly Site[], claims: re
   const unreached = claims.filter(
     ({ topic, site, trouble }) =>
       topic === 'unreached qnetd' &&
-      (mail.to ?? site.customer) === site.customer &&
+      (mail.to === null ? mail.subject.includes(site.arbiter.name) : mail.to === site.customer) &&
       trouble.some(({ from, to }) => from + 120_000 < mail.at && mail.at < to + 30_000),
   );
   const claimsIn = (sentence: string): Claim[] => {

@@ -59,7 +59,12 @@ const whyNeedless = (claim: Claim, message: Message, observed: Observed): string
   );
   if (window && window.announcedAt < since && !isFollowUp && (claim.topic === 'no quorum' || !isAboutQuorum(message)))
     return `${claimText(claim)} was announced`;
-  if (isAboutQuorum(message) && message.kind === 'alarm') return undefined;
+  // The first message about a stop names all faults of its cluster.
+  const toldAt = alarmsBefore(message, observed).at(-1)?.at ?? 0;
+  const isNewStop = eventsAt(message, observed).some(
+    ({ kind, from }) => kind === 'no_quorum' && toldAt < from && from < message.at,
+  );
+  if (isAboutQuorum(message) && (message.kind === 'alarm' || isNewStop)) return undefined;
   const hasLasted = trouble !== undefined && trouble.to - trouble.from >= claim.graceSeconds * 1_000;
   return hasLasted ? undefined : `${claimText(claim)} ended within its grace period`;
 };

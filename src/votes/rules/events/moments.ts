@@ -99,7 +99,10 @@ export const momentsOf = (states: StatesByNode, period: Span, recorded: readonly
     const nodes = new Map(own.map(([nodeId, state]) => [nodeId, asPeersSeeIt(nodeId, state, peersOf(nodeId))]));
     return { from, to: starts[index + 1] ?? period.to, nodes };
   });
-  const hadQuorum = recorded.filter(({ cause, savedByVote }) => cause === 'cut_off' || savedByVote).map(spanOf);
+  // Two journals never date the same change alike.
+  const hadQuorum = recorded
+    .filter(({ cause, savedByVote }) => cause === 'cut_off' || savedByVote)
+    .map(({ from, to }) => ({ from: from - SECOND_MS, to: (to ?? Infinity) + SECOND_MS }));
   const blind = recorded
     .filter(({ kind }) => kind === 'unchecked' || kind === 'no_quorum')
     .flatMap((event) => [spanOf(event), ...without({ from: event.from - LAG_MS, to: event.from }, hadQuorum)]);
