@@ -93,10 +93,10 @@ export class ReportOutages {
     const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
     const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
     const around = await this.events.since(session, clusterId, period.from);
-    // A stop that ends where Umpire has lost sight of the cluster may still last.
+    // What ends where Umpire has lost sight of the cluster may still last.
     const isOver = (end: Instant): boolean => !around.some(({ kind, from }) => kind === 'unchecked' && from === end);
     const counts = ({ node, from, to }: PastEvent): boolean =>
-      node !== null || (to - from >= rule.afterSeconds * SECOND_MS && isOver(to));
+      isOver(to) && (node !== null || to - from >= rule.afterSeconds * SECOND_MS);
     const news = unreported(
       past,
       clusterId,

@@ -99,7 +99,8 @@ const isKnownFrom = (earlier: Sighting, sighting: Sighting, timer: Timer, facts:
   const isUntold = incident && earlier.since > (incident.updateSentAt ?? incident.openedAt);
   const topics = isUntold ? [] : (incident?.notified?.topics ?? []);
   if (earlier.endedAt === null || timer.since > earlier.endedAt + SKEW_MS || !namesHost(topics, timer)) return false;
-  if (isAboutQuorum(earlier)) return isAboutNodes(sighting) || topics.includes(topicOf(timer));
+  if (isAboutQuorum(earlier))
+    return (isAboutNodes(sighting) && timer.kind !== 'crash') || topics.includes(topicOf(timer));
   return timer.kind === 'shutdown' && earlier.key.startsWith(KEYS.site(''));
 };
 

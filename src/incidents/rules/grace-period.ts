@@ -59,14 +59,17 @@ const confirming = (event: Event, since: Instant, start: Instant, notAfter = sta
   return { ...event, since: instant(Math.max(since, latest)) };
 };
 
-const timerFor = (event: Event, before: readonly Timer[], { start, ofSite = [] }: Moment): Timer => {
+const timerFor = (event: Event, before: readonly Timer[], { start, ofSite = [], isKnown }: Moment): Timer => {
   const own = before.find((timer) => topicOf(timer) === topicOf(event));
   if (own && start - (own.pausedAt ?? start) <= STABLE_MS) return { ...own, ...event, pausedAt: undefined };
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   // A host stays silent, whether or not its peer answers and the arbiter still sees it.
   const silence = [...before, ...ofSite].find(
     (timer) =>
-      runs(timer) && causeIs(timer.code, 'unread') && causeIs(event.code, 'unread') && start < endOf(timer) + STABLE_MS,
+      runs(timer) &&
+      causeIs(timer.code, 'unread') &&
+      causeIs(event.code, 'unread') &&
+      !(isKnown && start > endOf(timer) + STABLE_MS),
   );
   if (own) return { ...own, pausedAt: undefined, ...confirming(event, own.since, start, silence?.since) };
   // A shutdown begins when the first daemon stops.

@@ -58,6 +58,9 @@ export interface Sighting extends Owner {
 /** After a power cut or a lost quorum, the hosts come back one after another, and each seems to have a fault of its own meanwhile. */
 export const SETTLING_MS = MINUTE_MS;
 
+/** Umpire may need 40 s to see a crash, and must report it within 90 s. */
+const LONGEST_HOLD_OF_CRASH_MS = 50 * SECOND_MS;
+
 /** The readings of a cluster's hosts arrive this far apart. */
 export const SKEW_MS = 10 * SECOND_MS;
 
@@ -74,8 +77,10 @@ export const isHeld = ({ heldUntil }: Sighting, now: Instant): boolean => heldUn
 /** Those that run, without what has only come up while its subject is settling. */
 export const unheldTimers = (sighting: Sighting, now: Instant): Timer[] => {
   const settlingSince = isHeld(sighting, now) ? (sighting.heldUntil ?? now) - SETTLING_MS - SKEW_MS : null;
+  const isOlder = ({ kind, since }: Timer, than: number): boolean =>
+    since < than || (kind === 'crash' && now - since >= LONGEST_HOLD_OF_CRASH_MS);
   return runningTimers(sighting).filter(
-    ({ since, isReported }) => settlingSince === null || (since < settlingSince && !isReported),
+    (timer) => settlingSince === null || (isOlder(timer, settlingSince) && !timer.isReported),
   );
 };
 

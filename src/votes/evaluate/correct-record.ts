@@ -25,6 +25,8 @@ export interface Answers {
   readonly statuses: ReadonlyMap<string, NodeStatus>;
   /** Without the nodes whose journal could not be read. */
   readonly accounts: ReadonlyMap<string, NodeAccount>;
+  /** From earlier rounds with the same cursor. */
+  readonly earlierAccounts?: ReadonlyMap<string, NodeAccount> | undefined;
   /** When the readings had ended. */
   readonly at: Instant;
 }
@@ -48,12 +50,13 @@ export class CorrectRecord {
     private readonly history: CorrectHistory,
   ) {}
 
-  run(answers: Answers, now: Instant): Promise<void> {
+  /** @returns whether the cursor has moved */
+  run(answers: Answers, now: Instant): Promise<boolean> {
     const { cluster, cursor } = answers;
     return this.database.write(async (tx) => {
       // Keeps evaluations out, and shows whether the cluster is still watched.
       const state = (await this.votes.statesForChange(tx, [cluster.id])).get(cluster.id);
-      if (!state) return;
+      if (!state) return false;
       const outcome = cursor
         ? await this.correct(tx, answers, cursor.at, now)
         : { events: await this.events.open(tx, [cluster.id]), hasChanged: true };
@@ -61,17 +64,19 @@ export class CorrectRecord {
       const isOver = !isInDoubt && outcome.events.every(({ to }) => to !== null);
       const next = (isOver && movedCursor(answers, outcome.hasChanged)) || withBootStarts(answers);
       if (next && !isDeepStrictEqual(next, cursor)) await this.cursors.put(tx, next);
+      return next?.at !== cursor?.at;
     });
   }
 
   private async correct(tx: Transaction, answers: Answers, since: Instant, now: Instant): Promise<Outcome> {
-    const { cluster, accounts, at } = answers;
+    const { cluster, accounts, earlierAccounts, at } = answers;
     const before = await this.events.since(tx, cluster.id, plus(since, -LAG_MS));
     const nodes = cluster.nodes.map((node) => ({
       nodeId: node.nodeId ?? 0,
       address: subjectOf(node, cluster.nodes),
       nodeName: node.name,
       account: accounts.get(node.id),
+      earlierAccount: earlierAccounts?.get(node.id),
     }));
     const { events, moments } = reconstruct(nodes, { from: since, to: at }, before);
     const quorum = quorumNeeded({ nodeCount: nodes.length, device: cluster.device, twoNode: false });

@@ -38,12 +38,14 @@ interface Round {
   readonly bootStarts: Readonly<Record<string, number>>;
   /** In how many such rounds in a row a journal could not be read. */
   readonly failures?: number;
+  /** What each node has last told of the time since the cursor. It stays true if the node goes silent. */
+  readonly told?: { readonly since: Instant; readonly accounts: ReadonlyMap<string, NodeAccount> };
 }
 
 /** Asks the nodes what has happened, if a reading shows that something has. A healthy node is never asked. */
 @Injectable()
 export class ReadJournals {
-  /** By the id of the cluster. This only saves work. */
+  /** By the id of the cluster. */
   private readonly lastRounds = new Map<string, Round>();
 
   constructor(
@@ -79,9 +81,13 @@ export class ReadJournals {
         if (boots) accounts.set(node.id, { cursor: withBootOf(own, status), status, boots, readAt });
       }),
     );
-    await this.correct.run({ cluster, cursor, statuses, accounts, at }, this.clock.now());
     const hasFailed = cursor !== null && accounts.size < statuses.size;
-    this.lastRounds.set(cluster.id, { ...round, failures: hasFailed ? failures : 0 });
+    const earlierAccounts = last?.told?.since === cursor?.at ? last?.told?.accounts : undefined;
+    const answers = { cluster, cursor, statuses, accounts, earlierAccounts, at };
+    const hasMoved = await this.correct.run(answers, this.clock.now());
+    const told = cursor &&
+      !hasMoved && { since: cursor.at, accounts: new Map([...(earlierAccounts ?? []), ...accounts]) };
+    this.lastRounds.set(cluster.id, { ...round, failures: hasFailed ? failures : 0, ...(told && { told }) });
   }
 
   forget(clusterId: string): void {

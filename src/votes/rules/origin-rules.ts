@@ -34,13 +34,13 @@ const saysConnected = ({ device }: NodeEvidence): boolean | null => {
 const wasAskedAfter = ({ clustersUnchanged: list }: Evidence, { unchanged }: NodeEvidence, ms = 0): boolean =>
   list !== null && unchanged !== null && unchanged.to >= list.from + ms && (ms === 0 || list.to >= list.from + ms);
 
-/** At the last outside address, it may be a connection that the node has lost, and qnetd has not dropped yet. */
-const originAtLastAddress = (evidence: Evidence, node: NodeEvidence, dropMs: number): Origin => {
-  if (saysConnected(node) !== false) return 'own';
-  // The list may be unchanged for days, and only now have lost its connection.
+/** The client may be a connection that the node has just lost, and qnetd has not dropped yet. */
+const originWhileUnconnected = (evidence: Evidence, node: NodeEvidence, dropMs: number): Origin => {
   const listedForMs = (evidence.clustersUnchanged?.to ?? 0) - (node.unchanged?.from ?? 0);
   return listedForMs >= dropMs && wasAskedAfter(evidence, node, dropMs) ? 'foreign' : 'unconfirmed';
 };
+
+const isBehindRouter = (node: NodeEvidence): boolean => node.isRouted || outsideAddressOf(node) !== null;
 
 /** Nodes exchange their flags. A node whose device casts the vote is connected, so the listed client is its own. */
 const isSeenVoting = ({ nodes }: Evidence, { nodeId }: NodeEvidence): boolean =>
@@ -65,20 +65,18 @@ const originWithoutWitness = (evidence: Evidence, dropMs: number): Origin => {
   return hasLasted && !hasSeveral && !shareOneAddress(ownCluster(evidence)?.clients ?? []) ? 'foreign' : 'unconfirmed';
 };
 
-/** Its corosync runs and its device does not yet, so it may be about to join the others. */
-const isStarting = ({ device, unchanged }: NodeEvidence): boolean =>
-  device.kind === 'down' && unchanged !== null && unchanged.to - unchanged.from < JOIN_MS;
+/** Its corosync is new, or its device does not run yet, so it may be about to join the others. */
+const isStarting = ({ device, unchanged, isCorosyncNew }: NodeEvidence): boolean =>
+  isCorosyncNew || (device.kind === 'down' && unchanged !== null && unchanged.to - unchanged.from < JOIN_MS);
 
 /** The node itself decides. If it does not tell, the members of its cluster do. */
 const originAtNewAddress = (evidence: Evidence, node: NodeEvidence, dropMs: number): Origin => {
-  const says = saysConnected(node);
-  if (says !== null) return wasAskedAfter(evidence, node) ? (says ? 'own' : 'foreign') : 'unconfirmed';
+  if (saysConnected(node)) return wasAskedAfter(evidence, node) ? 'own' : 'unconfirmed';
   const hasLeft = hasLeftItsAddress(node);
   if (isSeenVoting(evidence, node)) return hasLeft ? 'renumbered' : 'unconfirmed';
-  const isBehindRouter = node.isRouted || outsideAddressOf(node) !== null;
   const witnesses = evidence.nodes.filter(({ quorum }) => quorum.kind === 'known');
-  if (witnesses.length === 0 && isBehindRouter) return originWithoutWitness(evidence, dropMs);
-  const waitMs = isBehindRouter ? dropMs : JOIN_MS;
+  if (witnesses.length === 0 && isBehindRouter(node)) return originWithoutWitness(evidence, dropMs);
+  const waitMs = isBehindRouter(node) ? dropMs : JOIN_MS;
   const canTell = (witness: NodeEvidence): boolean => !isStarting(witness) && wasAskedAfter(evidence, witness, waitMs);
   if (witnesses.length > 0 && !witnesses.some(canTell)) return 'unconfirmed';
   return hasLeft ? 'renumbered-or-foreign' : 'foreign';
@@ -90,8 +88,12 @@ const originOf = (evidence: Evidence, node: NodeEvidence, client: QnetdClient): 
   if (shareOneAddress(clients) && clients.length > 1) return 'own';
   if (!clients.every(isVerified) || clientsOf(evidence, node).length > 1) return 'foreign';
   const dropMs = HEARTBEATS_TO_DROP * Math.max(...clients.map(({ heartbeatMs }) => heartbeatMs));
-  const isAtLastAddress = plainAddress(client.address) === outsideAddressOf(node);
-  return (isAtLastAddress ? originAtLastAddress : originAtNewAddress)(evidence, node, dropMs);
+  if (saysConnected(node) === false) {
+    // Without a router, a node has no new address to connect from.
+    if (isBehindRouter(node)) return originWhileUnconnected(evidence, node, dropMs);
+    return wasAskedAfter(evidence, node) ? 'foreign' : 'unconfirmed';
+  }
+  return plainAddress(client.address) === outsideAddressOf(node) ? 'own' : originAtNewAddress(evidence, node, dropMs);
 };
 
 /** The node's client comes from an address of the node, or from that of the router in front of it. */

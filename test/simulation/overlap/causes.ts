@@ -73,7 +73,8 @@ const ofNode = (node: Node): Record<string, Definition> => {
 const ofSite = (site: ModelSite): Record<string, Definition> => {
   const { nodes } = site;
   const isWatching = (): boolean => sight.isWatching(site);
-  const isBooting = (): boolean => nodes.some((node) => node.isOn && node.wait !== null);
+  const isBooting = (): boolean =>
+    nodes.some((node) => node.isOn && (node.wait !== null || Date.now() - node.boot.start < 60_000));
   const lostQuorum = (dueSeconds: number, applies: () => boolean): Definition => ({
     topics: ['no quorum'],
     dueSeconds,

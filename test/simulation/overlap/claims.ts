@@ -68,7 +68,7 @@ const ofNode = (node: Node): Definitions => {
   const lacksDevice = (): boolean => node.device === null || sight.seemsStopped(node);
   const lacksVote = (): boolean => lacksDevice() || !node.reaches(site.arbiter) || !sight.qnetdRuns(site);
   const isShutOut = (): boolean => !sight.hasWay(node) || !sight.letsIn(node) || !site.server.runsUmpire;
-  const isOut = (): boolean => node.corosync === null || !site.hasLink;
+  const isOut = (): boolean => node.corosync === null || !site.hasLink || !node.isPlugged;
   const seemsDown = (): boolean =>
     sight.hasCrashed(node) || (isOut() && !sight.isReadable(node) && !sight.peerSawGoodbye(node));
   return {
@@ -80,7 +80,10 @@ const ofNode = (node: Node): Definitions => {
     ],
     // Of a node that answers with a refusal, Umpire knows only that it runs and is no member.
     'cut off': [
-      () => !site.hasLink || (node.isOn && !node.isPlugged) || (sight.answers(node) && !sight.letsIn(node) && isOut()),
+      () =>
+        !site.hasLink ||
+        (node.isOn && !node.isPlugged) ||
+        (sight.answers(node) && !sight.letsIn(node) && !node.corosync?.peer),
       0,
     ],
     'no corosync': [() => (node.isOn && node.corosync === null) || sight.seemsStopped(node), BREAK, lacksDevice],

@@ -11,6 +11,8 @@ export interface ObservedSite {
   readonly well: Spans;
   /** When none of its nodes answered Umpire. */
   readonly silent: Spans;
+  /** When only nodes that Umpire could not read had the quorum, and it could not read the arbiter either. */
+  readonly unseenQuorum: Spans;
   readonly events: readonly TrueEvent[];
   /** The times without power alone. A node may have been out of its cluster for longer. */
   readonly crashes: readonly TrueEvent[];

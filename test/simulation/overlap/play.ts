@@ -14,8 +14,8 @@ import { messageOf, type Message, type ThreadedMail } from './messages.ts';
 import { missedCauses, unendedAlarms, untoldOutages } from './missing-messages.ts';
 import type { Observed, Violation } from './observed.ts';
 import { faultText, SITES, type Fault } from './plan.ts';
-import { recordOf, watchConditions } from './record.ts';
-import { answers, isWell } from './sight.ts';
+import { recordOf, watchConditions, withoutBriefConnections } from './record.ts';
+import { answers, hasUnseenQuorum, isWell } from './sight.ts';
 import { Sampler } from './spans.ts';
 import { wrongMessages } from './wrong-messages.ts';
 
@@ -96,6 +96,7 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
       claims: watchClaims(site, model, sampler),
       well: sampler.watch(() => isWell(model)),
       silent: sampler.watch(() => !model.nodes.some(answers)),
+      unseenQuorum: sampler.watch(() => hasUnseenQuorum(model)),
       hosts: [model.arbiter, ...model.nodes],
     };
   });
@@ -115,10 +116,11 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
     downtimes,
     claims,
     causes: watched.flatMap(({ causes }) => causes),
-    sites: watched.map(({ site, well, silent, hosts }) => ({
+    sites: watched.map(({ site, well, silent, unseenQuorum, hosts }) => ({
       site,
       well,
       silent,
+      unseenQuorum,
       events: trueEventsOf(site.cluster, record),
       crashes: conditionsAt(site.cluster, record).flatMap((one): TrueEvent[] =>
         one.state === 'crashed'
@@ -154,7 +156,9 @@ export const play = (
     const { observed, record, mails } = await observe(faults, fleet, trace).finally(() => fleet.service.stop());
     const nameOf = (cluster: string): string[] =>
       fleet.sites.filter((site) => site.cluster === cluster).map(({ name }) => name);
-    const wrongRecords = scoresOf(record).filter((score) => !isTrueRecord([score]));
+    const wrongRecords = scoresOf(record)
+      .map((score) => withoutBriefConnections(score, observed))
+      .filter((score) => !isTrueRecord([score]));
     const violations: Violation[] = [
       ...[missedCauses, untoldOutages, wrongMessages, unendedAlarms].flatMap((check) => check(observed)),
       ...wrongRecords.map((score): Violation => ({

@@ -2,10 +2,13 @@ import { collectAnswers, type Answers } from '../../quiet/answers.ts';
 import type { State } from '../../quiet/budget.ts';
 import type { Site } from '../../quiet/fleet.ts';
 import type { Condition, RunRecord } from '../../quiet/record.ts';
+import type { Mismatch } from '../../quiet/compare.ts';
+import type { SiteScore } from '../../quiet/score.ts';
 import type { Node } from '../model/node.ts';
 import type { SimulatedFleet } from '../simulated-fleet.ts';
+import type { Observed } from './observed.ts';
 import { hasCrashed } from './sight.ts';
-import type { Sampler, Span } from './spans.ts';
+import { overlap, type Sampler, type Span } from './spans.ts';
 
 /* The run in the form that the quiet run scores. There a site goes by its customer, and here by its cluster. */
 
@@ -91,4 +94,23 @@ export const recordOf = async (
       record.answers[site.cluster] = withoutOthers(answers, site, others);
     }
   return record;
+};
+
+/** A device logs only failed attempts. */
+const UNLOGGED_CONNECTION_MS = 20_000;
+
+/** No journal says whether a device had the vote in a connection that broke again at once (docs/explanation/record.md). */
+export const withoutBriefConnections = (score: SiteScore, { claims }: Observed): SiteScore => {
+  const brief = claims
+    .filter(({ topic, site }) => topic === 'not connected' && site.cluster === score.customer)
+    .flatMap(({ isTrue }) => isTrue.slice(1).map((next, at) => ({ from: isTrue[at]?.to ?? 0, to: next.from })))
+    .filter(({ from, to }) => to - from < UNLOGGED_CONNECTION_MS);
+  const isUnlogged = ({ truth, recorded }: Mismatch): boolean =>
+    [truth, recorded].some(
+      (event) =>
+        (event?.kind === 'no_vote' || event?.kind === 'interruption') &&
+        brief.some((span) => overlap(span, { from: event.from - UNLOGGED_CONNECTION_MS, to: event.to })),
+    );
+  const accounts = score.accounts.map((one) => ({ ...one, mismatches: one.mismatches.filter((m) => !isUnlogged(m)) }));
+  return { ...score, accounts };
 };

@@ -53,5 +53,8 @@ export const showsLostQuorum = (site: Site): boolean => {
   return running.length > 0 && running.every(isReadable) && isProven;
 };
 
+export const hasUnseenQuorum = (site: Site): boolean =>
+  !isArbiterReadable(site) && !site.nodes.some((node) => node.corosync?.isQuorate && isReadable(node));
+
 export const isWell = (site: Site): boolean =>
   isArbiterReadable(site) && site.nodes.every((node) => isReadable(node) && node.corosync?.peer && node.device?.casts);

@@ -78,9 +78,14 @@ const inAlarm = (message: Message, observed: Observed): Violation[] => {
   const moment = justBefore(message, observed);
   // A node that has lost its peer keeps its quorum while it waits for its device.
   const soon = { ...moment, to: moment.to + 10_000 };
-  const untrue = message.claims.find(
-    ({ topic, isTrue }) => !isTrue.some((span) => overlap(span, topic === 'no quorum' ? soon : moment)),
-  );
+  const isGuess = ({ site }: Claim): boolean =>
+    message.text.includes('has probably stopped') &&
+    observed.sites.some((one) => one.site === site && one.unseenQuorum.some((span) => overlap(span, moment)));
+  const isSo = (claim: Claim): boolean =>
+    claim.topic === 'no quorum'
+      ? claim.isTrue.some((span) => overlap(span, soon)) || isGuess(claim)
+      : claim.isTrue.some((span) => overlap(span, moment));
+  const untrue = message.claims.find((claim) => !isSo(claim));
   if (untrue) return [about(message, 'FALSE', `${claimText(untrue)} is not so`)];
   const hasStopped = eventsAt(message, observed).some(
     ({ kind, from, to }) => kind === 'no_quorum' && from < moment.from && message.at < to,
@@ -103,7 +108,8 @@ const inResolved = (message: Message, observed: Observed): Violation[] => {
   const alarm = alarmsBefore(message, observed).at(-1);
   if (!alarm) return [about(message, 'NEEDLESS', 'it ends no alarm')];
   const lastsIn = (spans: Spans): boolean => spans.some(({ from, to }) => from <= alarm.at && message.at < to);
-  const lasting = alarm.claims.find(
+  const named = alarm.claims.filter(({ topic }) => topic !== 'no quorum' || isAboutQuorum(alarm));
+  const lasting = named.find(
     ({ topic, isTrue, trouble }) => lastsIn(isTrue) && (topic !== 'not connected' || lastsIn(trouble)),
   );
   return lasting ? [about(message, 'NOT OVER', `${claimText(lasting)} lasts`)] : [];

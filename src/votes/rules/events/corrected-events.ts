@@ -1,7 +1,7 @@
 import { SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import type { NodePhase } from './boot-states.ts';
 import { DOWN_CAUSES, isSameCondition, ofCluster, type Condition, type EventDraft } from './event.ts';
-import { isQuorate, LAG_MS, type Moment } from './moments.ts';
+import { isQuorate, LAG_MS, UNLOGGED_START_MS, type Moment } from './moments.ts';
 import { joined, overlap, spanOf, stepAt, without, type Span } from './spans.ts';
 
 /** What the journals say about one condition. */
@@ -96,7 +96,7 @@ const causeOf = (states: readonly Pick<Condition, 'cause'>[]): Condition['cause'
 };
 
 const foundBy = (question: Question, moments: readonly Moment[], blind: readonly Span[]): Found[] => {
-  const known = knownTo(question, moments);
+  const known = spansWhere(moments, (one) => answerAt(question, one) !== null || !question.about(one).some(isUnknown));
   const holding = moments.filter((moment) => answerAt(question, moment) === true);
   return joined(holding, question === NO_VOTE ? ERROR_MS : 0).map(({ from, to }) => {
     const own = moments.filter((moment) => overlap(moment, { from, to }));
@@ -144,9 +144,6 @@ const merged = (
     };
   });
 };
-
-/** A device whose qnetd has said goodbye logs nothing until its next attempt has failed. */
-const UNLOGGED_START_MS = 13 * SECOND_MS;
 
 /** The time before the journals show the vote to be missing, if a check had seen that already. */
 const unloggedStartOf = (seen: Span, logged: readonly Span[], moments: readonly Moment[]): Span[] => {

@@ -13,6 +13,8 @@ export interface Moment extends Span {
 
 /** How much later than the nodes Umpire can see something begin or end. */
 export const LAG_MS = 3 * MINUTE_MS;
+/** A device whose qnetd has said goodbye logs nothing until its next attempt has failed. */
+export const UNLOGGED_START_MS = 13 * SECOND_MS;
 /** corosync needs about 7 s to give up a member. */
 const DETECTION_MS = 10 * SECOND_MS;
 
@@ -62,6 +64,11 @@ const asPeersSeeIt = (nodeId: number, state: NodePhase, peers: readonly NodePhas
   return state.kind === 'unknown' && isLeftOut ? { from: state.from, kind: 'down', cause: null } : state;
 };
 
+/** A node has no quorum although its device has logged no failure, so the arbiter has given the vote to another one. */
+const isOutvoted = ({ from, to, nodes }: Moment): boolean =>
+  to - from > UNLOGGED_START_MS &&
+  [...nodes.values()].some((one) => one.kind === 'running' && one.hasVote && !one.isQuorate);
+
 /**
  * A node that does not answer cannot say whether it ran on alone. If the others have since got quorum without it, it is taken to have been
  * down from when they last saw it, unless Umpire has seen the cluster run meanwhile. Its own journal corrects that when it returns.
@@ -74,7 +81,7 @@ const withAbsenceExtended = (moments: readonly Moment[], nodeId: number, blind: 
     const later = result.at(-1)?.nodes.get(nodeId);
     const isOpen = moment.nodes.get(nodeId)?.kind === 'unknown' && blind.some((span) => overlap(span, moment));
     const isWitnessed = states.some(({ kind }) => kind !== 'unknown') && !states.some((one) => lists(one, nodeId));
-    if (later?.kind === 'down' && isOpen && isWitnessed) {
+    if (later?.kind === 'down' && isOpen && isWitnessed && !isOutvoted(moment)) {
       // While the others were down too, it may have gone at any time until they were missed.
       const bounds = states.flatMap((state) => (state.kind === 'down' ? (state.latest ?? []) : []));
       const isMissed = states.some(({ kind }) => kind === 'running');
@@ -85,8 +92,13 @@ const withAbsenceExtended = (moments: readonly Moment[], nodeId: number, blind: 
   return result.toReversed();
 };
 
-/** Puts the accounts of all nodes side by side. */
-export const momentsOf = (states: StatesByNode, period: Span, recorded: readonly EventDraft[]): Moment[] => {
+/** Puts the accounts of all nodes side by side. @param unheard the nodes that have told nothing now */
+export const momentsOf = (
+  states: StatesByNode,
+  period: Span,
+  recorded: readonly EventDraft[],
+  unheard: readonly number[],
+): Moment[] => {
   const dated = [...withDatedCrashes(states)];
   const changes = dated.flatMap(([, own]) => own.map(({ from }) => from));
   const starts = inOrder([period.from, ...changes.filter((at) => at > period.from && at < period.to)]);
@@ -106,6 +118,5 @@ export const momentsOf = (states: StatesByNode, period: Span, recorded: readonly
   const blind = recorded
     .filter(({ kind }) => kind === 'unchecked' || kind === 'no_quorum')
     .flatMap((event) => [spanOf(event), ...without({ from: event.from - LAG_MS, to: event.from }, hadQuorum)]);
-  const unheard = dated.flatMap(([nodeId, own]) => (own.length === 0 ? nodeId : []));
   return unheard.reduce((all, nodeId) => withAbsenceExtended(all, nodeId, blind), moments);
 };

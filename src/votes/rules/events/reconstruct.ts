@@ -1,3 +1,4 @@
+import type { NodePhase } from './boot-states.ts';
 import { correctedEvents, type NamedNode } from './corrected-events.ts';
 import type { EventDraft } from './event.ts';
 import { LAG_MS, momentsOf, type Moment } from './moments.ts';
@@ -8,6 +9,8 @@ import { spanOf, type Span } from './spans.ts';
 export interface QuestionedNode extends NamedNode {
   /** Missing if it does not answer. */
   readonly account: NodeAccount | undefined;
+  /** What it told when it last answered. */
+  readonly earlierAccount?: NodeAccount | undefined;
 }
 
 export interface Reconstruction {
@@ -38,10 +41,18 @@ export const reconstruct = (
 ): Reconstruction => {
   const nodeIds = nodes.map(({ nodeId }) => nodeId);
   const surroundings = { since: period.from, nodeIds, recorded };
-  const states = new Map(
-    nodes.map(({ nodeId, account }) => [nodeId, account ? statesOfNode(account, surroundings) : []]),
+  const statesOf = ({ account, earlierAccount: earlier }: QuestionedNode): NodePhase[] => {
+    if (account) return statesOfNode(account, surroundings);
+    return earlier ? [...statesOfNode(earlier, surroundings), { from: earlier.status.to, kind: 'unknown' }] : [];
+  };
+  const states = new Map(nodes.map((node) => [node.nodeId, statesOf(node)]));
+  const unheard = nodes.filter((node) => !node.account || states.get(node.nodeId)?.length === 0);
+  const moments = momentsOf(
+    states,
+    period,
+    recorded,
+    unheard.map(({ nodeId }) => nodeId),
   );
-  const moments = momentsOf(states, period, recorded);
   const events = correctedEvents(recorded, moments, nodes, blindSpans(recorded, nodes, period.from));
   return { events: withSavedByVote(events, period.from, nodes.length, moments), moments };
 };
