@@ -76,11 +76,12 @@ export class AlertsStore {
   }
 
   /** The subjects with an open or pending alert of one of these rules. */
-  withAlerts(session: Session, rules: readonly AlertRuleName[]): Promise<AlertSubject[]> {
-    const from = (table: string): string =>
-      `SELECT subject_kind AS kind, subject_id AS id FROM ${table} WHERE rule IN (${marks(rules)})`;
-    const sql = `${from('alerts')} AND state = 'open' UNION ${from('pending_alerts')}`;
-    return plainRows<Pick<AlertSubject, 'kind' | 'id'>>(session, sql, [...rules, ...rules]);
+  async withAlerts(session: Session, rules: readonly AlertRuleName[]): Promise<AlertSubject[]> {
+    const subjectsIn = (rows: string): Promise<Pick<AlertSubject, 'kind' | 'id'>[]> =>
+      plainRows(session, `SELECT subject_kind AS kind, subject_id AS id FROM ${rows} rule IN (${marks(rules)})`, rules);
+    const open = await subjectsIn(`"alerts" WHERE state = 'open' AND`);
+    const subjects = [...open, ...(await subjectsIn('pending_alerts WHERE'))];
+    return [...new Map(subjects.map((subject) => [`${subject.kind} ${subject.id}`, subject])).values()];
   }
 
   async countOpen(session: Session, scope: Scope): Promise<readonly (readonly [AlertSeverity, number])[]> {

@@ -21,6 +21,8 @@ import { SightingsStore } from './sightings.store.ts';
 
 /** The alerts of a cluster follow a change of its vote within this time, unless thousands change at once. */
 const LATELY_MS = 5 * SECOND_MS;
+/** After a start, what is known of a cluster in trouble is from before the downtime for this long. */
+const FIRST_READINGS_MS = 15 * SECOND_MS;
 /** Of the clusters that wait unchanged for their arbiter or for Umpire, so many are assessed in a round, in turn. */
 const MOST_UNCHANGED = 50;
 
@@ -37,7 +39,7 @@ const onlyWaits = (sightings: readonly Sighting[]): boolean =>
 @Injectable()
 export class GatherFacts {
   private readonly startedAt: Instant;
-  private lastRoundAt: Instant;
+  private lastRoundAt: Instant | null = null;
   private turn = 0;
 
   constructor(
@@ -52,17 +54,19 @@ export class GatherFacts {
     private readonly assess: Assess,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {
-    this.startedAt = this.lastRoundAt = clock.now();
+    this.startedAt = clock.now();
   }
 
-  /** @returns null if all is well */
+  /** @returns null if there is nothing to decide */
   async run(): Promise<Facts<Incident> | null> {
     const session = this.database.read;
     const now = this.clock.now();
-    const lastRoundAt = instant(Math.min(this.lastRoundAt, now));
+    const stored = await this.sightings.open(session);
+    const uptimeMs = isInFuture(this.startedAt, now) ? Infinity : Math.max(0, now - this.startedAt);
+    if (uptimeMs < FIRST_READINGS_MS && stored.length > 0 && this.lastRoundAt === null) return null;
+    const lastRoundAt = instant(Math.min(this.lastRoundAt ?? this.startedAt, now));
     this.lastRoundAt = now;
     const open = await this.incidents.open(session);
-    const stored = await this.sightings.open(session);
     const bySubject = Map.groupBy(stored, subjectIdOf);
     const sighted = new Set(stored.map(({ incidentId }) => incidentId));
     const wideIds = open.filter((one) => isFleetWide(one) && sighted.has(one.id)).map(({ id }) => id);
@@ -90,7 +94,7 @@ export class GatherFacts {
     const isSilenceNew = outside.some(({ rule, incidentId }) => isSilenceRule(rule) && incidentId === null);
     return {
       now,
-      uptimeMs: isInFuture(this.startedAt, now) ? Infinity : Math.max(0, now - this.startedAt),
+      uptimeMs,
       open: new Map(open.map((incident) => [incident.key, incident])),
       subjects,
       assessments,

@@ -19,7 +19,7 @@ import { overlap, spanOf } from '../votes/rules/events/spans.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import { DigestStore } from './digest.store.ts';
 import { IncidentsStore } from './incidents.store.ts';
-import { groupOverlapping, pastEventsIn, periodOf, type PastEvent } from './rules/outages.ts';
+import { groupOverlapping, pastEventsIn, periodOf, withDoubts, type PastEvent } from './rules/outages.ts';
 import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
 import { StoreOutage, type OutageReport } from './store-outage.ts';
 
@@ -98,7 +98,7 @@ export class ReportOutages {
     const counts = ({ node, from, to }: PastEvent): boolean =>
       isOver(to) && (node !== null || to - from >= rule.afterSeconds * SECOND_MS);
     const news = unreported(
-      past,
+      past.map((event) => withDoubts(event, around)),
       clusterId,
       related,
       around.filter(({ kind }) => kind === 'no_quorum').map(spanOf),

@@ -6,7 +6,7 @@ import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { AlertRuleName } from './rule.ts';
-import { isUnanswered } from '../../diagnosis/rules/access.ts';
+import { REFUSALS } from '../../diagnosis/rules/access.ts';
 import { reasonOf } from '../../diagnosis/rules/cluster-facts.ts';
 import { unauthorisedClientsIn } from '../../diagnosis/rules/strangers.ts';
 import { bad, verdictFrom, withCodes, type Symptom, type SymptomVerdict } from './symptom.ts';
@@ -49,7 +49,7 @@ const lossVerdict = (vote: JudgedVote): SymptomVerdict => {
 
 const RECONNECT_SECONDS = 15;
 const JOIN_SECONDS = 9;
-const LOGIN_SECONDS = 12;
+const LOGIN_SECONDS = 20;
 /** The nodes of a site boot about this far apart after a power cut, and the one that ran last needs half of it for its vote. */
 const BOOT_SECONDS = 60;
 
@@ -58,8 +58,8 @@ const waitsAfterBoot = (findings: readonly Finding[]): boolean =>
 
 /** Such a node counts as running until the next login has timed out. */
 const hasRefused = (findings: readonly Finding[]): boolean =>
-  withCodes(findings, ['node_unreachable']).some(
-    (one) => !isUnanswered(reasonOf(one)) || reasonOf(one) === 'ssh_connection_refused',
+  findings.some(
+    (one) => [...REFUSALS, 'ssh_connection_refused'].includes(reasonOf(one)) && one.code === 'node_unreachable',
   );
 
 /** When a switch returns, a node may answer before it has found its peer and the arbiter again. */

@@ -140,7 +140,7 @@ export const followCauses = (watched: Watched, facts: Facts): Sighting[] => {
   const before = new Map([...adopted(watched, facts), ...watched.sightings].map((one) => [one.key, one]));
   const shown = shownBy(watched, facts);
   const view = viewOf(facts.assessments.get(id) ?? null, facts.subjects.get(id));
-  const ofSite = before.get(KEYS.site(customerId ?? ''))?.timers;
+  const others = watched.sightings.flatMap((one) => (isAboutQuorum(one) ? [] : one.timers));
   const timersOf = (key: string, old: Sighting | undefined, start: Instant): Timer[] => {
     const stored = old?.timers ?? [];
     const isUnseen = isAboutQuorum({ key }) && !shown.has(key);
@@ -151,7 +151,7 @@ export const followCauses = (watched: Watched, facts: Facts): Sighting[] => {
     const isOfAlert =
       watched.alerts.some((alert) => ownKeyOf(alert) === key) ||
       (alerts.length > 0 && alerts.every(({ rule }) => ruleIs(rule, 'ownCause')));
-    const moment = { view, start, now, ofSite, isKnown: old && isReported(old, facts) };
+    const moment = { view, start, now, others, isKnown: old && isReported(old, facts) };
     return !shown.has(key) && isOfAlert ? [] : timersFor(key, shown.get(key), stored, moment);
   };
   const all = [...new Set([...shown.keys(), ...before.keys()])].flatMap((key): Sighting[] => {

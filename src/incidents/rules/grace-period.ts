@@ -59,12 +59,12 @@ const confirming = (event: Event, since: Instant, start: Instant, notAfter = sta
   return { ...event, since: instant(Math.max(since, latest)) };
 };
 
-const timerFor = (event: Event, before: readonly Timer[], { start, ofSite = [], isKnown }: Moment): Timer => {
+const timerFor = (event: Event, before: readonly Timer[], { start, others = [], isKnown }: Moment): Timer => {
   const own = before.find((timer) => topicOf(timer) === topicOf(event));
   if (own && start - (own.pausedAt ?? start) <= STABLE_MS) return { ...own, ...event, pausedAt: undefined };
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   // A host stays silent, whether or not its peer answers and the arbiter still sees it.
-  const silence = [...before, ...ofSite].find(
+  const silence = [...before, ...others].find(
     (timer) =>
       runs(timer) &&
       causeIs(timer.code, 'unread') &&
@@ -76,7 +76,10 @@ const timerFor = (event: Event, before: readonly Timer[], { start, ofSite = [], 
   const stopping = before.find(
     (timer) => runs(timer) && event.kind === 'shutdown' && start - timer.since < SETTLING_MS,
   );
-  if (stopping) return { ...event, since: stopping.since };
+  // A link stays cut when the quorum changes sides.
+  const cut = before.find(({ code }) => code === 'link_cut' && event.code === code && !isKnown);
+  const earlier = stopping ?? cut;
+  if (earlier) return { ...event, since: earlier.since };
   return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };
 
@@ -101,8 +104,8 @@ export interface Moment {
   /** When the subject changed. */
   readonly start: Instant;
   readonly now: Instant;
-  /** The timers of what has hit the subject's whole site. */
-  readonly ofSite?: readonly Timer[] | undefined;
+  /** The timers of all causes of the subject. */
+  readonly others?: readonly Timer[];
   /** People have heard of these causes. */
   readonly isKnown?: boolean | undefined;
 }

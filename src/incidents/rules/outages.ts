@@ -31,6 +31,15 @@ export const pastEventsIn = (events: readonly ClusterEvent[]): PastEvent[] =>
     return counts && to !== null ? { id, from, fromLatest, to, node: nodeOf(event) } : [];
   });
 
+/** If a node has gone at an unknown time during a stop, it may have had quorum until then. */
+export const withDoubts = (stop: PastEvent, around: readonly ClusterEvent[]): PastEvent => {
+  const isUnsure = around.some(
+    ({ kind, from, fromLatest, to }) =>
+      kind === 'node_down' && to === null && fromLatest && overlap({ from, to: fromLatest }, stop),
+  );
+  return stop.node === null && isUnsure ? { ...stop, fromLatest: stop.fromLatest ?? stop.to } : stop;
+};
+
 /** @param events oldest first */
 export const groupOverlapping = (events: readonly PastEvent[]): Outage['events'][] => {
   const groups: [PastEvent, ...PastEvent[]][] = [];

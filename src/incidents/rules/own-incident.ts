@@ -60,7 +60,7 @@ export const isPartOf = (quorum: Sighting | undefined, sighting: Sighting, now: 
   const isNamed = sighting.incidentId === null && quorum.assessment.causes.includes(cause);
   if (isShown(quorum) && quorum.assessment.meaning !== 'ran_twice') return isAboutNodes(sighting) || isNamed;
   // The quorum may be lost again while the nodes settle, or may still be lost while they cannot be read.
-  const isOutdated = isShown(sighting) && now - (quorum.timers[0]?.pausedAt ?? quorum.endedAt ?? now) >= STABLE_MS;
+  const isOutdated = isShown(sighting) && now - (quorum.timers[0]?.pausedAt ?? now) >= STABLE_MS;
   return isAboutNodes(sighting) && sighting.incidentId === null && !causeIs(cause.code, 'doneByHand') && !isOutdated;
 };
 

@@ -98,7 +98,9 @@ const homeOf = (alert: MemberAlert, scene: Scene): Sighting | undefined => {
 };
 
 export const placeAlerts = (sightings: readonly Sighting[], watched: Watched, facts: Facts): Placement => {
-  const quorum = hasQuorumAlert(watched) ? sightings.find(isAboutQuorum) : undefined;
+  // The alert of a quorum that has returned cannot end while a report is missing.
+  const isCurrent = (one: Sighting): boolean => lasts(one) || !hasQuorumAlert(watched, true);
+  const quorum = hasQuorumAlert(watched) ? sightings.filter(isAboutQuorum).find(isCurrent) : undefined;
   const eligible = sightings.filter((one) => mayHaveIncident(one, quorum, watched, facts));
   const withIncident = new Set(eligible.filter((one) => needsIncident(one, watched, facts)));
   const assessment = facts.assessments.get(watched.id);

@@ -6,7 +6,7 @@ import { begunWith, dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStat
 import type { Facts } from './facts.ts';
 import { GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import type { IncidentState, Notified, Reviewed } from './incident-state.ts';
-import { isAboutQuorum, runningTimers, SETTLING_MS, type Sighting, type Timer } from './sighting.ts';
+import { isAboutQuorum, runningTimers, type Sighting, type Timer } from './sighting.ts';
 import { longestOf, waitingOf } from './waiting.ts';
 
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
@@ -46,7 +46,7 @@ const stableAfter = ({ causes }: Assessment, known: Assessment): number => {
   );
 };
 
-/** @param news the timers that have become due. @param isSettled whether no other is running or hidden, and all hosts have been read */
+/** @param news the timers that have become due. @param isSettled whether no other is running or hidden */
 const isUpdateDue = (
   incident: Reviewed,
   next: Notified,
@@ -130,7 +130,7 @@ export const reviewIncident = <T extends IncidentState>(
     return { incident: { ...incident, waiting: waitingOf(before, incident, sightings, now) }, notice: null, reported };
   }
   const isSettled = all.every(isKnown) && sightings.flatMap(runningTimers).length === all.length;
-  if (next && isUpdateDue(incident, next, news, isSettled && facts.uptimeMs >= SETTLING_MS, now))
+  if (next && isUpdateDue(incident, next, news, isSettled, now))
     return { incident: { ...incident, notified: next, updateSentAt: now }, notice: 'update', reported };
   return { incident: { ...incident, notified: { ...before.notified, topics: [...known] } }, notice: null, reported };
 };

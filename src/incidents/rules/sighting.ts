@@ -58,8 +58,8 @@ export interface Sighting extends Owner {
 /** After a power cut or a lost quorum, the hosts come back one after another, and each seems to have a fault of its own meanwhile. */
 export const SETTLING_MS = MINUTE_MS;
 
-/** Umpire may need 40 s to see a crash, and must report it within 90 s. */
-const LONGEST_HOLD_OF_CRASH_MS = 50 * SECOND_MS;
+/** Umpire may need 25 s to see a crash, and must report it within 90 s. */
+const LONGEST_HOLD_OF_CRASH_MS = 65 * SECOND_MS;
 
 /** The readings of a cluster's hosts arrive this far apart. */
 export const SKEW_MS = 10 * SECOND_MS;

@@ -71,7 +71,8 @@ const isStarting = ({ device, unchanged, isCorosyncNew }: NodeEvidence): boolean
 
 /** The node itself decides. If it does not tell, the members of its cluster do. */
 const originAtNewAddress = (evidence: Evidence, node: NodeEvidence, dropMs: number): Origin => {
-  if (saysConnected(node)) return wasAskedAfter(evidence, node) ? 'own' : 'unconfirmed';
+  const says = saysConnected(node);
+  if (says !== null) return wasAskedAfter(evidence, node) ? (says ? 'own' : 'foreign') : 'unconfirmed';
   const hasLeft = hasLeftItsAddress(node);
   if (isSeenVoting(evidence, node)) return hasLeft ? 'renumbered' : 'unconfirmed';
   const witnesses = evidence.nodes.filter(({ quorum }) => quorum.kind === 'known');
@@ -88,12 +89,11 @@ const originOf = (evidence: Evidence, node: NodeEvidence, client: QnetdClient): 
   if (shareOneAddress(clients) && clients.length > 1) return 'own';
   if (!clients.every(isVerified) || clientsOf(evidence, node).length > 1) return 'foreign';
   const dropMs = HEARTBEATS_TO_DROP * Math.max(...clients.map(({ heartbeatMs }) => heartbeatMs));
-  if (saysConnected(node) === false) {
-    // Without a router, a node has no new address to connect from.
-    if (isBehindRouter(node)) return originWhileUnconnected(evidence, node, dropMs);
-    return wasAskedAfter(evidence, node) ? 'foreign' : 'unconfirmed';
-  }
-  return plainAddress(client.address) === outsideAddressOf(node) ? 'own' : originAtNewAddress(evidence, node, dropMs);
+  const isAtLastAddress = plainAddress(client.address) === outsideAddressOf(node);
+  // Without another client, nothing shows whether the site has a new address.
+  const mayBeAtSite = isAtLastAddress || (clients.length === 1 && isBehindRouter(node));
+  if (mayBeAtSite && saysConnected(node) === false) return originWhileUnconnected(evidence, node, dropMs);
+  return isAtLastAddress ? 'own' : originAtNewAddress(evidence, node, dropMs);
 };
 
 /** The node's client comes from an address of the node, or from that of the router in front of it. */

@@ -1,3 +1,4 @@
+import type { Database, Statement } from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { AlertsStore } from '../../../src/alerts/alerts.store.ts';
 import type { Session } from '../../../src/platform/database/database.ts';
@@ -15,10 +16,12 @@ describe('the alert history on SQLite', () => {
   /** SQLite's plans for the queries. */
   const plansOf = async (ask: (alerts: AlertsStore, session: Session) => Promise<unknown>): Promise<string[]> => {
     const { read } = app.database;
-    const { logger } = read.manager.connection;
-    const asked = vi.spyOn(logger, 'logQuery');
+    const { databaseConnection } = read.manager.connection.driver as unknown as { databaseConnection: Database };
+    const asked = vi.spyOn(Object.getPrototypeOf(databaseConnection.prepare('SELECT 1')) as Statement, 'all');
     await ask(app.umpire.app.get(AlertsStore, { strict: false }), read);
-    const statements = asked.mock.calls.filter(([sql]) => sql.includes('"alerts"'));
+    const statements = asked.mock.calls
+      .map((values, at) => [(asked.mock.contexts[at] as Statement).source, values] as const)
+      .filter(([sql]) => sql.includes('"alerts"'));
     asked.mockRestore();
     const plans = statements.map(([sql, values]) =>
       read.manager.query<{ detail: string }[]>(`EXPLAIN QUERY PLAN ${sql}`, values),

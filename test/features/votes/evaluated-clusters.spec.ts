@@ -73,10 +73,11 @@ describe('the nodes of an unhealthy cluster', () => {
     expect(askedAt(30)).toEqual([0, 10, 20]);
   });
 
-  it('get no extra checks after five minutes without a change', () => {
+  it('get no extra checks after twelve minutes without a change, when every grace period has ended', () => {
     found('ok');
     found('lost');
-    clock.advance(5 * MINUTE_MS);
+    clock.advance(11 * MINUTE_MS);
+    expect(askedAt(60)).toEqual([0, 10, 20, 30, 40, 50]);
     expect(askedAt(60)).toEqual([]);
   });
 
@@ -129,12 +130,12 @@ describe('the nodes of an unhealthy cluster', () => {
     expect(new Set(asked.flat())).toEqual(new Set(fleet));
   });
 
-  it('are checked once there is capacity, even if that takes more than five minutes', () => {
+  it('are checked once there is capacity, even if that takes more than twelve minutes', () => {
     const fleet = Array.from({ length: 50 }, (_, index) => `cluster ${index}`);
     for (const id of fleet) found('ok', id);
     for (const id of fleet) found('at-risk', id);
     const first = judged.claimChecksOf('one');
-    clock.advance(6 * MINUTE_MS);
+    clock.advance(13 * MINUTE_MS);
     const later = judged.claimChecksOf('one');
     expect([first.length, later.length]).toEqual([40, 10]);
     expect(new Set([...first, ...later])).toEqual(new Set(fleet));
@@ -184,7 +185,7 @@ describe('the nodes of an unhealthy cluster', () => {
   });
 
   it('get no extra check at service start if the fault is old', () => {
-    found('at-risk', 'a', 'one', 10 * MINUTE_MS);
+    found('at-risk', 'a', 'one', 15 * MINUTE_MS);
     expect(askedAt(60)).toEqual([]);
   });
 

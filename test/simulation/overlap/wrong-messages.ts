@@ -118,7 +118,9 @@ const inResolved = (message: Message, observed: Observed): Violation[] => {
 const aboutPast = (message: Message, observed: Observed): Violation[] => {
   const events = eventsAt(message, observed).filter(({ from }) => from <= message.at);
   const crashes = observed.sites.flatMap((one) => one.crashes);
-  const wrong = message.past.find((claim) => ![...events, ...crashes].some((event) => describesPast(claim, event)));
+  // Any node may be away and have told nothing, so not only a power cut excuses an upper bound.
+  const all = [...events, ...crashes].map((event) => ({ ...event, beganWithCrash: true }));
+  const wrong = message.past.find((claim) => !all.some((event) => describesPast(claim, event)));
   if (wrong) return [about(message, 'FALSE', `"${wrong.sentence}" is not so`)];
   const alarm = alarmsBefore(message, observed)[0];
   const hadStopped = events.some(

@@ -101,6 +101,11 @@ describe('a client of a node behind a router', () => {
     ['it is the only one, and its node cannot be read', [atNewAddress, alone, unreachable(2), unchangedFor(DROP_MS)]],
     ['it may be from before its node was reset', [waitingSince(DROP_MS - 1)]],
     ['it may be the connection that its node has lost', [alone, connecting, unchangedFor(DROP_MS - 1)]],
+    ['it may have been lost just after a change of address', [atNewAddress, alone, connecting, unchangedFor(0)]],
+    [
+      'it has been listed for long, and its node has only now lost it',
+      [alone, connecting, unchangedFor(60_000), withView(2, { unchanged: { from: NOW, to: NOW } })],
+    ],
   ])('is neither an intruder nor trusted while %s', (_what, list) => {
     expect(outcomeOf(list)).toMatchObject({ isIntruder: false, recorded: undefined, isOk: false, isReadAgain: true });
   });
