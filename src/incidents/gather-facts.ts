@@ -31,9 +31,7 @@ const isFleetWide = ({ key, arbiterId }: Pick<Sighting, 'key' | 'arbiterId'>): b
   key === KEYS.umpire || key === KEYS.arbiter(arbiterId ?? '');
 
 const onlyWaits = (sightings: readonly Sighting[]): boolean =>
-  sightings.every(
-    (one) => isFleetWide(one) && one.clusterId !== null && one.incidentId !== null && one.endedAt === null,
-  );
+  sightings.every((one) => isFleetWide(one) && one.clusterId !== null && one.incidentId !== null);
 
 /** Reads what a round of incidents decides by. */
 @Injectable()
@@ -74,7 +72,9 @@ export class GatherFacts {
     const unwell = await this.votes.unwell(session, instant(lastRoundAt - LATELY_MS));
     if (open.length + stored.length + outside.length + unwell.length === 0) return null;
 
-    const ids = new Set([...unwell, ...outside.map(subjectIdOf), ...this.inTurn(bySubject)]);
+    const resolved = await this.members.clustersResolvedSince(session, instant(lastRoundAt - SECOND_MS));
+    const changed = [...unwell, ...resolved.filter((id) => bySubject.has(id))];
+    const ids = new Set([...changed, ...outside.map(subjectIdOf), ...this.inTurn(bySubject)]);
     const inside = await this.members.openInside(
       session,
       wideIds,

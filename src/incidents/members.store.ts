@@ -39,6 +39,11 @@ export class MembersStore {
     return alerts.filter(({ incidentId }) => incidentIds.includes(incidentId ?? ''));
   }
 
+  async clustersResolvedSince(session: Session, since: Instant): Promise<string[]> {
+    const sql = 'SELECT cluster_id AS id FROM alerts WHERE resolved_at >= ?';
+    return (await plainRows<{ id: string | null }>(session, sql, [since])).flatMap(({ id }) => id ?? []);
+  }
+
   /** Its most urgent alert, preferring open ones. @param customerId only of this customer */
   async lead(session: Session, incidentId: string, customerId: string | null): Promise<Alert | null> {
     const where = { incidentId, ...(customerId !== null && { customerId }) };

@@ -94,7 +94,8 @@ export class ReportOutages {
     const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
     const around = await this.events.since(session, clusterId, period.from);
     // What ends where Umpire has lost sight of the cluster may still last.
-    const isOver = (end: Instant): boolean => !around.some(({ kind, from }) => kind === 'unchecked' && from === end);
+    const isOver = (end: Instant): boolean =>
+      !around.some(({ kind, from }) => kind === 'unchecked' && Math.abs(from - end) <= SECOND_MS);
     const counts = ({ node, from, to }: PastEvent): boolean =>
       isOver(to) && (node !== null || to - from >= rule.afterSeconds * SECOND_MS);
     const news = unreported(

@@ -30,13 +30,12 @@ const follows = (next: Sighting, { sightings }: Aftermath, earlierMs: number): b
 const isAway = ({ kind, code }: Timer): boolean =>
   kind !== 'refusal' && (causeIs(code, 'unread') || causeIs(code, 'hostAway'));
 
-/** A message about the quorum names all faults of its cluster, and one about a site all its nodes. None is resolved while it lasts. */
-const stillNamed = ({ key, notified }: IncidentState, aftermath: Aftermath): Sighting[] => {
-  const topics = notified?.topics ?? [];
+/** What a message has named is not resolved while it lasts under another key. One about a site or a quorum has named whole nodes. */
+const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aftermath): Sighting[] => {
+  const topics = customerId === null ? [] : (notified?.topics ?? []);
   const isNamed = (timer: Timer): boolean =>
-    isAboutQuorum({ key })
-      ? topics.includes(topicOf(timer))
-      : key.startsWith(KEYS.site('')) && isAway(timer) && namesHost(topics, timer);
+    (topics.includes(topicOf(timer)) && (isAboutQuorum({ key }) || !timer.pausedAt)) ||
+    ((key.startsWith(KEYS.site('')) || isAboutQuorum({ key })) && isAway(timer) && namesHost(topics, timer));
   return aftermath.others.filter((other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity));
 };
 
@@ -48,9 +47,9 @@ export const endingOf = (incident: IncidentState, aftermath: Aftermath, { now }:
   if (sightings.some((one) => lasts(one) || isHeld(one, now))) return null;
   const [alerts, isQuorum] = [sightings.flatMap((one) => one.alerts), isAboutQuorum(incident)];
   const named = stillNamed(incident, aftermath);
-  // What is hidden cannot be reported, so it is enough if people know what hides it.
-  const isKnown = (one: Sighting): boolean =>
-    (isShown(one) ? [one] : [one, ...others.filter(isShown)]).some(isReported);
+  // What is hidden, or part of a lost quorum, gets no message of its own.
+  const covers = (other: Sighting, one: Sighting): boolean => isShown(other) && (!isShown(one) || isAboutQuorum(other));
+  const isKnown = (one: Sighting): boolean => [one, ...others.filter((other) => covers(other, one))].some(isReported);
   if (alerts.some(({ rule, isCleared }) => !isCleared || isQuorumRule(rule)) || !named.every(isKnown)) return null;
   const continues = (next: Sighting): boolean =>
     follows(next, aftermath, isQuorum ? Infinity : STABLE_MS) &&

@@ -76,10 +76,14 @@ const timerFor = (event: Event, before: readonly Timer[], { start, others = [], 
   const stopping = before.find(
     (timer) => runs(timer) && event.kind === 'shutdown' && start - timer.since < SETTLING_MS,
   );
-  // A link stays cut when the quorum changes sides.
-  const cut = before.find(({ code }) => code === 'link_cut' && event.code === code && !isKnown);
+  // A link stays cut, whichever side Umpire can see.
+  const cut = before.find(
+    ({ kind, code }) => kind === event.kind && [code, event.code].includes('link_cut') && !isKnown,
+  );
   const earlier = stopping ?? cut;
-  if (earlier) return { ...event, since: earlier.since };
+  if (earlier) return { ...earlier, ...event, pausedAt: undefined };
+  if (event.kind === 'shutdown' && before.some(({ host, isReported }) => host === event.host && isReported))
+    return { ...event, since: start, isReported: true };
   return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };
 

@@ -44,6 +44,11 @@ const isKnown = ({ host, site }: Claim, since: number, message: Message, { messa
   );
 };
 
+const openAlarmsAt = ({ to, at }: Message, { messages }: Observed): Message[] => {
+  const inbox = messages.filter((one) => one.to === to && one.at < at - 1_000);
+  return [...new Map(inbox.map((one) => [one.thread, one])).values()].filter(isAlarm);
+};
+
 const whyNeedless = (claim: Claim, message: Message, observed: Observed): string | undefined => {
   if (claim.topic === 'no quorum' && !isAboutQuorum(message)) return undefined;
   const moment = justBefore(message, observed);
@@ -54,7 +59,7 @@ const whyNeedless = (claim: Claim, message: Message, observed: Observed): string
     ({ sites, from, to }) => sites.includes(claim.site) && from + 5_000 < message.at && message.at < to,
   );
   // Maintenance does not hold back what has become of a host that people have heard of.
-  const isFollowUp = alarmsBefore(message, observed).some(({ claims }) =>
+  const isFollowUp = openAlarmsAt(message, observed).some(({ claims }) =>
     claims.some(({ host }) => host === claim.host),
   );
   if (window && window.announcedAt < since && !isFollowUp && (claim.topic === 'no quorum' || !isAboutQuorum(message)))
