@@ -27,15 +27,18 @@ const follows = (next: Sighting, { sightings }: Aftermath, earlierMs: number): b
     return subjectIdOf(one) === subjectIdOf(next) && afterMs <= SKEW_MS && afterMs >= -earlierMs;
   });
 
-const isAway = ({ kind, code }: Timer): boolean =>
-  kind !== 'refusal' && (causeIs(code, 'unread') || causeIs(code, 'hostAway'));
+/** A message about a site or a quorum is about whole nodes, whatever keeps them away later. */
+const isAway = ({ kind, code }: Timer, key: string): boolean =>
+  key.startsWith(KEYS.site(''))
+    ? kind !== 'refusal' && (causeIs(code, 'unread') || causeIs(code, 'hostAway'))
+    : isAboutQuorum({ key }) && causeIs(code, 'hostAway');
 
-/** What a message has named is not resolved while it lasts under another key. One about a site or a quorum has named whole nodes. */
+/** What a message has named is not resolved while it lasts under another key. */
 const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aftermath): Sighting[] => {
   const topics = customerId === null ? [] : (notified?.topics ?? []);
   const isNamed = (timer: Timer): boolean =>
     (topics.includes(topicOf(timer)) && (isAboutQuorum({ key }) || !timer.pausedAt)) ||
-    ((key.startsWith(KEYS.site('')) || isAboutQuorum({ key })) && isAway(timer) && namesHost(topics, timer));
+    (isAway(timer, key) && namesHost(topics, timer));
   return aftermath.others.filter((other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity));
 };
 

@@ -140,7 +140,7 @@ export const followCauses = (watched: Watched, facts: Facts): Sighting[] => {
   const before = new Map([...adopted(watched, facts), ...watched.sightings].map((one) => [one.key, one]));
   const shown = shownBy(watched, facts);
   const view = viewOf(facts.assessments.get(id) ?? null, facts.subjects.get(id));
-  const others = watched.sightings.flatMap((one) => (isAboutQuorum(one) ? [] : one.timers));
+  const others = watched.sightings.flatMap((one) => (isAboutQuorum(one) || isReported(one, facts) ? [] : one.timers));
   const timersOf = (key: string, old: Sighting | undefined, start: Instant): Timer[] => {
     const stored = old?.timers ?? [];
     const isUnseen = isAboutQuorum({ key }) && !shown.has(key);

@@ -59,31 +59,28 @@ const confirming = (event: Event, since: Instant, start: Instant, notAfter = sta
   return { ...event, since: instant(Math.max(since, latest)) };
 };
 
+/** A host stays silent, whether or not its peer answers and the arbiter still sees it. A missing tunnel includes a missing vote. */
+const continues = (event: Event, timer: Timer): boolean =>
+  causeIs(event.code, 'unread') &&
+  (causeIs(timer.code, 'unread') || (event.code === 'tunnel_absent' && timer.kind === event.kind));
+
 const timerFor = (event: Event, before: readonly Timer[], { start, others = [], isKnown }: Moment): Timer => {
   const own = before.find((timer) => topicOf(timer) === topicOf(event));
   if (own && start - (own.pausedAt ?? start) <= STABLE_MS) return { ...own, ...event, pausedAt: undefined };
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
-  // A host stays silent, whether or not its peer answers and the arbiter still sees it.
   const silence = [...before, ...others].find(
-    (timer) =>
-      runs(timer) &&
-      causeIs(timer.code, 'unread') &&
-      causeIs(event.code, 'unread') &&
-      !(isKnown && start > endOf(timer) + STABLE_MS),
+    (timer) => runs(timer) && continues(event, timer) && !(isKnown && start > endOf(timer) + STABLE_MS),
   );
   if (own) return { ...own, pausedAt: undefined, ...confirming(event, own.since, start, silence?.since) };
-  // A shutdown begins when the first daemon stops.
-  const stopping = before.find(
-    (timer) => runs(timer) && event.kind === 'shutdown' && start - timer.since < SETTLING_MS,
-  );
+  if (event.kind === 'shutdown') {
+    // It begins when the first daemon stops.
+    const stopping = before.find((timer) => runs(timer) && start - timer.since < SETTLING_MS);
+    const isReported = before.some((timer) => timer.host === event.host && timer.isReported) || undefined;
+    return { ...event, since: stopping?.since ?? start, isReported };
+  }
   // A link stays cut, whichever side Umpire can see.
-  const cut = before.find(
-    ({ kind, code }) => kind === event.kind && [code, event.code].includes('link_cut') && !isKnown,
-  );
-  const earlier = stopping ?? cut;
-  if (earlier) return { ...earlier, ...event, pausedAt: undefined };
-  if (event.kind === 'shutdown' && before.some(({ host, isReported }) => host === event.host && isReported))
-    return { ...event, since: start, isReported: true };
+  const cut = before.find(({ kind, code }) => kind === event.kind && [code, event.code].includes('link_cut'));
+  if (cut && !isKnown) return { ...event, since: cut.since };
   return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };
 
@@ -108,7 +105,7 @@ export interface Moment {
   /** When the subject changed. */
   readonly start: Instant;
   readonly now: Instant;
-  /** The timers of all causes of the subject. */
+  /** The timers of all causes of the subject that people have not heard of. */
   readonly others?: readonly Timer[];
   /** People have heard of these causes. */
   readonly isKnown?: boolean | undefined;

@@ -91,7 +91,7 @@ const ofNode = (node: Node): Definitions => {
     waits: [() => node.isOn && node.wait !== null, BREAK, lacksDevice],
     'not connected': [() => !sight.isConnected(node), BREAK, () => lacksDevice() || !node.reaches(site.server)],
     dark: [() => !sight.answers(node) && !sight.isConnected(node), BREAK, () => lacksVote() || isShutOut()],
-    'no tunnel': [() => !sight.isReached(node), BREAK, isShutOut],
+    'no tunnel': [() => !sight.isReached(node), BREAK, () => lacksVote() || isShutOut()],
     'no sshd': [() => node.isOn && !node.hasSshd, BREAK, isShutOut],
     'no key': [() => node.refusesKey, REFUSAL],
     unreachable: [() => !sight.answers(node) || !node.hasSshd, BREAK, isShutOut],
