@@ -23,6 +23,8 @@ interface Evaluation {
 /** Applies the alert rules of a source to one subject and saves the outcome: alerts, audit events, notices and the next date. */
 @Injectable()
 export class EvaluateSubject {
+  private readonly startedAt: Instant;
+
   constructor(
     private readonly database: Database,
     private readonly alerts: AlertsStore,
@@ -30,7 +32,9 @@ export class EvaluateSubject {
     private readonly calendar: MaintenanceStore,
     private readonly keep: KeepAlerts,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
+  ) {
+    this.startedAt = clock.now();
+  }
 
   /** Safe beside other workers: the slower one saves nothing, and the subject stays due. */
   async run(source: AlertSource, subject: AlertSubject): Promise<void> {
@@ -71,9 +75,11 @@ export class EvaluateSubject {
     const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
     const planned = status && hasProblem ? windowSubject(status) : null;
     const windows = planned ? await this.calendar.windowsOf(session, planned, now) : [];
+    // The clock may have been set back since.
+    const startedAt = this.startedAt <= now ? this.startedAt : undefined;
     const judged = rules
       .filter(({ name }) => source.rules.includes(name))
-      .map((rule) => judgeRule({ rule, windows, now }, subject, status, known));
+      .map((rule) => judgeRule({ rule, windows, now, startedAt }, subject, status, known));
     return {
       status,
       decisions: withoutAftermath(

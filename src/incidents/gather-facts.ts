@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AlertRulesStore } from '../alerts/alert-rules.store.ts';
+import { FIRST_READINGS_MS } from '../alerts/rules/judge.ts';
 import { rulesInForce } from '../alerts/rules/settings.ts';
 import { Assess } from '../diagnosis/assess.ts';
 import { DiagnosisStore } from '../diagnosis/diagnosis.store.ts';
@@ -21,8 +22,6 @@ import { SightingsStore } from './sightings.store.ts';
 
 /** The alerts of a cluster follow a change of its vote within this time, unless thousands change at once. */
 const LATELY_MS = 5 * SECOND_MS;
-/** After a start, what is known of a cluster in trouble is from before the downtime for this long. */
-const FIRST_READINGS_MS = 15 * SECOND_MS;
 /** Of the clusters that wait unchanged for their arbiter or for Umpire, so many are assessed in a round, in turn. */
 const MOST_UNCHANGED = 50;
 

@@ -19,7 +19,7 @@ import { overlap, spanOf } from '../votes/rules/events/spans.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import { DigestStore } from './digest.store.ts';
 import { IncidentsStore } from './incidents.store.ts';
-import { groupOverlapping, pastEventsIn, periodOf, withDoubts, type PastEvent } from './rules/outages.ts';
+import { groupOverlapping, hasUnseenEnd, pastEventsIn, periodOf, withDoubts, type PastEvent } from './rules/outages.ts';
 import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
 import { StoreOutage, type OutageReport } from './store-outage.ts';
 
@@ -93,11 +93,8 @@ export class ReportOutages {
     const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
     const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
     const around = await this.events.since(session, clusterId, period.from);
-    // What ends where Umpire has lost sight of the cluster may still last.
-    const isOver = (end: Instant): boolean =>
-      !around.some(({ kind, from }) => kind === 'unchecked' && Math.abs(from - end) <= SECOND_MS);
-    const counts = ({ node, from, to }: PastEvent): boolean =>
-      isOver(to) && (node !== null || to - from >= rule.afterSeconds * SECOND_MS);
+    const counts = (event: PastEvent): boolean =>
+      event.node !== null || (event.to - event.from >= rule.afterSeconds * SECOND_MS && !hasUnseenEnd(event, around));
     const news = unreported(
       past.map((event) => withDoubts(event, around)),
       clusterId,

@@ -46,9 +46,11 @@ export class SimulatedSsh implements Ssh {
     const isReached = (): boolean => tunnel?.isAlive ?? this.#reachesDirectly(host);
     let isOver = false;
     const logIn = async (): Promise<void> => {
-      for (; !isOver && !isReached(); await pause(RESEND_MS))
-        if (tunnel && !tunnel.call?.isOpen) throw this.#failure(host, 'tunnel_absent');
-      await pause(readings.loginMs());
+      do {
+        for (; !isOver && !isReached(); await pause(RESEND_MS))
+          if (tunnel && !tunnel.call?.isOpen) throw this.#failure(host, 'tunnel_absent');
+        await pause(readings.loginMs());
+      } while (!isOver && !isReached());
       if (isReached() && !host.hasSshd) throw this.#failure(host, 'ssh_connection_refused');
       if (isReached() && host.refusesKey) throw this.#failure(host, 'ssh_authentication_failed');
     };

@@ -1,7 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
-import { hasProbablyStopped, hasSilentLoneNode, hasStopped } from '../../votes/rules/split-brain.ts';
+import { awaitsReading, hasProbablyStopped, hasSilentLoneNode, hasStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
@@ -44,7 +44,7 @@ const isStarting = ({ findings }: JudgedVote): boolean =>
 
 const lossVerdict = (vote: JudgedVote): SymptomVerdict => {
   if (hasProbablyStopped(vote)) return 'bad';
-  return vote.state === 'unknown' || isStarting(vote) ? 'unclear' : bad(hasStopped(vote));
+  return vote.state === 'unknown' || isStarting(vote) || awaitsReading(vote) ? 'unclear' : bad(hasStopped(vote));
 };
 
 const RECONNECT_SECONDS = 15;

@@ -31,13 +31,16 @@ export const pastEventsIn = (events: readonly ClusterEvent[]): PastEvent[] =>
     return counts && to !== null ? { id, from, fromLatest, to, node: nodeOf(event) } : [];
   });
 
-/** If a node has gone at an unknown time during a stop, it may have had quorum until then. */
-export const withDoubts = (stop: PastEvent, around: readonly ClusterEvent[]): PastEvent => {
-  const isUnsure = around.some(
-    ({ kind, from, fromLatest, to }) =>
-      kind === 'node_down' && to === null && fromLatest && overlap({ from, to: fromLatest }, stop),
-  );
-  return stop.node === null && isUnsure ? { ...stop, fromLatest: stop.fromLatest ?? stop.to } : stop;
+/** It ends where Umpire has lost sight of the cluster. A stop may then still last. */
+export const hasUnseenEnd = ({ to }: PastEvent, around: readonly ClusterEvent[]): boolean =>
+  around.some(({ kind, from }) => kind === 'unchecked' && Math.abs(from - to) <= SECOND_MS);
+
+/** Its length is only a bound if its end was not seen, or if a node that may have had quorum has gone at an unknown time. */
+export const withDoubts = (event: PastEvent, around: readonly ClusterEvent[]): PastEvent => {
+  const wentMeanwhile = ({ kind, from, fromLatest, to }: ClusterEvent): boolean =>
+    kind === 'node_down' && to === null && fromLatest !== null && overlap({ from, to: fromLatest }, event);
+  const isBound = event.node === null ? around.some(wentMeanwhile) : hasUnseenEnd(event, around);
+  return isBound ? { ...event, fromLatest: event.fromLatest ?? event.to } : event;
 };
 
 /** @param events oldest first */

@@ -26,7 +26,11 @@ const wasShutDown = ({ nodes }: Evidence, node: NodeEvidence, reference: QuorumS
 
 const reasonOf = (evidence: Evidence, node: NodeEvidence, reference: QuorumStatus): AbsenceReason | null => {
   if (runsApart(evidence, node, reference)) return 'cut_off';
-  return wasShutDown(evidence, node, reference) ? 'shut_down' : null;
+  if (!wasShutDown(evidence, node, reference)) return null;
+  const hasStartedAgain = clientsOf(evidence, node).some(
+    ({ membership }) => membership?.includes(reference.nodeId) === false,
+  );
+  return hasStartedAgain && node.quorum.kind === 'unreachable' ? 'cut_off' : 'shut_down';
 };
 
 /** The devices of the members have it no longer on their list of nodes. */

@@ -17,8 +17,15 @@ export const isSplitSuspected = (vote: Found): boolean => has(vote, 'split_brain
 const mayUseAnotherHost = (vote: Found): boolean =>
   has(vote, 'views_disagree') && has(vote, 'client_absent') && !has(vote, 'cluster_absent_at_arbiter');
 
+/** What is said about the quorum rests on a node that was read before the arbiter showed a change. */
+export const awaitsReading = ({ findings }: Found): boolean =>
+  findings.some(({ params = {} }) => 'awaitsReading' in params);
+
 export const needsSecondReading = (vote: Found): boolean =>
-  isSplitSuspected(vote) || has(vote, 'client_unconfirmed') || (mayUseAnotherHost(vote) && !hasTwoVotes(vote));
+  awaitsReading(vote) ||
+  isSplitSuspected(vote) ||
+  has(vote, 'client_unconfirmed') ||
+  (mayUseAnotherHost(vote) && !hasTwoVotes(vote));
 
 /** No node that answers is quorate, and a silent one was running alone. */
 export const hasSilentLoneNode = ({ findings }: Found): boolean =>

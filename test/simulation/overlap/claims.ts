@@ -20,7 +20,7 @@ const WORDS = {
   'no device': /^The quorum device is not running/,
   waits: /booted, and waits?/,
   'not connected': /not connected to qnetd|cannot connect to qnetd/,
-  dark: /reach neither Umpire nor the arbiter/,
+  dark: /reach(es)? neither Umpire nor the arbiter/,
   'no tunnel': /tunnels?.* not connected/,
   'no sshd': /refuses? SSH connections/,
   'no key': /refuses? Umpire’s SSH key|does not let Umpire in/,

@@ -8,7 +8,7 @@ export interface Span {
 /** The times in which something was so, oldest first. */
 export type Spans = readonly Span[];
 
-const SAMPLE_EVERY_MS = 500;
+export const SAMPLE_EVERY_MS = 500;
 
 /** Asks questions about the world twice a second. */
 export class Sampler {

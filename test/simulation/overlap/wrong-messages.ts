@@ -5,7 +5,7 @@ import type { TrueEvent } from '../../quiet/truth.ts';
 import { topicOf, type Claim } from './claims.ts';
 import { isAlarm, type Message } from './messages.ts';
 import { about, alarmsBefore, type Observed, type Violation } from './observed.ts';
-import { joined, msWithin, overlap, type Span, type Spans } from './spans.ts';
+import { joined, msWithin, overlap, SAMPLE_EVERY_MS, type Span, type Spans } from './spans.ts';
 
 /* Each message is true and needed. */
 
@@ -19,7 +19,7 @@ const claimText = ({ topic, host, site }: Claim): string =>
 
 const justBefore = ({ at }: Message, { stalls }: Observed): Span => {
   const from = at - LAG_MS;
-  return { from: from - msWithin(stalls, { from, to: at }), to: at };
+  return { from: from - msWithin(stalls, { from, to: at }), to: at + SAMPLE_EVERY_MS };
 };
 
 const troubleBehind = (claim: Claim, moment: Span): Span | undefined =>

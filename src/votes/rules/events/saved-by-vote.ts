@@ -25,7 +25,8 @@ const isSaved = (
   if (event.kind !== 'node_down' || own.some(hasStopped) || meanwhile.some(({ kind }) => kind !== 'node_down'))
     return false;
   const downAt = (at: number): number => meanwhile.filter((one) => one.from <= at && at <= spanOf(one).to).length;
-  return meanwhile.some(({ from }) => 2 * downAt(Math.max(from, event.from)) >= nodeCount);
+  const counts = meanwhile.map(({ from }) => downAt(Math.max(from, event.from)));
+  return counts.some((count) => 2 * count >= nodeCount) && downAt(spanOf(event).to - SECOND_MS) < nodeCount;
 };
 
 /**
