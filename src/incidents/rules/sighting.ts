@@ -58,9 +58,6 @@ export interface Sighting extends Owner {
 /** After a power cut or a lost quorum, the hosts come back one after another, and each seems to have a fault of its own meanwhile. */
 export const SETTLING_MS = MINUTE_MS;
 
-/** Umpire may need 25 s to see a crash, and must report it within 90 s. */
-const LONGEST_HOLD_OF_CRASH_MS = 65 * SECOND_MS;
-
 /** The readings of a cluster's hosts arrive this far apart. */
 export const SKEW_MS = 10 * SECOND_MS;
 
@@ -74,13 +71,12 @@ export const isShown = ({ timers }: Sighting): boolean => timers.some(({ pausedA
 
 export const isHeld = ({ heldUntil }: Sighting, now: Instant): boolean => heldUntil !== null && now < heldUntil;
 
-/** Those that run, without what has only come up while its subject is settling. */
+/** Those that run, without what has only come up while its subject is settling. A crash has no time to spare for a doubt. */
 export const unheldTimers = (sighting: Sighting, now: Instant): Timer[] => {
-  const settlingSince = isHeld(sighting, now) ? (sighting.heldUntil ?? now) - SETTLING_MS - SKEW_MS : null;
-  const isOlder = ({ kind, since }: Timer, than: number): boolean =>
-    since < than || (kind === 'crash' && now - since >= LONGEST_HOLD_OF_CRASH_MS);
+  const settlingSince = isHeld(sighting, now) ? (sighting.heldUntil ?? now) - SETTLING_MS : null;
   return runningTimers(sighting).filter(
-    (timer) => settlingSince === null || (isOlder(timer, settlingSince) && !timer.isReported),
+    ({ kind, since, isReported }) =>
+      settlingSince === null || (since + (kind === 'crash' ? SKEW_MS / 2 : SKEW_MS) < settlingSince && !isReported),
   );
 };
 

@@ -34,7 +34,9 @@ const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean
   if (toldOfStop(incident, clusterId, event)) return true;
   const isAboutNodes = [KEYS.quorum(clusterId), KEYS.cluster(clusterId)].includes(incident.key);
   const absent = told.causes.filter(({ code }) => causeIs(code, 'hostAway')).flatMap(({ culprits }) => culprits);
-  return isAboutNodes && event.node !== null && absent.includes(event.node);
+  // An update may have replaced the message that named it.
+  const hasOutlastedOpening = event.from <= incident.openedAt && incident.openedAt + 2 * MINUTE_MS < event.to;
+  return isAboutNodes && event.node !== null && (absent.includes(event.node) || hasOutlastedOpening);
 };
 
 /**

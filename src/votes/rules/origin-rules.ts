@@ -76,7 +76,9 @@ const originAtNewAddress = (evidence: Evidence, node: NodeEvidence, dropMs: numb
   const hasLeft = hasLeftItsAddress(node);
   if (isSeenVoting(evidence, node)) return hasLeft ? 'renumbered' : 'unconfirmed';
   const witnesses = evidence.nodes.filter(({ quorum }) => quorum.kind === 'known');
-  if (witnesses.length === 0 && isBehindRouter(node)) return originWithoutWitness(evidence, dropMs);
+  // The others may just be cut off from it, so only their own clients show the address of the site.
+  const isOnlyClient = ownCluster(evidence)?.clients.length === 1;
+  if ((witnesses.length === 0 || isOnlyClient) && isBehindRouter(node)) return originWithoutWitness(evidence, dropMs);
   const waitMs = isBehindRouter(node) ? dropMs : JOIN_MS;
   const canTell = (witness: NodeEvidence): boolean => !isStarting(witness) && wasAskedAfter(evidence, witness, waitMs);
   if (witnesses.length > 0 && !witnesses.some(canTell)) return 'unconfirmed';

@@ -26,6 +26,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'incidents/update-incidents.ts': INTERVAL,
   'delivery/send-heartbeat.ts': INTERVAL,
   'delivery/silence/test-receivers.ts': COMPARED,
+  'alerts/evaluate-subject.ts': COMPARED,
   'alerts/watch-alerts.ts': COMPARED,
   'audit/keep-checkpoints.ts': COMPARED,
   'backups/compare-hosts.ts': INTERVAL,

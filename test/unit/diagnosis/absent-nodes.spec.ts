@@ -107,9 +107,14 @@ describe('a node that runs', () => {
   });
 
   it('is not called cut off after a shutdown on the word of its agent, which reports as soon as it boots', () => {
-    const views = faults(sawShutdown, unreachable(2))(SPLIT);
+    const withoutDevice = withClients((clients) => clients.filter(({ nodeId }) => nodeId === 1));
+    const views = faults(sawShutdown, unreachable(2), withoutDevice)(SPLIT);
     const report = { ...SPLIT.nodes[1], source: 'push' } as NodeView;
     expect(causesOf({ ...views, nodes: [...views.nodes, report] })).toEqual(['node_shut_down duo-2']);
+  });
+
+  it('is called cut off after a shutdown if only the arbiter sees it again', () => {
+    expect(causesOf(faults(sawShutdown, unreachable(2))(SPLIT))).toEqual(['link_cut duo-2']);
   });
 
   it('is called cut off if it stays alone after its reboot', () => {

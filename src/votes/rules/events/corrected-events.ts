@@ -110,8 +110,11 @@ const foundBy = (question: Question, moments: readonly Moment[], blind: readonly
     const latest = Math.min(to, Math.max(from, ...[...atStart, ...unsure].map((state) => state.latest ?? from)));
     const cause = question.condition.kind === 'node_down' ? causeOf(downIn(question, own)) : null;
     const afterwards = moments.filter((moment) => moment.from === to).flatMap(statesAt);
+    const isJoining = own.some(({ nodes }) =>
+      [...nodes.values()].some((one) => one.kind === 'running' && one.members.length === nodes.size),
+    );
     const mayHaveLasted =
-      cause === 'cut_off' && afterwards.some((one) => one.kind === 'down' && (one.latest ?? to) > to);
+      cause === 'cut_off' && !isJoining && afterwards.some((one) => one.kind === 'down' && (one.latest ?? to) > to);
     return { from: earliest, to, cause, latest: latest > earliest ? latest : null, mayHaveLasted };
   });
 };
