@@ -138,7 +138,7 @@ const merged = (
     return {
       ...condition,
       id: reused?.id,
-      cause: own.find(({ cause }) => cause)?.cause ?? first?.cause ?? null,
+      cause: causeOf(own) ?? own.find(({ cause }) => cause)?.cause ?? first?.cause ?? null,
       from: span.from as Instant,
       fromLatest: (latest && Math.min(latest, span.to)) as Instant | null,
       to: span.to === Infinity ? null : (span.to as Instant),
