@@ -25,6 +25,8 @@ import { StoreOutage, type OutageReport } from './store-outage.ts';
 
 /** What was learned just before Umpire stopped is still reported after a downtime this long. */
 const AFTER_DOWNTIME_MS = 7 * DAY_MS;
+/** What is shorter is left over from a longer absence, which the next journal corrects. */
+const SHORTEST_BOOT_MS = 3 * SECOND_MS;
 /** The nodes of a site do not return at the same moment, and the incident of a dark site ends a little after they have. */
 const SETTLING_MS = 45 * SECOND_MS;
 
@@ -94,7 +96,9 @@ export class ReportOutages {
     const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
     const around = await this.events.since(session, clusterId, period.from);
     const counts = (event: PastEvent): boolean =>
-      event.node !== null || (event.to - event.from >= rule.afterSeconds * SECOND_MS && !hasUnseenEnd(event, around));
+      event.node === null
+        ? event.to - event.from >= rule.afterSeconds * SECOND_MS && !hasUnseenEnd(event, around)
+        : event.to - event.from >= SHORTEST_BOOT_MS;
     const news = unreported(
       past.map((event) => withDoubts(event, around)),
       clusterId,

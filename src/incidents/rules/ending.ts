@@ -20,11 +20,11 @@ export interface Aftermath {
 /** `alerts`: as its last alert has ended. */
 export type Ending = 'healthy' | 'merged' | 'alerts';
 
-/** Whether it had begun when a sighting of the incident ended, and at most so long before. */
-const follows = (next: Sighting, { sightings }: Aftermath, earlierMs: number): boolean =>
+/** Whether it began at most so long before or after a sighting of the incident ended. */
+const follows = (next: Sighting, { sightings }: Aftermath, earlierMs: number, laterMs = SKEW_MS): boolean =>
   sightings.some(({ endedAt, ...one }) => {
     const afterMs = next.since - (endedAt ?? next.since);
-    return subjectIdOf(one) === subjectIdOf(next) && afterMs <= SKEW_MS && afterMs >= -earlierMs;
+    return subjectIdOf(one) === subjectIdOf(next) && afterMs <= laterMs && afterMs >= -earlierMs;
   });
 
 /** A message about a site or a quorum is about whole nodes, whatever keeps them away later. */
@@ -39,7 +39,9 @@ const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aft
   const isNamed = (timer: Timer): boolean =>
     (topics.includes(topicOf(timer)) && (isAboutQuorum({ key }) || !timer.pausedAt)) ||
     (isAway(timer, key) && namesHost(topics, timer));
-  return aftermath.others.filter((other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity));
+  return aftermath.others.filter(
+    (other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity, STABLE_MS),
+  );
 };
 
 /** @returns null while it stays open */

@@ -63,7 +63,8 @@ export const isHidden = (key: string, { code, host }: Pick<Timer, 'code' | 'host
   if (isAboutUmpire(key)) return false;
   const shows = (wanted: (cause: Assessment['causes'][number]) => boolean): boolean => assessment.causes.some(wanted);
   if (causeIs(code, 'causedByJobs') && shows((cause) => cause.code === 'job_running')) return true;
-  if (code === 'qnetd_unreached') return view.readsNoNode || shows((cause) => cause.code === 'arbiter_down');
+  if (code === 'qnetd_unreached')
+    return isArbiterUnread && (view.readsNoNode || shows((cause) => cause.code === 'arbiter_down'));
   if (key.startsWith(KEYS.arbiter(''))) return isArbiterUnread;
   if (host === null) return unread.length > 0 || isArbiterUnread;
   if (causeIs(code, 'endsWhenConnected') && connected.includes(host)) return false;

@@ -39,8 +39,14 @@ interface Round {
   /** In how many such rounds in a row a journal could not be read. */
   readonly failures?: number;
   /** What each node has last told of the time since the cursor. It stays true if the node goes silent. */
-  readonly told?: { readonly since: Instant; readonly accounts: ReadonlyMap<string, NodeAccount> };
+  readonly told?: { readonly since: Instant; readonly accounts: Map<string, NodeAccount> };
 }
+
+/** What nodes have told also covers the time in which they have shown no change. */
+const extend = (accounts: Map<string, NodeAccount> | undefined, statuses: ReadonlyMap<string, NodeStatus>): void => {
+  for (const [id, account] of accounts ?? [])
+    accounts?.set(id, { ...account, status: statuses.get(id) ?? account.status });
+};
 
 /** Asks the nodes what has happened, if a reading shows that something has. A healthy node is never asked. */
 @Injectable()
@@ -66,7 +72,7 @@ export class ReadJournals {
     if (statuses.size === 0) return;
     const last = this.lastRounds.get(cluster.id);
     const round = this.roundOf(cluster.id, statuses, last);
-    if (round.marks === last?.marks && !last.failures) return;
+    if (round.marks === last?.marks && !last.failures) return extend(last.told?.accounts, statuses);
     const failures = 1 + (round.marks === last?.marks ? (last.failures ?? 0) : 0);
     const givesUp = failures === MOST_FAILURES;
     const cursor = await this.cursorOf(cluster, at);

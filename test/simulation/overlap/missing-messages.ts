@@ -87,13 +87,14 @@ const wasTold = (event: TrueEvent, site: Site, messages: readonly Message[]): bo
     );
     if (isPast) return message.at >= event.from;
     const end = messages.slice(index + 1).find((one) => one.thread === message.thread && !isAlarm(one));
-    const names = message.claims.some(({ topic, host }) =>
-      event.node ? host === event.node && ['down', 'cut off', 'shut down'].includes(topic) : topic === 'no quorum',
+    const names = message.claims.some(
+      ({ topic, host }) =>
+        topic === 'no quorum' || (host === event.node && ['down', 'cut off', 'shut down'].includes(topic)),
     );
     return isAlarm(message) && names && overlap({ from: message.at - NEXT_READING, to: end?.at ?? Infinity }, event);
   });
 
-/** A stop or a crash is told while it lasts, or afterwards. A crash during a stop needs no word of its own. */
+/** A stop or a crash is told while it lasts, or afterwards. A crash during a stop, or its alarm, needs no word of its own. */
 export const untoldOutages = (observed: Observed): Violation[] =>
   observed.sites.flatMap(({ site, events }) => {
     const all = events.filter(({ kind }) => kind === 'no_quorum');
