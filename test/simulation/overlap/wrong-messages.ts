@@ -115,7 +115,8 @@ const inResolved = (message: Message, observed: Observed): Violation[] => {
   const lastsIn = (spans: Spans): boolean => spans.some(({ from, to }) => from <= alarm.at && message.at < to);
   const named = alarm.claims.filter(({ topic }) => topic !== 'no quorum' || isAboutQuorum(alarm));
   const lasting = named.find(
-    ({ topic, isTrue, trouble }) => lastsIn(isTrue) && (topic !== 'not connected' || lastsIn(trouble)),
+    ({ topic, isTrue, trouble }) =>
+      lastsIn(isTrue) && (!['not connected', 'unreached qnetd'].includes(topic) || lastsIn(trouble)),
   );
   return lasting ? [about(message, 'NOT OVER', `${claimText(lasting)} lasts`)] : [];
 };
