@@ -38,7 +38,7 @@ const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aft
   const topics = customerId === null ? [] : (notified?.topics ?? []);
   const isNamed = (timer: Timer): boolean =>
     (topics.includes(topicOf(timer)) && (isAboutQuorum({ key }) || !timer.pausedAt)) ||
-    (isAway(timer, key) && namesHost(topics, timer));
+    (isAway(timer, key) && (namesHost(topics, timer) || (timer.code === 'umpire_cut_off' && topics.length > 0)));
   return aftermath.others.filter(
     (other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity, STABLE_MS),
   );

@@ -68,9 +68,8 @@ const timerFor = (event: Event, before: readonly Timer[], { start, others = [], 
   const own = before.find((timer) => topicOf(timer) === topicOf(event));
   if (own && start - (own.pausedAt ?? start) <= STABLE_MS) return { ...own, ...event, pausedAt: undefined };
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
-  const silence = [...before, ...others].find(
-    (timer) => runs(timer) && continues(event, timer) && !(isKnown && start > endOf(timer) + STABLE_MS),
-  );
+  const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;
+  const silence = [...before, ...others].find((timer) => runs(timer) && continues(event, timer) && !wasTold(timer));
   if (own) return { ...own, pausedAt: undefined, ...confirming(event, own.since, start, silence?.since) };
   if (event.kind === 'shutdown') {
     // It begins when the first daemon stops.
@@ -80,7 +79,7 @@ const timerFor = (event: Event, before: readonly Timer[], { start, others = [], 
   }
   // A link stays cut, whichever side Umpire can see.
   const cut = before.find(({ kind, code }) => kind === event.kind && [code, event.code].includes('link_cut'));
-  if (cut && !isKnown) return { ...event, since: cut.since };
+  if (cut && !wasTold(cut)) return { ...event, since: cut.since };
   return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };
 

@@ -4,7 +4,7 @@ import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts
 import { withStart } from './cause-start.ts';
 import { begunWith, dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
 import type { Facts } from './facts.ts';
-import { GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
+import { endOf, GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import type { IncidentState, Notified, Reviewed } from './incident-state.ts';
 import { isAboutQuorum, runningTimers, type Sighting, type Timer } from './sighting.ts';
 import { longestOf, waitingOf } from './waiting.ts';
@@ -129,7 +129,12 @@ export const reviewIncident = <T extends IncidentState>(
       return { incident: { ...incident, notified: next, waiting: null }, notice: 'open', reported };
     return { incident: { ...incident, waiting: waitingOf(before, incident, sightings, now) }, notice: null, reported };
   }
-  const isSettled = all.every(isKnown) && sightings.flatMap(runningTimers).length === all.length;
+  // A fault that has returned since the last message gets its grace period again.
+  const hasReturned = (timer: Timer): boolean =>
+    timer.since > (before.updateSentAt ?? before.openedAt) && now < endOf(timer);
+  const isSettled =
+    all.every((timer) => isKnown(timer) && !hasReturned(timer)) &&
+    sightings.flatMap(runningTimers).length === all.length;
   if (next && isUpdateDue(incident, next, news, isSettled, now))
     return { incident: { ...incident, notified: next, updateSentAt: now }, notice: 'update', reported };
   return { incident: { ...incident, notified: { ...before.notified, topics: [...known] } }, notice: null, reported };

@@ -14,7 +14,7 @@ import { messageOf, type Message, type ThreadedMail } from './messages.ts';
 import { missedCauses, unendedAlarms, untoldOutages } from './missing-messages.ts';
 import type { Observed, Violation } from './observed.ts';
 import { faultText, SITES, type Fault } from './plan.ts';
-import { recordOf, watchConditions, withoutBriefConnections } from './record.ts';
+import { recordOf, watchConditions, withoutUnlogged } from './record.ts';
 import { answers, hasUnseenQuorum, isWell } from './sight.ts';
 import { Sampler } from './spans.ts';
 import { wrongMessages } from './wrong-messages.ts';
@@ -157,7 +157,7 @@ export const play = (
     const nameOf = (cluster: string): string[] =>
       fleet.sites.filter((site) => site.cluster === cluster).map(({ name }) => name);
     const wrongRecords = scoresOf(record)
-      .map((score) => withoutBriefConnections(score, observed))
+      .map((score) => withoutUnlogged(score, observed))
       .filter((score) => !isTrueRecord([score]));
     const violations: Violation[] = [
       ...[missedCauses, untoldOutages, wrongMessages, unendedAlarms].flatMap((check) => check(observed)),

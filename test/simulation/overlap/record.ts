@@ -97,15 +97,16 @@ export const recordOf = async (
 };
 
 /** A device logs only failed attempts. */
-const UNLOGGED_CONNECTION_MS = 20_000;
+const [UNLOGGED_BREAK_MS, UNLOGGED_CONNECTION_MS] = [13_000, 20_000];
 
-/** No journal says whether a device had the vote in a connection that broke again at once (docs/explanation/record.md). */
-export const withoutBriefConnections = (score: SiteScore, { claims }: Observed): SiteScore => {
+/** No journal shows a short break, or whether a device had the vote in a short connection (docs/explanation/record.md). */
+export const withoutUnlogged = (score: SiteScore, { claims }: Observed): SiteScore => {
   const brief = claims
     .filter(({ topic, site }) => topic === 'not connected' && site.cluster === score.customer)
     .flatMap(({ isTrue }) => isTrue.slice(1).map((next, at) => ({ from: isTrue[at]?.to ?? 0, to: next.from })))
     .filter(({ from, to }) => to - from < UNLOGGED_CONNECTION_MS);
-  const isUnlogged = ({ truth, recorded }: Mismatch): boolean =>
+  const isUnlogged = ({ error, truth, recorded }: Mismatch): boolean =>
+    (error === 'missed' && truth?.kind === 'no_vote' && truth.to - truth.from < UNLOGGED_BREAK_MS) ||
     [truth, recorded].some(
       (event) =>
         (event?.kind === 'no_vote' || event?.kind === 'interruption') &&

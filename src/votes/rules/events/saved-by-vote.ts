@@ -19,8 +19,10 @@ const isSaved = (
   );
   // A device that is waiting for qnetd tells corosync only when the node has rejoined.
   const wasNeeded = ({ from }: EventDraft): boolean => !hasWonVote && from < spanOf(event).to - SECOND_MS;
+  // A node keeps its quorum while it waits for a vote that does not come.
+  const span = { ...spanOf(event), to: spanOf(event).to + (hasWonVote ? 0 : SECOND_MS) };
   const meanwhile = events
-    .filter((other) => other === event || overlap(spanOf(event), spanOf(other)))
+    .filter((other) => other === event || overlap(other.kind === 'no_quorum' ? span : spanOf(event), spanOf(other)))
     .filter((other) => other.kind !== 'no_vote' || wasNeeded(other));
   if (event.kind !== 'node_down' || own.some(hasStopped) || meanwhile.some(({ kind }) => kind !== 'node_down'))
     return false;
