@@ -61,9 +61,7 @@ export const isPartOf = (quorum: Sighting | undefined, sighting: Sighting, now: 
   if (isShown(quorum) && quorum.assessment.meaning !== 'ran_twice') return isAboutNodes(sighting) || isNamed;
   // The quorum may be lost again while the nodes settle, or may still be lost while they cannot be read.
   const isOutdated = isShown(sighting) && now - (quorum.timers[0]?.pausedAt ?? now) >= STABLE_MS;
-  const isNews = unheldTimers(sighting, now).some(
-    (one) => one.kind === 'crash' && !one.isReported && now >= endOf(one),
-  );
+  const isNews = unheldTimers(sighting, now).some((one) => !one.isReported && now >= endOf(one));
   const isOwn = isOutdated || (isNews && !lasts(quorum)) || causeIs(cause.code, 'doneByHand');
   return isAboutNodes(sighting) && sighting.incidentId === null && !isOwn;
 };

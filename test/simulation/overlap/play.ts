@@ -48,17 +48,24 @@ const receiveMails = (fleet: SimulatedFleet, trace: Trace): ThreadedMail[] => {
 
 /** If a new alarm takes over at once, only pagers are sent the end of the old one. */
 const withPagerEnds = async (messages: readonly Message[], fleet: SimulatedFleet): Promise<Message[]> => {
-  type Listed = { readonly key: string; readonly resolution: string; readonly resolvedAt: string };
+  type Listed = {
+    readonly key: string;
+    readonly resolution: string;
+    readonly resolvedAt: string;
+    readonly notified: boolean;
+  };
   const { items } = await fleet.api<{ items: Listed[] }>('--all', 'GET', 'incidents');
-  const ends = items.flatMap(({ key, resolution, resolvedAt }) => {
-    const at = Date.parse(resolvedAt);
-    const thread = resolution === 'merged' ? messages.filter((one) => one.thread === key && one.at < at + 3_000) : [];
-    return [...Map.groupBy(thread, ({ to }) => to).values()].flatMap((own): Message[] => {
-      const last = own.at(-1) as Message;
-      const isOpen = last.kind === 'alarm' || last.kind === 'update';
-      return isOpen ? [{ ...last, at: Math.max(at, last.at + 1), kind: 'continued', past: [] }] : [];
+  const ends = items
+    .filter(({ notified }) => notified)
+    .flatMap(({ key, resolution, resolvedAt }) => {
+      const at = Date.parse(resolvedAt);
+      const thread = resolution === 'merged' ? messages.filter((one) => one.thread === key && one.at < at + 3_000) : [];
+      return [...Map.groupBy(thread, ({ to }) => to).values()].flatMap((own): Message[] => {
+        const last = own.at(-1) as Message;
+        const isOpen = last.kind === 'alarm' || last.kind === 'update';
+        return isOpen ? [{ ...last, at: Math.max(at, last.at + 1), kind: 'continued', past: [] }] : [];
+      });
     });
-  });
   return [...messages, ...ends].toSorted((a, b) => a.at - b.at);
 };
 
