@@ -15,7 +15,7 @@ import { GatherEvidence } from './gather-evidence.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
-import { isSilenceRule, subjectIdOf } from './rules/alert-cause.ts';
+import { isSilenceRule, subjectIdOf, type MemberAlert } from './rules/alert-cause.ts';
 import type { Facts, Watched } from './rules/facts.ts';
 import type { Sighting } from './rules/sighting.ts';
 import { SightingsStore } from './sightings.store.ts';
@@ -79,7 +79,13 @@ export class GatherFacts {
       wideIds,
       [...ids].filter((id) => bySubject.has(id)),
     );
-    const alerts = Map.groupBy([...outside, ...inside], subjectIdOf);
+    // A quorum that was lost only in what Umpire knew before its start is reported from the journals.
+    const isOutdated = ({ rule, incidentId, openedAt, clearedAt }: MemberAlert): boolean =>
+      rule === 'vote_lost' &&
+      incidentId === null &&
+      clearedAt !== null &&
+      Math.abs(openedAt - this.startedAt) < FIRST_READINGS_MS;
+    const alerts = Map.groupBy([...outside.filter((one) => !isOutdated(one)), ...inside], subjectIdOf);
     const { subjects, assessments } = await this.evidence.run(ids, alerts);
     const set = await this.settings.all(session);
     const watched = [...new Set([...ids, ...subjects.keys()])].map((id): Watched => {

@@ -94,7 +94,7 @@ export const explained = <T extends Related>(
     };
   if (past.length > 0)
     return { ...incident, assessment: { ...assessment, causes: [...assessment.causes, ...past], meaning: 'is_over' } };
-  const seen = seenPeriodOf(incident, now);
+  const seen = { ...seenPeriodOf(incident, now), from: incident.since };
   const during = byCluster.map((events) => events.filter((event) => overlap(spanOf(event), seen)));
   const isHarmless = assessment.meaning === 'unknown' && during.length > 0 && during.every(hasKeptRunning);
   return isHarmless ? { ...incident, assessment: { ...assessment, meaning: 'kept_running' } } : incident;

@@ -31,9 +31,12 @@ export const pastEventsIn = (events: readonly ClusterEvent[]): PastEvent[] =>
     return counts && to !== null ? { id, from, fromLatest, to, node: nodeOf(event) } : [];
   });
 
-/** It ends where Umpire has lost sight of the cluster. A stop may then still last. */
+/** It ends where Umpire has lost sight of the cluster, or has found it stopped. A stop may then still last. */
 export const hasUnseenEnd = ({ to }: PastEvent, around: readonly ClusterEvent[]): boolean =>
-  around.some(({ kind, from }) => kind === 'unchecked' && Math.abs(from - to) <= SECOND_MS);
+  around.some(
+    ({ kind, source, from }) =>
+      kind !== 'no_vote' && kind !== 'node_down' && source === 'check' && Math.abs(from - to) <= SECOND_MS,
+  );
 
 /** Its length is only a bound if its end was not seen, or if a node that may have had quorum has gone at an unknown time. */
 export const withDoubts = (event: PastEvent, around: readonly ClusterEvent[]): PastEvent => {

@@ -113,7 +113,17 @@ const inResolved = (message: Message, observed: Observed): Violation[] => {
   const alarm = alarmsBefore(message, observed).at(-1);
   if (!alarm) return [about(message, 'NEEDLESS', 'it ends no alarm')];
   const lastsIn = (spans: Spans): boolean => spans.some(({ from, to }) => from <= alarm.at && message.at < to);
-  const named = alarm.claims.filter(({ topic }) => topic !== 'no quorum' || isAboutQuorum(alarm));
+  // Nothing shows a cut link while one of its nodes is down.
+  const showsCut = ({ site }: Claim): boolean =>
+    observed.claims.every(
+      ({ topic, isTrue, ...one }) =>
+        one.site !== site ||
+        !['no corosync', 'shut down'].includes(topic) ||
+        !isTrue.some((span) => overlap(span, justBefore(message, observed))),
+    );
+  const named = alarm.claims
+    .filter(({ topic }) => topic !== 'no quorum' || isAboutQuorum(alarm))
+    .filter((claim) => claim.topic !== 'cut off' || showsCut(claim));
   const lasting = named.find(
     ({ topic, isTrue, trouble }) =>
       lastsIn(isTrue) && (!['not connected', 'unreached qnetd'].includes(topic) || lastsIn(trouble)),
