@@ -57,7 +57,7 @@ export const CRITICAL_RULES = [
     afterSeconds: 0,
     resolveAfterSeconds: 60,
     quietInMaintenance: true,
-    why: 'No partition is quorate, so the cluster has stopped. Fresh reports from the nodes prove it, so this alert waits only while a node may still get the vote or may have to be read again, as after a boot or a silent spell.',
+    why: 'No partition is quorate, so the cluster has stopped. Fresh reports from the nodes prove it, so this alert waits only while a node may still get the vote or must be read again, as after a boot or when a silent site has returned.',
     remedy:
       'Bring back whatever is quickest: a node or the arbiter. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one.',
     cause: 'too_few_votes',

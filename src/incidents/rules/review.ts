@@ -29,9 +29,11 @@ const severityOf = ({ severity, notified }: Reviewed, sightings: readonly Sighti
   return worst ?? (isWorse(severity, 'error') ? 'error' : severity);
 };
 
-/** Changes when people have something else to do. That more clusters are affected, or a command has other flags, is no such change. */
+/** Changes when people have something else to do. That more clusters are affected, or an invitation is for more nodes, is no such change. */
 const causesIn = ({ causes }: Assessment): string =>
-  JSON.stringify(causes.map(({ code, culprits, action }) => [code, culprits, action?.command.split(' --')[0]]));
+  JSON.stringify(
+    causes.map(({ code, culprits, action }) => [code, culprits, action?.command.replace(/ --nodes \d+/, '')]),
+  );
 
 /** People who were told to wait hear when the job can run. */
 const isUnblocked = ({ causes: [now] }: Assessment, { causes: [known] }: Assessment): boolean =>

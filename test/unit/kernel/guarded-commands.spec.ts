@@ -63,7 +63,9 @@ describe('a printed command (invariant 40)', () => {
     ['qnetd-stopped-and-node-dead', true],
   ])('for a clone runs only on a host that is alone and has no quorum: %s', (state, isAllowed) => {
     const harmless = DISABLE_CLONE.replace(/else .*; fi$/, `else ${WORK}; fi`);
-    const [withTunnel, without] = ['/', '/nonexistent'].map((path) => harmless.replace('/etc/umpire-tunnel', path));
+    const [withTunnel, without] = ['/', '/dev/null/missing'].map((path) =>
+      harmless.replace('/etc/umpire-tunnel', path),
+    );
     const printed = recorded(state, 'quorumtool');
     expect(runs(withTunnel ?? '', printed)).toBe(isAllowed);
     expect(runs(withTunnel ?? '', 'Nodes:            2\nQuorate:          No\n')).toBe(false);
