@@ -105,6 +105,10 @@ export const withoutUnlogged = (score: SiteScore, { claims }: Observed): SiteSco
     .filter(({ topic, site }) => topic === 'not connected' && site.cluster === score.customer)
     .flatMap(({ isTrue }) => isTrue.slice(1).map((next, at) => ({ from: isTrue[at]?.to ?? 0, to: next.from })))
     .filter(({ from, to }) => to - from < UNLOGGED_CONNECTION_MS);
+  // A node keeps its quorum while it waits for qnetd, and does not log whether it had the vote meanwhile.
+  const endsInStop = ({ why, truth }: Mismatch): boolean =>
+    why === 'the vote did save the cluster' &&
+    score.truth.some(({ kind, from }) => kind === 'no_quorum' && from === truth?.to);
   const isUnlogged = ({ error, truth, recorded }: Mismatch): boolean =>
     (error === 'missed' && truth?.kind === 'no_vote' && truth.to - truth.from < UNLOGGED_BREAK_MS) ||
     [truth, recorded].some(
@@ -112,6 +116,9 @@ export const withoutUnlogged = (score: SiteScore, { claims }: Observed): SiteSco
         (event?.kind === 'no_vote' || event?.kind === 'interruption') &&
         brief.some((span) => overlap(span, { from: event.from - UNLOGGED_CONNECTION_MS, to: event.to })),
     );
-  const accounts = score.accounts.map((one) => ({ ...one, mismatches: one.mismatches.filter((m) => !isUnlogged(m)) }));
+  const accounts = score.accounts.map((one) => ({
+    ...one,
+    mismatches: one.mismatches.filter((mismatch) => !isUnlogged(mismatch) && !endsInStop(mismatch)),
+  }));
   return { ...score, accounts };
 };
