@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { assessCluster } from '../../../src/diagnosis/rules/assess-cluster.ts';
+import { instant } from '../../../src/kernel/time.ts';
 import { voteState } from '../../../src/votes/rules/evaluate-vote.ts';
-import { hasProbablyStopped } from '../../../src/votes/rules/split-brain.ts';
+import { awaitsReading, hasProbablyStopped, needsSecondReading } from '../../../src/votes/rules/split-brain.ts';
 import type { ClusterViews, NodeView } from '../../../src/votes/rules/views.ts';
 import { anyError } from '../any-finding.ts';
 import {
   addressOf,
   faults,
+  NOW,
   readingOfNode,
   unchangedFor,
   unreachable,
@@ -142,6 +144,46 @@ describe('a node that was last read while its corosync was starting', () => {
   it('proves it without that vote', () => {
     const views = world({ nodeCount: 2, down: [1], disconnected: [2] });
     expect(voteState(peerStopped(withEarlyView(views))).state).toBe('lost');
+  });
+});
+
+describe('a node without quorum that was read before the arbiter showed a change', () => {
+  const readAgo = (ms: number): Fault =>
+    faults(unchangedFor(5_000), withNode(2, { unchanged: { from: instant(NOW - 60_000), to: instant(NOW - ms) } }));
+  const alone = (views: ClusterViews): ClusterViews => ({ ...views, nodes: [SPLIT.nodes[1] as NodeView] });
+  const peerDied = alone(world({ nodeCount: 2, down: [1] }));
+
+  it('proves no lost quorum if it has got the vote since, and is read again', () => {
+    const vote = voteState(readAgo(6_000)(peerDied));
+    expect([vote.state, awaitsReading(vote), needsSecondReading(vote)]).toEqual(['unknown', true, true]);
+  });
+
+  it('proves it once it has said so again', () => {
+    const vote = voteState(readAgo(1_000)(peerDied));
+    expect([vote.state, awaitsReading(vote)]).toEqual(['lost', false]);
+  });
+});
+
+describe('an arbiter that refuses Umpire', () => {
+  const failing =
+    (code: string): Fault =>
+    (views) => ({
+      ...views,
+      arbiter: { at: NOW, reading: { kind: 'unknown', finding: anyError(code, 'arbiter', 'No login.') } },
+    });
+  const withoutVote = world({ nodeCount: 2, disconnected: [1, 2] });
+
+  it.each([
+    ['ssh_connection_refused', withoutVote, ['ssh_refused fra-1', 'qnetd_unreached fra-1']],
+    ['ssh_authentication_failed', withoutVote, ['login_refused fra-1', 'qnetd_unreached fra-1']],
+    ['ssh_authentication_failed', HEALTHY, ['login_refused fra-1']],
+    ['ssh_connect_timeout', withoutVote, ['arbiter_down fra-1']],
+  ])('does not explain a missing vote, unlike a silent one: %s', (code, views, causes) => {
+    expect(causesOf(failing(code)(views))).toEqual(causes);
+  });
+
+  it('has given its vote to a silent node, if the other one is connected and has none', () => {
+    expect(hasProbablyStopped(voteState(faults(failing('ssh_connection_refused'), unreachable(1))(SPLIT)))).toBe(false);
   });
 });
 
