@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { MaintenanceStore, type WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
+import { isInFuture } from '../kernel/clock-change.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { isUniqueViolation } from '../platform/database/constraint.ts';
@@ -75,8 +76,7 @@ export class EvaluateSubject {
     const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
     const planned = status && hasProblem ? windowSubject(status) : null;
     const windows = planned ? await this.calendar.windowsOf(session, planned, now) : [];
-    // The clock may have been set back since.
-    const startedAt = this.startedAt <= now ? this.startedAt : undefined;
+    const startedAt = isInFuture(this.startedAt, now) ? undefined : this.startedAt;
     const judged = rules
       .filter(({ name }) => source.rules.includes(name))
       .map((rule) => judgeRule({ rule, windows, now, startedAt }, subject, status, known));

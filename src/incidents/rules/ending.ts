@@ -39,9 +39,9 @@ const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aft
   const isNamed = (timer: Timer): boolean =>
     (topics.includes(topicOf(timer)) && (isAboutQuorum({ key }) || !timer.pausedAt)) ||
     (isAway(timer, key) && (namesHost(topics, timer) || (timer.code === 'umpire_cut_off' && topics.length > 0)));
-  return aftermath.others.filter(
-    (other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity, STABLE_MS),
-  );
+  // Between two causes of a node that stays away, Umpire may name none for a while.
+  const laterMs = isAboutQuorum({ key }) || key.startsWith(KEYS.site('')) ? STABLE_MS : SKEW_MS;
+  return aftermath.others.filter((other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity, laterMs));
 };
 
 /** @returns null while it stays open */
