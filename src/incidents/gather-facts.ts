@@ -84,7 +84,7 @@ export class GatherFacts {
       rule === 'vote_lost' &&
       incidentId === null &&
       clearedAt !== null &&
-      Math.abs(openedAt - this.startedAt) < FIRST_READINGS_MS;
+      openedAt < now - uptimeMs + FIRST_READINGS_MS;
     const alerts = Map.groupBy([...outside.filter((one) => !isOutdated(one)), ...inside], subjectIdOf);
     const { subjects, assessments } = await this.evidence.run(ids, alerts);
     const set = await this.settings.all(session);
