@@ -25,7 +25,7 @@ import { StoreOutage, type OutageReport } from './store-outage.ts';
 
 /** What was learned just before Umpire stopped is still reported after a downtime this long. */
 const AFTER_DOWNTIME_MS = 7 * DAY_MS;
-/** What is shorter is left over from a longer absence, which the next journal corrects. */
+/** No node boots faster. A shorter event is the remainder of a longer one, and the next journal removes it. */
 const SHORTEST_BOOT_MS = 3 * SECOND_MS;
 /** The nodes of a site do not return at the same moment, and the incident of a dark site ends a little after they have. */
 const SETTLING_MS = 45 * SECOND_MS;

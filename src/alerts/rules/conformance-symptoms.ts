@@ -35,8 +35,8 @@ const MAX_FINDINGS = 20;
 const counted = (checks: readonly KeptCheck[], what: string): readonly string[] =>
   checks.length === 0 ? [] : [`${checks.length} ${checks.length === 1 ? 'check' : 'checks'} ${what}`];
 
-/** Why the usual fix would not work. */
-const obstacleTo = ({ result, mend }: KeptCheck): Finding['params'] => {
+/** Says why the usual fix would not work, if it would not. */
+const paramsOf = ({ result, mend }: KeptCheck): Finding['params'] => {
   if (result === 'unknown') return { obstacle: 'unknown' };
   return mend === CORRECT_FIRST ? { obstacle: 'file' } : {};
 };
@@ -47,7 +47,7 @@ const findingOf = (check: KeptCheck, severity: Finding['severity'], message: str
   severity,
   subject: check.subject,
   message,
-  params: obstacleTo(check),
+  params: paramsOf(check),
 });
 
 const failedFinding = (check: KeptCheck): Finding =>

@@ -56,11 +56,11 @@ export interface Circumstances {
   /** The maintenance windows that cover the subject. */
   readonly windows: readonly MaintenanceWindow[];
   readonly now: Instant;
-  /** When this process has started. */
+  /** When this process started. */
   readonly startedAt?: Instant | undefined;
 }
 
-/** After a start, what is known of a cluster in trouble is from before the downtime for this long. */
+/** For this long after a start, the readings of an unhealthy cluster may still be from before the downtime. */
 export const FIRST_READINGS_MS = 15 * SECOND_MS;
 /** The shortest time between notices about one alert, so that a flapping one does not cause a flood. */
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;

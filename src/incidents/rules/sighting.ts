@@ -71,7 +71,7 @@ export const isShown = ({ timers }: Sighting): boolean => timers.some(({ pausedA
 
 export const isHeld = ({ heldUntil }: Sighting, now: Instant): boolean => heldUntil !== null && now < heldUntil;
 
-/** Those that run, without what has only come up while its subject is settling. A crash has no time to spare for a doubt. */
+/** Those that run, without what has only come up while its subject is settling. A crash gets less margin, because it is due in 90 s. */
 export const unheldTimers = (sighting: Sighting, now: Instant): Timer[] => {
   const settlingSince = isHeld(sighting, now) ? (sighting.heldUntil ?? now) - SETTLING_MS : null;
   return runningTimers(sighting).filter(
