@@ -58,13 +58,15 @@ const lacksOnlyTunnels = (fleet: Reachability): boolean =>
 
 /** So many customers do not go dark together. An arbiter that still answers is then probably on Umpire's own server or network. */
 const MANY_CUSTOMERS = 5;
+/** In a large fleet, a few clusters may be on Umpire's own network, and still answer. */
+const SILENT_PER_LOCAL_CLUSTER = 20;
 
 /** Whether the fault is Umpire's own network. It takes minutes until every node of a large fleet has timed out, so half of them are enough. */
 export const isCutOff = (fleet: Reachability): boolean =>
   fleet.knownClusters === 0 &&
   !lacksOnlyTunnels(fleet) &&
   fleet.silentClusters * 2 > fleet.clusters &&
-  fleet.answeringClusters === 0 &&
+  fleet.answeringClusters * SILENT_PER_LOCAL_CLUSTER < fleet.silentClusters &&
   (fleet.answeringArbiters === 0 || fleet.silentCustomers >= MANY_CUSTOMERS);
 
 /** Whether Umpire may turn out to be cut off when more nodes have timed out. */
