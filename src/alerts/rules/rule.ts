@@ -35,8 +35,10 @@ export type RuleTrait =
   /** A running job may cause it. No job is told to cause a lost quorum, two votes or a held device. */
   | 'excusable';
 
+export type AlertRuleName = (typeof CRITICAL_RULES | typeof ERROR_RULES | typeof WARNING_RULES)[number]['name'];
+
 export interface AlertRule extends RuleSettings {
-  readonly name: string;
+  readonly name: AlertRuleName;
   /** For the subject line of mails. */
   readonly title: string;
   readonly about: readonly SubjectKind[];
@@ -53,18 +55,22 @@ export interface AlertRule extends RuleSettings {
   readonly traits: readonly RuleTrait[];
 }
 
-/** All rules with their defaults, most severe first. Never reuse a name for another meaning: ticket systems know it. */
-export const ALERT_RULES = [
-  ...CRITICAL_RULES,
-  ...ERROR_RULES,
-  ...WARNING_RULES,
-] as const satisfies readonly AlertRule[];
+/** What a rule has unless it declares otherwise. */
+const USUAL = { enabled: true, quietInMaintenance: false, traits: [] } as const;
 
-export type AlertRuleName = (typeof ALERT_RULES)[number]['name'];
+const withSeverity = <Declared>(severity: AlertSeverity, rules: readonly Declared[]) =>
+  rules.map((rule) => ({ ...USUAL, severity, ...rule }));
+
+/** All rules with their defaults, most severe first. Never reuse a name for another meaning: ticket systems know it. */
+export const ALERT_RULES: readonly AlertRule[] = [
+  ...withSeverity('critical', CRITICAL_RULES),
+  ...withSeverity('error', ERROR_RULES),
+  ...withSeverity('warning', WARNING_RULES),
+];
 
 export const ALERT_RULE_NAMES = ALERT_RULES.map(({ name }) => name) as [AlertRuleName, ...AlertRuleName[]];
 
-export const alertRule = (name: AlertRuleName): AlertRule & { readonly name: AlertRuleName } => {
+export const alertRule = (name: AlertRuleName): AlertRule => {
   const rule = ALERT_RULES.find((candidate) => candidate.name === name);
   if (!rule) throw new Error(`unknown alert rule ${name}`);
   return rule;

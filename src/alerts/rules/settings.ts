@@ -8,7 +8,6 @@ export interface SetRule extends RuleSettings {
 
 /** The rule that applies, and where its settings come from. */
 export interface RuleInForce extends AlertRule {
-  readonly name: AlertRuleName;
   readonly source: 'default' | 'everybody' | 'customer';
 }
 
