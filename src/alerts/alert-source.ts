@@ -16,6 +16,9 @@ export interface SubjectStatus {
   readonly recheckAt?: Instant;
 }
 
+/** Injection token: `@Inject(ALERT_SOURCES) sources: readonly AlertSource[]`. */
+export const ALERT_SOURCES = Symbol('AlertSources');
+
 /** Supplies the data for some alert rules. */
 export interface AlertSource {
   readonly rules: readonly AlertRuleName[];

@@ -15,6 +15,7 @@ import { VotesModule } from '../votes/votes.module.ts';
 import { AlertRulesController } from './alert-rules.controller.ts';
 import { AlertRulesStore } from './alert-rules.store.ts';
 import { AlertRules } from './alert-rules.ts';
+import { ALERT_SOURCES, type AlertSource } from './alert-source.ts';
 import { AlertsController } from './alerts.controller.ts';
 import { AlertsStore } from './alerts.store.ts';
 import { Alerts } from './alerts.ts';
@@ -36,6 +37,20 @@ import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 import { WatchedStore } from './watched.store.ts';
+
+const SOURCES = [
+  VotesSource,
+  RegisteredClustersSource,
+  InstancesSource,
+  JobsSource,
+  CertificatesSource,
+  ConformanceSource,
+  GuestsSource,
+  DisksSource,
+  OwnTlsSource,
+  SignatureSource,
+  UnwatchedSource,
+];
 
 @Module({
   imports: [
@@ -60,17 +75,8 @@ import { WatchedStore } from './watched.store.ts';
     AlertRulesStore,
     AlertRules,
     WatchedStore,
-    VotesSource,
-    RegisteredClustersSource,
-    InstancesSource,
-    JobsSource,
-    CertificatesSource,
-    ConformanceSource,
-    GuestsSource,
-    DisksSource,
-    OwnTlsSource,
-    SignatureSource,
-    UnwatchedSource,
+    ...SOURCES,
+    { provide: ALERT_SOURCES, useFactory: (...sources: AlertSource[]) => sources, inject: SOURCES },
     KeepAlerts,
     ResolveAlert,
     SendAlertNotice,

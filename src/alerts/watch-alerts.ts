@@ -6,18 +6,8 @@ import type { Repeat } from '../platform/clock/repeat.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
-import type { AlertSource } from './alert-source.ts';
+import { ALERT_SOURCES, type AlertSource } from './alert-source.ts';
 import { EvaluateSubject } from './evaluate-subject.ts';
-import { CertificatesSource } from './sources/certificates.ts';
-import { ConformanceSource } from './sources/conformance.ts';
-import { DisksSource } from './sources/disks.ts';
-import { GuestsSource } from './sources/guests.ts';
-import { InstancesSource } from './sources/instances.ts';
-import { JobsSource } from './sources/jobs.ts';
-import { OwnTlsSource } from './sources/own-tls.ts';
-import { RegisteredClustersSource } from './sources/registered-clusters.ts';
-import { SignatureSource } from './sources/signature.ts';
-import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
 
 const BATCH = 500;
@@ -31,34 +21,12 @@ export class WatchAlerts {
 
   constructor(
     private readonly votes: VotesSource,
-    registered: RegisteredClustersSource,
-    instances: InstancesSource,
-    jobs: JobsSource,
-    certificates: CertificatesSource,
-    conformance: ConformanceSource,
-    guests: GuestsSource,
-    disks: DisksSource,
-    ownTls: OwnTlsSource,
-    signature: SignatureSource,
-    unwatched: UnwatchedSource,
+    @Inject(ALERT_SOURCES) sources: readonly AlertSource[],
     private readonly database: Database,
     private readonly evaluate: EvaluateSubject,
     @Inject(CLOCK) private readonly clock: Clock,
     private readonly loops: Loops,
   ) {
-    const sources = [
-      votes,
-      registered,
-      instances,
-      jobs,
-      certificates,
-      conformance,
-      guests,
-      disks,
-      ownTls,
-      signature,
-      unwatched,
-    ];
     for (const source of sources) this.watch(source);
   }
 
