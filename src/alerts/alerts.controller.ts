@@ -18,7 +18,6 @@ import {
 } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
 import { Alerts } from './alerts.ts';
-import { ResolveAlert } from './resolve-alert.ts';
 
 @Controller('v1/alerts')
 export class AlertsController {
@@ -26,7 +25,6 @@ export class AlertsController {
     private readonly database: Database,
     private readonly store: AlertsStore,
     private readonly alerts: Alerts,
-    private readonly resolveAlert: ResolveAlert,
   ) {}
 
   @Get()
@@ -73,6 +71,6 @@ export class AlertsController {
   @Requires('operate')
   @Answers(200, 'The resolved alert.', alertSchema)
   async resolve(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return presentAlert(await this.resolveAlert.run(caller, id));
+    return presentAlert(await this.alerts.resolve(caller, id));
   }
 }

@@ -22,7 +22,6 @@ import { Alerts } from './alerts.ts';
 import { EvaluateSubject } from './evaluate-subject.ts';
 import { KeepAlerts } from './keep-alerts.ts';
 import { Outbox } from './outbox.ts';
-import { ResolveAlert } from './resolve-alert.ts';
 import { SendAlertNotice } from './send-alert-notice.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
@@ -78,7 +77,6 @@ const SOURCES = [
     ...SOURCES,
     { provide: ALERT_SOURCES, useFactory: (...sources: AlertSource[]) => sources, inject: SOURCES },
     KeepAlerts,
-    ResolveAlert,
     SendAlertNotice,
     EvaluateSubject,
     WatchAlerts,

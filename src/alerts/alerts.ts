@@ -2,7 +2,7 @@ import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
-import { notFound } from '../kernel/refusal.ts';
+import { conflict, notFound } from '../kernel/refusal.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { PruneHistory } from '../votes/store/prune-history.ts';
@@ -11,11 +11,16 @@ import type { AlertNotes } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import { notesOf, type Notes } from './rules/notes.ts';
+import { ruleIs } from './rules/rule.ts';
+import { signsOfSplitBrain } from './rules/two-vote-symptoms.ts';
+import { KeepAlerts } from './keep-alerts.ts';
+import { WatchedStore } from './watched.store.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 
 type NotesListener = (tx: Transaction, alert: Alert, notes: Partial<Notes>) => Promise<void>;
 
+/** What people do with an alert. */
 @Injectable()
 export class Alerts implements OnModuleInit {
   private readonly listeners: NotesListener[] = [];
@@ -23,6 +28,8 @@ export class Alerts implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly alerts: AlertsStore,
+    private readonly keep: KeepAlerts,
+    private readonly watched: WatchedStore,
     private readonly audit: AuditStore,
     private readonly history: PruneHistory,
     @Inject(CONFIG) private readonly config: Config,
@@ -59,6 +66,23 @@ export class Alerts implements OnModuleInit {
       const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
       await this.audit.recordAll(tx, caller.actor, events);
       return after;
+    });
+  }
+
+  /** Records that a person has checked the guests after a split brain, which ends that alert. Repeating it changes nothing. */
+  resolve(caller: Caller, id: string): Promise<Alert> {
+    return this.database.write(async (tx) => {
+      const alert = await this.get(caller, id, tx);
+      if (!ruleIs(alert.rule, 'endedByPerson')) throw conflict('alert_ends_by_itself');
+      if (alert.state === 'resolved') return alert;
+      const vote = await this.watched.vote(tx, alert.subjectId);
+      if (vote && signsOfSplitBrain(vote.findings).length > 0) throw conflict('split_brain_continues');
+      await this.audit.record(tx, caller.actor, alert.customerId, {
+        kind: 'alert.guests-checked',
+        data: { alertId: id },
+      });
+      requireWritten(await this.keep.resolve(tx, alert, 'healthy', this.clock.now()));
+      return this.get(caller, id, tx);
     });
   }
 }
