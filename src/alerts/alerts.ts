@@ -9,8 +9,7 @@ import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { Alert } from './alert.entity.ts';
 import type { AlertNotes } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
-import type { AuditEvent } from '../audit/rules/event.ts';
-import { notesOf, type Notes } from './rules/notes.ts';
+import { eventsOfNotes, notesOf, type Notes } from './rules/notes.ts';
 import { ruleIs } from './rules/rule.ts';
 import { signsOfSplitBrain } from './rules/two-vote-symptoms.ts';
 import { KeepAlerts } from './keep-alerts.ts';
@@ -63,7 +62,7 @@ export class Alerts implements OnModuleInit {
       const after = { ...before, ...notes, version: before.version + 1 };
       requireWritten(await this.alerts.update(tx, after, before.version));
       for (const listener of this.listeners) await listener(tx, before, notes);
-      const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
+      const events = eventsOfNotes('alert', id, change).map((event) => ({ customerId: before.customerId, event }));
       await this.audit.recordAll(tx, caller.actor, events);
       return after;
     });
@@ -86,14 +85,3 @@ export class Alerts implements OnModuleInit {
     });
   }
 }
-
-/** The text of a note stays out of the audit log, from which it could never be erased. */
-const eventsOf = (alertId: string, { ticket, taken, note, mutedUntil: until }: AlertNotes): AuditEvent[] => {
-  const events: AuditEvent[] = [];
-  if (ticket !== undefined)
-    events.push({ kind: 'alert.ticket-changed', data: { alertId, ticket: ticket && `${ticket.system} ${ticket.id}` } });
-  if (taken !== undefined) events.push({ kind: taken ? 'alert.taken' : 'alert.given-back', data: { alertId } });
-  if (note !== undefined) events.push({ kind: 'alert.note-changed', data: { alertId } });
-  if (until !== undefined) events.push({ kind: 'alert.muted', data: { alertId, until } });
-  return events;
-};

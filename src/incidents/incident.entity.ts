@@ -2,6 +2,7 @@ import type { Actor } from '../kernel/actor.ts';
 import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
 import { optional } from '../platform/database/index-choice.ts';
+import { NO_NOTES } from '../alerts/rules/notes.ts';
 import type { Ticket } from '../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../alerts/rules/rule.ts';
 import type { Outage } from './rules/outages.ts';
@@ -64,11 +65,7 @@ export const BLANK = {
   notified: null,
   updateSentAt: null,
   notifiedCustomerIds: [],
-  ticket: null,
-  takenBy: null,
-  takenAt: null,
-  note: null,
-  mutedUntil: null,
+  ...NO_NOTES,
   version: 0,
 } as const;
 

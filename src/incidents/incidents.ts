@@ -2,7 +2,6 @@ import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import type { Alert } from '../alerts/alert.entity.ts';
 import { Alerts } from '../alerts/alerts.ts';
 import { AuditStore } from '../audit/audit.store.ts';
-import type { AuditEvent } from '../audit/rules/event.ts';
 import { readerIn } from '../diagnosis/diagnosis.schema.ts';
 import { diagnosisOf } from '../diagnosis/rules/diagnosis.ts';
 import type { Caller } from '../kernel/caller.ts';
@@ -17,7 +16,7 @@ import { Database, type Session, type Transaction } from '../platform/database/d
 import { presentRecoveries } from '../votes/serve/events/cluster-events.schema.ts';
 import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { AlertNotes } from '../alerts/alerts.schema.ts';
-import { notesOf, type Notes } from '../alerts/rules/notes.ts';
+import { eventsOfNotes, NO_NOTES, notesOf, type Notes } from '../alerts/rules/notes.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsStore } from './incidents.store.ts';
@@ -25,9 +24,6 @@ import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { dueAt } from './rules/grace-period.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
-
-/** What the provider has noted on its own incident is not for the customers that it affects. */
-const NO_NOTES = { ticket: null, takenBy: null, takenAt: null, note: null, mutedUntil: null };
 
 @Injectable()
 export class Incidents implements OnModuleInit {
@@ -64,6 +60,7 @@ export class Incidents implements OnModuleInit {
     const shown = {
       ...incident,
       ...(remaining && { clearedAt: null }),
+      // What the provider has noted on its own incident is not for the customers that it affects.
       ...(!covers(scope, incident.customerId) && NO_NOTES),
     };
     return {
@@ -91,7 +88,7 @@ export class Incidents implements OnModuleInit {
       requireWritten(await this.incidents.update(tx, after, before.version));
       // Customers see their alerts, so those of the provider's incidents get only the mute.
       await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil: after.mutedUntil } : notes);
-      const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
+      const events = eventsOfNotes('incident', id, change).map((event) => ({ customerId: before.customerId, event }));
       await this.audit.recordAll(tx, caller.actor, events);
       return after;
     });
@@ -106,18 +103,3 @@ export class Incidents implements OnModuleInit {
     requireWritten(await this.incidents.update(tx, { ...incident, ...notes, version: version + 1 }, version));
   }
 }
-
-/** The text of a note stays out of the audit log, from which it could never be erased. */
-const eventsOf = (incidentId: string, { ticket, taken, note, mutedUntil: until }: AlertNotes): AuditEvent[] => {
-  const events: AuditEvent[] = [];
-  if (ticket !== undefined)
-    events.push({
-      kind: 'incident.ticket-changed',
-      data: { incidentId, ticket: ticket && `${ticket.system} ${ticket.id}` },
-    });
-  if (taken !== undefined)
-    events.push({ kind: taken ? 'incident.taken' : 'incident.given-back', data: { incidentId } });
-  if (note !== undefined) events.push({ kind: 'incident.note-changed', data: { incidentId } });
-  if (until !== undefined) events.push({ kind: 'incident.muted', data: { incidentId, until } });
-  return events;
-};

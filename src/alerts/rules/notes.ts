@@ -1,3 +1,4 @@
+import type { AuditEvent } from '../../audit/rules/event.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { parseInstant, type Instant } from '../../kernel/time.ts';
 import type { Ticket } from './notice.ts';
@@ -10,6 +11,8 @@ export interface Notes {
   readonly note: string | null;
   readonly mutedUntil: Instant | null;
 }
+
+export const NO_NOTES: Notes = { ticket: null, takenBy: null, takenAt: null, note: null, mutedUntil: null };
 
 interface Asked {
   readonly ticket?: Ticket | null | undefined;
@@ -25,3 +28,19 @@ export const notesOf = ({ ticket, taken, note, mutedUntil }: Asked, actor: Actor
   ...(note !== undefined && { note }),
   ...(mutedUntil !== undefined && { mutedUntil: parseInstant(mutedUntil ?? '') }),
 });
+
+/** The text of a note stays out of the audit log, from which it could never be erased. */
+export const eventsOfNotes = (
+  on: 'alert' | 'incident',
+  id: string,
+  { ticket, taken, note, mutedUntil }: Asked,
+): AuditEvent[] => {
+  const event = (what: 'ticket-changed' | 'taken' | 'given-back' | 'note-changed' | 'muted', more = {}): AuditEvent =>
+    ({ kind: `${on}.${what}`, data: { [`${on}Id`]: id, ...more } }) as AuditEvent;
+  const events: AuditEvent[] = [];
+  if (ticket !== undefined) events.push(event('ticket-changed', { ticket: ticket && `${ticket.system} ${ticket.id}` }));
+  if (taken !== undefined) events.push(event(taken ? 'taken' : 'given-back'));
+  if (note !== undefined) events.push(event('note-changed'));
+  if (mutedUntil !== undefined) events.push(event('muted', { until: mutedUntil }));
+  return events;
+};
