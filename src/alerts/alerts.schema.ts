@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES } from './rules/rule.ts';
-import { iso, isoOrNull } from '../kernel/time.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { findingSchema, idList, label, time, uuid } from '../platform/http/schemas.ts';
 import type { Alert } from './alert.entity.ts';
@@ -88,13 +88,6 @@ export const alertSchema = resource('Alert', {
 export const alertPageSchema = pageOf(alertSchema);
 
 export const presentAlert = (alert: Alert) => ({
-  ...alert,
+  ...withIsoTimes(alert, 'since', 'openedAt', 'updatedAt', 'clearedAt', 'resolvedAt', 'takenAt', 'mutedUntil'),
   subject: { kind: alert.subjectKind, id: alert.subjectId },
-  since: iso(alert.since),
-  openedAt: iso(alert.openedAt),
-  updatedAt: iso(alert.updatedAt),
-  clearedAt: isoOrNull(alert.clearedAt),
-  resolvedAt: isoOrNull(alert.resolvedAt),
-  takenAt: isoOrNull(alert.takenAt),
-  mutedUntil: isoOrNull(alert.mutedUntil),
 });

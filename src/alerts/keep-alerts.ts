@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { AlertChange, AlertUpdate, Resolution } from './rules/judge.ts';
+import { NO_NOTES } from './rules/notes.ts';
 import { mayReopen } from './rules/reopening.ts';
 import type { AlertSubject, Symptom } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
@@ -88,23 +89,18 @@ export class KeepAlerts {
   /** Stores an alert about an outage that is over, and sends both its notices. @param dueAt when the second one is due */
   async insertPast(tx: Transaction, past: PastAlert, now: Instant, dueAt: Instant): Promise<void> {
     const open: Alert = {
-      ...BLANK,
+      ...blankAt(now),
       ...past,
       rule: 'past_outage',
-      state: 'open',
       openKey: null,
       subjectKind: 'cluster',
       subjectId: past.clusterId ?? '',
-      openedAt: now,
-      updatedAt: now,
-      toldAt: now,
       jobId: null,
       findings: [],
       details: {},
       lastingSince: null,
       essence: '',
       told: '',
-      ticket: null,
     };
     const ended: Alert = { ...open, state: 'resolved', resolvedAt: now, resolution: 'healthy' };
     await this.alerts.insert(tx, ended);
@@ -134,20 +130,21 @@ export class KeepAlerts {
   }
 }
 
-/** What a new alert does not have yet. */
-const BLANK = {
+/** What all new alerts have in common. */
+const blankAt = (now: Instant) => ({
+  ...NO_NOTES,
+  state: 'open' as const,
   incidentId: null,
+  openedAt: now,
+  updatedAt: now,
+  toldAt: now,
   clearedAt: null,
   resolvedAt: null,
   resolution: null,
   updates: 0,
   recurrences: 0,
-  takenBy: null,
-  takenAt: null,
-  note: null,
-  mutedUntil: null,
   version: 1,
-} as const;
+});
 
 const openedBy = (
   { dedupKey, rule, symptom }: Decision,
@@ -155,18 +152,17 @@ const openedBy = (
   status: SubjectStatus | null,
   { since, essence }: Extract<AlertChange, { kind: 'open' }>,
   now: Instant,
-): Omit<Alert, 'ticket'> => {
+): Alert => {
   if (!symptom || !status) throw new Error('an alert needs a symptom');
   const { customerId, clusterId, arbiterId, jobId } = status;
   const { summary, findings, details } = symptom;
   return {
-    ...BLANK,
+    ...blankAt(now),
     id: randomUUIDv7(),
     dedupKey,
     openKey: dedupKey,
     rule: rule.name,
     severity: rule.severity,
-    state: 'open',
     subjectKind,
     subjectId,
     customerId,
@@ -177,30 +173,17 @@ const openedBy = (
     findings,
     details,
     since,
-    openedAt: now,
-    updatedAt: now,
     lastingSince: since,
     essence,
     told: essence,
-    toldAt: now,
   };
 };
 
 const updated = (alert: Alert, { rule, symptom }: Decision, update: AlertUpdate, now: Instant): Alert => {
-  const { clearedAt, lastingSince, recurrences, essence, rewrite, notify } = update;
+  const { kind: _, rewrite, notify, ...changed } = update;
   const { severity, summary, findings, details } = rewrite && symptom ? { ...symptom, severity: rule.severity } : alert;
-  const after: Alert = {
-    ...alert,
-    clearedAt,
-    lastingSince,
-    recurrences,
-    essence,
-    severity,
-    summary,
-    findings,
-    details,
-  };
-  return notify ? { ...after, told: essence, toldAt: now, updates: alert.updates + 1 } : after;
+  const after: Alert = { ...alert, ...changed, severity, summary, findings, details };
+  return notify ? { ...after, told: after.essence, toldAt: now, updates: alert.updates + 1 } : after;
 };
 
 /** Keeps the description of the problem, but takes the healthy data, which goes into the ticket that is closed. */

@@ -1,5 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
-import { iso, type Instant } from '../../kernel/time.ts';
+import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
 import type { Resolution } from './judge.ts';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES, alertRule, type AlertRuleName, type AlertSeverity } from './rule.ts';
 import type { AlertSubject } from './symptom.ts';
@@ -98,7 +98,7 @@ export const noticeData = (
   since: iso(alert.since),
   openedAt: iso(alert.openedAt),
   updatedAt: iso(alert.updatedAt),
-  resolvedAt: alert.resolvedAt === null ? null : iso(alert.resolvedAt),
+  resolvedAt: isoOrNull(alert.resolvedAt),
   resolution: alert.resolution,
   updates: alert.updates,
   recurrences: alert.recurrences,
@@ -145,7 +145,7 @@ export const noticeWords = (
     ...line('Cluster', names.cluster?.name),
     ...line('Arbiter', names.arbiter?.name),
     ...line('Since', iso(alert.since)),
-    ...line('Resolved', alert.resolvedAt === null ? null : iso(alert.resolvedAt)),
+    ...line('Resolved', isoOrNull(alert.resolvedAt)),
     ...line('Ticket', alert.ticket && `${alert.ticket.system} ${alert.ticket.id}`),
     ...line('Alert', `/v1/alerts/${alert.id}`),
   ].join('\n');
