@@ -1,7 +1,7 @@
 import type { RefusedClient } from '../../certificates/rules/refusal.ts';
 import { lifeStage, type Validity } from '../../certificates/rules/validity.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
-import { DAY_MS, iso, plus, type Instant } from '../../kernel/time.ts';
+import { DAY_MS, iso, isoOrNull, plus, type Instant } from '../../kernel/time.ts';
 import { earliestOf } from './judge.ts';
 import { bad, verdictFrom, type Symptom } from './symptom.ts';
 
@@ -70,8 +70,7 @@ export const certificateSymptoms = (
   const connected = refused.filter((node) => node.connected === true && !node.isBeingReplaced);
   const findings = [...ended.map((one) => expired(one, hasVote)), ...connected.map(refusal)];
   const moments = [...ends(ended), ...connected.flatMap(({ since }) => since ?? [])];
-  const earliestEnd = earliestOf(ends(installed));
-  const details = { certificates: { earliestEnd: earliestEnd === null ? null : iso(earliestEnd) } };
+  const details = { certificates: { earliestEnd: isoOrNull(earliestOf(ends(installed))) } };
   return [
     {
       rule: 'certificate_expired',

@@ -1,7 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { unauthorisedClientsIn } from '../../diagnosis/rules/strangers.ts';
-import { bad, verdictFrom, type Symptom } from './symptom.ts';
+import { bad, symptomOf, type Symptom } from './symptom.ts';
 
 export interface JudgedInstance {
   readonly arbiterName: string;
@@ -39,13 +39,11 @@ export const instanceSymptoms = (instance: JudgedInstance): readonly Symptom[] =
       verdict: unreachable ? 'unclear' : bad(condition === 'degraded' && wrong.length > 0),
       summary: `Arbiter ${name} has a problem.`,
     },
-    {
-      rule: 'imposter',
-      verdict: verdictFrom(unauthorised, clients === null),
-      since: judgedAt,
-      findings: unauthorised,
-      details,
-      summary: `An unauthorised client is connected to arbiter ${name}.`,
-    },
+    symptomOf(
+      'imposter',
+      unauthorised,
+      { isBlind: clients === null, since: judgedAt, details },
+      `An unauthorised client is connected to arbiter ${name}.`,
+    ),
   ];
 };

@@ -1,6 +1,6 @@
 import type { Instant } from '../../kernel/time.ts';
 import type { EvaluatedLine, Extent } from '../../votes/rules/lines/line.ts';
-import { verdictFrom, type Symptom } from './symptom.ts';
+import { symptomOf, type Symptom } from './symptom.ts';
 
 export interface MeasuredLines {
   readonly clusterName: string;
@@ -18,12 +18,6 @@ const WHOSE: Readonly<Record<Extent, string>> = {
 export const lineSymptom = ({ clusterName, extent, lines }: MeasuredLines, now: Instant): Symptom => {
   const findings = lines.flatMap((line) => line.findings);
   const isBlind = lines.some(({ roundTripMs }) => roundTripMs === null);
-  return {
-    rule: 'bad_line',
-    verdict: verdictFrom(findings, isBlind),
-    since: now,
-    summary: `Cluster ${clusterName} ${WHOSE[extent]}.`,
-    findings,
-    details: { line: { extent } },
-  };
+  const summary = `Cluster ${clusterName} ${WHOSE[extent]}.`;
+  return symptomOf('bad_line', findings, { isBlind, since: now, details: { line: { extent } } }, summary);
 };

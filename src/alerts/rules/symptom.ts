@@ -45,3 +45,11 @@ export const verdictFrom = (found: readonly Finding[], isBlind: boolean): Sympto
 
 export const withCodes = (findings: readonly Finding[], codes: readonly FindingCode[]): readonly Finding[] =>
   findings.filter(({ code }) => codes.includes(code));
+
+/** For a rule that applies while there are findings for it. */
+export const symptomOf = (
+  rule: AlertRuleName,
+  findings: readonly Finding[],
+  { isBlind, since, details = {} }: { isBlind: boolean; since: Instant; details?: Symptom['details'] },
+  summary: string,
+): Symptom => ({ rule, verdict: verdictFrom(findings, isBlind), since, summary, findings, details });

@@ -5,7 +5,7 @@ import { isMissingView } from '../../votes/rules/view-rules.ts';
 import { isSplitSuspected } from '../../votes/rules/split-brain.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
 import type { AlertRuleName } from './rule.ts';
-import { verdictFrom, withCodes, type Symptom } from './symptom.ts';
+import { symptomOf, withCodes, type Symptom } from './symptom.ts';
 
 export const TWO_VOTE_RULES: readonly AlertRuleName[] = [
   'split_brain',
@@ -42,14 +42,9 @@ const splitSummary = (name: string, [finding]: readonly Finding[]): string => {
 
 export const twoVoteSymptoms = (vote: Vote, details: Symptom['details'] = {}): readonly Symptom[] => {
   const { clusterName: name, state, findings, judgedAt: since } = vote;
-  const symptom = (found: readonly Finding[], rule: AlertRuleName, isUnclear: boolean, summary: string): Symptom => ({
-    rule,
-    verdict: verdictFrom(found, isUnclear),
-    since,
-    summary,
-    findings: found,
-    details,
-  });
+  const symptom = (rule: AlertRuleName, found: readonly Finding[], isBlind: boolean, summary: string): Symptom =>
+    symptomOf(rule, found, { isBlind, since, details }, summary);
+  const held = withCodes(findings, ['device_held']);
   const split = withCodes(findings, ['two_quorate_partitions']);
   const isNodeUnseen = findings.some((one) => isMissingView(one) && !ARBITER_UNSEEN_CODES.includes(one.code));
   // Another tool's device may use a qnetd that Umpire never reads, and its state then stays unknown.
@@ -59,24 +54,19 @@ export const twoVoteSymptoms = (vote: Vote, details: Symptom['details'] = {}): r
   const isBlind = isNodeUnseen || isStateUnknown;
   const isUnclear = isBlind || isSplitSuspected(vote);
   return [
-    symptom(split, 'split_brain', isUnclear, splitSummary(name, split)),
+    symptom('split_brain', split, isUnclear, splitSummary(name, split)),
     symptom(
-      signsOfSplitBrain(findings),
       'split_brain_unchecked',
+      signsOfSplitBrain(findings),
       isUnclear,
       `Guests of cluster ${name} may run twice after a split brain.`,
     ),
     symptom(
-      withCodes(findings, ['nodes_on_two_qnetds']),
       'two_qnetds',
+      withCodes(findings, ['nodes_on_two_qnetds']),
       isUnclear || split.length > 0,
       `The nodes of cluster ${name} use different qnetds. A cut between them causes a split brain.`,
     ),
-    symptom(
-      withCodes(findings, ['device_held']),
-      'device_held',
-      isBlind,
-      `A quorum device of cluster ${name} stays held.`,
-    ),
+    symptom('device_held', held, isBlind, `A quorum device of cluster ${name} stays held.`),
   ];
 };
