@@ -16,7 +16,7 @@ import { broadFilters } from '../platform/database/index-choice.ts';
 
 type AlertFilter = Partial<
   Pick<Alert, 'state' | 'rule' | 'severity'> & Record<'customerId' | 'clusterId' | 'arbiterId' | 'incidentId', string>
->;
+> & { readonly clusterIds?: string[] };
 
 export interface Known {
   readonly open: readonly Alert[];
@@ -29,20 +29,8 @@ export class AlertsStore {
     return session.manager.findOneBy(Alert, { id, ...ownedBy(scope) });
   }
 
-  async page(
-    session: Session,
-    scope: Scope,
-    {
-      customerId,
-      clusterIds,
-      state,
-      rule,
-      arbiterId,
-      severity,
-      ...filter
-    }: AlertFilter & { readonly clusterIds?: string[] },
-    request: PageRequest,
-  ): Promise<Page<Alert>> {
+  async page(session: Session, scope: Scope, asked: AlertFilter, request: PageRequest): Promise<Page<Alert>> {
+    const { customerId, clusterIds, state, rule, arbiterId, severity, ...filter } = asked;
     const visible = narrowed(scope, customerId);
     if (visible === null) return { items: [], next: null };
     const where: FindOptionsWhere<Alert> = { ...definedOnly(filter), ...ownedBy(visible) };
@@ -75,12 +63,16 @@ export class AlertsStore {
     return { open, pending: await session.manager.findBy(PendingAlert, { subjectId }) };
   }
 
-  /** The subjects with an open or pending alert of one of these rules. */
-  async withAlerts(session: Session, rules: readonly AlertRuleName[]): Promise<AlertSubject[]> {
+  /** The subjects with an open or pending alert of one of these rules. @param others come first; each subject is listed once */
+  async withAlerts(
+    session: Session,
+    rules: readonly AlertRuleName[],
+    others: readonly AlertSubject[] = [],
+  ): Promise<AlertSubject[]> {
     const subjectsIn = (rows: string): Promise<Pick<AlertSubject, 'kind' | 'id'>[]> =>
       plainRows(session, `SELECT subject_kind AS kind, subject_id AS id FROM ${rows} rule IN (${marks(rules)})`, rules);
     const open = await subjectsIn(`"alerts" WHERE state = 'open' AND`);
-    const subjects = [...open, ...(await subjectsIn('pending_alerts WHERE'))];
+    const subjects = [...others, ...open, ...(await subjectsIn('pending_alerts WHERE'))];
     return [...new Map(subjects.map((subject) => [`${subject.kind} ${subject.id}`, subject])).values()];
   }
 

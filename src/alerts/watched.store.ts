@@ -20,6 +20,9 @@ import { indexed } from '../platform/database/index-choice.ts';
 /** Rows whose `evaluateAt` says when to evaluate the alert rules for them. */
 type Evaluated = VoteStateRow | InstanceStateRow | ConformanceRow | GuestState;
 
+/** SQLite accepts at most 32,766 values in one statement, PostgreSQL 65,535. */
+const IDS_PER_QUERY = 1_000;
+
 /** What alert rules are evaluated on, across all customers. */
 @Injectable()
 export class WatchedStore {
@@ -54,10 +57,6 @@ export class WatchedStore {
     return change?.state ?? null;
   }
 
-  instance(session: Session, instanceId: string): Promise<InstanceStateRow | null> {
-    return rowWhere(session, InstanceStateRow, { instanceId });
-  }
-
   /** Makes all rows of one customer, or of all, due now: a rule has changed. */
   async evaluateAgain(tx: Transaction, customerId: string | null, now: Instant): Promise<void> {
     const owner = customerId === null ? {} : { customerId };
@@ -70,18 +69,25 @@ export class WatchedStore {
 
   /** Those of the subjects whose vote is no longer monitored. */
   async unwatched(session: Session, subjects: readonly AlertSubject[]): Promise<AlertSubject[]> {
-    const withoutVote = await withoutRow(session, subjects, VoteStateRow, 'clusterId');
-    return withoutRow(session, withoutVote, InstanceStateRow, 'instanceId');
+    const withoutVote = await this.withoutRow(session, subjects, VoteStateRow, 'clusterId');
+    return this.withoutRow(session, withoutVote, InstanceStateRow, 'instanceId');
   }
 
-  /** Those of the subjects that are no longer checked for conformance. */
-  unchecked(session: Session, subjects: readonly AlertSubject[]): Promise<AlertSubject[]> {
-    return withoutRow(session, subjects, ConformanceRow, 'subjectId');
-  }
-
-  /** Those of the subjects whose guests are no longer read. */
-  withoutGuests(session: Session, subjects: readonly AlertSubject[]): Promise<AlertSubject[]> {
-    return withoutRow(session, subjects, GuestState, 'clusterId');
+  /** Those of the subjects that have no row in this table. */
+  async withoutRow<T extends Evaluated>(
+    session: Session,
+    subjects: readonly AlertSubject[],
+    entity: EntityTarget<T>,
+    key: keyof T & string,
+  ): Promise<AlertSubject[]> {
+    const existing = new Set<string>();
+    for (let from = 0; from < subjects.length; from += IDS_PER_QUERY) {
+      const ids = subjects.slice(from, from + IDS_PER_QUERY).map(({ id }) => id);
+      const query = session.manager.createQueryBuilder(entity, 'row').select(`row.${key}`, 'id');
+      const rows = await query.where({ [key]: In(ids) }).getRawMany<{ id: string }>();
+      for (const { id } of rows) existing.add(id);
+    }
+    return subjects.filter(({ id }) => !existing.has(id));
   }
 
   /** The clusters and arbiters with an installed certificate that ends before then. */
@@ -115,9 +121,9 @@ export class WatchedStore {
     return session.manager.find(Certificate, { where: { state: 'installed', ...owner }, order: { id: 'ASC' } });
   }
 
-  async frozenJobs(session: Session): Promise<string[]> {
+  async frozenJobs(session: Session): Promise<AlertSubject[]> {
     const rows = await plainRows<{ id: string }>(session, `SELECT id FROM jobs WHERE state = 'frozen'`, []);
-    return rows.map(({ id }) => id);
+    return rows.map(({ id }) => ({ kind: 'job', id }));
   }
 
   /** On the cluster, or on its qnetd. */
@@ -133,23 +139,3 @@ export class WatchedStore {
     return session.manager.findOneBy(Job, { id });
   }
 }
-
-/** SQLite accepts at most 32,766 values in one statement, PostgreSQL 65,535. */
-const IDS_PER_QUERY = 1_000;
-
-/** The subjects that have no row in this table. */
-const withoutRow = async <T extends Evaluated>(
-  session: Session,
-  subjects: readonly AlertSubject[],
-  entity: EntityTarget<T>,
-  key: keyof T & string,
-): Promise<AlertSubject[]> => {
-  const existing = new Set<string>();
-  for (let from = 0; from < subjects.length; from += IDS_PER_QUERY) {
-    const ids = subjects.slice(from, from + IDS_PER_QUERY).map(({ id }) => id);
-    const query = session.manager.createQueryBuilder(entity, 'row').select(`row.${key}`, 'id');
-    const rows = await query.where({ [key]: In(ids) }).getRawMany<{ id: string }>();
-    for (const { id } of rows) existing.add(id);
-  }
-  return subjects.filter(({ id }) => !existing.has(id));
-};

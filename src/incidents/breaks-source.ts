@@ -37,8 +37,7 @@ export class BreaksSource implements AlertSource {
   async due(session: Session, now: Instant): Promise<readonly AlertSubject[]> {
     const silent = await this.incidents.silentSince(session, plus(now, -BREAKS_PERIOD_MS), null);
     const frequent = [...Map.groupBy(silent, ({ key }) => key).values()].filter((all) => hasFrequentBreaks(all, now));
-    const subjects = [...frequent.flat().map(subjectOf), ...(await this.alerts.withAlerts(session, this.rules))];
-    return [...new Map(subjects.map((subject) => [subject.id, subject])).values()];
+    return this.alerts.withAlerts(session, this.rules, frequent.flat().map(subjectOf));
   }
 
   async statusOf(session: Session, { kind, id }: AlertSubject, now: Instant): Promise<SubjectStatus | null> {

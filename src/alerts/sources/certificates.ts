@@ -41,8 +41,7 @@ export class CertificatesSource implements AlertSource {
   async due(session: Session, now: Instant): Promise<readonly AlertSubject[]> {
     const ending = await this.watched.endingCertificates(session, plus(now, SOON_MS));
     const suspects = (await this.refused.suspects(session)).map((id) => ({ kind: 'cluster' as const, id }));
-    const subjects = [...ending, ...suspects, ...(await this.alerts.withAlerts(session, this.rules))];
-    return [...new Map(subjects.map((subject) => [`${subject.kind} ${subject.id}`, subject])).values()];
+    return this.alerts.withAlerts(session, this.rules, [...ending, ...suspects]);
   }
 
   statusOf(session: Session, subject: AlertSubject, now: Instant): Promise<SubjectStatus | null> {

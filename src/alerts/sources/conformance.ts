@@ -42,7 +42,8 @@ export class ConformanceSource implements AlertSource {
   /** Includes subjects whose results were deleted, so that their alerts are resolved. */
   async due(session: Session, now: Instant, limit: number): Promise<readonly AlertSubject[]> {
     const rows = await this.watched.due(session, ConformanceRow, now, limit);
-    const unchecked = await this.watched.unchecked(session, await this.alerts.withAlerts(session, this.rules));
+    const withAlerts = await this.alerts.withAlerts(session, this.rules);
+    const unchecked = await this.watched.withoutRow(session, withAlerts, ConformanceRow, 'subjectId');
     return [...rows.map(({ kind, subjectId: id }) => ({ kind, id })), ...unchecked];
   }
 

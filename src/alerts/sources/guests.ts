@@ -34,7 +34,8 @@ export class GuestsSource implements AlertSource {
   /** Includes clusters that were off-boarded, so that their alerts are resolved. */
   async due(session: Session, now: Instant, limit: number): Promise<readonly AlertSubject[]> {
     const rows = await this.watched.due(session, GuestState, now, limit);
-    const gone = await this.watched.withoutGuests(session, await this.alerts.withAlerts(session, this.rules));
+    const withAlerts = await this.alerts.withAlerts(session, this.rules);
+    const gone = await this.watched.withoutRow(session, withAlerts, GuestState, 'clusterId');
     return [...rows.map(({ clusterId: id }): AlertSubject => ({ kind: 'cluster', id })), ...gone];
   }
 

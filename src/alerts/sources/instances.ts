@@ -7,6 +7,7 @@ import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { InstanceStateRow } from '../../votes/store/vote.entity.ts';
+import { VotesStore } from '../../votes/store/votes.store.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { WatchedStore } from '../watched.store.ts';
 
@@ -20,6 +21,7 @@ export class InstancesSource implements AlertSource {
 
   constructor(
     private readonly watched: WatchedStore,
+    private readonly votes: VotesStore,
     private readonly arbiters: ArbitersStore,
   ) {
     this.schedule = watched.scheduleOf('instance_states', 'instance_id');
@@ -31,7 +33,7 @@ export class InstancesSource implements AlertSource {
   }
 
   async statusOf(session: Session, { id }: AlertSubject): Promise<SubjectStatus | null> {
-    const row = await this.watched.instance(session, id);
+    const row = await this.votes.findInstanceState(session, id);
     const instance = row && (await this.arbiters.findInstance(session, id));
     if (!row || instance?.state !== 'prepared') return null;
     const arbiter = await this.arbiters.find(session, EVERYTHING, row.arbiterId);

@@ -26,10 +26,7 @@ export class JobsSource implements AlertSource {
   ) {}
 
   async due(session: Session): Promise<readonly AlertSubject[]> {
-    const frozen = await this.watched.frozenJobs(session);
-    const withAlerts = await this.alerts.withAlerts(session, this.rules);
-    const ids = new Set([...frozen, ...withAlerts.map(({ id }) => id)]);
-    return [...ids].map((id) => ({ kind: 'job', id }));
+    return this.alerts.withAlerts(session, this.rules, await this.watched.frozenJobs(session));
   }
 
   async statusOf(session: Session, { id }: AlertSubject): Promise<SubjectStatus | null> {
