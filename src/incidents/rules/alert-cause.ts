@@ -19,15 +19,12 @@ import { alertRule, ruleIs, type AlertRuleName, type AlertSeverity } from '../..
 import type { Owner } from './sighting.ts';
 
 /** What incidents need to know about an open alert. */
-export interface MemberAlert {
+export interface MemberAlert extends Owner {
   readonly id: string;
   readonly dedupKey: string;
   readonly rule: AlertRuleName;
   readonly severity: AlertSeverity;
   readonly subjectId: string;
-  readonly customerId: string | null;
-  readonly clusterId: string | null;
-  readonly arbiterId: string | null;
   readonly findings: readonly Finding[];
   /** `fix` is what repairs a failed conformance check. */
   readonly details?: {
@@ -141,24 +138,11 @@ const causeCodeOf = ({ rule, findings }: MemberAlert, subject: Subject): CauseCo
 
 const causeOf = (alert: MemberAlert, subject: Subject, key: string): Cause => {
   const code = causeCodeOf(alert, subject);
+  const plain: Cause = { code, key, culprits: [], subject: subject.name, isAboutArbiter: false, action: null };
   const disk = alert.details?.disk;
-  if (disk)
-    return {
-      code,
-      key,
-      culprits: disk.directories,
-      subject: subject.name,
-      isAboutArbiter: false,
-      action: null,
-      detail: disk.usage,
-      amount: disk.free,
-    };
-  if (code === 'umpire_tls_ends_soon') {
-    const day = alert.details?.tls?.notAfter.slice(0, 10);
-    return { code, key, culprits: [], subject: subject.name, isAboutArbiter: false, action: null, detail: day };
-  }
-  if (code === 'signature_needed')
-    return { code, key, culprits: [], subject: subject.name, isAboutArbiter: false, action: SIGN_SCRIPTS };
+  if (disk) return { ...plain, culprits: disk.directories, detail: disk.usage, amount: disk.free };
+  if (code === 'umpire_tls_ends_soon') return { ...plain, detail: alert.details?.tls?.notAfter.slice(0, 10) };
+  if (code === 'signature_needed') return { ...plain, action: SIGN_SCRIPTS };
   const forbidden = alert.rule === 'job_frozen' && forbiddenWindows(alert.findings[0], subject.nodes);
   if (forbidden) return { ...forbidden, key, subject: subject.name, isAboutArbiter: subject.customer === null };
   const action = actionFor(alert, subject);
@@ -174,11 +158,8 @@ const causeOf = (alert: MemberAlert, subject: Subject, key: string): Cause => {
   const split = code === 'split_brain' && alert.findings.find((one) => one.code === 'two_quorate_partitions');
   const ha = HA_RULES.includes(alert.rule) && alert.findings[0];
   return {
-    code,
-    key,
+    ...plain,
     culprits,
-    subject: subject.name,
-    isAboutArbiter: false,
     action,
     ...checks,
     ...(split && sidesIn(split)),

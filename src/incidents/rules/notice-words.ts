@@ -1,4 +1,5 @@
 import type { Language } from '../../kernel/language.ts';
+import { RESOLUTIONS } from '../../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import type { IncidentResolution } from './incident-state.ts';
 
@@ -28,12 +29,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     update: 'Update',
     resolved: 'Resolved',
     merged: 'Continued in another incident',
-    resolutions: {
-      healthy: 'The problem is over.',
-      disabled: 'The alert rule was disabled.',
-      gone: 'Umpire no longer monitors this.',
-      merged: 'The problem is not over. It is now part of another incident.',
-    },
+    resolutions: { ...RESOLUTIONS, merged: 'The problem is not over. It is now part of another incident.' },
     labels: {
       was: 'It was',
       whatToDo: 'What to do',
