@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThan, Raw, type FindOptionsWhere } from 'typeorm';
-import { narrowed, type Scope } from '../kernel/scope.ts';
+import { customerOf, narrowed, type Scope } from '../kernel/scope.ts';
 import type { Instant, Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, rowsWhere } from '../platform/database/entity-rows.ts';
@@ -29,8 +29,7 @@ const concerning = (customerId: string | null, clusterId: string | null): FindOp
 const isReplaced = ({ replacedBy, notified, state }: Incident): boolean =>
   Boolean(replacedBy) && notified === null && state === 'resolved';
 
-const visibleIn = (scope: Scope): FindOptionsWhere<Incident> =>
-  concerning(scope.kind === 'all' ? null : scope.customerId, null);
+const visibleIn = (scope: Scope): FindOptionsWhere<Incident> => concerning(customerOf(scope), null);
 
 @Injectable()
 export class IncidentsStore {
@@ -42,7 +41,7 @@ export class IncidentsStore {
     const { state, customerId, clusterId = null, arbiterId } = filter;
     const visible = narrowed(scope, customerId);
     if (visible === null) return { items: [], next: null };
-    const where = concerning(visible.kind === 'all' ? null : visible.customerId, clusterId);
+    const where = concerning(customerOf(visible), clusterId);
     const broad = broadFilters({ state, arbiterId }, { isNarrowed: 'key' in where, common: ['resolved'] });
     const page = await findPage(session.manager, Incident, { ...broad, ...where }, request);
     // Few are left out, and a condition in the query would let it read past any number of rows.
@@ -98,6 +97,11 @@ export class IncidentsStore {
   /** @returns false when the row no longer has the expected version */
   update(tx: Transaction, incident: Incident, expectedVersion: number): Promise<boolean> {
     return replaceRow(tx, Incident, incident, expectedVersion);
+  }
+
+  /** @returns false if it has changed since it was read */
+  change(tx: Transaction, incident: Incident, change: Partial<Incident>): Promise<boolean> {
+    return this.update(tx, { ...incident, ...change, version: incident.version + 1 }, incident.version);
   }
 
   async linkTicket(tx: Transaction, id: string, ticket: Incident['ticket']): Promise<void> {

@@ -99,7 +99,6 @@ export class Incidents implements OnModuleInit {
     const incident = alert.incidentId === null ? null : await this.incidents.find(tx, EVERYTHING, alert.incidentId);
     if (incident?.state !== 'open' || incident.clusterId !== alert.clusterId || incident.arbiterId !== alert.arbiterId)
       return;
-    const { version } = incident;
-    requireWritten(await this.incidents.update(tx, { ...incident, ...notes, version: version + 1 }, version));
+    requireWritten(await this.incidents.change(tx, incident, notes));
   }
 }

@@ -56,12 +56,8 @@ export class MembersStore {
   }
 
   async lastResolved(session: Session, incidentId: string): Promise<Alert | null> {
-    const [last] = await rowsWhere(
-      session,
-      Alert,
-      { incidentId, state: 'resolved' },
-      'ORDER BY resolved_at DESC LIMIT 1',
-    );
+    const where = { incidentId, state: 'resolved' } as const;
+    const [last] = await rowsWhere(session, Alert, where, 'ORDER BY resolved_at DESC LIMIT 1');
     return last ?? null;
   }
 
@@ -80,26 +76,17 @@ export class MembersStore {
     const isAboutQnetds = key === `arbiter:${arbiterId}` && lasts;
     // Incidents of earlier versions have only their alerts.
     const others = lasts ? 'AND ended_at IS NULL' : 'UNION SELECT cluster_id FROM alerts WHERE incident_id = ?';
-    const sql = `SELECT c.id, c.name, c.customer_id, o.name AS customer,
+    const sql = `SELECT c.customer_id AS "customerId", o.name AS "customerName", c.id AS "clusterId", c.name AS "clusterName",
         CASE WHEN v.state = 'lost' OR c.id IN (${STOPPED}) THEN 0
           WHEN ${freshUntilOf('v')} >= ? THEN v.${isAboutQnetds ? 'losses_without_arbiter' : 'losses_with_arbiter'} END AS losses
       FROM clusters c JOIN customers o ON o.id = c.customer_id LEFT JOIN vote_states v ON v.cluster_id = c.id
       WHERE c.id IN (SELECT id FROM clusters WHERE id = ? UNION SELECT cluster_id FROM sightings WHERE incident_id = ? ${others})
-      ${customerId === null ? '' : 'AND c.customer_id = ?'}`;
-    const values = [
-      countsSince(now),
-      clusterId,
-      id,
-      ...(lasts ? [] : [id]),
-      ...(customerId === null ? [] : [customerId]),
-    ];
-    type Row = Record<'id' | 'name' | 'customer_id' | 'customer', string> & { losses: number | string | null };
-    return (await plainRows<Row>(session, sql, values)).map((row) => ({
-      customerId: row.customer_id,
-      customerName: row.customer,
-      clusterId: row.id,
-      clusterName: row.name,
-      survivesAnotherFailure: row.losses === null ? null : Number(row.losses) > 0,
+      AND c.customer_id = COALESCE(?, c.customer_id)`;
+    const values = [countsSince(now), clusterId, id, ...(lasts ? [] : [id]), customerId];
+    type Row = Omit<AffectedCluster, 'survivesAnotherFailure'> & { losses: number | string | null };
+    return (await plainRows<Row>(session, sql, values)).map(({ losses, ...cluster }) => ({
+      ...cluster,
+      survivesAnotherFailure: losses === null ? null : Number(losses) > 0,
     }));
   }
 

@@ -126,10 +126,8 @@ export class SendIncidentNotice {
     const assessment = asTold(incident, partOf);
     const customerId = partOf ?? incident.customerId;
     const names = await this.alerts.namesOf(session, { ...incident, customerId });
-    const [all, listed] = [
-      await this.members.affected(session, incident, customerId, now),
-      clusterIds && new Set(clusterIds),
-    ];
+    const all = await this.members.affected(session, incident, customerId, now);
+    const listed = clusterIds && new Set(clusterIds);
     const affected = summarise(
       all.filter(({ clusterId }) => clusterId === incident.clusterId || (listed?.has(clusterId) ?? true)),
     );

@@ -77,9 +77,7 @@ export class StoreOutage {
   }
 
   private async change(tx: Transaction, incident: Incident, change: Partial<Incident>): Promise<void> {
-    const { version, key } = incident;
-    if (!(await this.incidents.update(tx, { ...incident, ...change, version: version + 1 }, version)))
-      throw new Overtaken(key);
+    if (!(await this.incidents.change(tx, incident, change))) throw new Overtaken(incident.key);
   }
 }
 
