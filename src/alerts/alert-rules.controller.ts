@@ -14,10 +14,10 @@ import {
   rulePageQuery,
   ruleParam,
   ruleQuery,
-  type NewRuleSettings,
   type RuleQuery,
 } from './alert-rules.schema.ts';
 import { AlertRules } from './alert-rules.ts';
+import type { RuleSettings } from './rules/rule.ts';
 
 type RuleParam = z.output<typeof ruleParam>;
 
@@ -60,7 +60,7 @@ export class AlertRulesController {
     @Param({ schema: ruleParam }) { rule }: RuleParam,
     @Query({ schema: ruleQuery }) { customerId }: RuleQuery,
     @Headers('if-match') ifMatch: string | undefined,
-    @Body({ schema: newRuleSettings }) settings: NewRuleSettings,
+    @Body({ schema: newRuleSettings }) settings: RuleSettings,
   ) {
     const owner = await this.rules.owner(caller, customerId);
     await this.rules.set(caller, rule, owner, settings, ifMatch);

@@ -30,7 +30,6 @@ export const newRuleSettings = z
     ),
   })
   .meta({ id: 'AlertRuleSettings' });
-export type NewRuleSettings = z.output<typeof newRuleSettings>;
 
 export const alertRuleSchema = resource('AlertRule', {
   rule: ruleName,

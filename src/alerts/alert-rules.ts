@@ -8,9 +8,9 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
-import type { NewRuleSettings, ShownRule } from './alert-rules.schema.ts';
+import type { ShownRule } from './alert-rules.schema.ts';
 import { AlertRulesStore, ownerKey } from './alert-rules.store.ts';
-import { alertRule, type AlertRuleName } from './rules/rule.ts';
+import { alertRule, type AlertRuleName, type RuleSettings } from './rules/rule.ts';
 import { canBeSetForCustomer, rulesInForce } from './rules/settings.ts';
 import { WatchedStore } from './watched.store.ts';
 
@@ -59,7 +59,7 @@ export class AlertRules {
     caller: Caller,
     rule: AlertRuleName,
     customerId: string | null,
-    asked: NewRuleSettings,
+    asked: RuleSettings,
     ifMatch: string | undefined,
   ): Promise<void> {
     requireSettable(caller, rule, customerId);

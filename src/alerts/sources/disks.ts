@@ -26,16 +26,9 @@ export class DisksSource implements AlertSource, OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.addGauge(
-      'umpire_disk_free_bytes',
-      'Free space on the disk of the embedded database, or of the backups.',
-      'freeBytes',
-    );
-    this.addGauge(
-      'umpire_disk_size_bytes',
-      'The size of the disk of the embedded database, or of the backups.',
-      'totalBytes',
-    );
+    const disk = 'the disk of the embedded database, or of the backups';
+    this.addGauge('umpire_disk_free_bytes', `Free space on ${disk}.`, 'freeBytes');
+    this.addGauge('umpire_disk_size_bytes', `The size of ${disk}.`, 'totalBytes');
   }
 
   /** Measures here, because `statusOf` may run in a unit of work. */
