@@ -1,3 +1,4 @@
+import type { Assessment } from '../diagnosis/rules/cause.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
@@ -7,6 +8,7 @@ import type { Ticket } from '../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../alerts/rules/rule.ts';
 import type { Outage } from './rules/outages.ts';
 import type { IncidentResolution, IncidentState, Notified } from './rules/incident-state.ts';
+import type { Sighting } from './rules/sighting.ts';
 import type { Waiting } from './rules/waiting.ts';
 
 /** One cause, on all clusters that show it. People hear of incidents, and not of alerts. */
@@ -81,3 +83,23 @@ export const wasSentTo = (
   if (listensTo === null) return true;
   return !notified.isForProviderOnly && (listensTo === customerId || notifiedCustomerIds.includes(listensTo));
 };
+
+/** One row stays for each cluster of a shared incident, as long as that incident is stored. */
+export const SightingRow = table('sightings', {
+  id: id().primary(),
+  key: word().named('cause_key'),
+  /** Its subject and its key while it counts, null afterwards. Its unique index prevents a second one. */
+  openKey: word().nullable().indexed({ unique: true }),
+  customerId: id().nullable().indexed(),
+  clusterId: id().nullable().indexed(),
+  arbiterId: id().nullable(),
+  incidentId: id().nullable().indexed(),
+  assessment: json<Assessment>(),
+  timers: json<Sighting['timers']>(),
+  alerts: json<Sighting['alerts']>(),
+  since: instant(),
+  endedAt: instant().nullable(),
+  heldUntil: instant().nullable(),
+  version: count(),
+});
+export type SightingRow = Row<typeof SightingRow>;

@@ -7,8 +7,7 @@ import { entityRows, rowsWhere } from '../platform/database/entity-rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { insertRows, replaceRow } from '../platform/database/rows.ts';
 import { broadFilters } from '../platform/database/index-choice.ts';
-import { Incident } from './incident.entity.ts';
-import { SightingRow } from './sighting.entity.ts';
+import { Incident, SightingRow } from './incident.entity.ts';
 
 export type IncidentFilter = Partial<
   Pick<Incident, 'state'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>

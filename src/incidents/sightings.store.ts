@@ -5,7 +5,7 @@ import { entityRows } from '../platform/database/entity-rows.ts';
 import { insertRows, replaceRow } from '../platform/database/rows.ts';
 import { subjectIdOf } from './rules/alert-cause.ts';
 import type { Sighting } from './rules/sighting.ts';
-import { SightingRow } from './sighting.entity.ts';
+import { SightingRow } from './incident.entity.ts';
 
 const AT_ONCE = 500;
 

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { Incident } from '../../../src/incidents/incident.entity.ts';
-import { SightingRow } from '../../../src/incidents/sighting.entity.ts';
+import { Incident, SightingRow } from '../../../src/incidents/incident.entity.ts';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { MINUTE_MS, plus } from '../../../src/kernel/time.ts';
