@@ -71,7 +71,7 @@ const hadFailed = ({ result, known }: KeptCheck): boolean => result === 'unknown
  * A check is bad if it failed, or if it was met and can no longer be judged although its host answers. While the host is
  * unreachable, both are unclear. A check that was never judged keeps no alert open.
  */
-export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedConformance): readonly Symptom[] => {
+export const conformanceSymptom = ({ owner, checks: all, checkedAt }: JudgedConformance): Symptom => {
   const checks = all.filter(
     ({ code, isDue }) =>
       !isDue && code !== WITHOUT_ALERT && Object.values(OWN_RULES).every((own) => !own.checks.includes(code)),
@@ -85,20 +85,18 @@ export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedCon
   const began = [...failed.map(({ known, since }) => known?.since ?? since), ...hidden.map(({ since }) => since)];
   const listed = (some: readonly KeptCheck[]) => some.map(({ code, subject, title }) => ({ code, subject, title }));
   const problems = [...counted(failed, 'failed'), ...counted(hidden, 'can no longer be judged')].join(', ');
-  return [
-    {
-      rule: 'not_conformant',
-      verdict: began.length > 0 ? 'bad' : unclear.length > 0 ? 'unclear' : 'fine',
-      needsConfirmation: unclear.every(isUnreached),
-      since: earliestOf(began) ?? checkedAt,
-      summary: `${owner} ${failed.length === 0 ? 'may not be' : 'is not'} conformant: ${problems}.`,
-      findings: [...failed.map(failedFinding), ...hidden.map(hiddenFinding)].slice(0, MAX_FINDINGS),
-      details: {
-        conformance: { checkedAt: iso(checkedAt), failed: listed(failed), unknown: listed(hidden) },
-        ...fixOf(failed),
-      },
+  return {
+    rule: 'not_conformant',
+    verdict: began.length > 0 ? 'bad' : unclear.length > 0 ? 'unclear' : 'fine',
+    needsConfirmation: unclear.every(isUnreached),
+    since: earliestOf(began) ?? checkedAt,
+    summary: `${owner} ${failed.length === 0 ? 'may not be' : 'is not'} conformant: ${problems}.`,
+    findings: [...failed.map(failedFinding), ...hidden.map(hiddenFinding)].slice(0, MAX_FINDINGS),
+    details: {
+      conformance: { checkedAt: iso(checkedAt), failed: listed(failed), unknown: listed(hidden) },
+      ...fixOf(failed),
     },
-  ];
+  };
 };
 
 /** A check that failed and cannot be judged now may still have the problem. */

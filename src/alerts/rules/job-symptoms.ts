@@ -24,13 +24,11 @@ const outlookOf = (finding: Finding | null): string => {
     : 'is frozen until someone decides how to continue';
 };
 
-export const jobSymptoms = ({ jobKind, isMove, subject, state, finding, since }: JobAtRest): readonly Symptom[] => [
-  {
-    rule: 'job_frozen',
-    verdict: bad(state === 'frozen'),
-    since,
-    summary: `The ${isMove ? 'move' : jobKind} job of ${subject} ${outlookOf(finding)}.`,
-    findings: finding === null ? [] : [finding],
-    details: { job: { kind: jobKind, state } },
-  },
-];
+export const jobSymptom = ({ jobKind, isMove, subject, state, finding, since }: JobAtRest): Symptom => ({
+  rule: 'job_frozen',
+  verdict: bad(state === 'frozen'),
+  since,
+  summary: `The ${isMove ? 'move' : jobKind} job of ${subject} ${outlookOf(finding)}.`,
+  findings: finding === null ? [] : [finding],
+  details: { job: { kind: jobKind, state } },
+});

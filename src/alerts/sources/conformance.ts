@@ -5,7 +5,7 @@ import { UseNames } from '../../changes/advice/use-names.ts';
 import type { KeptCheck } from '../../conformance/rules/judge.ts';
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import { ConformanceStore } from '../../conformance/conformance.store.ts';
-import { conformanceSymptoms, ownRuleSymptom } from '../rules/conformance-symptoms.ts';
+import { conformanceSymptom, ownRuleSymptom } from '../rules/conformance-symptoms.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
@@ -56,7 +56,7 @@ export class ConformanceSource implements AlertSource {
       const arbiter = await this.arbiters.find(session, EVERYTHING, id);
       const judged = { ...row, checks, owner: `Arbiter ${arbiter?.name ?? id}` };
       const symptoms = [
-        ...conformanceSymptoms(judged),
+        conformanceSymptom(judged),
         ownRuleSymptom(judged, 'arbiter_unproven'),
         ownRuleSymptom(judged, 'standby_not_ready'),
       ];
@@ -65,7 +65,7 @@ export class ConformanceSource implements AlertSource {
     const cluster = await this.clusters.find(session, EVERYTHING, id);
     if (cluster?.state !== 'onboarded') return null;
     const judged = { ...row, checks, owner: `Cluster ${cluster.name}` };
-    const symptoms = [...conformanceSymptoms(judged), ownRuleSymptom(judged, 'sbd_resets_nodes')];
+    const symptoms = [conformanceSymptom(judged), ownRuleSymptom(judged, 'sbd_resets_nodes')];
     return { customerId: cluster.customerId, clusterId: id, arbiterId, jobId: null, symptoms };
   }
 

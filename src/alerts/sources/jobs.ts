@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
-import { jobSymptoms } from '../rules/job-symptoms.ts';
+import { jobSymptom } from '../rules/job-symptoms.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
@@ -35,8 +35,8 @@ export class JobsSource implements AlertSource {
     const { customerId, clusterId, arbiterId, state, finding, kind: jobKind } = job;
     const since = job.endedAt ?? job.createdAt;
     const isMove = job.plan.toInstanceId !== undefined;
-    const symptoms = jobSymptoms({ jobKind, isMove, subject: await this.nameOf(session, job), state, finding, since });
-    return { customerId, clusterId, arbiterId, jobId: id, symptoms };
+    const symptom = jobSymptom({ jobKind, isMove, subject: await this.nameOf(session, job), state, finding, since });
+    return { customerId, clusterId, arbiterId, jobId: id, symptoms: [symptom] };
   }
 
   private async nameOf(session: Session, { clusterId, arbiterId }: Job): Promise<string> {

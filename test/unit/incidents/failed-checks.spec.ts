@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { conformanceSymptoms } from '../../../src/alerts/rules/conformance-symptoms.ts';
+import { conformanceSymptom } from '../../../src/alerts/rules/conformance-symptoms.ts';
 import type { KeptCheck } from '../../../src/conformance/rules/judge.ts';
 import { CORRECT_FIRST } from '../../../src/conformance/rules/pending-file.ts';
 import { diagnosisOf, type Reader } from '../../../src/diagnosis/rules/diagnosis.ts';
@@ -18,7 +18,7 @@ const failed = (code: CheckCode, more: Partial<KeptCheck> = {}): KeptCheck => {
 };
 
 const diagnosisFor = (checks: readonly KeptCheck[], subject = CLUSTER, reader: Reader = 'provider') => {
-  const [symptom] = conformanceSymptoms({ owner: subject.name, checks, checkedAt: since });
+  const symptom = conformanceSymptom({ owner: subject.name, checks, checkedAt: since });
   return diagnosisOf(assessAlert(symptom as unknown as MemberAlert, subject, 'key'), reader);
 };
 

@@ -6,7 +6,7 @@ import {
   type RefusedNode,
 } from '../../../../src/alerts/rules/certificate-symptoms.ts';
 import { instanceSymptoms, type JudgedInstance } from '../../../../src/alerts/rules/instance-symptoms.ts';
-import { jobSymptoms } from '../../../../src/alerts/rules/job-symptoms.ts';
+import { jobSymptom } from '../../../../src/alerts/rules/job-symptoms.ts';
 import type { Symptom } from '../../../../src/alerts/rules/symptom.ts';
 import { DAY_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { anyError, anyInfo, anyWarning } from '../../any-finding.ts';
@@ -182,15 +182,15 @@ describe('symptoms of a job', () => {
   const finding = anyError('job_frozen', '10.77.1.1', 'A message.');
 
   it.each(['queued', 'running', 'done', 'undone', 'cancelled'] as const)('%s: nothing', (state) => {
-    expect(verdicts(jobSymptoms({ jobKind: 'onboard', subject: 'cluster duo', state, finding, since: at(0) }))).toEqual(
-      {
-        job_frozen: 'fine',
-      },
-    );
+    expect(
+      verdicts([jobSymptom({ jobKind: 'onboard', subject: 'cluster duo', state, finding, since: at(0) })]),
+    ).toEqual({
+      job_frozen: 'fine',
+    });
   });
 
   it('frozen: bad, with the finding of the job', () => {
-    const [symptom] = jobSymptoms({
+    const symptom = jobSymptom({
       jobKind: 'onboard',
       subject: 'cluster duo',
       state: 'frozen',
@@ -198,6 +198,6 @@ describe('symptoms of a job', () => {
       since: at(3),
     });
     expect(symptom).toMatchObject({ verdict: 'bad', since: at(3), findings: [finding] });
-    expect(symptom?.summary).toBe('The onboard job of cluster duo is frozen until someone decides how to continue.');
+    expect(symptom.summary).toBe('The onboard job of cluster duo is frozen until someone decides how to continue.');
   });
 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { breakSymptom } from '../../../../src/alerts/rules/break-symptoms.ts';
 import { certificateSymptoms } from '../../../../src/alerts/rules/certificate-symptoms.ts';
-import { conformanceSymptoms, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
+import { conformanceSymptom, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
 import { GUEST_RULES, guestSymptom } from '../../../../src/alerts/rules/guest-symptoms.ts';
 import { firstState } from '../../../../src/guests/rules/next-state.ts';
 import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
 import { instanceSymptoms } from '../../../../src/alerts/rules/instance-symptoms.ts';
-import { jobSymptoms } from '../../../../src/alerts/rules/job-symptoms.ts';
+import { jobSymptom } from '../../../../src/alerts/rules/job-symptoms.ts';
 import { lineSymptom } from '../../../../src/alerts/rules/line-symptoms.ts';
 import { forcedVoteSymptom, outputSymptom } from '../../../../src/alerts/rules/node-symptoms.ts';
 import { ALERT_RULES, ALERT_SEVERITIES } from '../../../../src/alerts/rules/rule.ts';
@@ -61,9 +61,9 @@ describe('the rules', () => {
       { owner: 'x', installed: [], hasVote: null, renewal: null, refused: [] },
       now,
     );
-    const job = jobSymptoms({ jobKind: 'verify', subject: 'x', state: 'done', finding: null, since: now });
+    const job = [jobSymptom({ jobKind: 'verify', subject: 'x', state: 'done', finding: null, since: now })];
     const judged = { owner: 'x', checks: [], checkedAt: now };
-    const rules = conformanceSymptoms(judged);
+    const rules = [conformanceSymptom(judged)];
     const line = lineSymptom({ clusterName: 'duo', extent: 'node', lines: [] }, now);
     const breaks = breakSymptom('x', false, now);
     const answered = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { conformanceSymptoms, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
+import { conformanceSymptom, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
 import type { CheckedNow, CheckResult } from '../../../../src/conformance/rules/check.ts';
 import {
   conformanceState,
@@ -31,7 +31,7 @@ const check = (outcome: Outcome, code: FindingCode = 'clock_right'): CheckedNow 
 const after = (...outcomes: Outcome[]): readonly KeptCheck[] =>
   outcomes.reduce<readonly KeptCheck[]>((kept, outcome, hour) => keepChecks(at(hour), [check(outcome)], kept).kept, []);
 const verdict = (...outcomes: Outcome[]) =>
-  conformanceSymptoms({ owner: 'Arbiter north', checks: after(...outcomes), checkedAt: at(9) })[0]?.verdict;
+  conformanceSymptom({ owner: 'Arbiter north', checks: after(...outcomes), checkedAt: at(9) }).verdict;
 
 describe('the history of a check', () => {
   it('records when its result began', () => {
@@ -62,7 +62,7 @@ describe('the state', () => {
 
 describe('the alert', () => {
   it('is bad with a failed check, and names the check and its fix', () => {
-    const [symptom] = conformanceSymptoms({ owner: 'Arbiter north', checks: after('met', 'failed'), checkedAt: at(1) });
+    const symptom = conformanceSymptom({ owner: 'Arbiter north', checks: after('met', 'failed'), checkedAt: at(1) });
     expect(symptom).toMatchObject({
       rule: 'not_conformant',
       verdict: 'bad',
@@ -80,17 +80,15 @@ describe('the alert', () => {
 
   it('is bad if a check was met and then unknown twice, and says why (invariant 21)', () => {
     const checks = after('met', 'unknown', 'unknown');
-    expect(conformanceSymptoms({ owner: 'Arbiter north', checks, checkedAt: at(2) })).toMatchObject([
-      {
-        verdict: 'bad',
-        since: at(1),
-        summary: 'Arbiter north may not be conformant: 1 check can no longer be judged.',
-        findings: [{ code: 'clock_right', message: expect.stringContaining('a program is asked') as string }],
-        details: {
-          conformance: { failed: [], unknown: [{ code: 'clock_right', subject: 'north', title: 'A title' }] },
-        },
+    expect(conformanceSymptom({ owner: 'Arbiter north', checks, checkedAt: at(2) })).toMatchObject({
+      verdict: 'bad',
+      since: at(1),
+      summary: 'Arbiter north may not be conformant: 1 check can no longer be judged.',
+      findings: [{ code: 'clock_right', message: expect.stringContaining('a program is asked') as string }],
+      details: {
+        conformance: { failed: [], unknown: [{ code: 'clock_right', subject: 'north', title: 'A title' }] },
       },
-    ]);
+    });
   });
 
   it.each<[string, Outcome[]]>([
@@ -109,7 +107,7 @@ describe('the alert that sbd resets the nodes', () => {
   const ofSbd = (...outcomes: Outcome[]) => {
     const checks = after(...outcomes).map((kept) => ({ ...kept, code: 'sbd_outlasts_device' as const }));
     const judged = { owner: 'Cluster duo', checks, checkedAt: at(9) };
-    return [ownRuleSymptom(judged, 'sbd_resets_nodes'), conformanceSymptoms(judged)[0]?.verdict] as const;
+    return [ownRuleSymptom(judged, 'sbd_resets_nodes'), conformanceSymptom(judged).verdict] as const;
   };
 
   it('is opened only by its own check, which does not also open the general alert', () => {
