@@ -4,7 +4,6 @@ export const CRITICAL_RULES = [
     name: 'split_brain',
     title: 'Split brain',
     about: ['cluster'],
-    afterSeconds: 0,
     resolveAfterSeconds: 60,
     why: 'Two parts of the cluster are quorate without seeing each other, so both may run the same guests and write to the same storage. A second reading has confirmed it.',
     remedy:
@@ -17,8 +16,6 @@ export const CRITICAL_RULES = [
     name: 'split_brain_unchecked',
     title: 'Check the guests after a split brain',
     about: ['cluster'],
-    afterSeconds: 0,
-    resolveAfterSeconds: 0,
     why: 'A guest that was started on both sides goes on running twice when the nodes have joined again. So this alert opens with a split brain, and only a person ends it.',
     remedy:
       'Look on each node for guests that run twice, stop one copy, and check its disks. Then run "umpire resolve" for the cluster.',
@@ -30,7 +27,6 @@ export const CRITICAL_RULES = [
     name: 'two_qnetds',
     title: 'Nodes use two qnetds',
     about: ['cluster'],
-    afterSeconds: 0,
     resolveAfterSeconds: 60,
     why: 'Each qnetd would give its vote to its own nodes, so a cut between the nodes causes a split brain. A second reading has confirmed it.',
     remedy:
@@ -43,7 +39,6 @@ export const CRITICAL_RULES = [
     name: 'vote_lost',
     title: 'Quorum lost',
     about: ['cluster'],
-    afterSeconds: 0,
     resolveAfterSeconds: 60,
     quietInMaintenance: true,
     why: 'No partition is quorate, so the cluster has stopped. Fresh reports from the nodes prove it, so this alert waits only while a node may still get the vote or must be read again, as after a boot or when a silent site has returned.',
@@ -57,7 +52,6 @@ export const CRITICAL_RULES = [
     name: 'vote_absent',
     title: 'Arbiter’s vote is missing',
     about: ['cluster'],
-    afterSeconds: 0,
     resolveAfterSeconds: 60,
     quietInMaintenance: true,
     why: 'The cluster keeps running, but without the external vote the next failure may stop it.',
@@ -71,7 +65,6 @@ export const CRITICAL_RULES = [
     name: 'imposter',
     title: 'Unknown client at the arbiter',
     about: ['cluster', 'instance'],
-    afterSeconds: 0,
     resolveAfterSeconds: 300,
     why: 'A client that is not a registered node, or has no certificate, can take the vote away from the cluster.',
     remedy: 'Find out first who uses the client’s address. Keep TLS required on the arbiter.',
@@ -82,8 +75,6 @@ export const CRITICAL_RULES = [
     name: 'certificate_expired',
     title: 'Certificate expired',
     about: ['cluster', 'arbiter'],
-    afterSeconds: 0,
-    resolveAfterSeconds: 0,
     why: 'qnetd checks certificates only when a client connects. The vote stays until the next reconnect and is lost then.',
     remedy:
       'Replace the certificate with "umpire rotate" while the client is still connected. Restart neither qnetd nor qdevice before that.',

@@ -56,7 +56,13 @@ export interface AlertRule extends RuleSettings {
 }
 
 /** What a rule has unless it declares otherwise. */
-const USUAL = { enabled: true, quietInMaintenance: false, traits: [] } as const;
+const USUAL = {
+  enabled: true,
+  afterSeconds: 0,
+  resolveAfterSeconds: 0,
+  quietInMaintenance: false,
+  traits: [],
+} as const;
 
 const withSeverity = <Declared>(severity: AlertSeverity, rules: readonly Declared[]) =>
   rules.map((rule) => ({ ...USUAL, severity, ...rule }));
