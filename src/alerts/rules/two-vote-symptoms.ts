@@ -1,10 +1,11 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
+import type { Instant } from '../../kernel/time.ts';
 import { isMissingView } from '../../votes/rules/view-rules.ts';
 import { isSplitSuspected } from '../../votes/rules/split-brain.ts';
+import type { State } from '../../votes/rules/vote-state.ts';
 import type { AlertRuleName } from './rule.ts';
 import { symptomOf, withCodes, type Symptom } from './symptom.ts';
-import type { JudgedVote } from './vote-symptoms.ts';
 
 export const TWO_VOTE_RULES: readonly AlertRuleName[] = [
   'split_brain',
@@ -21,7 +22,11 @@ export const ARBITER_UNSEEN_CODES: readonly FindingCode[] = [
   'qnetd_down',
 ];
 
-interface Vote extends Pick<JudgedVote, 'clusterName' | 'state' | 'findings' | 'judgedAt'> {
+interface Vote {
+  readonly clusterName: string;
+  readonly state: State;
+  readonly findings: readonly Finding[];
+  readonly judgedAt: Instant;
   /** Whether the cluster is only registered. */
   readonly isRegistered?: boolean;
 }

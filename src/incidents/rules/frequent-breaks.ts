@@ -1,8 +1,7 @@
-import type { CauseCode } from '../../diagnosis/rules/cause.ts';
+import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { HOUR_MS, type Instant } from '../../kernel/time.ts';
 import type { MemberAlert } from './alert-cause.ts';
-import type { Reviewed } from './incident-state.ts';
 import type { Timer } from './sighting.ts';
 
 /** An outage of one host that ended within its grace period. An incident has several if they follow each other closely. */
@@ -37,7 +36,13 @@ export const withBreaks = (breaks: readonly Break[], ended: readonly Timer[], no
   return hosts.length === 0 ? breaks : [...recent(breaks, now), ...hosts.map((host) => ({ host, endedAt: now }))];
 };
 
-type SilentIncident = Pick<Reviewed, 'assessment' | 'waiting'>;
+interface SilentIncident {
+  readonly assessment: Assessment;
+  readonly waiting?:
+    | { readonly breaks: readonly Break[]; readonly longest: { assessment: Assessment } | null }
+    | null
+    | undefined;
+}
 
 /**
  * Counts each host by itself, and on an arbiter each qnetd. So a round of patches is no reason to warn.

@@ -2,7 +2,6 @@ import type { Assessment } from '../../diagnosis/rules/cause.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { withBreaks, type Break } from './frequent-breaks.ts';
 import { topicOf } from './grace-period.ts';
-import type { Reviewed } from './incident-state.ts';
 import { runningTimers, type Sighting, type Timer } from './sighting.ts';
 
 /** What is stored about an incident that has sent no message. */
@@ -15,7 +14,12 @@ export interface Waiting {
   readonly breaks: readonly Break[];
 }
 
-type Assessed = Pick<Reviewed, 'assessment' | 'changedAt' | 'clearedAt' | 'waiting'>;
+interface Assessed {
+  readonly assessment: Assessment;
+  readonly changedAt: Instant;
+  readonly clearedAt: Instant | null;
+  readonly waiting?: Waiting | null | undefined;
+}
 
 /** Counts the current assessment too. */
 export const longestOf = (
