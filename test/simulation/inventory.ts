@@ -3,7 +3,6 @@ import type { HostAddress, HostKeyFingerprint } from '../../src/kernel/names.ts'
 import type { Arbiter, Site } from '../quiet/fleet.ts';
 import { addressOf } from '../quiet/record.ts';
 import { BUNDLE } from './bundle.ts';
-import { chanceFor } from './chances.ts';
 import type { Machine } from './model/machine.ts';
 import type { Node } from './model/node.ts';
 import type { World } from './model/world.ts';
@@ -75,7 +74,7 @@ export class Inventory {
   }
 
   async #addTunnel(node: Node, customerId: string): Promise<string> {
-    const id = randomSourceOf(chanceFor(this.#world.seed, `tunnel of ${node.name}`)).uuid();
+    const id = randomSourceOf(this.#world.seed, `tunnel of ${node.name}`).uuid();
     await this.#service.database.write(({ manager }) =>
       manager.insert(BUNDLE.Tunnel, {
         id,

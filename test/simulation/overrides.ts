@@ -6,9 +6,8 @@ import type { RandomSource } from '../../src/platform/crypto/random.ts';
 import type { MailAnswer } from '../../src/platform/mail/mail-answer.ts';
 import type { MailMessage } from '../../src/platform/mail/mailer.ts';
 import type { WorkQueue } from '../../src/platform/queue/queue.ts';
-import type { Chance } from '../faults/chance.ts';
 import { BUNDLE } from './bundle.ts';
-import { bytesFrom } from './chances.ts';
+import { bytesFrom, chanceFor } from './chances.ts';
 
 /* What the simulation gives to `createApp`, besides its SSH. */
 
@@ -56,11 +55,15 @@ export class SimulatedMailer extends BUNDLE.Mailer {
   }
 }
 
-export const randomSourceOf = (chance: Chance): RandomSource => ({
-  bytes: (size) => bytesFrom(chance, size),
-  int: (min, max) => min + Math.floor(chance() * (max - min)),
-  uuid: () => {
-    const digits = Date.now().toString(16).padStart(12, '0') + bytesFrom(chance, 9).toString('hex');
-    return digits.replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-7$3-8$4-');
-  },
-});
+/** Ids have a sequence of their own, so that one more row does not move the readings. */
+export const randomSourceOf = (seed: number, part: string): RandomSource => {
+  const [ids, numbers] = [chanceFor(seed, `ids of ${part}`), chanceFor(seed, `numbers of ${part}`)];
+  return {
+    bytes: (size) => bytesFrom(ids, size),
+    int: (min, max) => min + Math.floor(numbers() * (max - min)),
+    uuid: () => {
+      const digits = Date.now().toString(16).padStart(12, '0') + bytesFrom(ids, 9).toString('hex');
+      return digits.replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-7$3-8$4-');
+    },
+  };
+};

@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Umpire } from '../../src/create-app.ts';
 import type { Config } from '../../src/platform/config/config.ts';
+import type { RandomSource } from '../../src/platform/crypto/random.ts';
 import type { Database } from '../../src/platform/database/database.ts';
 import type { MailMessage } from '../../src/platform/mail/mailer.ts';
 import type { Ssh } from '../../src/platform/ssh/ssh.ts';
@@ -39,12 +40,14 @@ export class SimulatedService implements Service {
   readonly #config: Config;
   readonly #ssh: Ssh;
   readonly #chance: Chance;
+  readonly #random: RandomSource;
   #umpire: Umpire | null = null;
 
   constructor(seed: number, directory: string, ssh: Ssh) {
     this.#config = configIn(directory);
     this.#ssh = ssh;
     this.#chance = chanceFor(seed, 'service');
+    this.#random = randomSourceOf(seed, 'service');
   }
 
   get isRunning(): boolean {
@@ -64,7 +67,7 @@ export class SimulatedService implements Service {
         ssh: new BUNDLE.PacedSsh(this.#ssh),
         network: new FakeNetwork(),
         mailer: new SimulatedMailer(config, (mail) => this.onMail(mail)),
-        random: randomSourceOf(this.#chance),
+        random: this.#random,
         log: { write: (line) => this.#log(line) },
       }),
     );
