@@ -1,6 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { MaintenanceStore, type WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
-import { isInFuture } from '../kernel/clock-change.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { isUniqueViolation } from '../platform/database/constraint.ts';
@@ -24,8 +23,6 @@ interface Evaluation {
 /** Applies the alert rules of a source to one subject and saves the outcome: alerts, audit events, notices and the next date. */
 @Injectable()
 export class EvaluateSubject {
-  private readonly startedAt: Instant;
-
   constructor(
     private readonly database: Database,
     private readonly alerts: AlertsStore,
@@ -33,9 +30,7 @@ export class EvaluateSubject {
     private readonly calendar: MaintenanceStore,
     private readonly keep: KeepAlerts,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {
-    this.startedAt = clock.now();
-  }
+  ) {}
 
   /** Safe beside other workers: the slower one saves nothing, and the subject stays due. */
   async run(source: AlertSource, subject: AlertSubject): Promise<void> {
@@ -76,10 +71,9 @@ export class EvaluateSubject {
     const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
     const planned = status && hasProblem ? windowSubject(status) : null;
     const windows = planned ? await this.calendar.windowsOf(session, planned, now) : [];
-    const startedAt = isInFuture(this.startedAt, now) ? undefined : this.startedAt;
     const judged = rules
       .filter(({ name }) => source.rules.includes(name))
-      .map((rule) => judgeRule({ rule, windows, now, startedAt }, subject, status, known));
+      .map((rule) => judgeRule({ rule, windows, now }, subject, status, known));
     return {
       status,
       decisions: withoutAftermath(

@@ -1,6 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AlertRulesStore } from '../alerts/alert-rules.store.ts';
-import { FIRST_READINGS_MS } from '../alerts/rules/judge.ts';
 import { rulesInForce } from '../alerts/rules/settings.ts';
 import { Assess } from '../diagnosis/assess.ts';
 import { DiagnosisStore } from '../diagnosis/diagnosis.store.ts';
@@ -22,6 +21,8 @@ import { SightingsStore } from './sightings.store.ts';
 
 /** The alerts of a cluster follow a change of its vote within this time, unless thousands change at once. */
 const LATELY_MS = 5 * SECOND_MS;
+/** For this long after a start, the stored states of unhealthy clusters may be from before the downtime. */
+const STARTING_MS = 15 * SECOND_MS;
 /** Of the clusters that wait unchanged for their arbiter or for Umpire, so many are assessed in a round, in turn. */
 const MOST_UNCHANGED = 50;
 
@@ -60,7 +61,7 @@ export class GatherFacts {
     const now = this.clock.now();
     const stored = await this.sightings.open(session);
     const uptimeMs = isInFuture(this.startedAt, now) ? Infinity : Math.max(0, now - this.startedAt);
-    if (uptimeMs < FIRST_READINGS_MS && stored.length > 0 && this.lastRoundAt === null) return null;
+    if (uptimeMs < STARTING_MS && stored.length > 0 && this.lastRoundAt === null) return null;
     const lastRoundAt = instant(Math.min(this.lastRoundAt ?? this.startedAt, now));
     this.lastRoundAt = now;
     const open = await this.incidents.open(session);
@@ -79,12 +80,9 @@ export class GatherFacts {
       wideIds,
       [...ids].filter((id) => bySubject.has(id)),
     );
-    // A quorum that was lost only in what Umpire knew before its start is reported from the journals.
+    // A quorum that has returned during a downtime is reported from the journals.
     const isOutdated = ({ rule, incidentId, openedAt, clearedAt }: MemberAlert): boolean =>
-      rule === 'vote_lost' &&
-      incidentId === null &&
-      clearedAt !== null &&
-      openedAt < now - uptimeMs + FIRST_READINGS_MS;
+      rule === 'vote_lost' && incidentId === null && clearedAt !== null && openedAt < now - uptimeMs;
     const alerts = Map.groupBy([...outside.filter((one) => !isOutdated(one)), ...inside], subjectIdOf);
     const { subjects, assessments } = await this.evidence.run(ids, alerts);
     const set = await this.settings.all(session);

@@ -56,12 +56,8 @@ export interface Circumstances {
   /** The maintenance windows that cover the subject. */
   readonly windows: readonly MaintenanceWindow[];
   readonly now: Instant;
-  /** When this process started. */
-  readonly startedAt?: Instant | undefined;
 }
 
-/** For this long after a start, the readings of an unhealthy cluster may still be from before the downtime. */
-export const FIRST_READINGS_MS = 15 * SECOND_MS;
 /** The shortest time between notices about one alert, so that a flapping one does not cause a flood. */
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
 /** How often to check suppressed problems, because a maintenance window or a mute can end early. */
@@ -103,11 +99,10 @@ type Open = Extract<OnRecord, { kind: 'open' }>;
 const judgeWaiting = (symptom: Symptom, pending: Pending | null, circumstances: Circumstances): Judgement => {
   if (symptom.verdict === 'fine') return pending ? just({ kind: 'forget' }) : NOTHING;
   if (symptom.verdict === 'unclear') return NOTHING;
-  const { rule, now, startedAt = 0 } = circumstances;
+  const { rule, now } = circumstances;
   const since = pending?.since ?? instant(Math.min(symptom.since, now));
   const { afterSeconds = rule.afterSeconds } = rule.source === 'default' ? symptom : rule;
-  const isOld = rule.name === 'vote_lost' && since < startedAt;
-  const dueAt = instant(Math.max(since + afterSeconds * SECOND_MS, isOld ? startedAt + FIRST_READINGS_MS : 0));
+  const dueAt = plus(since, afterSeconds * SECOND_MS);
   const wait: AlertChange | null = pending ? null : { kind: 'wait', since };
   if (now < dueAt) return { change: wait, next: dueAt };
   const suppressed = suppressedUntil(since, circumstances);

@@ -4,7 +4,7 @@ import type { Presence } from '../../votes/rules/presence.ts';
 import { awaitsReading, hasProbablyStopped, hasSilentLoneNode, hasStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
-import type { Instant } from '../../kernel/time.ts';
+import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { AlertRuleName } from './rule.ts';
 import { REFUSALS } from '../../diagnosis/rules/access.ts';
 import { reasonOf } from '../../diagnosis/rules/cluster-facts.ts';
@@ -24,6 +24,8 @@ export interface JudgedVote {
   readonly judgedAt: Instant;
   /** The state is `lost`, and was `unknown` before. */
   readonly wasUnknown?: boolean;
+  /** A node was last read before Umpire started. */
+  readonly isUnread?: boolean;
 }
 
 const MEMBERSHIP_CODES = ['unexpected_member', 'configured_nodes_differ', 'parity_flipped', 'node_is_another'] as const;
@@ -43,6 +45,7 @@ const isStarting = ({ findings }: JudgedVote): boolean =>
   withCodes(findings, ['quorum_lost']).some(({ params }) => params['isStarting'] === true);
 
 const lossVerdict = (vote: JudgedVote): SymptomVerdict => {
+  if (vote.isUnread) return 'unclear';
   if (hasProbablyStopped(vote)) return 'bad';
   return vote.state === 'unknown' || isStarting(vote) || awaitsReading(vote) ? 'unclear' : bad(hasStopped(vote));
 };
@@ -66,7 +69,7 @@ const hasRefused = (findings: readonly Finding[]): boolean =>
 const lossDelay = ({ state, since, judgedAt, wasUnknown, findings }: JudgedVote): number | undefined => {
   if (waitsAfterBoot(findings)) return BOOT_SECONDS;
   const has = (code: FindingCode): boolean => withCodes(findings, [code]).length > 0;
-  const wasSilent = wasUnknown || (state === 'unknown' && since < judgedAt);
+  const wasSilent = wasUnknown || (state === 'unknown' && judgedAt - since > JOIN_SECONDS * SECOND_MS);
   if (wasUnknown && has('cluster_absent_at_arbiter') && has('device_not_connected')) return RECONNECT_SECONDS;
   if (has('node_offline') && hasRefused(findings)) return LOGIN_SECONDS;
   const areAllRunning = has('memberships_differ') && !has('node_unreachable') && !has('corosync_down');

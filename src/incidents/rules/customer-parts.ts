@@ -8,6 +8,12 @@ import { lasts, SETTLING_MS, type Sighting } from './sighting.ts';
 const isForCustomers = ({ key, customerId, notified }: IncidentState): boolean =>
   customerId === null && key !== KEYS.tunnels && notified !== null && !notified.isForProviderOnly;
 
+/** Whether all who are to hear of this part of an incident have had a message. */
+export const isToldOf = ({ customerId }: Sighting, incident: IncidentState): boolean =>
+  isForCustomers(incident) && customerId !== null
+    ? incident.notifiedCustomerIds.includes(customerId)
+    : incident.notified !== null;
+
 /**
  * A provider-wide incident notifies each customer only about its own clusters: once a fault on one of them has outlasted its grace
  * period, and again once all of them have been healthy for a minute.

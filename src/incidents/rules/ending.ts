@@ -2,6 +2,7 @@ import { causeIs, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { isQuorumRule, subjectIdOf } from './alert-cause.ts';
 import type { Facts } from './facts.ts';
 import { namesHost, STABLE_MS, topicOf } from './grace-period.ts';
+import { viewOf } from './hidden-causes.ts';
 import type { IncidentState } from './incident-state.ts';
 import { isAboutQuorum, isHeld, isShown, lasts, SKEW_MS, type Sighting, type Timer } from './sighting.ts';
 
@@ -38,18 +39,31 @@ const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aft
   const topics = customerId === null ? [] : (notified?.topics ?? []);
   const isNamed = (timer: Timer): boolean =>
     (topics.includes(topicOf(timer)) && (isAboutQuorum({ key }) || !timer.pausedAt)) ||
-    (isAway(timer, key) && (namesHost(topics, timer) || (timer.code === 'umpire_cut_off' && topics.length > 0)));
+    (isAway(timer, key) && namesHost(topics, timer));
   // Between two causes of a node that stays away, Umpire may name none for a while.
   const laterMs = isAboutQuorum({ key }) || key.startsWith(KEYS.site('')) ? STABLE_MS : SKEW_MS;
   return aftermath.others.filter((other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity, laterMs));
 };
 
+/** A node of a silent site has not been seen since the message, and no later message has told of it. */
+const hasMissingNode = ({ key, notified }: IncidentState, aftermath: Aftermath, { subjects }: Facts): boolean => {
+  const { sightings, others, isReported } = aftermath;
+  const topics = others.filter(isReported).flatMap(({ timers }) => timers.map(topicOf));
+  const views = sightings.map((one) => viewOf(null, subjects.get(subjectIdOf(one))));
+  const unseen = views.flatMap(({ unread, connected }) => unread.filter((name) => !connected.includes(name)));
+  const isMissing = (host: string): boolean =>
+    namesHost(notified?.topics ?? [], { host }) && !namesHost(topics, { host });
+  return key.startsWith(KEYS.site('')) && unseen.some(isMissing);
+};
+
 /** @returns null while it stays open */
-export const endingOf = (incident: IncidentState, aftermath: Aftermath, { now }: Facts): Ending | null => {
+export const endingOf = (incident: IncidentState, aftermath: Aftermath, facts: Facts): Ending | null => {
+  const { now } = facts;
   const { sightings, others, successors, isReported } = aftermath;
   const { customerId, clearedAt, notified } = incident;
   if (sightings.length === 0) return clearedAt === now && others.some(isAboutQuorum) ? 'merged' : 'alerts';
-  if (sightings.some((one) => lasts(one) || isHeld(one, now))) return null;
+  if (sightings.some((one) => lasts(one) || isHeld(one, now)) || hasMissingNode(incident, aftermath, facts))
+    return null;
   const [alerts, isQuorum] = [sightings.flatMap((one) => one.alerts), isAboutQuorum(incident)];
   const named = stillNamed(incident, aftermath);
   // What is hidden, or part of a lost quorum, gets no message of its own.

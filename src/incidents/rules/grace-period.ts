@@ -31,7 +31,7 @@ type Event = Pick<Timer, 'kind' | 'host' | 'code'>;
 /** Events with the same topic are no news to people who have heard of one. */
 export const topicOf = ({ kind, host }: Pick<Timer, 'kind' | 'host'>): string => `${kind} ${host}`;
 
-export const namesHost = (topics: readonly string[], { host }: Timer): boolean =>
+export const namesHost = (topics: readonly string[], { host }: Pick<Timer, 'host'>): boolean =>
   host !== null && topics.some((topic) => topic.endsWith(` ${host}`));
 
 export const eventsOf = ({ code, culprits, units }: Cause): Event[] =>
@@ -70,7 +70,7 @@ const timerFor = (event: Event, before: readonly Timer[], { start, others = [], 
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;
   const silence = [...before, ...others].find((timer) => runs(timer) && continues(event, timer) && !wasTold(timer));
-  if (own) return { ...own, pausedAt: undefined, ...confirming(event, own.since, start, silence?.since) };
+  if (own) return confirming(event, own.since, start, silence?.since);
   if (event.kind === 'shutdown') {
     // It begins when the first daemon stops.
     const stopping = before.find((timer) => runs(timer) && start - timer.since < SETTLING_MS);

@@ -68,7 +68,12 @@ const homeOfNew = (alert: MemberAlert, { watched, facts, causes, withIncident }:
 
 /** It stays while its subject shows the cause of its incident, and then until another cause has lasted. */
 const homeAfter = (alert: MemberAlert, current: Sighting, { facts, quorum, causes, withIncident }: Scene): Sighting => {
-  if (alert.clearedAt !== null || (lasts(current) && !awaitsPerson(current))) return current;
+  if (alert.clearedAt !== null) return current;
+  // A fault of Umpire's access costs no vote, so it must not keep the severity from one that does.
+  const isMisplaced =
+    alert.rule !== 'vote_unknown' && alert.lastingSince !== null && current.timers.every(isAboutAccess);
+  const costly = causes.find((one) => isShown(one) && withIncident.has(one) && !one.timers.every(isAboutAccess));
+  if (lasts(current) && !awaitsPerson(current)) return (isMisplaced && costly) || current;
   if (quorum && isShown(quorum)) return quorum;
   const overMs = facts.now - (current.endedAt ?? -Infinity);
   const isSettling = current === quorum || (isReported(current, facts) && overMs < SETTLING_MS);

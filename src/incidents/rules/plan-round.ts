@@ -2,7 +2,7 @@ import { isAboutUmpire } from '../../diagnosis/rules/access.ts';
 import { KEYS } from '../../diagnosis/rules/cause.ts';
 import { instant } from '../../kernel/time.ts';
 import { isSilenceRule, ownKeyOf, subjectIdOf, type MemberAlert } from './alert-cause.ts';
-import { withCustomerParts } from './customer-parts.ts';
+import { isToldOf, withCustomerParts } from './customer-parts.ts';
 import { endingOf, remainingOf, type Aftermath, type Ending } from './ending.ts';
 import type { Facts, Watched } from './facts.ts';
 import { followCauses } from './follow-causes.ts';
@@ -126,7 +126,7 @@ export const planRound = (facts: Facts): Round => {
     reviews.flatMap(({ incident }) => (incident.notified && incident.customerId ? incident.id : [])),
   );
   // An incident of the provider may have been reported for other clusters only.
-  const due = new Set(reviews.flatMap(({ incident, reported }) => (incident.notified ? reported : [])));
+  const due = new Set(reviews.flatMap(({ incident, reported }) => reported.filter((one) => isToldOf(one, incident))));
   const lasting = Map.groupBy(sightings.filter(lasts), subjectIdOf);
   const leaving = Map.groupBy(moves, ([{ incidentId }]) => incidentId);
   const outcomes = reviews.map(({ incident, ...review }): Outcome => {

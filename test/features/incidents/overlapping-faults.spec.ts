@@ -14,6 +14,9 @@ import {
   dark,
   degraded,
   found,
+  nodeDown,
+  onBoth,
+  stopped,
   withoutArbiter,
   withoutQnetd,
   type Vote,
@@ -79,6 +82,24 @@ onEachDatabase('two faults at once (invariant 48)', (start) => {
     await timeline.play([60, degraded('duo', DEVICE_STOPPED)], [120, dark('duo')]);
     await timeline.heal();
     expect(timeline.messages).toEqual([]);
+  });
+
+  it('a crash gets its grace period, although a cut link of the same node was reported long before', async () => {
+    const refusing = found('node_unreachable', TWO, { reason: 'ssh_authentication_failed' });
+    const apart = [refusing, found('node_offline', TWO)];
+    await timeline.play([30, { ...stopped('duo'), findings: [found('quorum_lost', 'duo'), ...apart] }]);
+    await timeline.play([10, degraded('duo', ...apart)], [300, unknown(refusing)]);
+    const earlier = timeline.messages.length;
+    await timeline.play([10, degraded('duo', ...apart)], [30, nodeDown('duo')]);
+    expect(subjects().slice(earlier)).toEqual([`370 Bakery/duo: [error] ${TWO} is down.`]);
+  });
+
+  it('a dark site is not resolved while one of its nodes has not answered', async () => {
+    const away = (node: string) => found('node_unreachable', node, { reason: 'tunnel_absent' });
+    const starting = found('node_offline', ONE, { isStarting: true });
+    await timeline.play([200, dark('duo')], [10, degraded('duo', away(ONE), starting, found('client_absent', ONE))]);
+    await timeline.play([140, unknown(found('cluster_absent_at_arbiter', 'duo'), ...onBoth('duo', 'node_view_stale'))]);
+    expect(subjects().filter((one) => one.includes('Resolved'))).toEqual([]);
   });
 
   it('announced maintenance covers a second fault, but not the one from before', async () => {

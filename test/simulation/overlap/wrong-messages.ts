@@ -71,7 +71,8 @@ const whyNeedless = (claim: Claim, message: Message, observed: Observed): string
   );
   if (isAboutQuorum(message) && (message.kind === 'alarm' || isNewStop)) return undefined;
   const hasLasted = trouble !== undefined && trouble.to - trouble.from >= claim.graceSeconds * 1_000;
-  return hasLasted ? undefined : `${claimText(claim)} ended within its grace period`;
+  // A lost quorum has no grace period.
+  return hasLasted || claim.topic === 'no quorum' ? undefined : `${claimText(claim)} ended within its grace period`;
 };
 
 const eventsAt = ({ sites }: Message, observed: Observed): TrueEvent[] =>
