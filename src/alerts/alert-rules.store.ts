@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { AlertRuleName } from './rules/rule.ts';
+import { rulesInForce, type RuleInForce } from './rules/settings.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { lockIfShared } from '../platform/database/rows.ts';
 import { AlertRuleRow } from './alert.entity.ts';
@@ -12,6 +13,10 @@ export class AlertRulesStore {
   /** The settings for everybody and for this customer. */
   setFor(session: Session, customerId: string | null): Promise<AlertRuleRow[]> {
     return rowsWhere(session, AlertRuleRow, { whose: [ownerKey(null), ownerKey(customerId)] });
+  }
+
+  async inForce(session: Session, customerId: string | null): Promise<readonly RuleInForce[]> {
+    return rulesInForce(await this.setFor(session, customerId), customerId);
   }
 
   all(session: Session): Promise<AlertRuleRow[]> {

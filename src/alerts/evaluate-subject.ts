@@ -2,15 +2,13 @@ import { Inject, Injectable } from '@nestjs/common';
 import { MaintenanceStore, type WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { AlertRulesStore } from './alert-rules.store.ts';
 import type { AlertSource, SubjectStatus } from './alert-source.ts';
 import { AlertsStore, type Known } from './alerts.store.ts';
-import { KeepAlerts, Overtaken, type Decision } from './keep-alerts.ts';
+import { ignoreOvertaken, KeepAlerts, type Decision } from './keep-alerts.ts';
 import { withoutAftermath } from './rules/aftermath.ts';
 import { earliestOf, judgeAlert, type Circumstances, type OnRecord } from './rules/judge.ts';
-import { rulesInForce } from './rules/settings.ts';
 import { dedupKeyOf, type AlertSubject, type Symptom } from './rules/symptom.ts';
 
 interface Evaluation {
@@ -39,11 +37,7 @@ export class EvaluateSubject {
       const { decisions } = await this.evaluate(this.database.read, source, subject, this.clock.now());
       if (decisions.length === 0) return;
     }
-    try {
-      await this.database.write((tx) => this.save(tx, source, subject));
-    } catch (thrown) {
-      if (!(thrown instanceof Overtaken) && !isUniqueViolation(thrown)) throw thrown;
-    }
+    await this.database.write((tx) => this.save(tx, source, subject)).catch(ignoreOvertaken);
   }
 
   private async save(tx: Transaction, source: AlertSource, subject: AlertSubject): Promise<void> {
@@ -68,7 +62,7 @@ export class EvaluateSubject {
     if (!hasProblem && known.open.length + known.pending.length === 0)
       return { status, decisions: [], next: recheckAt };
     const customerId = status?.customerId ?? null;
-    const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
+    const rules = await this.settings.inForce(session, customerId);
     const planned = status && hasProblem ? windowSubject(status) : null;
     const windows = planned ? await this.calendar.windowsOf(session, planned, now) : [];
     const judged = rules

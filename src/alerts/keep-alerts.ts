@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { AlertChange, AlertUpdate, Resolution } from './rules/judge.ts';
 import { NO_NOTES } from './rules/notes.ts';
+import { isUniqueViolation } from '../platform/database/constraint.ts';
 import { mayReopen } from './rules/reopening.ts';
 import type { AlertSubject, Symptom } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
@@ -15,6 +16,12 @@ import { EVERYTHING } from '../kernel/scope.ts';
 
 /** The alert has changed since it was read, by another worker or by a user who linked a ticket. */
 export class Overtaken extends Error {}
+
+/** For `catch`: the slower of two writers saves nothing, which is no error. */
+export const ignoreOvertaken = (thrown: unknown): false => {
+  if (thrown instanceof Overtaken || isUniqueViolation(thrown)) return false;
+  throw thrown;
+};
 
 /** What to do about one rule for one subject. */
 export interface Decision {

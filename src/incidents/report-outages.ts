@@ -1,8 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AlertRulesStore } from '../alerts/alert-rules.store.ts';
-import { Overtaken } from '../alerts/keep-alerts.ts';
+import { ignoreOvertaken } from '../alerts/keep-alerts.ts';
 import { alertRule } from '../alerts/rules/rule.ts';
-import { rulesInForce } from '../alerts/rules/settings.ts';
 import { KEYS } from '../diagnosis/rules/cause.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { MaintenanceStore } from '../inventory/maintenance/maintenance.store.ts';
@@ -12,7 +11,6 @@ import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Clock, type Instant }
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
-import { isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import type { ClusterEvent } from '../votes/rules/events/event.ts';
 import { overlap, spanOf } from '../votes/rules/events/spans.ts';
@@ -70,12 +68,7 @@ export class ReportOutages {
     for (;;) {
       const report = await this.nextReport(this.database.read, clusterId, learned, now);
       if (report === null) return;
-      try {
-        await this.database.write((tx) => this.store.run(tx, report, now));
-      } catch (thrown) {
-        if (thrown instanceof Overtaken || isUniqueViolation(thrown)) return;
-        throw thrown;
-      }
+      if ((await this.database.write((tx) => this.store.run(tx, report, now)).catch(ignoreOvertaken)) === false) return;
     }
   }
 
@@ -92,7 +85,7 @@ export class ReportOutages {
     const period = periodOf(past);
     const related = await this.incidents.ofCustomer(session, customerId, period.from);
     const windows = await this.calendar.over(session, { clusterId, customerId, arbiterId }, period);
-    const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
+    const rules = await this.settings.inForce(session, customerId);
     const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
     const around = await this.events.since(session, clusterId, period.from);
     const counts = (event: PastEvent): boolean =>

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { Overtaken } from '../alerts/keep-alerts.ts';
+import { ignoreOvertaken, Overtaken } from '../alerts/keep-alerts.ts';
 import { Outbox } from '../alerts/outbox.ts';
 import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
 import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
@@ -39,15 +39,12 @@ export class SendDigest {
     // What was learned just now may not be an incident yet.
     const fresh = await this.events.stopsAndCrashes(session, plus(now, -MINUTE_MS));
     if (!isDigestDue(restoredAt, unread.length + fresh.length === 0, now)) return;
-    try {
-      await this.database.write(async (tx) => {
-        const outages: OldOutage[] = [];
-        for (const incident of old) outages.push(await this.include(tx, incident));
-        await this.outbox.run(tx, digestOf(outages, unread, now));
-      });
-    } catch (thrown) {
-      if (!(thrown instanceof Overtaken)) throw thrown;
-    }
+    const send = async (tx: Transaction): Promise<void> => {
+      const outages: OldOutage[] = [];
+      for (const incident of old) outages.push(await this.include(tx, incident));
+      await this.outbox.run(tx, digestOf(outages, unread, now));
+    };
+    await this.database.write(send).catch(ignoreOvertaken);
   }
 
   private async include(tx: Transaction, incident: Incident): Promise<OldOutage> {

@@ -1,10 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
-import { Overtaken } from '../alerts/keep-alerts.ts';
+import { ignoreOvertaken, Overtaken } from '../alerts/keep-alerts.ts';
 import { mayReopen } from '../alerts/rules/reopening.ts';
 import type { Instant } from '../kernel/time.ts';
 import { Loops } from '../platform/clock/loops.ts';
-import { isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { CompleteIncident } from './complete-incident.ts';
 import { GatherFacts } from './gather-facts.ts';
@@ -55,11 +54,8 @@ export class UpdateIncidents {
     );
     // Most rounds change nothing, and need no write transaction.
     if (sightings.length + ended.size + round.moves.size + outcomes.length === 0) return;
-    try {
-      await this.database.write((tx) => this.save(tx, { ...round, sightings, outcomes }, [...ended.keys()], facts));
-    } catch (thrown) {
-      if (!(thrown instanceof Overtaken) && !isUniqueViolation(thrown)) throw thrown;
-    }
+    const changes = { ...round, sightings, outcomes };
+    await this.database.write((tx) => this.save(tx, changes, [...ended.keys()], facts)).catch(ignoreOvertaken);
   }
 
   private async save(tx: Transaction, round: Round, endedIds: string[], { open, now }: Facts<Incident>): Promise<void> {

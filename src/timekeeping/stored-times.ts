@@ -6,11 +6,13 @@ import { AGAIN_MS as SCAN_MS } from '../certificates/scan-host.ts';
 import { LEASE_MS as JOB_LEASE_MS } from '../changes/engine/hosts/leases.ts';
 import { EVERY_MS as CONFORMANCE_MS } from '../conformance/rules/judge.ts';
 import { EVERY_MS as GUESTS_MS } from '../guests/rules/next-state.ts';
+import { SETTLING_MS } from '../incidents/rules/sighting.ts';
 import { INVITATION_MS, MAX_INVITATION_MS } from '../inventory/tunnels/rules/enrolment.ts';
 import { POSTPONED_MS } from '../campaigns/begin-member.ts';
 import { LONGEST_PAUSE_MS as RENEWAL_PAUSE_MS } from '../renewal/rules/back-off.ts';
 import { LONGEST_REST_MS } from '../renewal/rules/progress.ts';
 import { LEASE_MS as REPORT_LEASE_MS } from '../reports/run-report.ts';
+import { SKEW_MS } from '../votes/rules/cadence.ts';
 
 /** What happens to a time that was stored while the clock was ahead. `where` limits it to some rows. */
 export type Treatment =
@@ -36,6 +38,7 @@ const planned = (aheadMs: number, where?: string): Treatment => ({ kind: 'planne
 const past = (where?: string): Treatment => limited(0, where);
 
 const OPEN = "state = 'open'";
+const OPEN_SIGHTING = "open_key > ''";
 const PENDING = 'due_at IS NOT NULL';
 const IN_OPEN_CAMPAIGN = 'campaign_id IN (SELECT id FROM campaigns WHERE ended_at IS NULL)';
 const BY_EVALUATION = handled('renewal/evaluate-renewal.ts');
@@ -192,9 +195,9 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
     muted_until: GIVEN,
   },
   sightings: {
-    since: past('open_key IS NOT NULL'),
-    ended_at: past('open_key IS NOT NULL'),
-    held_until: { kind: 'derived', resetTo: 'null' },
+    since: past(OPEN_SIGHTING),
+    ended_at: past(OPEN_SIGHTING),
+    held_until: limited(SETTLING_MS + SKEW_MS, OPEN_SIGHTING),
   },
   tickets: { since: RECORD },
   webhooks: { created_at: RECORD, updated_at: RECORD, old_secret_until: GIVEN },

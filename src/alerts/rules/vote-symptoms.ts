@@ -9,7 +9,7 @@ import type { AlertRuleName } from './rule.ts';
 import { REFUSALS } from '../../diagnosis/rules/access.ts';
 import { reasonOf } from '../../diagnosis/rules/cluster-facts.ts';
 import { unauthorisedClientsIn } from '../../diagnosis/rules/strangers.ts';
-import { bad, verdictFrom, withCodes, type Symptom, type SymptomVerdict } from './symptom.ts';
+import { bad, symptomOf, verdictFrom, withCodes, type Symptom, type SymptomVerdict } from './symptom.ts';
 import { ARBITER_UNSEEN_CODES, twoVoteSymptoms } from './two-vote-symptoms.ts';
 
 export interface JudgedVote {
@@ -120,13 +120,14 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
       lossesSurvived: { withArbiter: vote.lossesWithArbiter, withoutArbiter: vote.lossesWithoutArbiter },
     },
   };
-  const symptom = (
-    verdict: SymptomVerdict,
-    rule: AlertRuleName,
-    began: Instant,
-    summary: string,
-    found: readonly Finding[] = findings,
-  ): Symptom => ({ rule, verdict, since: began, summary, findings: found, details });
+  const symptom = (verdict: SymptomVerdict, rule: AlertRuleName, began: Instant, summary: string): Symptom => ({
+    rule,
+    verdict,
+    since: began,
+    summary,
+    findings,
+    details,
+  });
   const unauthorised = unauthorisedClientsIn(findings);
   const differing = withCodes(findings, MEMBERSHIP_CODES);
   const isKnown = state !== 'lost' && state !== 'unknown';
@@ -137,6 +138,8 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
     ? `Cluster ${name} is running without the arbiter’s vote. ${survives(vote)}`
     : `Cluster ${name} has lost the arbiter’s vote.`;
   const atRisk = isKnown ? `Cluster ${name} is at risk. ${survives(vote)}` : `Cluster ${name} is at risk.`;
+  const intruded = `An unauthorised client is connected to the arbiter as cluster ${name}.`;
+  const changed = `The nodes of cluster ${name} differ from the registered ones.`;
   return [
     ...twoVoteSymptoms(vote, details),
     {
@@ -152,19 +155,7 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
     { ...symptom(riskVerdict(vote), 'vote_at_risk', since, atRisk), hasFigures: true, afterSeconds: riskDelay(vote) },
     // From `judgedAt`, not `since`: after a downtime of this service, the next reports get time to arrive.
     symptom(bad(state === 'unknown'), 'vote_unknown', judgedAt, unknownSummary(vote)),
-    symptom(
-      verdictFrom(unauthorised, arbiterUnseen),
-      'imposter',
-      judgedAt,
-      `An unauthorised client is connected to the arbiter as cluster ${name}.`,
-      unauthorised,
-    ),
-    symptom(
-      verdictFrom(differing, state === 'unknown'),
-      'membership_differs',
-      judgedAt,
-      `The nodes of cluster ${name} differ from the registered ones.`,
-      differing,
-    ),
+    symptomOf('imposter', unauthorised, { isBlind: arbiterUnseen, since: judgedAt, details }, intruded),
+    symptomOf('membership_differs', differing, { isBlind: state === 'unknown', since: judgedAt, details }, changed),
   ];
 };

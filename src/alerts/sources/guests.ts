@@ -10,7 +10,6 @@ import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { AlertsStore } from '../alerts.store.ts';
 import { GUEST_RULES, guestSymptom } from '../rules/guest-symptoms.ts';
 import { earliestOf } from '../rules/judge.ts';
-import { rulesInForce } from '../rules/settings.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { WatchedStore } from '../watched.store.ts';
 
@@ -44,7 +43,7 @@ export class GuestsSource implements AlertSource {
     const cluster = state && (await this.clusters.find(session, EVERYTHING, id));
     if (!state || cluster?.state !== 'onboarded') return null;
     const { customerId, arbiterId, name } = cluster;
-    const results = rulesInForce(await this.settings.setFor(session, customerId), customerId)
+    const results = (await this.settings.inForce(session, customerId))
       .filter((rule) => this.rules.includes(rule.name))
       .map((rule) => guestSymptom(rule, name, state, now));
     const symptoms = results.map(({ symptom }) => symptom);

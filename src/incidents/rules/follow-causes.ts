@@ -1,21 +1,13 @@
 import { ruleIs } from '../../alerts/rules/rule.ts';
 import { causeIs, CAUSES, KEYS, narrowTo, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { instant, plus, type Instant } from '../../kernel/time.ts';
+import { SKEW_MS } from '../../votes/rules/cadence.ts';
 import { assessAlert, isQuorumRule, ownKeyOf, subjectOfAlert, type MemberAlert } from './alert-cause.ts';
 import type { Facts, Watched } from './facts.ts';
 import { namesHost, timersFor, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
 import type { IncidentState } from './incident-state.ts';
-import {
-  isAboutNodes,
-  isAboutQuorum,
-  isShown,
-  lasts,
-  SETTLING_MS,
-  SKEW_MS,
-  type Sighting,
-  type Timer,
-} from './sighting.ts';
+import { isAboutNodes, isAboutQuorum, isShown, lasts, SETTLING_MS, type Sighting, type Timer } from './sighting.ts';
 import { isTooEarly } from './too-early.ts';
 
 /** The key that an alert has whatever else is wrong. A host that is away explains a failed job, and a clone its client. */

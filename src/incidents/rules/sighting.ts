@@ -1,7 +1,8 @@
 import type { AlertRuleName, AlertSeverity } from '../../alerts/rules/rule.ts';
 import { KEYS, type Assessment, type CauseCode } from '../../diagnosis/rules/cause.ts';
 import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
-import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
+import { SKEW_MS } from '../../votes/rules/cadence.ts';
 
 /** The cluster or the arbiter that something is about. All are null for Umpire itself. */
 export interface Owner {
@@ -57,9 +58,6 @@ export interface Sighting extends Owner {
 
 /** After a power cut or a lost quorum, the hosts come back one after another, and each seems to have a fault of its own meanwhile. */
 export const SETTLING_MS = MINUTE_MS;
-
-/** The readings of a cluster's hosts arrive this far apart. */
-export const SKEW_MS = 10 * SECOND_MS;
 
 /** It is shown, or hidden by another fault. */
 export const lasts = ({ endedAt }: Sighting): boolean => endedAt === null;

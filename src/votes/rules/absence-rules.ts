@@ -1,14 +1,11 @@
 import type { AbsenceReason } from '../../kernel/findings/vote-nodes.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
-import { SECOND_MS } from '../../kernel/time.ts';
+import { SKEW_MS } from './cadence.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { effectiveVote, opinionOf } from './opinion.ts';
 import { isSameRing, joiningMembers } from './rings.ts';
 import { about, clientsOf, ownCluster, type NodeRule } from './rule.ts';
 import { voteError } from './vote-finding.ts';
-
-/** The readings of one round arrive at most this far apart. */
-const SKEW_MS = 10 * SECOND_MS;
 
 /** qnetd gives it the vote for a membership without the other side, so it has outlived the split. */
 const runsApart = (evidence: Evidence, node: NodeEvidence, reference: QuorumStatus): boolean =>

@@ -2,6 +2,9 @@ import type { Cadence } from '../../kernel/cadence.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { isFresh, type FreshnessLimits, type ClusterViews } from './views.ts';
 
+/** The readings of a cluster's hosts arrive at most this far apart. */
+export const SKEW_MS = 10 * SECOND_MS;
+
 /** Reading a host that drops packets takes ten seconds, and for a node happens only every other time (`UnreachableHosts`). */
 const SLOWEST_READING_MS = 20 * SECOND_MS;
 

@@ -18,12 +18,12 @@ const isSeenByOthers = (evidence: Evidence, node: NodeEvidence): boolean =>
   freshStatuses(evidence).some(({ members }) => members.some(({ nodeId }) => nodeId === node.nodeId));
 
 /** It was running when it was last read, and the arbiter's list has changed since. */
-const awaitsReading = ({ clustersUnchanged: list }: Evidence, { quorum, unchanged }: NodeEvidence): boolean =>
+const isViewOlder = ({ clustersUnchanged: list }: Evidence, { quorum, unchanged }: NodeEvidence): boolean =>
   quorum.kind === 'known' && list !== null && unchanged !== null && unchanged.to < list.from;
 
 /** The node may have been read before the arbiter's vote arrived. corosync starts without quorum, so that often happens to a new one. */
 const mayHaveGainedQuorum = (evidence: Evidence, node: NodeEvidence): boolean =>
-  (node.isCorosyncNew === true || awaitsReading(evidence, node)) &&
+  (node.isCorosyncNew === true || isViewOlder(evidence, node)) &&
   clientsOf(evidence, node).some((client) => effectiveVote(client) === 'ack');
 
 /** Such as the first node to boot after a power cut, which is read as soon as its tunnel is up. */
@@ -124,7 +124,7 @@ export const isProvenQuorate: ClusterRule = (evidence) => {
   const { clusterName } = evidence.inventory;
   const verdict = verdictOf(evidence);
   if (verdict === 'quorate') return null;
-  const outdated = evidence.nodes.some((node) => awaitsReading(evidence, node)) && { awaitsReading: true };
+  const outdated = evidence.nodes.some((node) => isViewOlder(evidence, node)) && { awaitsReading: true };
   if (verdict === 'lost') {
     const isStarting = evidence.nodes.some((node) => isAboutToAskForVote(evidence, node));
     return voteError('quorum_lost', clusterName, {

@@ -65,7 +65,7 @@ const asPeersSeeIt = (nodeId: number, state: NodePhase, peers: readonly NodePhas
 };
 
 /** A node has no quorum although its device has logged no failure, so the arbiter has given the vote to another one. */
-const isOutvoted = ({ from, to, nodes }: Moment): boolean =>
+const wasVoteElsewhere = ({ from, to, nodes }: Moment): boolean =>
   to - from > UNLOGGED_START_MS &&
   [...nodes.values()].some((one) => one.kind === 'running' && one.hasVote && !one.isQuorate);
 
@@ -81,7 +81,7 @@ const withAbsenceExtended = (moments: readonly Moment[], nodeId: number, blind: 
     const later = result.at(-1)?.nodes.get(nodeId);
     const isOpen = moment.nodes.get(nodeId)?.kind === 'unknown' && blind.some((span) => overlap(span, moment));
     const isWitnessed = states.some(({ kind }) => kind !== 'unknown') && !states.some((one) => lists(one, nodeId));
-    if (later?.kind === 'down' && isOpen && isWitnessed && !isOutvoted(moment)) {
+    if (later?.kind === 'down' && isOpen && isWitnessed && !wasVoteElsewhere(moment)) {
       // While the others were down too, it may have gone at any time until they were missed.
       const bounds = states.flatMap((state) => (state.kind === 'down' ? (state.latest ?? []) : []));
       const isMissed = states.some(({ kind }) => kind === 'running');
