@@ -3,7 +3,7 @@ import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { SKEW_MS } from './cadence.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { effectiveVote, opinionOf } from './opinion.ts';
-import { isSameRing, joiningMembers } from './rings.ts';
+import { isEarlierRing, isSameRing, joiningMembers } from './rings.ts';
 import { about, clientsOf, ownCluster, type NodeRule } from './rule.ts';
 import { voteError } from './vote-finding.ts';
 
@@ -68,7 +68,8 @@ export const isOnline: NodeRule = (evidence, node) => {
   const witness = evidence.nodes.find((one) => one.nodeId === reference.nodeId);
   const isStarting =
     valueOf(node.quorum) === null ? witness?.isCorosyncStarting : node.isCorosyncNew || witness?.isCorosyncNew;
-  const isViewOlder = (node.unchanged?.to ?? Infinity) + SKEW_MS < (witness?.unchanged?.from ?? 0);
+  const hasOlderRing = isEarlierRing(valueOf(node.quorum)?.ringId ?? reference.ringId, reference.ringId);
+  const isViewOlder = hasOlderRing && (node.unchanged?.to ?? Infinity) + SKEW_MS < (witness?.unchanged?.from ?? 0);
   const outdated = outdatedMembers(evidence, reference);
   return voteError('node_offline', about(node), {
     seenBy: reference.nodeId,

@@ -15,13 +15,15 @@ export const isSameRing = (a: RingId, b: RingId): boolean =>
 
 const sequenceOf = ({ sequence }: RingId): bigint => BigInt(`0x${sequence}`);
 
+export const isEarlierRing = (a: RingId, b: RingId): boolean => sequenceOf(a) < sequenceOf(b);
+
 /** Whether a member has moved on to a later ring. The status then describes a membership that has ended, however fresh it is. */
 export const isSupersededBy = (status: QuorumStatus, { nodeId, ringId }: RingOfNode): boolean =>
-  status.members.some((member) => member.nodeId === nodeId) && sequenceOf(ringId) > sequenceOf(status.ringId);
+  status.members.some((member) => member.nodeId === nodeId) && isEarlierRing(status.ringId, ringId);
 
 /** The members that the node's device has heard of, while corosync still shows the ring before they joined. */
 export const joiningMembers = (status: QuorumStatus, daemon: QdeviceStatus | null): readonly NodeId[] =>
-  daemon && sequenceOf(daemon.ringId) > sequenceOf(status.ringId)
+  daemon && isEarlierRing(status.ringId, daemon.ringId)
     ? daemon.membership.filter((id) => !status.members.some(({ nodeId }) => nodeId === id))
     : [];
 
