@@ -17,7 +17,15 @@ import { overlap, spanOf } from '../votes/rules/events/spans.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import { DigestStore } from './digest.store.ts';
 import { IncidentsStore } from './incidents.store.ts';
-import { groupOverlapping, hasUnseenEnd, pastEventsIn, periodOf, withDoubts, type PastEvent } from './rules/outages.ts';
+import {
+  awaitsPeer,
+  groupOverlapping,
+  hasUnseenEnd,
+  pastEventsIn,
+  periodOf,
+  withDoubts,
+  type PastEvent,
+} from './rules/outages.ts';
 import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
 import { StoreOutage, type OutageReport } from './store-outage.ts';
 
@@ -90,7 +98,9 @@ export class ReportOutages {
     const around = await this.events.since(session, clusterId, period.from);
     const counts = (event: PastEvent): boolean =>
       event.node === null
-        ? event.to - event.from >= rule.afterSeconds * SECOND_MS && !hasUnseenEnd(event, around)
+        ? event.to - event.from >= rule.afterSeconds * SECOND_MS &&
+          !hasUnseenEnd(event, around) &&
+          !awaitsPeer(event, around)
         : event.to - event.from >= SHORTEST_BOOT_MS;
     const news = unreported(
       past.map((event) => withDoubts(event, around)),

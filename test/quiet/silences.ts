@@ -36,7 +36,7 @@ const withoutBreaks = (events: readonly RecordedEvent[], silences: readonly Span
         skipping(silences, to) === skipping(silences, event.from),
     );
     if (before === -1) all.push(event);
-    else all[before] = { ...(all[before] as RecordedEvent), to: event.to, savedByVote: undefined };
+    else all[before] = { ...(all[before] as RecordedEvent), to: event.to, cause: event.cause, savedByVote: undefined };
   }
   return all;
 };

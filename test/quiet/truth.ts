@@ -96,7 +96,9 @@ const wasSavedByVote = (span: Span, phases: readonly Phase[]): boolean => {
   // A node that stalls keeps its quorum for a while, also without the vote.
   const needsVote = (phase: Phase): boolean =>
     nodesThatAre('quorate', phase).some((node) => node.needsVote && node.hasVote);
-  return !meanwhile.some(hasNoQuorum) && meanwhile.some(needsVote);
+  // The vote needs a moment to pass from a node that goes to the other.
+  const stops = meanwhile.filter((phase) => hasNoQuorum(phase) && phase.to > span.from + 1_000);
+  return stops.length === 0 && meanwhile.some(needsVote);
 };
 
 export const conditionsAt = (customer: string, { events }: RunRecord): Condition[] =>

@@ -69,9 +69,9 @@ const adopted = ({ alerts, sightings, customerId, clusterId, arbiterId }: Watche
 /** The delay of an alert's rule is part of the grace period. */
 const startOf = (key: string, watched: Watched, facts: Facts): Instant => {
   const assessment = facts.assessments.get(watched.id);
+  const mainKey = watched.sightings.length === 0 ? (assessment?.causes[0]?.key ?? key) : null;
   const isFirst = (alert: MemberAlert): boolean =>
-    alert.incidentId === null &&
-    (keyOfAlert(alert, assessment, facts) ?? (watched.sightings.length === 0 ? key : null)) === key;
+    alert.incidentId === null && (keyOfAlert(alert, assessment, facts) ?? mainKey) === key;
   const starts = watched.alerts.filter(isFirst).flatMap(({ lastingSince }) => lastingSince ?? []);
   return instant(Math.min(...starts, watched.changedAt));
 };

@@ -54,8 +54,8 @@ const eventsIn = ({ key, causes }: Assessment, before: readonly Timer[], { reads
 };
 
 /** What has come into view may be left over from what hid it, so it has to show for a while. */
-const confirming = (event: Event, since: Instant, start: Instant, notAfter = start): Timer => {
-  const latest = Math.min(notAfter, start + SETTLING_MS - GRACE_PERIOD_MS[event.kind]);
+const confirming = (event: Event, since: Instant, start: Instant, notAfter = start, showsMs = SETTLING_MS): Timer => {
+  const latest = Math.min(notAfter, start + showsMs - GRACE_PERIOD_MS[event.kind]);
   return { ...event, since: instant(Math.max(since, latest)) };
 };
 
@@ -70,7 +70,11 @@ const timerFor = (event: Event, before: readonly Timer[], { start, others = [], 
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;
   const silence = [...before, ...others].find((timer) => runs(timer) && continues(event, timer) && !wasTold(timer));
-  if (own) return confirming(event, own.since, start, silence?.since);
+  // Its host has lacked the same all the while, so little is left to confirm.
+  const wasAlike = others.some(
+    (timer) => runs(timer) && timer.kind === event.kind && timer.since <= (own?.pausedAt ?? 0),
+  );
+  if (own) return confirming(event, own.since, start, silence?.since, wasAlike ? RETURN_MS : SETTLING_MS);
   if (event.kind === 'shutdown') {
     // It begins when the first daemon stops.
     const stopping = before.find((timer) => runs(timer) && start - timer.since < SETTLING_MS);
@@ -78,7 +82,7 @@ const timerFor = (event: Event, before: readonly Timer[], { start, others = [], 
     return { ...event, since: stopping?.since ?? start, isReported };
   }
   // A link stays cut, whichever side Umpire can see.
-  const cut = before.find(({ kind, code }) => kind === event.kind && [code, event.code].includes('link_cut'));
+  const cut = before.find(({ kind }) => kind === event.kind && event.code === 'link_cut');
   if (cut && !wasTold(cut)) return { ...event, since: cut.since };
   return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };

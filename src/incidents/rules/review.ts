@@ -108,12 +108,15 @@ export const reviewIncident = <T extends IncidentState>(
   const all = sightings.flatMap(({ timers }) => timers);
   const known = new Set(before.notified && (before.notified.topics ?? all.map(topicOf)));
   const isKnown = (timer: Timer): boolean => known.has(topicOf(timer));
+  // A fault that has returned since the last message gets its grace period again.
+  const isStillKnown = (timer: Timer): boolean =>
+    isKnown(timer) && (timer.since <= (before.updateSentAt ?? before.openedAt) || now >= endOf(timer));
   const dueIn = new Map(sightings.map((one) => [one, dueTimers(one, before.notified === null, facts)]));
   const overdue = [...dueIn.values()].flat().filter((timer) => !isKnown(timer));
   const news = [...overdue, ...sightings.flatMap((one) => begunWith(overdue, one, facts))];
   // The first message about the quorum names all faults of its cluster.
   const isWhole = isAboutQuorum(before) && before.notified === null && news.length > 0;
-  const told = isWhole ? all : [...all.filter(isKnown), ...news];
+  const told = isWhole ? all : [...all.filter(isStillKnown), ...news];
   const topics = new Set(news.map(topicOf));
   const hasNews = (one: Sighting): boolean =>
     runningTimers(one).some((timer) => topics.has(topicOf(timer)) && !isAnnounced(timer, one, facts));
@@ -131,12 +134,7 @@ export const reviewIncident = <T extends IncidentState>(
       return { incident: { ...incident, notified: next, waiting: null }, notice: 'open', reported };
     return { incident: { ...incident, waiting: waitingOf(before, incident, sightings, now) }, notice: null, reported };
   }
-  // A fault that has returned since the last message gets its grace period again.
-  const hasReturned = (timer: Timer): boolean =>
-    timer.since > (before.updateSentAt ?? before.openedAt) && now < endOf(timer);
-  const isSettled =
-    all.every((timer) => isKnown(timer) && !hasReturned(timer)) &&
-    sightings.flatMap(runningTimers).length === all.length;
+  const isSettled = all.every(isStillKnown) && sightings.flatMap(runningTimers).length === all.length;
   if (next && isUpdateDue(incident, next, news, isSettled, now))
     return { incident: { ...incident, notified: next, updateSentAt: now }, notice: 'update', reported };
   return { incident: { ...incident, notified: { ...before.notified, topics: [...known] } }, notice: null, reported };

@@ -5,7 +5,7 @@ import type { Cause } from './causes.ts';
 import type { Claim } from './claims.ts';
 import { isAlarm, type Message } from './messages.ts';
 import { recipientText, timeText, type Observed, type ObservedSite, type Violation } from './observed.ts';
-import { overlap, type Span } from './spans.ts';
+import { msWithin, overlap, type Span } from './spans.ts';
 
 /* Every cause is reported in time, and every alarm ends. The exceptions are those of docs/how-to/alerts.md. */
 
@@ -79,7 +79,7 @@ export const missedCauses = (observed: Observed): Violation[] =>
     }),
   );
 
-const wasTold = (event: TrueEvent, site: Site, messages: readonly Message[]): boolean =>
+const wasTold = (event: TrueEvent, site: Site, messages: readonly Message[], { stalls }: Observed): boolean =>
   messages.some((message, index) => {
     if (!message.sites.includes(site)) return false;
     const isPast = message.past.some(
@@ -91,7 +91,8 @@ const wasTold = (event: TrueEvent, site: Site, messages: readonly Message[]): bo
       ({ topic, host }) =>
         topic === 'no quorum' || (host === event.node && ['down', 'cut off', 'shut down'].includes(topic)),
     );
-    return isAlarm(message) && names && overlap({ from: message.at - NEXT_READING, to: end?.at ?? Infinity }, event);
+    const readAt = message.at - NEXT_READING - msWithin(stalls, { from: message.at - NEXT_READING, to: message.at });
+    return isAlarm(message) && names && overlap({ from: readAt, to: end?.at ?? Infinity }, event);
   });
 
 /** A stop or a crash is told while it lasts, or afterwards. A crash during a stop, or its alarm, needs no word of its own. */
@@ -108,7 +109,7 @@ export const untoldOutages = (observed: Observed): Violation[] =>
     return due
       .filter((event) => needsMessage(event) && !isAnnounced(event))
       .flatMap((event): Violation[] => {
-        const uninformed = [null, site.customer].filter((to) => !wasTold(event, site, inboxOf(to, observed)));
+        const uninformed = [null, site.customer].filter((to) => !wasTold(event, site, inboxOf(to, observed), observed));
         const text = `${event.kind} of ${event.node ?? site.name} from ${timeText(event.from)} to ${timeText(event.to)} was never told: ${uninformed.map(recipientText).join(' and ')}`;
         return uninformed.length === 0 ? [] : [{ rule: 'MISSED', sites: [site.name], text }];
       });
