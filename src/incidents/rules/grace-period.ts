@@ -64,8 +64,13 @@ const continues = (event: Event, timer: Timer): boolean =>
   causeIs(event.code, 'unread') &&
   (causeIs(timer.code, 'unread') || (event.code === 'tunnel_absent' && timer.kind === event.kind));
 
-const timerFor = (event: Event, before: readonly Timer[], { start, others = [], isKnown }: Moment): Timer => {
-  const own = before.find((timer) => topicOf(timer) === topicOf(event));
+/** Only the arbiter's fault has hidden that a device was not connected. Its node was read meanwhile, so this is another fault. */
+const isUnrelated = (event: Event, { code, pausedAt }: Timer, { assessment }: View): boolean =>
+  Boolean(pausedAt && causeIs(code, 'unconnected') && !causeIs(event.code, 'unconnected')) &&
+  Boolean(assessment?.causes.some((cause) => cause.isAboutArbiter));
+
+const timerFor = (event: Event, before: readonly Timer[], { start, view, others = [], isKnown }: Moment): Timer => {
+  const own = before.find((timer) => topicOf(timer) === topicOf(event) && !isUnrelated(event, timer, view));
   if (own && start - (own.pausedAt ?? start) <= STABLE_MS) return { ...own, ...event, pausedAt: undefined };
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;

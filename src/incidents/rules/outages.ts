@@ -2,7 +2,7 @@ import { KEYS, type Cause } from '../../diagnosis/rules/cause.ts';
 import { instant, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { UNLOGGED_START_MS } from '../../votes/rules/events/moments.ts';
-import { overlap } from '../../votes/rules/events/spans.ts';
+import { covers, overlap, spanOf } from '../../votes/rules/events/spans.ts';
 
 /** A loss of quorum or a crash that is over. */
 export interface PastEvent extends Pick<ClusterEvent, 'id' | 'from' | 'fromLatest'> {
@@ -42,7 +42,7 @@ export const hasUnseenEnd = ({ to }: PastEvent, around: readonly ClusterEvent[])
 /** In so short a time, the journal of a node without quorum does not show whether its peer had the vote. That one has to tell. */
 export const awaitsPeer = (stop: PastEvent, around: readonly ClusterEvent[]): boolean =>
   stop.to - stop.from <= UNLOGGED_START_MS &&
-  around.some(({ kind, cause, from, to }) => kind === 'node_down' && !cause && from <= stop.from && to === null);
+  around.some((one) => one.kind === 'node_down' && one.cause === null && covers([spanOf(one)], stop.from));
 
 /** Its length is only a bound if its end was not seen, or if a node that may have had quorum has gone at an unknown time. */
 export const withDoubts = (event: PastEvent, around: readonly ClusterEvent[]): PastEvent => {

@@ -92,8 +92,9 @@ const originOf = (evidence: Evidence, node: NodeEvidence, client: QnetdClient): 
   if (!clients.every(isVerified) || clientsOf(evidence, node).length > 1) return 'foreign';
   const dropMs = HEARTBEATS_TO_DROP * Math.max(...clients.map(({ heartbeatMs }) => heartbeatMs));
   const isAtLastAddress = plainAddress(client.address) === outsideAddressOf(node);
-  // Without another client, nothing shows whether the site has a new address.
-  const mayBeAtSite = isAtLastAddress || (clients.length === 1 && isBehindRouter(node));
+  // The site may have a new address, unless another node is still connected from the old one.
+  const hasWitness = evidence.nodes.some((other) => saysConnected(other) && wasAskedAfter(evidence, other));
+  const mayBeAtSite = isAtLastAddress || (isBehindRouter(node) && (clients.length === 1 || !hasWitness));
   if (mayBeAtSite && saysConnected(node) === false) return originWhileUnconnected(evidence, node, dropMs);
   return isAtLastAddress ? 'own' : originAtNewAddress(evidence, node, dropMs);
 };

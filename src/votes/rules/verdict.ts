@@ -18,8 +18,12 @@ const isSeenByOthers = (evidence: Evidence, node: NodeEvidence): boolean =>
   freshStatuses(evidence).some(({ members }) => members.some(({ nodeId }) => nodeId === node.nodeId));
 
 /** It was running when it was last read, and the arbiter's list has changed since. */
-const isViewOlder = ({ clustersUnchanged: list }: Evidence, { quorum, unchanged }: NodeEvidence): boolean =>
-  quorum.kind === 'known' && list !== null && unchanged !== null && unchanged.to < list.from;
+const isViewOlder = ({ clusters, clustersUnchanged: list }: Evidence, { quorum, unchanged }: NodeEvidence): boolean =>
+  quorum.kind === 'known' &&
+  clusters.kind === 'known' &&
+  list !== null &&
+  unchanged !== null &&
+  unchanged.to < list.from;
 
 /** The node may have been read before the arbiter's vote arrived. corosync starts without quorum, so that often happens to a new one. */
 const mayHaveGainedQuorum = (evidence: Evidence, node: NodeEvidence): boolean =>
