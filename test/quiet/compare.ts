@@ -37,6 +37,8 @@ const beginsRight = (recorded: RecordedEvent, truth: TrueEvent, bounded: readonl
     return isNear(from, truth.from) || isWithinAttempt(from, truth) || (truth.beganWithCrash && alike.some(hasBoth));
   }
   const isNarrow = isNear(from, truth.from) && isNear(fromLatest, truth.from);
+  // No journal shows that a node was cut off for a moment before it died.
+  if (truth.causes?.includes('cut_off') && truth.causes.includes('crashed') && isNear(from, truth.from)) return true;
   return isInBounds(truth.from, recorded) && (truth.beganWithCrash || isNarrow);
 };
 

@@ -97,7 +97,7 @@ type Open = Extract<OnRecord, { kind: 'open' }>;
 
 /** An unclear verdict does not restart the delay, because nothing shows that the problem was over. */
 const judgeWaiting = (symptom: Symptom, pending: Pending | null, circumstances: Circumstances): Judgement => {
-  if (symptom.verdict === 'fine') return pending ? just({ kind: 'forget' }) : NOTHING;
+  if (symptom.verdict === 'fine' || symptom.restartsDelay) return pending ? just({ kind: 'forget' }) : NOTHING;
   if (symptom.verdict === 'unclear') return NOTHING;
   const { rule, now } = circumstances;
   const since = pending?.since ?? instant(Math.min(symptom.since, now));

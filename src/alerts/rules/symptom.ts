@@ -23,6 +23,8 @@ export interface Symptom {
   readonly hasFigures?: boolean;
   /** The verdict is unclear because a host does not answer, and the problem counts as lasting only when it is seen again. */
   readonly needsConfirmation?: boolean;
+  /** The verdict is unclear, but the problem is known to have had a break. */
+  readonly restartsDelay?: boolean;
   /** The evidence for a bad verdict, most important first. */
   readonly findings: readonly Finding[];
   /** Data for the reader, such as the vote's state or the end of a certificate. */

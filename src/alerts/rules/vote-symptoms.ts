@@ -145,6 +145,7 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
     {
       ...symptom(lossVerdict(vote), 'vote_lost', state === 'lost' ? since : judgedAt, lossSummary(vote)),
       afterSeconds: lossDelay(vote),
+      restartsDelay: state === 'unknown' && !isUnproven(findings.map(({ code }) => code)),
     },
     {
       ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent),

@@ -48,7 +48,9 @@ export const uninvitedNodes: CauseRule = (facts) => {
 /** @returns null unless Umpire's own side keeps the nodes from connecting */
 const faultOfServer = (facts: ClusterFacts): CauseCode | null => {
   if (unreachableBecause(facts, (code) => code === 'tunnel_server_unreachable').length > 0) return 'tunnel_server_down';
-  return facts.isTunnelPortBlocked ? 'tunnel_port_blocked' : null;
+  return facts.isTunnelPortBlocked && !facts.nodes.some(({ isTunnelOpen }) => isTunnelOpen)
+    ? 'tunnel_port_blocked'
+    : null;
 };
 
 /** The vote does not pass through a tunnel, so the arbiter's list tells whether more than the tunnel is gone. */

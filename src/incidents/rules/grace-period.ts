@@ -59,10 +59,10 @@ const confirming = (event: Event, since: Instant, start: Instant, notAfter = sta
   return { ...event, since: instant(Math.max(since, latest)) };
 };
 
-/** A host stays silent, whether or not its peer answers and the arbiter still sees it. A missing tunnel includes a missing vote. */
+/** A host stays silent or unconnected, whatever its peer and the arbiter do. A missing tunnel includes a missing vote. */
 const continues = (event: Event, timer: Timer): boolean =>
-  causeIs(event.code, 'unread') &&
-  (causeIs(timer.code, 'unread') || (event.code === 'tunnel_absent' && timer.kind === event.kind));
+  (['unread', 'unconnected'] as const).some((trait) => causeIs(event.code, trait) && causeIs(timer.code, trait)) ||
+  (event.code === 'tunnel_absent' && timer.kind === event.kind);
 
 /** Only the arbiter's fault has hidden that a device was not connected. Its node was read meanwhile, so this is another fault. */
 const isUnrelated = (event: Event, { code, pausedAt }: Timer, { assessment }: View): boolean =>

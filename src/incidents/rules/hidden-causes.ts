@@ -14,6 +14,8 @@ export interface View {
   readonly unread: readonly string[];
   /** Those that the arbiter lists. */
   readonly connected: readonly string[];
+  /** Those that are no members. */
+  readonly offline: readonly string[];
   readonly readsNoNode: boolean;
   /** No node has answered, not even with a refusal. */
   readonly isSilent: boolean;
@@ -45,6 +47,7 @@ export const viewOf = (assessment: Assessment | null, { nodes = [], findings = [
     assessment,
     unread,
     connected: listsNone ? [] : unread.filter((name) => !absent.includes(name)),
+    offline: namesWith(['node_offline']),
     readsNoNode: unread.length > 0 && unread.length === nodes.length,
     isSilent: unread.length === nodes.length && namesWith(['node_unreachable'], isUnanswered).length === nodes.length,
     isArbiterUnread,
@@ -69,7 +72,9 @@ export const isHidden = (key: string, { code, host }: Pick<Timer, 'code' | 'host
   if (host === null) return unread.length > 0 || isArbiterUnread;
   if (causeIs(code, 'endsWhenConnected') && connected.includes(host)) return false;
   if (causeIs(code, 'unconnected') && shows((cause) => cause.isAboutArbiter)) return true;
+  const isNamed = shows(({ culprits }) => culprits.includes(host));
+  // No cause names a node that may be about to join.
+  if (view.offline.includes(host) && !isNamed) return true;
   // Once a node answers, the silence of the others has other causes.
-  const isExplained = !isSilent && shows(({ culprits }) => culprits.includes(host));
-  return unread.includes(host) && !(isExplained && key.startsWith(KEYS.site('')) && causeIs(code, 'unread'));
+  return unread.includes(host) && !(isNamed && !isSilent && key.startsWith(KEYS.site('')) && causeIs(code, 'unread'));
 };

@@ -10,7 +10,7 @@ import { inVirtualTime } from '../virtual-time.ts';
 import { ACTS, type Diary } from './acts.ts';
 import { watchCauses } from './causes.ts';
 import { watchClaims } from './claims.ts';
-import { messageOf, type Message, type ThreadedMail } from './messages.ts';
+import { isAlarm, messageOf, type Message, type ThreadedMail } from './messages.ts';
 import { missedCauses, unendedAlarms, untoldOutages } from './missing-messages.ts';
 import type { Observed, Violation } from './observed.ts';
 import { faultText, SITES, type Fault } from './plan.ts';
@@ -59,7 +59,9 @@ const withPagerEnds = async (messages: readonly Message[], fleet: SimulatedFleet
     .filter(({ notified }) => notified)
     .flatMap(({ key, resolution, resolvedAt }) => {
       const at = Date.parse(resolvedAt);
-      const thread = resolution === 'merged' ? messages.filter((one) => one.thread === key && one.at < at + 3_000) : [];
+      // A later alarm is that of the next incident.
+      const isOwn = (one: Message): boolean => one.thread === key && one.at < at + (isAlarm(one) ? 500 : 3_000);
+      const thread = resolution === 'merged' ? messages.filter(isOwn) : [];
       return [...Map.groupBy(thread, ({ to }) => to).values()].flatMap((own): Message[] => {
         const last = own.at(-1) as Message;
         const isOpen = last.kind === 'alarm' || last.kind === 'update';

@@ -4,6 +4,7 @@ import type { Site } from '../../quiet/fleet.ts';
 import type { Condition, RunRecord } from '../../quiet/record.ts';
 import type { Mismatch } from '../../quiet/compare.ts';
 import type { SiteScore } from '../../quiet/score.ts';
+import { TOLERANCE_MS } from '../../quiet/truth.ts';
 import type { Node } from '../model/node.ts';
 import type { SimulatedFleet } from '../simulated-fleet.ts';
 import type { Observed } from './observed.ts';
@@ -97,7 +98,7 @@ export const recordOf = async (
 };
 
 /** A device logs only failed attempts. */
-const [UNLOGGED_BREAK_MS, UNLOGGED_CONNECTION_MS] = [13_000, 20_000];
+const [UNLOGGED_BREAK_MS, UNLOGGED_CONNECTION_MS, UNLOGGED_RETURN_MS] = [13_000, 20_000, 4_000];
 
 /** No journal shows a short break, or whether a device had the vote in a short connection (docs/explanation/record.md). */
 export const withoutUnlogged = (score: SiteScore, { claims }: Observed): SiteScore => {
@@ -116,9 +117,19 @@ export const withoutUnlogged = (score: SiteScore, { claims }: Observed): SiteSco
         (event?.kind === 'no_vote' || event?.kind === 'interruption') &&
         brief.some((span) => overlap(span, { from: event.from - UNLOGGED_CONNECTION_MS, to: event.to })),
     );
+  const endsLate = ({ error, truth, recorded }: Mismatch): boolean =>
+    error === 'misdated' &&
+    truth?.kind === 'no_vote' &&
+    recorded !== undefined &&
+    truth.from <= recorded.from + TOLERANCE_MS &&
+    recorded.from < truth.from + UNLOGGED_BREAK_MS &&
+    truth.to < recorded.to &&
+    recorded.to <= truth.to + UNLOGGED_RETURN_MS;
   const accounts = score.accounts.map((one) => ({
     ...one,
-    mismatches: one.mismatches.filter((mismatch) => !isUnlogged(mismatch) && !endsInStop(mismatch)),
+    mismatches: one.mismatches.filter(
+      (mismatch) => !isUnlogged(mismatch) && !endsInStop(mismatch) && !endsLate(mismatch),
+    ),
   }));
   return { ...score, accounts };
 };
