@@ -33,7 +33,8 @@ export class Timer {
 /** Lets everything run that can, and then jumps to the next timer. */
 export class Scheduler {
   elapsedMs = 0;
-  readonly #chance: Chance;
+  readonly #chanceFor: (ms: number) => Chance;
+  readonly #chances = new Map<number, Chance>();
   /** The next one is last. */
   readonly #timers: Timer[] = [];
   readonly #immediates: Timer[] = [];
@@ -41,8 +42,9 @@ export class Scheduler {
   #holds = 0;
   #stalledUntil = 0;
 
-  constructor(chance: Chance) {
-    this.#chance = chance;
+  /** @param chanceFor gives each duration a sequence of its own, so that one more mail does not move every later timer */
+  constructor(chanceFor: (ms: number) => Chance) {
+    this.#chanceFor = chanceFor;
   }
 
   after(ms: number, run: () => void): Timer {
@@ -94,7 +96,10 @@ export class Scheduler {
   }
 
   #arm(timer: Timer, ms: number): Timer {
-    timer.at = this.elapsedMs + Math.ceil(ms >= 1 ? ms : 1) + Math.floor(this.#chance() * JITTER_MS);
+    const wholeMs = Math.ceil(ms >= 1 ? ms : 1);
+    const chance = this.#chances.get(wholeMs) ?? this.#chanceFor(wholeMs);
+    this.#chances.set(wholeMs, chance);
+    timer.at = this.elapsedMs + wholeMs + Math.floor(chance() * JITTER_MS);
     return this.#insert(timer);
   }
 

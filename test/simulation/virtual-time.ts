@@ -14,7 +14,7 @@ import { Scheduler, Timer } from './scheduler.ts';
 
 const START = Date.parse('2026-11-23T08:00:00.000Z');
 
-let scheduler = new Scheduler(() => 0);
+let scheduler = new Scheduler(() => () => 0);
 
 const marked = (timer: Timer, run: Callback): Timer => Object.assign(timer, { isOfHosts: run.isOfHosts === true });
 
@@ -97,7 +97,7 @@ syncBuiltinESMExports();
 
 /** Does the work from the same moment each time. The timers of earlier work never fire. */
 export const inVirtualTime = <Result>(seed: number, work: () => Promise<Result>): Promise<Result> => {
-  scheduler = new Scheduler(chanceFor(seed, 'timers'));
+  scheduler = new Scheduler((ms) => chanceFor(seed, `timers of ${ms} ms`));
   return scheduler.drive(work());
 };
 
