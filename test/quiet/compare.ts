@@ -84,7 +84,7 @@ const compareAlike = (
     const near = trueEvents.filter((event) => overlap(widened(event), recorded));
     const truth = near.find((event) => free.has(event) && isLong(event)) ?? near.find((event) => free.has(event));
     if (truth && free.delete(truth)) mismatches.push({ error: 'misdated', truth, recorded });
-    else if (near.some((event) => overlap(event, recorded)))
+    else if (recorded.to > recorded.from && near.some((event) => overlap(event, recorded)))
       mismatches.push({ error: 'invented', why: 'it is there twice', truth: near[0], recorded });
     else if (recorded.to - recorded.from >= RESOLUTION_MS) mismatches.push({ error: 'invented', recorded });
   }

@@ -5,7 +5,16 @@ import type { Facts } from './facts.ts';
 import { namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
 import type { IncidentState } from './incident-state.ts';
-import { isAboutQuorum, isHeld, isShown, lasts, type Sighting, type Timer } from './sighting.ts';
+import {
+  isAboutAccess,
+  isAboutNodes,
+  isAboutQuorum,
+  isHeld,
+  isShown,
+  lasts,
+  type Sighting,
+  type Timer,
+} from './sighting.ts';
 
 /** A round's result, as far as the end of one incident depends on it. */
 export interface Aftermath {
@@ -29,11 +38,11 @@ const follows = (next: Sighting, { sightings }: Aftermath, earlierMs: number, la
     return subjectIdOf(one) === subjectIdOf(next) && afterMs <= laterMs && afterMs >= -earlierMs;
   });
 
-/** A message about a site or a quorum is about whole nodes, whatever keeps them away later. */
+/** A node that a message has named is not back, whatever keeps it away later. */
 const isAway = ({ kind, code }: Timer, key: string): boolean =>
   key.startsWith(KEYS.site(''))
     ? kind !== 'refusal' && (causeIs(code, 'unread') || causeIs(code, 'hostAway'))
-    : isAboutQuorum({ key }) && causeIs(code, 'hostAway');
+    : (isAboutQuorum({ key }) || isAboutNodes({ key })) && causeIs(code, 'hostAway');
 
 /** What a message has named is not resolved while it lasts under another key. */
 const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aftermath): Sighting[] => {
@@ -43,7 +52,12 @@ const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aft
     (isAway(timer, key) && namesHost(topics, timer));
   // Between two causes of a node that stays away, Umpire may name none for a while.
   const laterMs = isAboutQuorum({ key }) || key.startsWith(KEYS.site('')) ? STABLE_MS : SKEW_MS;
-  return aftermath.others.filter((other) => other.timers.some(isNamed) && follows(other, aftermath, Infinity, laterMs));
+  // The last message about a quorum repeats all that the first one has named.
+  const isRepeated = (timer: Timer): boolean =>
+    isAboutQuorum({ key }) && isAboutAccess(timer) && topics.includes(topicOf(timer));
+  return aftermath.others.filter((other) =>
+    other.timers.some(follows(other, aftermath, Infinity, laterMs) ? isNamed : isRepeated),
+  );
 };
 
 /** A node of a silent site has not been seen since the message, and no later message has told of it. */

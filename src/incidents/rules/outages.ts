@@ -42,6 +42,7 @@ export const hasUnseenEnd = ({ to }: PastEvent, around: readonly ClusterEvent[])
 /** In so short a time, the journal of a node without quorum does not show whether its peer had the vote. That one has to tell. */
 export const awaitsPeer = (stop: PastEvent, around: readonly ClusterEvent[]): boolean =>
   stop.to - stop.from <= UNLOGGED_START_MS &&
+  !around.some((one) => one.kind === 'no_vote' && covers([spanOf(one)], stop.from - SECOND_MS)) &&
   around.some((one) => one.kind === 'node_down' && one.cause === null && covers([spanOf(one)], stop.from));
 
 /** Its length is only a bound if its end was not seen, or if a node that may have had quorum has gone at an unknown time. */
@@ -49,7 +50,7 @@ export const withDoubts = (event: PastEvent, around: readonly ClusterEvent[]): P
   const wentMeanwhile = ({ kind, from, fromLatest, to }: ClusterEvent): boolean =>
     kind === 'node_down' && to === null && fromLatest !== null && overlap({ from, to: fromLatest }, event);
   const isBound = event.node === null ? around.some(wentMeanwhile) : hasUnseenEnd(event, around);
-  return isBound ? { ...event, fromLatest: event.fromLatest ?? event.to } : event;
+  return isBound ? { ...event, fromLatest: event.to } : event;
 };
 
 /** @param events oldest first */

@@ -1,4 +1,4 @@
-import { CAUSES, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { causeIs, CAUSES, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts';
 import { withStart } from './cause-start.ts';
@@ -71,8 +71,8 @@ const isUpdateDue = (
   if (!isSettled || now - changedAt < stableAfter(assessment, known)) return false;
   if (isWorse(severity, notified.severity) || (assessment.meaning === 'ran_twice' && known.meaning !== 'ran_twice'))
     return true;
-  const hasChanged =
-    severity !== notified.severity || causesIn(assessment) !== causesIn(known) || isUnblocked(assessment, known);
+  const isMilder = severity !== notified.severity && !assessment.causes.every(({ code }) => causeIs(code, 'unread'));
+  const hasChanged = isMilder || causesIn(assessment) !== causesIn(known) || isUnblocked(assessment, known);
   return hasChanged && isAfter(UPDATE_EVERY_MS) && !isMuted;
 };
 

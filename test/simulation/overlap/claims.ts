@@ -68,7 +68,8 @@ const ofNode = (node: Node): Definitions => {
   const lacksDevice = (): boolean => node.device === null || sight.seemsStopped(node);
   const lacksVote = (): boolean => lacksDevice() || !node.reaches(site.arbiter) || !sight.qnetdRuns(site);
   const isShutOut = (): boolean => !sight.hasWay(node) || !sight.letsIn(node) || !site.server.runsUmpire;
-  const isOut = (): boolean => node.corosync === null || !site.hasLink || !node.isPlugged;
+  const isLeftOut = (): boolean => !node.corosync?.peer && !node.corosync?.isQuorate && node.peer.corosync !== null;
+  const isOut = (): boolean => node.corosync === null || !site.hasLink || !node.isPlugged || isLeftOut();
   const seemsDown = (): boolean =>
     sight.hasCrashed(node) || (isOut() && !sight.isReadable(node) && !sight.peerSawGoodbye(node));
   return {

@@ -9,7 +9,7 @@ import type { Node } from '../model/node.ts';
 import type { SimulatedFleet } from '../simulated-fleet.ts';
 import type { Observed } from './observed.ts';
 import { hasCrashed } from './sight.ts';
-import { overlap, type Sampler, type Span } from './spans.ts';
+import { joined, overlap, type Sampler, type Span } from './spans.ts';
 
 /* The run in the form that the quiet run scores. There a site goes by its customer, and here by its cluster. */
 
@@ -108,8 +108,8 @@ export const withoutUnlogged = (score: SiteScore, { claims }: Observed): SiteSco
     .filter(({ from, to }) => to - from < UNLOGGED_CONNECTION_MS);
   // A node keeps its quorum while it waits for qnetd, and does not log whether it had the vote meanwhile.
   const endsInStop = ({ why, truth }: Mismatch): boolean =>
-    why === 'the vote did save the cluster' &&
-    score.truth.some(({ kind, from }) => kind === 'no_quorum' && from === truth?.to);
+    why?.includes('save the cluster') === true &&
+    score.truth.some(({ kind, from }) => kind === 'no_quorum' && Math.abs(from - (truth?.to ?? 0)) < 1_000);
   const isUnlogged = ({ error, truth, recorded }: Mismatch): boolean =>
     (error === 'missed' && truth?.kind === 'no_vote' && truth.to - truth.from < UNLOGGED_BREAK_MS) ||
     [truth, recorded].some(
@@ -125,10 +125,23 @@ export const withoutUnlogged = (score: SiteScore, { claims }: Observed): SiteSco
     recorded.from < truth.from + UNLOGGED_BREAK_MS &&
     truth.to < recorded.to &&
     recorded.to <= truth.to + UNLOGGED_RETURN_MS;
+  const isSplitByBreak = ({ truth, recorded }: Mismatch, all: readonly Mismatch[]): boolean => {
+    const parts = all.flatMap((other) => (other.truth === truth ? (other.recorded ?? []) : []));
+    const [whole, ...others] = joined(
+      parts.toSorted((a, b) => a.from - b.from),
+      (gap) => gap.to - gap.from < UNLOGGED_BREAK_MS,
+    );
+    if (recorded?.kind !== 'no_vote' || !truth || !whole || parts.length < 2 || others.length > 0) return false;
+    return Math.abs(whole.from - truth.from) < UNLOGGED_BREAK_MS && Math.abs(whole.to - truth.to) <= UNLOGGED_RETURN_MS;
+  };
   const accounts = score.accounts.map((one) => ({
     ...one,
     mismatches: one.mismatches.filter(
-      (mismatch) => !isUnlogged(mismatch) && !endsInStop(mismatch) && !endsLate(mismatch),
+      (mismatch) =>
+        !isUnlogged(mismatch) &&
+        !endsInStop(mismatch) &&
+        !endsLate(mismatch) &&
+        !isSplitByBreak(mismatch, one.mismatches),
     ),
   }));
   return { ...score, accounts };

@@ -151,7 +151,9 @@ const merged = (
 /** The time before the journals show the vote to be missing, if a check had seen that already. */
 const unloggedStartOf = (seen: Span, logged: readonly Span[], moments: readonly Moment[]): Span[] => {
   const moment = stepAt(moments, seen.from);
-  if (!moment || !statesAt(moment).every(isQuorate)) return [];
+  // While a node joins, the vote is missing for a moment anyway.
+  const isJoin = moment !== moments[0] && seen.from - (moment?.from ?? 0) < 2 * SECOND_MS;
+  if (!moment || isJoin || !statesAt(moment).every(isQuorate)) return [];
   return logged
     .filter((one) => overlap(one, seen) && one.to - one.from >= ERROR_MS)
     .map(({ from }) => ({ from: seen.from, to: from }))
