@@ -80,11 +80,15 @@ const compareAlike = (
     const why = falseDetailOf(recorded, series ?? []);
     if (why !== undefined) mismatches.push({ error: 'invented', why, truth: series?.[0], recorded });
   }
-  for (const recorded of unpaired) {
+  // An event that was taken to stand for several may have been paired with the one that another is right about.
+  const isRight = (recorded: RecordedEvent): boolean =>
+    trueEvents.some((one) => !free.has(one) && beginsRight(recorded, one, bounded) && isNear(recorded.to, one.to)) &&
+    !recordedEvents.some((other) => other !== recorded && overlap(other, recorded));
+  for (const recorded of unpaired.filter((one) => !isRight(one))) {
     const near = trueEvents.filter((event) => overlap(widened(event), recorded));
     const truth = near.find((event) => free.has(event) && isLong(event)) ?? near.find((event) => free.has(event));
     if (truth && free.delete(truth)) mismatches.push({ error: 'misdated', truth, recorded });
-    else if (recorded.to > recorded.from && near.some((event) => overlap(event, recorded)))
+    else if (near.some((event) => overlap(event, recorded)))
       mismatches.push({ error: 'invented', why: 'it is there twice', truth: near[0], recorded });
     else if (recorded.to - recorded.from >= RESOLUTION_MS) mismatches.push({ error: 'invented', recorded });
   }

@@ -49,7 +49,7 @@ const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aft
   const topics = customerId === null ? [] : (notified?.topics ?? []);
   const isNamed = (timer: Timer): boolean =>
     (topics.includes(topicOf(timer)) && (isAboutQuorum({ key }) || !timer.pausedAt)) ||
-    (isAway(timer, key) && namesHost(topics, timer));
+    (isAway(timer, key) && (namesHost(topics, timer) || (timer.code === 'umpire_cut_off' && topics.length > 0)));
   // Between two causes of a node that stays away, Umpire may name none for a while.
   const laterMs = isAboutQuorum({ key }) || key.startsWith(KEYS.site('')) ? STABLE_MS : SKEW_MS;
   // The last message about a quorum repeats all that the first one has named.

@@ -10,7 +10,14 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { CorrectRecord } from '../evaluate/correct-record.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
-import { bootStartOf, statusOf, withBootOf, type NodeCursor, type NodeStatus } from '../rules/events/cursor.ts';
+import {
+  bootStartOf,
+  isWhole,
+  statusOf,
+  withBootOf,
+  type NodeCursor,
+  type NodeStatus,
+} from '../rules/events/cursor.ts';
 import type { NodeAccount } from '../rules/events/node-states.ts';
 import type { JournalCursor } from '../store/events/journal-cursor.entity.ts';
 import { JournalCursorsStore } from '../store/events/journal-cursors.store.ts';
@@ -91,6 +98,9 @@ export class ReadJournals {
     const earlierAccounts = last?.told?.since === cursor?.at ? last?.told?.accounts : undefined;
     const answers = { cluster, cursor, statuses, accounts, earlierAccounts, at };
     const hasMoved = await this.correct.run(answers, this.clock.now());
+    // The first readings may be here before the first state, and a healthy cluster shows no change afterwards.
+    if (!cursor && !hasMoved && [...statuses.values()].every((one) => isWhole(one, cluster.nodes.length)))
+      return this.forget(cluster.id);
     const told = cursor &&
       !hasMoved && { since: cursor.at, accounts: new Map([...(earlierAccounts ?? []), ...accounts]) };
     this.lastRounds.set(cluster.id, { ...round, failures: hasFailed ? failures : 0, ...(told && { told }) });

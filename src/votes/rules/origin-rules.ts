@@ -92,9 +92,11 @@ const originOf = (evidence: Evidence, node: NodeEvidence, client: QnetdClient): 
   if (!clients.every(isVerified) || clientsOf(evidence, node).length > 1) return 'foreign';
   const dropMs = HEARTBEATS_TO_DROP * Math.max(...clients.map(({ heartbeatMs }) => heartbeatMs));
   const isAtLastAddress = plainAddress(client.address) === outsideAddressOf(node);
-  // The site may have a new address, unless another node is still connected from the old one.
-  const hasWitness = evidence.nodes.some((other) => saysConnected(other) && wasAskedAfter(evidence, other));
-  const mayBeAtSite = isAtLastAddress || (isBehindRouter(node) && (clients.length === 1 || !hasWitness));
+  // The site may have a new address, unless another node has been connected from the old one since this one was not.
+  const isWitness = (other: NodeEvidence): boolean =>
+    saysConnected(other) === true && (other.unchanged?.to ?? 0) >= (node.unchanged?.from ?? 0);
+  const mayBeAtSite =
+    isAtLastAddress || (isBehindRouter(node) && (clients.length === 1 || !evidence.nodes.some(isWitness)));
   if (mayBeAtSite && saysConnected(node) === false) return originWhileUnconnected(evidence, node, dropMs);
   return isAtLastAddress ? 'own' : originAtNewAddress(evidence, node, dropMs);
 };
