@@ -7,9 +7,8 @@ import { NO_NOTES } from '../alerts/rules/notes.ts';
 import type { Ticket } from '../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../alerts/rules/rule.ts';
 import type { Outage } from './rules/outages.ts';
-import type { IncidentResolution, IncidentState, Notified } from './rules/incident-state.ts';
+import type { IncidentResolution, IncidentState, Notified, Waiting } from './rules/incident-state.ts';
 import type { Sighting } from './rules/sighting.ts';
-import type { Waiting } from './rules/waiting.ts';
 
 /** One cause, on all clusters that show it. People hear of incidents, and not of alerts. */
 export const Incident = table('incidents', {

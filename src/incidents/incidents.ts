@@ -17,12 +17,13 @@ import { presentRecoveries } from '../votes/serve/events/cluster-events.schema.t
 import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { AlertNotes } from '../alerts/alerts.schema.ts';
 import { eventsOfNotes, NO_NOTES, notesOf, type Notes } from '../alerts/rules/notes.ts';
+import { earliestOf } from '../alerts/rules/judge.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
-import { dueAt } from './rules/grace-period.ts';
+import { endOf } from './rules/grace-period.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
 
 @Injectable()
@@ -70,7 +71,7 @@ export class Incidents implements OnModuleInit {
       affected: summarise(affected),
       guests: presentRecoveries(await this.guests.of(this.database.read, incident)),
       notified: incident.notified !== null,
-      notifyAt: isoOrNull(dueAt(incident.waiting?.timers ?? [])),
+      notifyAt: isoOrNull(earliestOf(incident.waiting?.timers.map(endOf) ?? [])),
     };
   }
 

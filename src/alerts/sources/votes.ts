@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { RefusedClients } from '../../certificates/refused-clients.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { subjectsOf } from '../../inventory/clusters/rules/node-subject.ts';
@@ -10,22 +10,17 @@ import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { TWO_VOTE_RULES } from '../rules/two-vote-symptoms.ts';
 import { voteSymptoms } from '../rules/vote-symptoms.ts';
-import { hasElapsed } from '../../kernel/clock-change.ts';
-import { plus, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { evaluateLines } from '../../votes/rules/lines/line.ts';
 import { NewestViews } from '../../votes/store/newest-views.ts';
-import { nodeSource } from '../../votes/store/source.ts';
 import { VoteStateRow } from '../../votes/store/vote.entity.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { WatchedStore } from '../watched.store.ts';
 
 /** Neither the end of a job nor an unchanged reading makes a cluster due. */
 const RECHECK_MS = 5 * SECOND_MS;
-/** After a start, two logins on a node can time out before its last reading is replaced. */
-const FIRST_READINGS_MS = 30 * SECOND_MS;
 
 /** The vote of each onboarded cluster. */
 @Injectable()
@@ -39,16 +34,13 @@ export class VotesSource implements AlertSource {
   ];
 
   readonly schedule;
-  private readonly startedAt: Instant;
 
   constructor(
     private readonly watched: WatchedStore,
     private readonly clusters: ClustersStore,
     private readonly refused: RefusedClients,
     private readonly views: NewestViews,
-    @Inject(CLOCK) clock: Clock,
   ) {
-    this.startedAt = clock.now();
     this.schedule = watched.scheduleOf('vote_states', 'cluster_id');
   }
 
@@ -64,7 +56,7 @@ export class VotesSource implements AlertSource {
     const { customerId, arbiterId, name: clusterName } = cluster;
     const lines = { clusterName, extent: row.lines?.extent ?? 'node', lines: evaluateLines(cluster.nodes, row.lines) };
     const wasUnknown = row.state === 'lost' && (await this.watched.stateBefore(session, id)) === 'unknown';
-    const isUnread = (row.state === 'lost' || row.state === 'unknown') && (await this.awaitsFirstReading(cluster, now));
+    const isUnread = ['lost', 'unknown'].includes(row.state) && (await this.views.hasOldView(cluster.nodes));
     const recheckAt = plus(now, RECHECK_MS);
     const status = {
       customerId,
@@ -82,12 +74,6 @@ export class VotesSource implements AlertSource {
     if (row.state !== 'at-risk' || !isExcused(row, await this.isWorkedOn(session, cluster, row), now))
       return isUnread ? { ...status, recheckAt } : status;
     return { ...status, symptoms: status.symptoms.map(excused), recheckAt };
-  }
-
-  private async awaitsFirstReading({ nodes }: ClusterWithNodes, now: Instant): Promise<boolean> {
-    if (hasElapsed(this.startedAt, FIRST_READINGS_MS, now)) return false;
-    const views = await Promise.all(nodes.map((node) => this.views.of(nodeSource(node))));
-    return views.some((view) => view !== null && view.lastAt < this.startedAt);
   }
 
   /** No job runs between a revocation that has cut a node off and the rotation that brings it back. */

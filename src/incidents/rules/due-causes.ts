@@ -1,9 +1,10 @@
 import { alertRule } from '../../alerts/rules/rule.ts';
-import { causeIs, KEYS, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
+import { causeIs, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
 import { countsFor } from '../../inventory/maintenance/rules/window.ts';
 import type { Facts } from './facts.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf } from './grace-period.ts';
 import {
+  isAboutSite,
   isShown,
   lasts,
   runningTimers,
@@ -34,8 +35,8 @@ const uptimeFor = ({ kind }: Timer): number => {
 };
 
 /** A fault that was reported for a site has reached another of its clusters. */
-const hasSpread = ({ code }: Timer, { key }: Sighting, { open }: Facts): boolean =>
-  key.startsWith(KEYS.site('')) && (open.get(key)?.notified?.assessment.causes ?? []).some((one) => one.code === code);
+const hasSpread = ({ code }: Timer, sighting: Sighting, { open }: Facts): boolean =>
+  isAboutSite(sighting) && (open.get(sighting.key)?.notified?.assessment.causes ?? []).some((one) => one.code === code);
 
 /** @param isFirst whether nobody has been told yet. Afterwards, the rule of an operator only shortens the wait for what has spread */
 export const dueTimers = (sighting: Sighting, isFirst: boolean, facts: Facts): Timer[] => {
@@ -55,7 +56,7 @@ export const dueTimers = (sighting: Sighting, isFirst: boolean, facts: Facts): T
 
 /** The nodes of a site are missed some seconds apart, and one message names them all. @returns the timers that began with these */
 export const begunWith = (due: readonly Timer[], sighting: Sighting, facts: Facts): Timer[] => {
-  if (!sighting.key.startsWith(KEYS.site(''))) return [];
+  if (!isAboutSite(sighting)) return [];
   const isAlike = (timer: Timer): boolean =>
     due.some(({ code, since }) => code === timer.code && Math.abs(timer.since - since) <= STABLE_MS);
   return unheldTimers(sighting, facts.now).filter((timer) => isAlike(timer) && !isAnnounced(timer, sighting, facts));
@@ -71,7 +72,7 @@ const combined = (first: Assessment, all: readonly Assessment[]): Assessment => 
   const causes = [...byCode.values()].flatMap((alike) =>
     alike.slice(0, 1).map((cause) => {
       if (cause.units) return { ...cause, units: [...new Set(alike.flatMap(({ units = [] }) => units))] };
-      if (!first.key.startsWith(KEYS.site(''))) return cause;
+      if (!isAboutSite(first)) return cause;
       const culprits = [...new Set(alike.flatMap((one) => one.culprits))];
       const hosts = [...new Set(alike.flatMap(({ action }) => action?.hosts ?? []))];
       return { ...cause, culprits, action: cause.action && { ...cause.action, hosts } };

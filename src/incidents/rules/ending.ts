@@ -6,9 +6,9 @@ import { namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
 import type { IncidentState } from './incident-state.ts';
 import {
-  isAboutAccess,
   isAboutNodes,
   isAboutQuorum,
+  isAboutSite,
   isHeld,
   isShown,
   lasts,
@@ -39,24 +39,22 @@ const follows = (next: Sighting, { sightings }: Aftermath, earlierMs: number, la
   });
 
 /** A node that a message has named is not back, whatever keeps it away later. */
-const isAway = ({ kind, code }: Timer, key: string): boolean =>
-  key.startsWith(KEYS.site(''))
+const isAway = ({ kind, code }: Timer, incident: IncidentState): boolean =>
+  isAboutSite(incident)
     ? kind !== 'refusal' && (causeIs(code, 'unread') || causeIs(code, 'hostAway'))
-    : (isAboutQuorum({ key }) || isAboutNodes({ key })) && causeIs(code, 'hostAway');
+    : (isAboutQuorum(incident) || isAboutNodes(incident)) && causeIs(code, 'hostAway');
 
-/** What a message has named is not resolved while it lasts under another key. */
-const stillNamed = ({ key, customerId, notified }: IncidentState, aftermath: Aftermath): Sighting[] => {
-  const topics = customerId === null ? [] : (notified?.topics ?? []);
+/** What a message has named is not resolved while it lasts under another key. The last one about a quorum repeats all of it. */
+const stillNamed = (incident: IncidentState, aftermath: Aftermath): Sighting[] => {
+  const topics = incident.customerId === null ? [] : (incident.notified?.topics ?? []);
+  const isRepeated = (timer: Timer): boolean => isAboutQuorum(incident) && topics.includes(topicOf(timer));
   const isNamed = (timer: Timer): boolean =>
-    (topics.includes(topicOf(timer)) && (isAboutQuorum({ key }) || !timer.pausedAt)) ||
-    (isAway(timer, key) && (namesHost(topics, timer) || (timer.code === 'umpire_cut_off' && topics.length > 0)));
+    (topics.includes(topicOf(timer)) && !timer.pausedAt) ||
+    (isAway(timer, incident) && (namesHost(topics, timer) || (timer.code === 'umpire_cut_off' && topics.length > 0)));
   // Between two causes of a node that stays away, Umpire may name none for a while.
-  const laterMs = isAboutQuorum({ key }) || key.startsWith(KEYS.site('')) ? STABLE_MS : SKEW_MS;
-  // The last message about a quorum repeats all that the first one has named.
-  const isRepeated = (timer: Timer): boolean =>
-    isAboutQuorum({ key }) && isAboutAccess(timer) && topics.includes(topicOf(timer));
-  return aftermath.others.filter((other) =>
-    other.timers.some(follows(other, aftermath, Infinity, laterMs) ? isNamed : isRepeated),
+  const laterMs = isAboutQuorum(incident) || isAboutSite(incident) ? STABLE_MS : SKEW_MS;
+  return aftermath.others.filter(
+    (one) => one.timers.some(isRepeated) || (one.timers.some(isNamed) && follows(one, aftermath, Infinity, laterMs)),
   );
 };
 
@@ -68,7 +66,7 @@ const hasMissingNode = ({ key, notified }: IncidentState, aftermath: Aftermath, 
   const unseen = views.flatMap(({ unread, connected }) => unread.filter((name) => !connected.includes(name)));
   const isMissing = (host: string): boolean =>
     namesHost(notified?.topics ?? [], { host }) && !namesHost(topics, { host });
-  return key.startsWith(KEYS.site('')) && unseen.some(isMissing);
+  return isAboutSite({ key }) && unseen.some(isMissing);
 };
 
 /** @returns null while it stays open */

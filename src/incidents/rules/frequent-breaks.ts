@@ -1,14 +1,9 @@
-import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
+import type { CauseCode } from '../../diagnosis/rules/cause.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { HOUR_MS, type Instant } from '../../kernel/time.ts';
 import type { MemberAlert } from './alert-cause.ts';
+import type { Break, Reviewed } from './incident-state.ts';
 import type { Timer } from './sighting.ts';
-
-/** An outage of one host that ended within its grace period. An incident has several if they follow each other closely. */
-export interface Break {
-  readonly host: string;
-  readonly endedAt: Instant;
-}
 
 export const BREAKS_PERIOD_MS = HOUR_MS;
 /** As many as a line may have reconnections. */
@@ -36,19 +31,11 @@ export const withBreaks = (breaks: readonly Break[], ended: readonly Timer[], no
   return hosts.length === 0 ? breaks : [...recent(breaks, now), ...hosts.map((host) => ({ host, endedAt: now }))];
 };
 
-interface SilentIncident {
-  readonly assessment: Assessment;
-  readonly waiting?:
-    | { readonly breaks: readonly Break[]; readonly longest: { assessment: Assessment } | null }
-    | null
-    | undefined;
-}
-
 /**
  * Counts each host by itself, and on an arbiter each qnetd. So a round of patches is no reason to warn.
  * @param incidents those of one cluster or arbiter
  */
-export const hasFrequentBreaks = (incidents: readonly SilentIncident[], now: Instant): boolean => {
+export const hasFrequentBreaks = (incidents: readonly Reviewed[], now: Instant): boolean => {
   const places = incidents.flatMap(({ assessment, waiting }) => {
     const [cause] = (waiting?.longest?.assessment ?? assessment).causes;
     if (!waiting || !cause || !COUNTED.includes(cause.code)) return [];

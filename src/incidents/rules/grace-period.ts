@@ -2,7 +2,6 @@ import { CONFIRM_AFTER_MS } from '../../conformance/rules/judge.ts';
 import { causeIs, CAUSES, KEYS, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
 import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
 import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import { earliestOf } from '../../alerts/rules/judge.ts';
 import { isHidden, type View } from './hidden-causes.ts';
 import { SETTLING_MS, type Timer } from './sighting.ts';
 
@@ -102,7 +101,8 @@ const whileAway = (key: string, timer: Timer, events: readonly Event[], { view, 
   const mayReturn = ofHost.length > 0 && kind !== 'crash' && kind !== 'none' && now - pausedAt < SETTLING_MS;
   const wasFirstSign = (causeIs(code, 'passing') || causeIs(code, 'whileBooting')) && pausedAt - since < STABLE_MS;
   // Hosts time out one after another before the fault turns out to be Umpire's.
-  const isSymptom = (causeIs(code, 'unread') || causeIs(code, 'unconnected')) && !isKnown && pausedAt < endOf(timer);
+  const isSymptom =
+    (causeIs(code, 'unread') || causeIs(code, 'unconnected')) && !isKnown && pausedAt - since < SETTLING_MS;
   const wasUmpires = view.assessment?.key === KEYS.umpire && isSymptom && now - pausedAt > STABLE_MS;
   const stays = mayReturn || (isHidden(key, timer, view) && !wasFirstSign && !wasUmpires);
   return stays ? [{ ...timer, pausedAt }] : [];
@@ -136,6 +136,3 @@ export const timersFor = (
     ...away.flatMap((timer) => whileAway(key, timer, events, moment)),
   ];
 };
-
-/** When the first grace period ends; null without a timer. */
-export const dueAt = (timers: readonly Timer[]): Instant | null => earliestOf(timers.map(endOf));

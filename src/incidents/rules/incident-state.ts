@@ -2,8 +2,7 @@ import type { Resolution } from '../../alerts/rules/judge.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
 import type { Instant } from '../../kernel/time.ts';
-import type { Owner } from './sighting.ts';
-import type { Waiting } from './waiting.ts';
+import type { Owner, Timer } from './sighting.ts';
 
 /** `merged`: the trouble goes on in another incident. */
 export type IncidentResolution = Resolution | 'merged';
@@ -18,6 +17,22 @@ export interface Notified {
   readonly parts?: Readonly<Record<string, CauseCode>>;
   /** Set when the first notice is sent, so that no customer gets an update without it. */
   readonly isForProviderOnly?: true;
+}
+
+/** An outage of one host that ended within its grace period. An incident has several if they follow each other closely. */
+export interface Break {
+  readonly host: string;
+  readonly endedAt: Instant;
+}
+
+/** What is stored about an incident that has sent no message. */
+export interface Waiting {
+  /** The oldest of each topic among its sightings. None while its cause is over. */
+  readonly timers: readonly Timer[];
+  /** Of its earlier assessments, the one that lasted longest. It says what happened better than the last one, of a host that boots. */
+  readonly longest: { readonly assessment: Assessment; readonly ms: number } | null;
+  /** Those that have ended within their grace period in the last hour. */
+  readonly breaks: readonly Break[];
 }
 
 export interface Reviewed {

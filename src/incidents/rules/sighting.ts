@@ -83,4 +83,6 @@ export const isAboutAccess = ({ kind }: Timer): boolean => kind === 'unseen' || 
 
 export const isAboutQuorum = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.quorum(''));
 
+export const isAboutSite = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.site(''));
+
 export const isAboutNodes = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.cluster(''));

@@ -3,7 +3,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { ruleIs } from '../../alerts/rules/rule.ts';
 import { ownKeyOf, type MemberAlert } from './alert-cause.ts';
-import type { Reviewed } from './incident-state.ts';
+import type { Facts } from './facts.ts';
 
 /** A device gives up a dead arbiter after 8 s at the earliest, but Umpire may need 10 s, and a few more to record it for a large fleet. */
 const ARBITER_CHECK_MS = 8 * SECOND_MS;
@@ -13,14 +13,9 @@ const NODE_CHECKS_MS = MINUTE_MS;
 /** While a node fails or a device reconnects, their tools give no answer for up to the device's `sync_timeout`. */
 const SYNC_MS = 30 * SECOND_MS;
 
-export interface Outlook {
+interface Outlook extends Pick<Facts, 'isFallingSilent' | 'open' | 'now'> {
   /** Of the alert's cluster or arbiter. */
   readonly assessment: Assessment | undefined;
-  /** No cluster is known and some are silent, but too few to blame Umpire's own network. */
-  readonly isFallingSilent: boolean;
-  /** The open incidents by their keys. */
-  readonly open: ReadonlyMap<string, Pick<Reviewed, 'assessment' | 'clearedAt'>>;
-  readonly now: Instant;
 }
 
 const hasFinding = ({ findings }: MemberAlert, wanted: string): boolean => findings.some(({ code }) => code === wanted);

@@ -1,29 +1,12 @@
-import type { Assessment } from '../../diagnosis/rules/cause.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { withBreaks, type Break } from './frequent-breaks.ts';
+import { withBreaks } from './frequent-breaks.ts';
 import { topicOf } from './grace-period.ts';
-import { runningTimers, type Sighting, type Timer } from './sighting.ts';
-
-/** What is stored about an incident that has sent no message. */
-export interface Waiting {
-  /** The oldest of each topic among its sightings. None while its cause is over. */
-  readonly timers: readonly Timer[];
-  /** Of its earlier assessments, the one that lasted longest. It says what happened better than the last one, of a host that boots. */
-  readonly longest: { readonly assessment: Assessment; readonly ms: number } | null;
-  /** Those that have ended within their grace period in the last hour. */
-  readonly breaks: readonly Break[];
-}
-
-interface Assessed {
-  readonly assessment: Assessment;
-  readonly changedAt: Instant;
-  readonly clearedAt: Instant | null;
-  readonly waiting?: Waiting | null | undefined;
-}
+import type { Reviewed, Waiting } from './incident-state.ts';
+import { runningTimers, type Sighting } from './sighting.ts';
 
 /** Counts the current assessment too. */
 export const longestOf = (
-  { assessment, changedAt, clearedAt, waiting }: Assessed,
+  { assessment, changedAt, clearedAt, waiting }: Reviewed,
   now: Instant,
 ): Waiting['longest'] => {
   const earlier = waiting?.longest ?? null;
@@ -31,7 +14,7 @@ export const longestOf = (
   return clearedAt === null && ms >= (earlier?.ms ?? 0) ? { assessment, ms } : earlier;
 };
 
-export const waitingOf = (before: Assessed, after: Assessed, sightings: readonly Sighting[], now: Instant): Waiting => {
+export const waitingOf = (before: Reviewed, after: Reviewed, sightings: readonly Sighting[], now: Instant): Waiting => {
   const newestFirst = sightings.flatMap(runningTimers).toSorted((a, b) => b.since - a.since);
   const hasEnded = after.clearedAt !== null;
   return {

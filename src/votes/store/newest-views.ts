@@ -1,6 +1,8 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import type { ArbiterViewContent } from '../rules/instance-state.ts';
-import { instant } from '../../kernel/time.ts';
+import { hasElapsed } from '../../kernel/clock-change.ts';
+import { instant, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { NewestView, type ViewContent, type StoredReading } from './newest-view.ts';
 import { parseArbiterReading, parseNodeReading, rawOf, type NodeViewContent, type RawReading } from './raw-reading.ts';
@@ -17,6 +19,9 @@ import { SharedTimes } from './shared-times/shared-times.ts';
 import { VotesStore } from './votes.store.ts';
 
 type AnyView = NewestView<ViewContent>;
+
+/** After a start, two logins on a node can time out before its last reading is replaced. */
+const FIRST_READINGS_MS = 30 * SECOND_MS;
 
 export const parseReading = (source: Source, raw: RawReading): ViewContent =>
   source.kind === 'arbiter' ? parseArbiterReading(raw) : parseNodeReading(raw, source.address);
@@ -45,12 +50,16 @@ export class NewestViews {
   private readonly views = new Map<string, AnyView | null>();
   /** Sources whose newest view is not stored yet, so the database only has an older one. */
   private readonly unstored = new Set<string>();
+  private readonly startedAt: Instant;
 
   constructor(
     private readonly database: Database,
     private readonly votes: VotesStore,
     private readonly times: SharedTimes,
-  ) {}
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {
+    this.startedAt = clock.now();
+  }
 
   /** @returns null if the source has never been read */
   async of(source: InstanceSource): Promise<NewestView<ArbiterViewContent> | null>;
@@ -67,6 +76,13 @@ export class NewestViews {
   async addressesOf(node: NodeAtAddress): Promise<readonly string[]> {
     const source = nodeSource(node);
     return addressesIn((this.views.get(keyOf(source)) ?? (await this.of(source)))?.content);
+  }
+
+  /** Whether Umpire has just started, and has not yet read one of these nodes again. */
+  async hasOldView(nodes: readonly NodeAtAddress[]): Promise<boolean> {
+    if (hasElapsed(this.startedAt, FIRST_READINGS_MS, this.clock.now())) return false;
+    const views = await Promise.all(nodes.map((node) => this.of(nodeSource(node))));
+    return views.some((view) => view !== null && view.lastAt < this.startedAt);
   }
 
   /** Caches a view whose content has changed. */

@@ -57,7 +57,7 @@ describe('an alert while a port of its site is blocked', () => {
     const assessment = { causes: [{ code, key }] } as unknown as Assessment;
     const now = instant(seconds * SECOND_MS);
     const blocked = { clearedAt: null, assessment: { causes: [{ code: 'port_blocked' }] } as unknown as Assessment };
-    return isTooEarly(alert, { assessment, isFallingSilent: false, open: new Map([[site, blocked]]), now });
+    return isTooEarly(alert, { assessment, isFallingSilent: false, open: new Map([[site, blocked as never]]), now });
   };
 
   it('waits up to 30 s for the last node to reconnect', () => {
