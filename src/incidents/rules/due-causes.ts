@@ -4,6 +4,7 @@ import { countsFor } from '../../inventory/maintenance/rules/window.ts';
 import type { Facts } from './facts.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf } from './grace-period.ts';
 import {
+  isAboutQuorum,
   isAboutSite,
   isShown,
   lasts,
@@ -23,8 +24,10 @@ const covers = (window: Owner, { customerId, clusterId, arbiterId }: Owner): boo
   return window.clusterId === null ? window.customerId === customerId : window.clusterId === clusterId;
 };
 
+/** The alert about a quorum opens only if it was not announced. */
 export const isAnnounced = ({ since, isReported }: Timer, sighting: Sighting, { windows }: Facts): boolean =>
   !isReported &&
+  !isAboutQuorum(sighting) &&
   windows.some((window) => covers(window, sighting) && countsFor(window, since)) &&
   sighting.alerts.every(({ rule }) => alertRule(rule).quietInMaintenance);
 

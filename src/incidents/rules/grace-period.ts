@@ -2,6 +2,7 @@ import { CONFIRM_AFTER_MS } from '../../conformance/rules/judge.ts';
 import { causeIs, CAUSES, KEYS, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
 import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
 import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { SKEW_MS } from '../../votes/rules/cadence.ts';
 import { isHidden, type View } from './hidden-causes.ts';
 import { SETTLING_MS, type Timer } from './sighting.ts';
 
@@ -70,7 +71,9 @@ const isUnrelated = (event: Event, { code, pausedAt }: Timer, { assessment }: Vi
 
 const timerFor = (event: Event, before: readonly Timer[], { start, view, others = [], isKnown }: Moment): Timer => {
   const own = before.find((timer) => topicOf(timer) === topicOf(event) && !isUnrelated(event, timer, view));
-  if (own && start - (own.pausedAt ?? start) <= STABLE_MS) return { ...own, ...event, pausedAt: undefined };
+  const isOther = own?.pausedAt !== undefined && own.code !== event.code;
+  if (own && start - (own.pausedAt ?? start) <= STABLE_MS)
+    return { ...own, ...(isOther ? confirming(event, own.since, start, start, SKEW_MS) : event), pausedAt: undefined };
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;
   const silence = [...before, ...others].find((timer) => runs(timer) && continues(event, timer) && !wasTold(timer));

@@ -60,21 +60,21 @@ const hidesAll = ({ key, causes }: Assessment): boolean =>
 
 /** Whether a cause that is no longer shown may still be there. It has ended only when its host has shown that. */
 export const isHidden = (key: string, { code, host }: Pick<Timer, 'code' | 'host'>, view: View): boolean => {
-  const { assessment, unread, connected, isSilent, isArbiterUnread } = view;
+  const { assessment, unread, connected, offline, readsNoNode, isSilent, isArbiterUnread } = view;
   if (assessment === null || key === KEYS.umpire) return false;
   if (hidesAll(assessment)) return true;
   if (isAboutUmpire(key)) return false;
   const shows = (wanted: (cause: Assessment['causes'][number]) => boolean): boolean => assessment.causes.some(wanted);
   if (causeIs(code, 'causedByJobs') && shows((cause) => cause.code === 'job_running')) return true;
   if (code === 'qnetd_unreached')
-    return isArbiterUnread && (view.readsNoNode || shows((cause) => cause.code === 'arbiter_down'));
+    return isArbiterUnread && (readsNoNode || shows((one) => one.code === 'arbiter_down'));
   if (key.startsWith(KEYS.arbiter(''))) return isArbiterUnread;
   if (host === null) return unread.length > 0 || isArbiterUnread;
   if (causeIs(code, 'endsWhenConnected') && connected.includes(host)) return false;
   if (causeIs(code, 'unconnected') && shows((cause) => cause.isAboutArbiter)) return true;
   const isNamed = shows(({ culprits }) => culprits.includes(host));
   // No cause names a node that may be about to join.
-  if (view.offline.includes(host) && !isNamed) return true;
+  if (offline.includes(host) && !isNamed) return true;
   // Once a node answers, the silence of the others has other causes.
   return unread.includes(host) && !(isNamed && !isSilent && key.startsWith(KEYS.site('')) && causeIs(code, 'unread'));
 };

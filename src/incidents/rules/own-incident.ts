@@ -48,15 +48,8 @@ const isWanted = (timer: Timer, { id, alerts, setRules, clusterId }: Watched, { 
 /** The incident of a cluster that has stopped replaces the one about its nodes, and names what else its site shows. */
 export const isPartOf = (quorum: Sighting | undefined, sighting: Sighting, now: Instant): boolean => {
   const [cause] = sighting.assessment.causes;
-  if (
-    !quorum ||
-    !cause ||
-    sighting === quorum ||
-    !lasts(sighting) ||
-    cause.isAboutArbiter ||
-    sighting.key === KEYS.tunnels
-  )
-    return false;
+  if (!quorum || !cause || sighting === quorum || !lasts(sighting)) return false;
+  if (cause.isAboutArbiter || sighting.key === KEYS.tunnels) return false;
   const isNamed = sighting.incidentId === null && quorum.assessment.causes.includes(cause);
   if (isShown(quorum) && quorum.assessment.meaning !== 'ran_twice') return isAboutNodes(sighting) || isNamed;
   // The quorum may be lost again while the nodes settle, or may still be lost while they cannot be read.

@@ -16,6 +16,9 @@ export interface Related extends Reviewed {
 /** Umpire may see a fault only when it has just ended. */
 const LATE_MS = 15 * SECOND_MS;
 
+/** A shorter crash ends within its grace period, so a message about its node is about another one. */
+const SHORTEST_TOLD_MS = 25 * SECOND_MS;
+
 export const coincides = ({ since, clearedAt, resolvedAt }: Related, period: Span): boolean =>
   overlap({ from: plus(since, -LATE_MS), to: clearedAt ?? resolvedAt ?? Infinity }, period);
 
@@ -32,6 +35,7 @@ const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean
   const told = incident.notified?.assessment;
   if (!told || !coincides(incident, event)) return false;
   if (toldOfStop(incident, clusterId, event)) return true;
+  if (event.to - event.from < SHORTEST_TOLD_MS) return false;
   const isAboutNodes = [KEYS.quorum(clusterId), KEYS.cluster(clusterId)].includes(incident.key);
   const absent = told.causes.filter(({ code }) => causeIs(code, 'hostAway')).flatMap(({ culprits }) => culprits);
   // An update may have replaced the message that named it.

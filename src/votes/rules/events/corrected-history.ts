@@ -6,8 +6,8 @@ import { voteError } from '../vote-finding.ts';
 import type { State } from '../vote-state.ts';
 import { briefDoubtsIn } from './brief-doubts.ts';
 import { asSeenLate, ERROR_MS, type NamedNode } from './corrected-events.ts';
-import { ofCluster, type Condition, type EventKind } from './event.ts';
-import type { Moment } from './moments.ts';
+import { ofCluster, type Condition, type EventDraft, type EventKind } from './event.ts';
+import { UNLOGGED_START_MS, type Moment } from './moments.ts';
 import type { Reconstruction } from './reconstruct.ts';
 import { covers, inOrder, joined, overlap, spanOf, stepAt, without, type Span } from './spans.ts';
 
@@ -52,6 +52,15 @@ const seamsOf = (events: readonly Span[], faults: readonly Span[]): Span[] =>
     .flatMap((outage) =>
       without(outage, events).filter(({ from, to }) => (outage.from < from && to < outage.to) || to - from >= ERROR_MS),
     );
+
+/** A device may have died during an attempt to connect, which it would have logged only at its end. */
+const lastAttemptsIn = (events: readonly EventDraft[]): Span[] =>
+  events.flatMap(({ kind, to: from }) => {
+    const follows = (next: EventDraft): boolean =>
+      from !== null && from < next.from && next.from - from <= UNLOGGED_START_MS;
+    const death = kind === 'no_vote' ? events.find((next) => next.fromLatest !== null && follows(next)) : undefined;
+    return death && from !== null ? { from, to: death.from } : [];
+  });
 
 /** @returns null if nothing was wrong */
 const standingWith = (
@@ -119,7 +128,10 @@ export const correctedHistory = (seen: readonly HistoryEntry[], corrections: Cor
     late.some(({ from, to }) => from <= change.from && (seen[index + 1]?.from ?? Infinity) <= to);
   const lasting = seen.filter((one, index) => one.state === 'ok' || (!hasTwoVotes(one) && !isRefutable(one, index)));
   const recorded = events.map(spanOf);
-  const seams = seamsOf(journaled.map(spanOf), faults);
+  const wasSeenWell = ({ from, to }: Span): boolean =>
+    seen.some((one) => one.state === 'ok' && from - ERROR_MS <= one.from && one.from <= to);
+  const attempts = lastAttemptsIn(journaled).filter((span) => !wasSeenWell(span));
+  const seams = seamsOf(journaled.map(spanOf), [...faults, ...attempts]);
 
   const standingAt = (at: number): Standing => {
     const shown = stepAt(seen, at) ?? first;
