@@ -33,6 +33,8 @@ import { StoreOutage, type OutageReport } from './store-outage.ts';
 const AFTER_DOWNTIME_MS = 7 * DAY_MS;
 /** No node boots faster. A shorter event is the remainder of a longer one, and the next journal removes it. */
 const SHORTEST_BOOT_MS = 3 * SECOND_MS;
+/** The journals are read just after the reading that has ended an event. */
+const CORRECTING_MS = 3 * SECOND_MS;
 /** The nodes of a site do not return at the same moment, and the incident of a dark site ends a little after they have. */
 const SETTLING_MS = 45 * SECOND_MS;
 
@@ -112,6 +114,7 @@ export class ReportOutages {
     const unsettled = around.filter(({ kind, to }) => kind === 'unchecked' || (kind !== 'no_vote' && to === null));
     const restoredAt = (await this.digest.restoredAt(session, now)) ?? -Infinity;
     for (const events of groupOverlapping(news)) {
+      if (!hasElapsed(periodOf(events).to, CORRECTING_MS, now)) continue;
       const isOld = periodOf(events).to <= restoredAt;
       const during = related.filter((incident) => coincides(incident, periodOf(events)));
       const known = during.find(
