@@ -26,7 +26,6 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'incidents/update-incidents.ts': INTERVAL,
   'delivery/send-heartbeat.ts': INTERVAL,
   'delivery/silence/test-receivers.ts': COMPARED,
-  'alerts/evaluate-subject.ts': COMPARED,
   'alerts/watch-alerts.ts': COMPARED,
   'audit/keep-checkpoints.ts': COMPARED,
   'backups/compare-hosts.ts': INTERVAL,
@@ -64,6 +63,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'standby/update-copy.ts': STORED,
   'timekeeping/watch-clock.ts': COMPARED,
   'votes/evaluate/evaluate-instances.ts': COMPARED,
+  'votes/store/newest-views.ts': COMPARED,
   'votes/store/newest-view.ts':
     'it holds only the times of past readings, and the next reading replaces those in the future',
   'votes/store/shared-times/shared-time.ts': 'it only compares the time that it has stored with the one to store',
