@@ -36,9 +36,9 @@ const counted = (checks: readonly KeptCheck[], what: string): readonly string[] 
   checks.length === 0 ? [] : [`${checks.length} ${checks.length === 1 ? 'check' : 'checks'} ${what}`];
 
 /** Says why the usual fix would not work, if it would not. */
-const paramsOf = ({ result, mend }: KeptCheck): Finding['params'] => {
+const paramsOf = ({ result, mend: remedy }: KeptCheck): Finding['params'] => {
   if (result === 'unknown') return { obstacle: 'unknown' };
-  return mend === CORRECT_FIRST ? { obstacle: 'file' } : {};
+  return remedy === CORRECT_FIRST ? { obstacle: 'file' } : {};
 };
 
 /** A check is stored with its title and its fix, and an older version may have stored it. So its finding is made from those. */

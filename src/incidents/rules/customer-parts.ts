@@ -8,7 +8,7 @@ import { lasts, SETTLING_MS, type Sighting } from './sighting.ts';
 const isForCustomers = ({ key, customerId, notified }: IncidentState): boolean =>
   customerId === null && key !== KEYS.tunnels && notified !== null && !notified.isForProviderOnly;
 
-/** Whether all who are to hear of this part of an incident have had a message. */
+/** Whether the recipients of this part of an incident have been notified. */
 export const isToldOf = ({ customerId }: Sighting, incident: IncidentState): boolean =>
   isForCustomers(incident) && customerId !== null
     ? incident.notifiedCustomerIds.includes(customerId)

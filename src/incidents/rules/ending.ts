@@ -58,7 +58,7 @@ const stillNamed = (incident: IncidentState, aftermath: Aftermath): Sighting[] =
   );
 };
 
-/** A node of a silent site has not been seen since the message, and no later message has told of it. */
+/** A node of a silent site has not been seen since the message, and no later message names it. */
 const hasMissingNode = ({ key, notified }: IncidentState, aftermath: Aftermath, { subjects }: Facts): boolean => {
   const { sightings, others, isReported } = aftermath;
   const topics = others.filter(isReported).flatMap(({ timers }) => timers.map(topicOf));

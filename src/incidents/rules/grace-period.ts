@@ -77,7 +77,7 @@ const timerFor = (event: Event, before: readonly Timer[], { start, view, others 
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;
   const silence = [...before, ...others].find((timer) => runs(timer) && continues(event, timer) && !wasTold(timer));
-  // Its host has lacked the same all the while, so little is left to confirm.
+  // The host had a fault of the same kind throughout the pause, so a shorter confirmation is enough.
   const wasAlike = others.some(
     (timer) => runs(timer) && timer.kind === event.kind && timer.since <= (own?.pausedAt ?? 0),
   );

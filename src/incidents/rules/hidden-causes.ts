@@ -14,7 +14,7 @@ export interface View {
   readonly unread: readonly string[];
   /** Those that the arbiter lists. */
   readonly connected: readonly string[];
-  /** Those that are no members. */
+  /** Those that are not members of the cluster. */
   readonly offline: readonly string[];
   readonly readsNoNode: boolean;
   /** No node has answered, not even with a refusal. */

@@ -39,7 +39,7 @@ export const hasUnseenEnd = ({ to }: PastEvent, around: readonly ClusterEvent[])
       kind !== 'no_vote' && kind !== 'node_down' && source === 'check' && Math.abs(from - to) <= SECOND_MS,
   );
 
-/** In so short a time, the journal of a node without quorum does not show whether its peer had the vote. That one has to tell. */
+/** For so short a stop, only the absent peer's journal shows whether that peer had the vote meanwhile. */
 export const awaitsPeer = (stop: PastEvent, around: readonly ClusterEvent[]): boolean =>
   stop.to - stop.from <= UNLOGGED_START_MS &&
   !around.some((one) => one.kind === 'no_vote' && covers([spanOf(one)], stop.from - SECOND_MS)) &&

@@ -69,11 +69,11 @@ const homeOfNew = (alert: MemberAlert, { watched, facts, causes, withIncident }:
 /** It stays while its subject shows the cause of its incident, and then until another cause has lasted. */
 const homeAfter = (alert: MemberAlert, current: Sighting, { facts, quorum, causes, withIncident }: Scene): Sighting => {
   if (alert.clearedAt !== null) return current;
-  // A fault of Umpire's access costs no vote, so it must not keep the severity from one that does.
+  // An alert about the vote moves from an access fault to one that affects the vote, which then gets its severity.
   const isMisplaced =
     alert.rule !== 'vote_unknown' && alert.lastingSince !== null && current.timers.every(isAboutAccess);
-  const costly = causes.find((one) => isShown(one) && withIncident.has(one) && !one.timers.every(isAboutAccess));
-  if (lasts(current) && !awaitsPerson(current)) return (isMisplaced && costly) || current;
+  const voteFault = causes.find((one) => isShown(one) && withIncident.has(one) && !one.timers.every(isAboutAccess));
+  if (lasts(current) && !awaitsPerson(current)) return (isMisplaced && voteFault) || current;
   if (quorum && isShown(quorum)) return quorum;
   const overMs = facts.now - (current.endedAt ?? -Infinity);
   const isSettling = current === quorum || (isReported(current, facts) && overMs < SETTLING_MS);
