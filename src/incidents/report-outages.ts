@@ -7,25 +7,19 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { MaintenanceStore } from '../inventory/maintenance/maintenance.store.ts';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
+import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Clock, type Instant, type Period } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
 import { Database, type Session } from '../platform/database/database.ts';
+import { completeUntil } from '../votes/rules/events/cursor.ts';
 import type { ClusterEvent } from '../votes/rules/events/event.ts';
 import { overlap, spanOf } from '../votes/rules/events/spans.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
+import { JournalCursorsStore } from '../votes/store/events/journal-cursors.store.ts';
 import { DigestStore } from './digest.store.ts';
 import { IncidentsStore } from './incidents.store.ts';
-import {
-  awaitsPeer,
-  groupOverlapping,
-  hasUnseenEnd,
-  pastEventsIn,
-  periodOf,
-  withDoubts,
-  type PastEvent,
-} from './rules/outages.ts';
+import { groupOverlapping, hasUnseenEnd, pastEventsIn, periodOf, type PastEvent } from './rules/outages.ts';
 import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
 import { StoreOutage, type OutageReport } from './store-outage.ts';
 
@@ -33,8 +27,8 @@ import { StoreOutage, type OutageReport } from './store-outage.ts';
 const AFTER_DOWNTIME_MS = 7 * DAY_MS;
 /** No node boots faster. A shorter event is the remainder of a longer one, and the next journal removes it. */
 const SHORTEST_BOOT_MS = 3 * SECOND_MS;
-/** The journals are read just after the reading that has ended an event. */
-const CORRECTING_MS = 3 * SECOND_MS;
+/** Without the journals of all nodes, an event is partly guessed. So it waits this long for a node that does not answer. */
+const LONGEST_WAIT_MS = 15 * MINUTE_MS;
 /** The nodes of a site do not return at the same moment, and the incident of a dark site ends a little after they have. */
 const SETTLING_MS = 45 * SECOND_MS;
 
@@ -43,10 +37,13 @@ const SETTLING_MS = 45 * SECOND_MS;
 export class ReportOutages {
   private readonly loop: Repeat;
   private checkedAt: Instant;
+  /** When the oldest event was learned that waits for a journal. */
+  private waitingSince = Infinity;
 
   constructor(
     private readonly database: Database,
     private readonly events: ClusterEventsStore,
+    private readonly cursors: JournalCursorsStore,
     private readonly clusters: ClustersStore,
     private readonly incidents: IncidentsStore,
     private readonly settings: AlertRulesStore,
@@ -64,13 +61,14 @@ export class ReportOutages {
   async run(): Promise<void> {
     const now = this.clock.now();
     const since = instant(Math.min(this.checkedAt, now) - SETTLING_MS - MINUTE_MS);
+    this.waitingSince = Infinity;
     const learned = Map.groupBy(await this.events.stopsAndCrashes(this.database.read, since), (one) => one.clusterId);
     let checked = 0;
     await this.loop.each([...learned], 1, async ([clusterId, events]) => {
       await this.report(clusterId, events, now);
       checked += 1;
     });
-    if (checked === learned.size) this.checkedAt = now;
+    if (checked === learned.size) this.checkedAt = instant(Math.min(now, this.waitingSince));
   }
 
   /** Safe beside other workers: the slower one saves nothing. */
@@ -98,23 +96,23 @@ export class ReportOutages {
     const rules = await this.settings.inForce(session, customerId);
     const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
     const around = await this.events.since(session, clusterId, period.from);
+    const cursor = await this.cursors.find(session, clusterId);
+    const toldUntil = cursor ? completeUntil(cursor) : Infinity;
+    const isGuessed = ({ to }: Period): boolean => to >= toldUntil;
     const counts = (event: PastEvent): boolean =>
       event.node === null
-        ? event.to - event.from >= rule.afterSeconds * SECOND_MS &&
-          !hasUnseenEnd(event, around) &&
-          !awaitsPeer(event, around)
+        ? event.to - event.from >= rule.afterSeconds * SECOND_MS && !hasUnseenEnd(event, around, toldUntil)
         : event.to - event.from >= SHORTEST_BOOT_MS;
     const news = unreported(
-      past.map((event) => withDoubts(event, around)),
+      past.map((event) => (isGuessed(event) ? { ...event, fromLatest: event.to } : event)),
       clusterId,
       related,
       around.filter(({ kind }) => kind === 'no_quorum').map(spanOf),
     ).filter((event) => counts(event) && !isInMaintenance(event, windows));
-    // A node that is still away or without quorum, or has not told its part yet, may add to the same outage.
+    // A node that is still away or without quorum may add to the same outage.
     const unsettled = around.filter(({ kind, to }) => kind === 'unchecked' || (kind !== 'no_vote' && to === null));
     const restoredAt = (await this.digest.restoredAt(session, now)) ?? -Infinity;
     for (const events of groupOverlapping(news)) {
-      if (!hasElapsed(periodOf(events).to, CORRECTING_MS, now)) continue;
       const isOld = periodOf(events).to <= restoredAt;
       const during = related.filter((incident) => coincides(incident, periodOf(events)));
       const known = during.find(
@@ -125,7 +123,11 @@ export class ReportOutages {
       const learnedAt = Math.min(
         ...learned.filter(({ id }) => events.some((one) => one.id === id)).map((one) => one.learnedAt),
       );
-      if (!carrier && isSettling && !hasElapsed(instant(learnedAt), SETTLING_MS, now)) continue;
+      const waitMs = isGuessed(periodOf(events)) ? LONGEST_WAIT_MS : isSettling ? SETTLING_MS : 0;
+      if (!carrier && !hasElapsed(instant(learnedAt), waitMs, now)) {
+        this.waitingSince = Math.min(this.waitingSince, learnedAt);
+        continue;
+      }
       const isSilent = events.every((event) => isSilenced(event, rules, cluster.nodes.length));
       const outage = { clusterId, clusterName, events };
       return { outage, customerId, arbiterId, rule, isSilent, isOld, carrier, during };

@@ -114,6 +114,7 @@ import { Watchers } from './store/watchers/watchers.ts';
     WatchClosely,
     VotesStore,
     ClusterEventsStore,
+    JournalCursorsStore,
     PruneHistory,
     ProcessReadings,
     StoreStates,

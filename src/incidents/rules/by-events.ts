@@ -67,7 +67,7 @@ const powerFailureIn = (
   // A node that has come back since the last reading is no longer down.
   const down = lastDown.filter((name) => !back.includes(name));
   if (dark?.code !== 'site_dark' || down.length === 0 || back.length === 0) return null;
-  return { ...dark, code: 'power_failed', culprits: down, detail: back.join(', ') };
+  return { ...dark, code: 'power_failed', culprits: down, detail: [...new Set(back)].join(', ') };
 };
 
 /**

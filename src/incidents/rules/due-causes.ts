@@ -24,11 +24,10 @@ const covers = (window: Owner, { customerId, clusterId, arbiterId }: Owner): boo
   return window.clusterId === null ? window.customerId === customerId : window.clusterId === clusterId;
 };
 
-/** The alert about a quorum opens only if it was not announced. */
+/** A lost quorum counts as a whole, with all the faults that its messages name. */
 export const isAnnounced = ({ since, isReported }: Timer, sighting: Sighting, { windows }: Facts): boolean =>
   !isReported &&
-  !isAboutQuorum(sighting) &&
-  windows.some((window) => covers(window, sighting) && countsFor(window, since)) &&
+  windows.some((one) => covers(one, sighting) && countsFor(one, isAboutQuorum(sighting) ? sighting.since : since)) &&
   sighting.alerts.every(({ rule }) => alertRule(rule).quietInMaintenance);
 
 /** By then, the hosts that answer have been read. Umpire's own downtime also ends the tunnels, so what it cannot see waits longer. */

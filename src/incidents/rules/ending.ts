@@ -47,7 +47,8 @@ const isAway = ({ kind, code }: Timer, incident: IncidentState): boolean =>
 /** What a message has named is not resolved while it lasts under another key. The last one about a quorum repeats all of it. */
 const stillNamed = (incident: IncidentState, aftermath: Aftermath): Sighting[] => {
   const topics = incident.customerId === null ? [] : (incident.notified?.topics ?? []);
-  const isRepeated = (timer: Timer): boolean => isAboutQuorum(incident) && topics.includes(topicOf(timer));
+  const isRepeated = (timer: Timer): boolean =>
+    isAboutQuorum(incident) && (topics.includes(topicOf(timer)) || timer.isReported === true);
   const isNamed = (timer: Timer): boolean =>
     (topics.includes(topicOf(timer)) && !timer.pausedAt) ||
     (isAway(timer, incident) && (namesHost(topics, timer) || (timer.code === 'umpire_cut_off' && topics.length > 0)));

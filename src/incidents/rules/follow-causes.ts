@@ -143,7 +143,13 @@ export const followCauses = (watched: Watched, facts: Facts): Sighting[] => {
     const isOfAlert =
       watched.alerts.some((alert) => ownKeyOf(alert) === key) ||
       (alerts.length > 0 && alerts.every(({ rule }) => ruleIs(rule, 'ownCause')));
-    const moment = { view, start, now, others, isKnown: old && isReported(old, facts) };
+    const moment = {
+      view,
+      start: isAboutQuorum({ key }) ? watched.changedAt : start,
+      now,
+      others,
+      isKnown: old && isReported(old, facts),
+    };
     return !shown.has(key) && isOfAlert ? [] : timersFor(key, shown.get(key), stored, moment);
   };
   const all = [...new Set([...shown.keys(), ...before.keys()])].flatMap((key): Sighting[] => {

@@ -12,6 +12,9 @@ const RETURN_MS = 25 * SECOND_MS;
 /** A node that boots seems to have several faults in a row, and none of them is worth a message. */
 export const STABLE_MS = 30 * SECOND_MS;
 
+/** The hosts are read one after another, so a cause may change for a moment. */
+const NEXT_ROUND_MS = 3 * SECOND_MS;
+
 /** How long each kind of event may last before a person gets a message. */
 export const GRACE_PERIOD_MS: Readonly<Record<GracePeriodKind, number>> = {
   superseded: 0,
@@ -42,10 +45,12 @@ export const endOf = ({ kind, since }: Pick<Timer, 'kind' | 'since'>): Instant =
 /** A lost quorum and two votes never wait, whatever has caused them. */
 export const QUORUM_EVENT: Event = { kind: 'superseded', host: null, code: 'too_few_votes' };
 
-/** Without a node's log, a shutdown cannot be told from a crash. */
-const eventsIn = ({ key, causes }: Assessment, before: readonly Timer[], { readsNoNode }: View): Event[] => {
+/** Without a node's log, a shutdown cannot be told from a crash. But a node that was hidden may have booted and crashed meanwhile. */
+const eventsIn = ({ key, causes }: Assessment, before: readonly Timer[], { view, now }: Moment): Event[] => {
+  const had = (kind: GracePeriodKind, host: string | null): boolean =>
+    before.some((timer) => timer.kind === kind && timer.host === host && now - (timer.pausedAt ?? now) < SETTLING_MS);
   const wasShutDown = ({ code, host }: Event): boolean =>
-    code === 'node_down' && readsNoNode && before.some((timer) => timer.kind === 'shutdown' && timer.host === host);
+    code === 'node_down' && view.readsNoNode && had('shutdown', host) && !had('crash', host);
   const all = [
     ...(key.startsWith(KEYS.quorum('')) ? [QUORUM_EVENT] : []),
     ...causes.flatMap(eventsOf).map((event): Event => (wasShutDown(event) ? { ...event, kind: 'shutdown' } : event)),
@@ -71,9 +76,10 @@ const isUnrelated = (event: Event, { code, pausedAt }: Timer, { assessment }: Vi
 
 const timerFor = (event: Event, before: readonly Timer[], { start, view, others = [], isKnown }: Moment): Timer => {
   const own = before.find((timer) => topicOf(timer) === topicOf(event) && !isUnrelated(event, timer, view));
-  const isOther = own?.pausedAt !== undefined && own.code !== event.code;
-  if (own && start - (own.pausedAt ?? start) <= STABLE_MS)
-    return { ...own, ...(isOther ? confirming(event, own.since, start, start, SKEW_MS) : event), pausedAt: undefined };
+  if (own && start - (own.pausedAt ?? start) <= STABLE_MS) {
+    const renamed = confirming(event, own.since, start, start, own.pausedAt ? SKEW_MS : NEXT_ROUND_MS);
+    return { ...own, ...(own.code === event.code ? event : renamed), pausedAt: undefined };
+  }
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;
   const silence = [...before, ...others].find((timer) => runs(timer) && continues(event, timer) && !wasTold(timer));
@@ -91,6 +97,7 @@ const timerFor = (event: Event, before: readonly Timer[], { start, view, others 
   // A link stays cut, whichever side Umpire can see.
   const cut = before.find(({ kind }) => kind === event.kind && event.code === 'link_cut');
   if (cut && !wasTold(cut)) return { ...event, since: cut.since };
+  if (silence?.code === event.code) return { ...event, since: silence.since };
   return silence ? confirming(event, silence.since, start) : { ...event, since: start };
 };
 
@@ -129,10 +136,10 @@ export const timersFor = (
   stored: readonly Timer[],
   moment: Moment,
 ): Timer[] => {
-  const { view, now } = moment;
+  const { now } = moment;
   // After the clock was set back, a grace period is counted from now.
   const before = stored.map((timer) => (timer.since > now ? { ...timer, since: now } : timer));
-  const events = shown ? eventsIn(shown, before, view) : [];
+  const events = shown ? eventsIn(shown, before, moment) : [];
   const away = before.filter((timer) => !events.some((event) => topicOf(event) === topicOf(timer)));
   return [
     ...events.map((event) => timerFor(event, before, moment)),

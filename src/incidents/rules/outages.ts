@@ -1,8 +1,7 @@
 import { KEYS, type Cause } from '../../diagnosis/rules/cause.ts';
 import { instant, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
-import { UNLOGGED_START_MS } from '../../votes/rules/events/moments.ts';
-import { covers, overlap, spanOf } from '../../votes/rules/events/spans.ts';
+import { overlap } from '../../votes/rules/events/spans.ts';
 
 /** A loss of quorum or a crash that is over. */
 export interface PastEvent extends Pick<ClusterEvent, 'id' | 'from' | 'fromLatest'> {
@@ -33,25 +32,12 @@ export const pastEventsIn = (events: readonly ClusterEvent[]): PastEvent[] =>
   });
 
 /** It ends where Umpire has lost sight of the cluster, or has found it stopped. A stop may then still last. */
-export const hasUnseenEnd = ({ to }: PastEvent, around: readonly ClusterEvent[]): boolean =>
+export const hasUnseenEnd = ({ to }: PastEvent, around: readonly ClusterEvent[], toldUntil: number): boolean =>
+  to === toldUntil ||
   around.some(
     ({ kind, source, from }) =>
       kind !== 'no_vote' && kind !== 'node_down' && source === 'check' && Math.abs(from - to) <= SECOND_MS,
   );
-
-/** For so short a stop, only the absent peer's journal shows whether that peer had the vote meanwhile. */
-export const awaitsPeer = (stop: PastEvent, around: readonly ClusterEvent[]): boolean =>
-  stop.to - stop.from <= UNLOGGED_START_MS &&
-  !around.some((one) => one.kind === 'no_vote' && covers([spanOf(one)], stop.from - SECOND_MS)) &&
-  around.some((one) => one.kind === 'node_down' && one.cause === null && covers([spanOf(one)], stop.from));
-
-/** Its length is only a bound if its end was not seen, or if a node that may have had quorum has gone at an unknown time. */
-export const withDoubts = (event: PastEvent, around: readonly ClusterEvent[]): PastEvent => {
-  const wentMeanwhile = ({ kind, from, fromLatest, to }: ClusterEvent): boolean =>
-    kind === 'node_down' && to === null && fromLatest !== null && overlap({ from, to: fromLatest }, event);
-  const isBound = event.node === null ? around.some(wentMeanwhile) : hasUnseenEnd(event, around);
-  return isBound ? { ...event, fromLatest: event.to } : event;
-};
 
 /** @param events oldest first */
 export const groupOverlapping = (events: readonly PastEvent[]): Outage['events'][] => {

@@ -116,7 +116,7 @@ export const reviewIncident = <T extends IncidentState>(
   const news = [...overdue, ...sightings.flatMap((one) => begunWith(overdue, one, facts))];
   // The first message about the quorum names all faults of its cluster.
   const isWhole = isAboutQuorum(before) && before.notified === null && news.length > 0;
-  const told = isWhole ? all : [...all.filter(isStillKnown), ...news];
+  const told = isWhole ? sightings.flatMap(runningTimers) : [...all.filter(isStillKnown), ...news];
   const topics = new Set(news.map(topicOf));
   const hasNews = (one: Sighting): boolean =>
     runningTimers(one).some((timer) => topics.has(topicOf(timer)) && !isAnnounced(timer, one, facts));

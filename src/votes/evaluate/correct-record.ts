@@ -62,7 +62,7 @@ export class CorrectRecord {
         : { events: await this.events.open(tx, [cluster.id]), hasChanged: true };
       const isInDoubt = state.presence === 'unknown' || mayBeCorrected(state.state, state.judgedAt, now);
       const isOver = !isInDoubt && outcome.events.every(({ to }) => to !== null);
-      const next = (isOver && movedCursor(answers, outcome.hasChanged)) || withBootStarts(answers);
+      const next = (isOver && movedCursor(answers, outcome.hasChanged)) || withAccounts(answers, outcome.hasChanged);
       if (next && !isDeepStrictEqual(next, cursor)) await this.cursors.put(tx, next);
       return next?.at !== cursor?.at;
     });
@@ -100,7 +100,15 @@ const movedCursor = ({ cluster, cursor, statuses, accounts }: Answers, hasChange
   return { clusterId: cluster.id, customerId: cluster.customerId, at, nodes: Object.fromEntries(nodes) };
 };
 
-const withBootStarts = ({ cursor, accounts }: Answers): JournalCursor | null => {
-  const nodes = [...accounts].map(([id, account]) => [id, account.cursor] as const);
-  return cursor && { ...cursor, nodes: { ...cursor.nodes, ...Object.fromEntries(nodes) } };
+/** Adds the boots that the nodes have shown, and how far each has told its part. */
+const withAccounts = (
+  { cursor, accounts, earlierAccounts, at }: Answers,
+  hasChanged: boolean,
+): JournalCursor | null => {
+  const nodes = Object.entries(cursor?.nodes ?? {}).map(([id, stored]) => {
+    const own = accounts.get(id)?.cursor ?? stored;
+    const toldUntil = accounts.has(id) ? at : earlierAccounts?.get(id)?.status.to;
+    return [id, hasChanged ? { ...own, toldUntil: toldUntil ?? 0 } : own] as const;
+  });
+  return cursor && { ...cursor, nodes: Object.fromEntries(nodes) };
 };

@@ -134,7 +134,9 @@ const merged = (
     if (own[0] && !own[0].mayHaveLasted && span.to - span.from < shortestMs(own[0].cause)) return [];
     const reused = earlier.find((event) => unused.delete(event));
     const [first] = earlier;
-    const latest = own[0]?.from === span.from ? own[0].latest : first?.from === span.from ? first.fromLatest : null;
+    // A peer's journal may raise the lower bound of a start, but the upper one stays.
+    const recordedLatest = (first?.fromLatest ?? 0) > span.from ? first?.fromLatest : null;
+    const latest = own[0]?.from === span.from ? own[0].latest : (recordedLatest ?? null);
     return {
       ...condition,
       id: reused?.id,

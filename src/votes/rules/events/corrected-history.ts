@@ -53,14 +53,16 @@ const seamsOf = (events: readonly Span[], faults: readonly Span[]): Span[] =>
       without(outage, events).filter(({ from, to }) => (outage.from < from && to < outage.to) || to - from >= ERROR_MS),
     );
 
-/** A device may have died during an attempt to connect, which it would have logged only at its end. */
-const lastAttemptsIn = (events: readonly EventDraft[]): Span[] =>
-  events.flatMap(({ kind, to: from }) => {
+/** The devices may all have died during an attempt to connect, which they would have logged only at its end. */
+const lastAttemptsIn = (events: readonly EventDraft[]): Span[] => {
+  const stops = events.filter(({ kind, fromLatest }) => kind === 'no_quorum' && fromLatest !== null);
+  return events.flatMap(({ kind, to: from }) => {
     const follows = (next: EventDraft): boolean =>
       from !== null && from < next.from && next.from - from <= UNLOGGED_START_MS;
-    const death = kind === 'no_vote' ? events.find((next) => next.fromLatest !== null && follows(next)) : undefined;
+    const death = kind === 'no_vote' ? stops.find(follows) : undefined;
     return death && from !== null ? { from, to: death.from } : [];
   });
+};
 
 /** @returns null if nothing was wrong */
 const standingWith = (

@@ -27,7 +27,13 @@ export interface NodeCursor extends Uptime {
   readonly ringId: RingId | null;
   /** When this boot and the later ones that Umpire has seen began, by Umpire's clock. */
   readonly bootStarts: Readonly<Record<string, number>>;
+  /** Up to when the events after the cursor rest on its journal. */
+  readonly toldUntil?: number;
 }
+
+/** Up to when the events rest on the journals of all nodes. Later ones are partly guessed. */
+export const completeUntil = ({ at, nodes }: { at: number; nodes: Readonly<Record<string, NodeCursor>> }): number =>
+  Math.max(at, Math.min(...Object.values(nodes).map(({ toldUntil = 0 }) => toldUntil)));
 
 interface Readings {
   readonly quorum: ToolReading<QuorumStatus>;

@@ -1,5 +1,5 @@
 import { SECOND_MS } from '../../../kernel/time.ts';
-import { hasStopped } from './corrected-events.ts';
+import { ERROR_MS, hasStopped } from './corrected-events.ts';
 import type { EventDraft } from './event.ts';
 import type { Moment } from './moments.ts';
 import { overlap, spanOf } from './spans.ts';
@@ -17,8 +17,9 @@ const isSaved = (
   const hasWonVote = own.some(({ nodes }) =>
     [...nodes.values()].some((one) => one.kind === 'running' && one.hasWonVote),
   );
-  // A device that is waiting for qnetd tells corosync only when the node has rejoined.
-  const wasNeeded = ({ from }: EventDraft): boolean => !hasWonVote && from < spanOf(event).to - SECOND_MS;
+  // corosync takes some seconds to miss a node, and a device that is waiting for qnetd tells it only when the node has rejoined.
+  const wasNeeded = ({ from, to }: EventDraft): boolean =>
+    !hasWonVote && from < spanOf(event).to - SECOND_MS && (to ?? Infinity) > event.from + ERROR_MS;
   // A node keeps its quorum while it waits for a vote that does not come.
   const span = { ...spanOf(event), to: spanOf(event).to + (hasWonVote ? 0 : SECOND_MS) };
   const meanwhile = events
