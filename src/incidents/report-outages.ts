@@ -104,7 +104,7 @@ export class ReportOutages {
         ? event.to - event.from >= rule.afterSeconds * SECOND_MS && !hasUnseenEnd(event, around, toldUntil)
         : event.to - event.from >= SHORTEST_BOOT_MS;
     const news = unreported(
-      past.map((event) => (isGuessed(event) ? { ...event, fromLatest: event.to } : event)),
+      past,
       clusterId,
       related,
       around.filter(({ kind }) => kind === 'no_quorum').map(spanOf),
@@ -112,7 +112,8 @@ export class ReportOutages {
     // A node that is still away or without quorum may add to the same outage.
     const unsettled = around.filter(({ kind, to }) => kind === 'unchecked' || (kind !== 'no_vote' && to === null));
     const restoredAt = (await this.digest.restoredAt(session, now)) ?? -Infinity;
-    for (const events of groupOverlapping(news)) {
+    const bounded = news.map((event) => (isGuessed(event) ? { ...event, fromLatest: event.to } : event));
+    for (const events of groupOverlapping(bounded)) {
       const isOld = periodOf(events).to <= restoredAt;
       const during = related.filter((incident) => coincides(incident, periodOf(events)));
       const known = during.find(

@@ -15,6 +15,7 @@ import { isNew, type Incident } from './incident.entity.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
+import { codesFor } from './rules/customer-parts.ts';
 import { guestNewsOf } from './rules/guest-news.ts';
 import { incidentText, type IncidentNews } from './rules/notice-text.ts';
 import { isAboutOutage, latestStartOf } from './rules/outages.ts';
@@ -32,8 +33,9 @@ export interface Sending extends Pick<Notice, 'urgency' | 'onlyEndsAlarm' | 'due
 const asTold = (incident: Incident, partOf: string | null): Assessment => {
   const { state, notified, assessment } = incident;
   const told = state === 'open' && notified ? { ...notified.assessment, since: assessment.since } : assessment;
-  const code = notified?.parts?.[partOf ?? ''];
-  return code && told.causes[0] ? { ...told, causes: [{ ...told.causes[0], code }] } : told;
+  const [first] = told.causes;
+  if (!first || partOf === null || !notified?.parts?.[partOf]) return told;
+  return { ...told, causes: codesFor(partOf, notified).map((code) => ({ ...first, code })) };
 };
 
 const looksOf = ({ changedAt, clearedAt, assessment: { remaining, isUnseen } }: Incident): string =>
@@ -48,10 +50,10 @@ const actionFor = (
   reported: readonly Sighting[] = [],
 ): AlertAction | null => {
   if (action === 'resolve' || !was || !is) return action;
-  const isOther = was.parts !== undefined && was.parts[id] !== is.parts?.[id];
+  const isOther = was.parts !== undefined && codesFor(id, is).some((code) => !codesFor(id, was).includes(code));
   const hasIt = (one: Sighting): boolean =>
     one.customerId === id &&
-    runningTimers(one).every(({ code }) => code === is.parts?.[id]) &&
+    runningTimers(one).every(({ code }) => codesFor(id, is).includes(code)) &&
     one.alerts.some(({ applies, severity }) => applies && severity === is.severity);
   return isOther || (isWorse(is.severity, was.severity) && reported.some(hasIt)) ? 'update' : null;
 };

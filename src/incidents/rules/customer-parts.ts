@@ -1,12 +1,15 @@
 import { KEYS, type CauseCode } from '../../diagnosis/rules/cause.ts';
 import { dueTimers } from './due-causes.ts';
 import type { Facts } from './facts.ts';
-import type { IncidentState } from './incident-state.ts';
+import type { IncidentState, Notified } from './incident-state.ts';
 import { lasts, SETTLING_MS, type Sighting } from './sighting.ts';
 
 /** Without the tunnel server the votes are fine, and customers can do nothing. */
 const isForCustomers = ({ key, customerId, notified }: IncidentState): boolean =>
   customerId === null && key !== KEYS.tunnels && notified !== null && !notified.isForProviderOnly;
+
+export const codesFor = (customerId: string, { parts, assessment }: Notified): CauseCode[] =>
+  [parts?.[customerId] ?? assessment.causes[0]?.code ?? []].flat();
 
 /** Whether the recipients of this part of an incident have been notified. */
 export const isToldOf = ({ customerId }: Sighting, incident: IncidentState): boolean =>
@@ -25,18 +28,16 @@ export const withCustomerParts = <T extends IncidentState>(
 ): T => {
   const { notified, notifiedCustomerIds } = incident;
   if (notified === null || !isForCustomers(incident)) return incident;
-  const [informed, parts] = [new Set(notifiedCustomerIds), new Map<string, CauseCode>()];
+  const [informed, parts] = [new Set(notifiedCustomerIds), new Map<string, CauseCode[]>()];
   for (const [customerId, own] of Map.groupBy(sightings, (one) => one.customerId)) {
     if (customerId === null) continue;
-    const known = informed.has(customerId)
-      ? (notified.parts?.[customerId] ?? notified.assessment.causes[0]?.code)
-      : undefined;
-    const due = own.flatMap((one) => dueTimers(one, known === undefined, facts));
+    const known = informed.has(customerId) ? codesFor(customerId, notified) : [];
+    const due = own.flatMap((one) => dueTimers(one, known.length === 0, facts)).map(({ code }) => code);
     const hasEnded = own.every((one) => !lasts(one) && facts.now - (one.endedAt ?? facts.now) >= SETTLING_MS);
     // The same timer counts what an arbiter passes through while it boots, so only what the provider was told is news.
-    const told = notified.assessment.causes.findLast((cause) => due.some((timer) => timer.code === cause.code));
-    const code = told?.code ?? known ?? due[0]?.code;
-    if (code !== undefined && !(hasEnded && incident.clearedAt === null)) parts.set(customerId, code);
+    const told = due.filter((code) => notified.assessment.causes.some((cause) => cause.code === code));
+    const codes = [told, known, due].find((some) => some.length > 0);
+    if (codes && !(hasEnded && incident.clearedAt === null)) parts.set(customerId, [...new Set(codes)]);
   }
   return {
     ...incident,

@@ -4,7 +4,7 @@ import { isQuorumRule, subjectIdOf } from './alert-cause.ts';
 import type { Facts } from './facts.ts';
 import { namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
-import type { IncidentState } from './incident-state.ts';
+import { namesCutLink, type IncidentState } from './incident-state.ts';
 import {
   isAboutNodes,
   isAboutQuorum,
@@ -47,8 +47,12 @@ const isAway = ({ kind, code }: Timer, incident: IncidentState): boolean =>
 /** What a message has named is not resolved while it lasts under another key. The last one about a quorum repeats all of it. */
 const stillNamed = (incident: IncidentState, aftermath: Aftermath): Sighting[] => {
   const topics = incident.customerId === null ? [] : (incident.notified?.topics ?? []);
+  // Which side of a cut link Umpire names depends on what it can see.
   const isRepeated = (timer: Timer): boolean =>
-    isAboutQuorum(incident) && (topics.includes(topicOf(timer)) || timer.isReported === true);
+    isAboutQuorum(incident) &&
+    (topics.includes(topicOf(timer)) ||
+      timer.isReported === true ||
+      (timer.code === 'link_cut' && namesCutLink(incident)));
   const isNamed = (timer: Timer): boolean =>
     (topics.includes(topicOf(timer)) && !timer.pausedAt) ||
     (isAway(timer, incident) && (namesHost(topics, timer) || (timer.code === 'umpire_cut_off' && topics.length > 0)));
@@ -64,7 +68,10 @@ const hasMissingNode = ({ key, notified }: IncidentState, aftermath: Aftermath, 
   const { sightings, others, isReported } = aftermath;
   const topics = others.filter(isReported).flatMap(({ timers }) => timers.map(topicOf));
   const views = sightings.map((one) => viewOf(null, subjects.get(subjectIdOf(one))));
-  const unseen = views.flatMap(({ unread, connected }) => unread.filter((name) => !connected.includes(name)));
+  const wasDark = causeIs(notified?.assessment.causes[0]?.code, 'endsWhenConnected');
+  const unseen = views.flatMap(({ unread, connected }) =>
+    unread.filter((name) => !wasDark || !connected.includes(name)),
+  );
   const isMissing = (host: string): boolean =>
     namesHost(notified?.topics ?? [], { host }) && !namesHost(topics, { host });
   return isAboutSite({ key }) && unseen.some(isMissing);

@@ -6,8 +6,17 @@ import { assessAlert, isQuorumRule, ownKeyOf, subjectOfAlert, type MemberAlert }
 import type { Facts, Watched } from './facts.ts';
 import { namesHost, timersFor, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
-import type { IncidentState } from './incident-state.ts';
-import { isAboutNodes, isAboutQuorum, isShown, lasts, SETTLING_MS, type Sighting, type Timer } from './sighting.ts';
+import { namesCutLink, type IncidentState } from './incident-state.ts';
+import {
+  isAboutNodes,
+  isAboutQuorum,
+  isAboutSite,
+  isShown,
+  lasts,
+  SETTLING_MS,
+  type Sighting,
+  type Timer,
+} from './sighting.ts';
 import { isTooEarly } from './too-early.ts';
 
 /** The key that an alert has whatever else is wrong. A host that is away explains a failed job, and a clone its client. */
@@ -91,9 +100,10 @@ const isKnownFrom = (earlier: Sighting, sighting: Sighting, timer: Timer, facts:
   const isUntold = incident && earlier.since > (incident.updateSentAt ?? incident.openedAt);
   const topics = isUntold ? [] : (incident?.notified?.topics ?? []);
   if (earlier.endedAt === null || timer.since > earlier.endedAt + SKEW_MS || !namesHost(topics, timer)) return false;
-  if (isAboutQuorum(earlier))
-    return (isAboutNodes(sighting) && timer.kind !== 'crash') || topics.includes(topicOf(timer));
-  return timer.kind === 'shutdown' && earlier.key.startsWith(KEYS.site(''));
+  if (!isAboutQuorum(earlier)) return timer.kind === 'shutdown' && isAboutSite(earlier);
+  // A node that was only cut off has got any other fault since.
+  const isStillAway = isAboutNodes(sighting) && timer.kind !== 'crash' && !namesCutLink(incident);
+  return isStillAway || topics.includes(topicOf(timer));
 };
 
 /** Until when the subject is settling: after a cause that people know of has ended, or before they hear of its lost quorum. */

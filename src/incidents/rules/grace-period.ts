@@ -69,16 +69,16 @@ const continues = (event: Event, timer: Timer): boolean =>
   (['unread', 'unconnected'] as const).some((trait) => causeIs(event.code, trait) && causeIs(timer.code, trait)) ||
   (event.code === 'tunnel_absent' && timer.kind === event.kind);
 
-/** Only the arbiter's fault has hidden that a device was not connected. Its node was read meanwhile, so this is another fault. */
-const isUnrelated = (event: Event, { code, pausedAt }: Timer, { assessment }: View): boolean =>
-  Boolean(pausedAt && causeIs(code, 'unconnected') && !causeIs(event.code, 'unconnected')) &&
-  Boolean(assessment?.causes.some((cause) => cause.isAboutArbiter));
+/** The device may have been connected in between, so what has stopped it now is another fault. */
+const isUnrelated = (event: Event, { code, pausedAt }: Timer): boolean =>
+  pausedAt !== undefined && causeIs(code, 'unconnected') && !causeIs(event.code, 'unconnected');
 
-const timerFor = (event: Event, before: readonly Timer[], { start, view, others = [], isKnown }: Moment): Timer => {
-  const own = before.find((timer) => topicOf(timer) === topicOf(event) && !isUnrelated(event, timer, view));
+const timerFor = (event: Event, before: readonly Timer[], { start, others = [], isKnown }: Moment): Timer => {
+  const own = before.find((timer) => topicOf(timer) === topicOf(event) && !isUnrelated(event, timer));
   if (own && start - (own.pausedAt ?? start) <= STABLE_MS) {
-    const renamed = confirming(event, own.since, start, start, own.pausedAt ? SKEW_MS : NEXT_ROUND_MS);
-    return { ...own, ...(own.code === event.code ? event : renamed), pausedAt: undefined };
+    const showsMs = causeIs(event.code, 'passing') ? STABLE_MS : own.pausedAt ? SKEW_MS : NEXT_ROUND_MS;
+    const renamedUntil = own.code === event.code ? own.renamedUntil : plus(start, showsMs);
+    return { ...own, ...event, renamedUntil, pausedAt: undefined };
   }
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;
@@ -90,7 +90,9 @@ const timerFor = (event: Event, before: readonly Timer[], { start, view, others 
   if (own) return confirming(event, own.since, start, silence?.since, wasAlike ? RETURN_MS : SETTLING_MS);
   if (event.kind === 'shutdown') {
     // It begins when the first daemon stops.
-    const stopping = before.find((timer) => runs(timer) && start - timer.since < SETTLING_MS);
+    const stopping = before.find(
+      (timer) => runs(timer) && (start - timer.since < SETTLING_MS || (timer.code === 'corosync_stopped' && !isKnown)),
+    );
     const isReported = before.some((timer) => timer.host === event.host && timer.isReported) || undefined;
     return { ...event, since: stopping?.since ?? start, isReported };
   }

@@ -13,8 +13,8 @@ export interface Notified {
   readonly assessment: Assessment;
   /** Those of the timers that people know of. Missing if an earlier version has sent the notice. */
   readonly topics?: readonly string[];
-  /** What each customer was told of its part in an incident of the provider, by its id. */
-  readonly parts?: Readonly<Record<string, CauseCode>>;
+  /** What each customer was told of its part in an incident of the provider, by its id. Earlier versions stored one code. */
+  readonly parts?: Readonly<Record<string, CauseCode | readonly CauseCode[]>>;
   /** Set when the first notice is sent, so that no customer gets an update without it. */
   readonly isForProviderOnly?: true;
 }
@@ -56,3 +56,6 @@ export interface IncidentState extends Reviewed, Owner {
   readonly assessment: Assessment & { readonly remaining?: Assessment | undefined };
   readonly notifiedCustomerIds: readonly string[];
 }
+
+export const namesCutLink = (incident: Reviewed | undefined): boolean =>
+  incident?.notified?.assessment.causes.some(({ code }) => code === 'link_cut') ?? false;

@@ -6,7 +6,7 @@ import { begunWith, dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStat
 import type { Facts } from './facts.ts';
 import { endOf, GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import type { IncidentState, Notified, Reviewed } from './incident-state.ts';
-import { isAboutQuorum, runningTimers, type Sighting, type Timer } from './sighting.ts';
+import { isAboutQuorum, isAboutSite, isRenamed, runningTimers, type Sighting, type Timer } from './sighting.ts';
 import { longestOf, waitingOf } from './waiting.ts';
 
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
@@ -110,7 +110,9 @@ export const reviewIncident = <T extends IncidentState>(
   const isKnown = (timer: Timer): boolean => known.has(topicOf(timer));
   // A fault that has returned since the last message gets its grace period again.
   const isStillKnown = (timer: Timer): boolean =>
-    isKnown(timer) && (timer.since <= (before.updateSentAt ?? before.openedAt) || now >= endOf(timer));
+    isKnown(timer) &&
+    !isRenamed(timer, now) &&
+    (timer.since <= (before.updateSentAt ?? before.openedAt) || now >= endOf(timer));
   const dueIn = new Map(sightings.map((one) => [one, dueTimers(one, before.notified === null, facts)]));
   const overdue = [...dueIn.values()].flat().filter((timer) => !isKnown(timer));
   const news = [...overdue, ...sightings.flatMap((one) => begunWith(overdue, one, facts))];
@@ -121,7 +123,12 @@ export const reviewIncident = <T extends IncidentState>(
   const hasNews = (one: Sighting): boolean =>
     runningTimers(one).some((timer) => topics.has(topicOf(timer)) && !isAnnounced(timer, one, facts));
   const reported = sightings.filter((one) => dueIn.get(one)?.length || hasNews(one));
-  const due = typeof status === 'object' ? narrowedTo(incident.assessment, told) : null;
+  // What a site's fault means differs between its clusters.
+  const own = isAboutSite(before)
+    ? statusOf(sightings.filter(({ timers }) => timers.some((one) => told.includes(one))))
+    : status;
+  const meaning = typeof own === 'object' ? own.meaning : incident.assessment.meaning;
+  const due = typeof status === 'object' ? narrowedTo({ ...incident.assessment, meaning }, told) : null;
   const assessment = due ?? (isAboutQuorum(before) && typeof status === 'object' ? incident.assessment : null);
   const next = assessment && {
     ...before.notified,

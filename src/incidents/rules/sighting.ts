@@ -32,6 +32,8 @@ export interface Timer {
   readonly since: Instant;
   /** Since when it is hidden, or its host shows something else. It is not due meanwhile. */
   readonly pausedAt?: Instant | undefined;
+  /** Its cause has changed, perhaps only for a moment, and is not named before this. */
+  readonly renamedUntil?: Instant | undefined;
   /** People know of it from another incident, so it gets no grace period. */
   readonly isReported?: true | undefined;
 }
@@ -65,6 +67,8 @@ export const lasts = ({ endedAt }: Sighting): boolean => endedAt === null;
 export const runningTimers = ({ timers }: Pick<Sighting, 'timers'>): Timer[] =>
   timers.filter(({ pausedAt }) => !pausedAt);
 
+export const isRenamed = ({ renamedUntil }: Timer, now: Instant): boolean => now < (renamedUntil ?? now);
+
 export const isShown = ({ timers }: Sighting): boolean => timers.some(({ pausedAt }) => !pausedAt);
 
 export const isHeld = ({ heldUntil }: Sighting, now: Instant): boolean => heldUntil !== null && now < heldUntil;
@@ -72,9 +76,10 @@ export const isHeld = ({ heldUntil }: Sighting, now: Instant): boolean => heldUn
 /** Those that run, without what has only come up while its subject is settling. A crash gets less margin, because it is due in 90 s. */
 export const unheldTimers = (sighting: Sighting, now: Instant): Timer[] => {
   const settlingSince = isHeld(sighting, now) ? (sighting.heldUntil ?? now) - SETTLING_MS : null;
+  const isOlder = ({ kind, code, since }: Timer): boolean =>
+    code === 'link_cut' || since + (kind === 'crash' ? SKEW_MS / 2 : SKEW_MS) < (settlingSince ?? 0);
   return runningTimers(sighting).filter(
-    ({ kind, since, isReported }) =>
-      settlingSince === null || (since + (kind === 'crash' ? SKEW_MS / 2 : SKEW_MS) < settlingSince && !isReported),
+    (timer) => !isRenamed(timer, now) && (settlingSince === null || (isOlder(timer) && !timer.isReported)),
   );
 };
 

@@ -1,3 +1,7 @@
+/** A timer that is this late shows that Umpire itself has stalled. The answer may have arrived meanwhile, and gets time to be read. */
+const STALL_MS = 1_000;
+const AFTER_STALL_MS = 3_000;
+
 /** How long something may take, and who may stop it earlier. */
 export interface Limits {
   readonly timeoutMs: number;
@@ -18,7 +22,12 @@ export const within = async <T>(limits: Limits, endings: Endings, work: () => Pr
   const { timeoutMs, signal } = limits;
   if (signal?.aborted) throw endings.aborted();
   const { promise: cutShort, reject } = Promise.withResolvers<never>();
-  const timer = setTimeout(() => reject(endings.timedOut()), timeoutMs);
+  const deadline = performance.now() + timeoutMs;
+  const expire = (): void => reject(endings.timedOut());
+  let timer = setTimeout(() => {
+    if (performance.now() - deadline < STALL_MS) expire();
+    else timer = setTimeout(expire, AFTER_STALL_MS);
+  }, timeoutMs);
   const onAbort = (): void => reject(endings.aborted());
   signal?.addEventListener('abort', onAbort, { once: true });
   try {

@@ -14,7 +14,7 @@ import { isAlarm, messageOf, type Message, type ThreadedMail } from './messages.
 import { missedCauses, unendedAlarms, untoldOutages } from './missing-messages.ts';
 import type { Observed, Violation } from './observed.ts';
 import { faultText, SITES, type Fault } from './plan.ts';
-import { recordOf, watchConditions, withoutUnlogged } from './record.ts';
+import { recordOf, watchConditions, watchConnections, withoutUnlogged } from './record.ts';
 import { answers, hasUnseenQuorum, isWell } from './sight.ts';
 import { Sampler } from './spans.ts';
 import { wrongMessages } from './wrong-messages.ts';
@@ -106,6 +106,7 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
       well: sampler.watch(() => isWell(model)),
       silent: sampler.watch(() => !model.nodes.some(answers)),
       unseenQuorum: sampler.watch(() => hasUnseenQuorum(model)),
+      connections: model.nodes.map((node) => watchConnections(node, sampler)),
       hosts: [model.arbiter, ...model.nodes],
     };
   });
@@ -125,11 +126,12 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
     downtimes,
     claims,
     causes: watched.flatMap(({ causes }) => causes),
-    sites: watched.map(({ site, well, silent, unseenQuorum, hosts }) => ({
+    sites: watched.map(({ site, well, silent, unseenQuorum, connections, hosts }) => ({
       site,
       well,
       silent,
       unseenQuorum,
+      connections: connections.flat(),
       events: trueEventsOf(site.cluster, record),
       crashes: conditionsAt(site.cluster, record).flatMap((one): TrueEvent[] =>
         one.state === 'crashed'

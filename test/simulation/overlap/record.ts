@@ -9,7 +9,7 @@ import type { Node } from '../model/node.ts';
 import type { SimulatedFleet } from '../simulated-fleet.ts';
 import type { Observed } from './observed.ts';
 import { hasCrashed } from './sight.ts';
-import { joined, overlap, type Sampler, type Span } from './spans.ts';
+import { joined, overlap, type Sampler, type Span, type Spans } from './spans.ts';
 
 /* The run in the form that the quiet run scores. There a site goes by its customer, and here by its cluster. */
 
@@ -38,6 +38,17 @@ export const watchConditions = (fleet: SimulatedFleet, sampler: Sampler): (() =>
     watched
       .flatMap(({ spans, ...condition }) => spans.map(({ from, to }) => ({ ...condition, from, until: to })))
       .toSorted((a, b) => a.from - b.from);
+};
+
+/** A connection that has died between two samples still gets one. */
+export const watchConnections = (node: Node, sampler: Sampler): Spans => {
+  const seen = new WeakSet<object>();
+  return sampler.watch(() => {
+    const client = node.device?.client;
+    if (!client || seen.has(client)) return client?.isAlive ?? false;
+    seen.add(client);
+    return true;
+  });
 };
 
 /** A report covers all clusters of a customer. */
@@ -101,15 +112,16 @@ export const recordOf = async (
 const [UNLOGGED_BREAK_MS, UNLOGGED_CONNECTION_MS, UNLOGGED_RETURN_MS] = [13_000, 20_000, 4_000];
 
 /** No journal shows a short break, or whether a device had the vote in a short connection (docs/explanation/record.md). */
-export const withoutUnlogged = (score: SiteScore, { claims }: Observed): SiteScore => {
-  const brief = claims
-    .filter(({ topic, site }) => topic === 'not connected' && site.cluster === score.customer)
-    .flatMap(({ isTrue }) => isTrue.slice(1).map((next, at) => ({ from: isTrue[at]?.to ?? 0, to: next.from })))
+export const withoutUnlogged = (score: SiteScore, { sites }: Observed): SiteScore => {
+  const brief = sites
+    .flatMap(({ site, connections }) => (site.cluster === score.customer ? connections : []))
     .filter(({ from, to }) => to - from < UNLOGGED_CONNECTION_MS);
   // A node keeps its quorum while it waits for qnetd, and does not log whether it had the vote meanwhile.
-  const endsInStop = ({ why, truth }: Mismatch): boolean =>
+  const touchesStop = ({ why, truth }: Mismatch): boolean =>
     why?.includes('save the cluster') === true &&
-    score.truth.some(({ kind, from }) => kind === 'no_quorum' && Math.abs(from - (truth?.to ?? 0)) < 1_000);
+    score.truth.some(
+      ({ kind, from, to }) => kind === 'no_quorum' && (Math.abs(from - (truth?.to ?? 0)) < 1_000 || to === truth?.from),
+    );
   const isUnlogged = ({ error, truth, recorded }: Mismatch): boolean =>
     (error === 'missed' && truth?.kind === 'no_vote' && truth.to - truth.from < UNLOGGED_BREAK_MS) ||
     [truth, recorded].some(
@@ -139,7 +151,7 @@ export const withoutUnlogged = (score: SiteScore, { claims }: Observed): SiteSco
     mismatches: one.mismatches.filter(
       (mismatch) =>
         !isUnlogged(mismatch) &&
-        !endsInStop(mismatch) &&
+        !touchesStop(mismatch) &&
         !endsLate(mismatch) &&
         !isSplitByBreak(mismatch, one.mismatches),
     ),
