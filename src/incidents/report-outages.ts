@@ -107,7 +107,7 @@ export class ReportOutages {
       past,
       clusterId,
       related,
-      around.filter(({ kind }) => kind === 'no_quorum').map(spanOf),
+      around.filter(({ kind }) => kind === 'no_quorum').map((stop) => ({ ...stop, ...spanOf(stop) })),
     ).filter((event) => counts(event) && !isInMaintenance(event, windows));
     // A node that is still away or without quorum may add to the same outage.
     const unsettled = around.filter(({ kind, to }) => kind === 'unchecked' || (kind !== 'no_vote' && to === null));

@@ -4,7 +4,7 @@ import { isQuorumRule, subjectIdOf } from './alert-cause.ts';
 import type { Facts } from './facts.ts';
 import { namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
-import { namesCutLink, type IncidentState } from './incident-state.ts';
+import type { IncidentState } from './incident-state.ts';
 import {
   isAboutNodes,
   isAboutQuorum,
@@ -48,11 +48,10 @@ const isAway = ({ kind, code }: Timer, incident: IncidentState): boolean =>
 const stillNamed = (incident: IncidentState, aftermath: Aftermath): Sighting[] => {
   const topics = incident.customerId === null ? [] : (incident.notified?.topics ?? []);
   // Which side of a cut link Umpire names depends on what it can see.
+  const wasCut = incident.notified?.assessment.causes.some(({ code }) => code === 'link_cut') ?? false;
   const isRepeated = (timer: Timer): boolean =>
     isAboutQuorum(incident) &&
-    (topics.includes(topicOf(timer)) ||
-      timer.isReported === true ||
-      (timer.code === 'link_cut' && namesCutLink(incident)));
+    (topics.includes(topicOf(timer)) || timer.isReported === true || (timer.code === 'link_cut' && wasCut));
   const isNamed = (timer: Timer): boolean =>
     (topics.includes(topicOf(timer)) && !timer.pausedAt) ||
     (isAway(timer, incident) && (namesHost(topics, timer) || (timer.code === 'umpire_cut_off' && topics.length > 0)));

@@ -1,12 +1,12 @@
 import { ruleIs } from '../../alerts/rules/rule.ts';
-import { causeIs, CAUSES, KEYS, narrowTo, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { causeIs, CAUSES, KEYS, narrowTo, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
 import { instant, plus, type Instant } from '../../kernel/time.ts';
 import { SKEW_MS } from '../../votes/rules/cadence.ts';
 import { assessAlert, isQuorumRule, ownKeyOf, subjectOfAlert, type MemberAlert } from './alert-cause.ts';
 import type { Facts, Watched } from './facts.ts';
 import { namesHost, timersFor, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
-import { namesCutLink, type IncidentState } from './incident-state.ts';
+import type { IncidentState } from './incident-state.ts';
 import {
   isAboutNodes,
   isAboutQuorum,
@@ -101,9 +101,13 @@ const isKnownFrom = (earlier: Sighting, sighting: Sighting, timer: Timer, facts:
   const topics = isUntold ? [] : (incident?.notified?.topics ?? []);
   if (earlier.endedAt === null || timer.since > earlier.endedAt + SKEW_MS || !namesHost(topics, timer)) return false;
   if (!isAboutQuorum(earlier)) return timer.kind === 'shutdown' && isAboutSite(earlier);
-  // A node that was only cut off has got any other fault since.
-  const isStillAway = isAboutNodes(sighting) && timer.kind !== 'crash' && !namesCutLink(incident);
-  return isStillAway || topics.includes(topicOf(timer));
+  // A node that only lacked a connection has got any other fault since.
+  const isOther = ({ code, culprits }: Cause): boolean =>
+    code !== timer.code && culprits.includes(timer.host ?? '') && (code === 'link_cut' || causeIs(code, 'unconnected'));
+  if (timer.kind === 'crash') return topics.includes(topicOf(timer));
+  return (
+    (isAboutNodes(sighting) || topics.includes(topicOf(timer))) && !incident?.notified?.assessment.causes.some(isOther)
+  );
 };
 
 /** Until when the subject is settling: after a cause that people know of has ended, or before they hear of its lost quorum. */

@@ -56,6 +56,3 @@ export interface IncidentState extends Reviewed, Owner {
   readonly assessment: Assessment & { readonly remaining?: Assessment | undefined };
   readonly notifiedCustomerIds: readonly string[];
 }
-
-export const namesCutLink = (incident: Reviewed | undefined): boolean =>
-  incident?.notified?.assessment.causes.some(({ code }) => code === 'link_cut') ?? false;

@@ -24,12 +24,14 @@ export const coincides = ({ since, clearedAt, resolvedAt }: Related, period: Spa
 
 const TWO_VOTES = ['runs_twice', 'ran_twice', 'may_run_twice'];
 
-/** Its `since` may be from an earlier stop that was too brief for an alert. */
-const toldOfStop = (incident: Related, clusterId: string, span: Span): boolean =>
+type Bounded = Span & Pick<PastEvent, 'fromLatest'>;
+
+/** Its `since` may be from an earlier stop that was too brief for an alert. A start that is not known may lie after its end. */
+const toldOfStop = (incident: Related, clusterId: string, { from, fromLatest, to }: Bounded): boolean =>
   incident.key === KEYS.quorum(clusterId) &&
   incident.notified !== null &&
   !TWO_VOTES.includes(incident.notified.assessment.meaning) &&
-  coincides({ ...incident, since: incident.openedAt }, span);
+  coincides({ ...incident, since: incident.openedAt }, { from: fromLatest ?? from, to });
 
 const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean => {
   const told = incident.notified?.assessment;
@@ -54,7 +56,7 @@ export const unreported = (
   events: readonly PastEvent[],
   clusterId: string,
   related: readonly Related[],
-  stops: readonly Span[] = [],
+  stops: readonly Bounded[] = [],
 ): PastEvent[] => {
   const toldStops = stops.filter((stop) => related.some((one) => toldOfStop(one, clusterId, stop)));
   const reported = related

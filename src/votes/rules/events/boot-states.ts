@@ -84,12 +84,13 @@ const withoutVoteIn = ({ from, members, entries, end }: BootPart): Span[] => {
       ? { from: entry.atMs - entry.forMs, to: Math.max(entry.atMs, Math.min(entry.atMs + RECONNECT_MS, end.at)) }
       : [],
   );
+  const stops = entries.flatMap(({ kind, atMs }) => (kind === 'device_stop' ? atMs : []));
   const untilConnected = (stop: number): Span => {
     const start = entries.find(({ kind, atMs }) => kind === 'device_start' && atMs >= stop)?.atMs ?? Infinity;
-    const firstFailure = failures.find((one) => one.from >= start && one.from <= start + ATTEMPT_MS);
-    return { from: stop, to: firstFailure?.from ?? start };
+    // An attempt that the next stop has cut short is not logged either.
+    const ends = [...failures.map((one) => one.from), ...stops.filter((at) => at > start)];
+    return { from: stop, to: ends.find((at) => at >= start && at <= start + ATTEMPT_MS) ?? start };
   };
-  const stops = entries.flatMap(({ kind, atMs }) => (kind === 'device_stop' ? atMs : []));
   const spans = joined([...failures, ...[...(members ? [] : [from]), ...stops].map(untilConnected)]);
   // The next failure may not be logged yet.
   const isStillFailing = (span: Span): boolean => end.hasVote === false && span.to + ATTEMPT_MS >= end.at;

@@ -95,9 +95,18 @@ const causeOf = (states: readonly Pick<Condition, 'cause'>[]): Condition['cause'
   return DOWN_CAUSES.find((cause) => causes.includes(cause)) ?? null;
 };
 
+/** A node has not been back if its peer gets quorum without it just when it starts. */
+const staysDown = (question: Question, moments: readonly Moment[], at: number): boolean => {
+  const [before, after] = [moments[at - 1], moments[at + 1]];
+  if (!before || !after || after.from - before.to >= SECOND_MS || question.condition.kind !== 'node_down') return false;
+  return answerAt(question, before) === true && downIn(question, [after]).some(({ cause }) => cause === 'cut_off');
+};
+
 const foundBy = (question: Question, moments: readonly Moment[], blind: readonly Span[]): Found[] => {
   const known = spansWhere(moments, (one) => answerAt(question, one) !== null || !question.about(one).some(isUnknown));
-  const holding = moments.filter((moment) => answerAt(question, moment) === true);
+  const holding = moments.filter(
+    (moment, at) => answerAt(question, moment) === true || staysDown(question, moments, at),
+  );
   return joined(holding, question === NO_VOTE ? ERROR_MS : 0).map(({ from, to }) => {
     const own = moments.filter((moment) => overlap(moment, { from, to }));
     const atStart = downIn(question, own.slice(0, 1));

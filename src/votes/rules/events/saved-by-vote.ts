@@ -19,7 +19,9 @@ const isSaved = (
   );
   // corosync takes some seconds to miss a node, and a device that is waiting for qnetd tells it only when the node has rejoined.
   const wasNeeded = ({ from, to }: EventDraft): boolean =>
-    !hasWonVote && from < spanOf(event).to - SECOND_MS && (to ?? Infinity) > event.from + ERROR_MS;
+    !hasWonVote &&
+    from < spanOf(event).to - SECOND_MS &&
+    (to ?? Infinity) > (event.fromLatest ?? event.from) + ERROR_MS;
   // A node keeps its quorum while it waits for a vote that does not come.
   const span = { ...spanOf(event), to: spanOf(event).to + (hasWonVote ? 0 : SECOND_MS) };
   const meanwhile = events
