@@ -37,8 +37,6 @@ const SETTLING_MS = 45 * SECOND_MS;
 export class ReportOutages {
   private readonly loop: Repeat;
   private checkedAt: Instant;
-  /** When the oldest event was learned that waits for a journal. */
-  private waitingSince = Infinity;
 
   constructor(
     private readonly database: Database,
@@ -60,15 +58,14 @@ export class ReportOutages {
   /** Looks at each event for a while, because it may have to wait, and because another worker may commit it late. */
   async run(): Promise<void> {
     const now = this.clock.now();
-    const since = instant(Math.min(this.checkedAt, now) - SETTLING_MS - MINUTE_MS);
-    this.waitingSince = Infinity;
+    const since = instant(Math.min(this.checkedAt, now) - LONGEST_WAIT_MS - MINUTE_MS);
     const learned = Map.groupBy(await this.events.stopsAndCrashes(this.database.read, since), (one) => one.clusterId);
     let checked = 0;
     await this.loop.each([...learned], 1, async ([clusterId, events]) => {
       await this.report(clusterId, events, now);
       checked += 1;
     });
-    if (checked === learned.size) this.checkedAt = instant(Math.min(now, this.waitingSince));
+    if (checked === learned.size) this.checkedAt = now;
   }
 
   /** Safe beside other workers: the slower one saves nothing. */
@@ -125,10 +122,7 @@ export class ReportOutages {
         ...learned.filter(({ id }) => events.some((one) => one.id === id)).map((one) => one.learnedAt),
       );
       const waitMs = isGuessed(periodOf(events)) ? LONGEST_WAIT_MS : isSettling ? SETTLING_MS : 0;
-      if (!carrier && !hasElapsed(instant(learnedAt), waitMs, now)) {
-        this.waitingSince = Math.min(this.waitingSince, learnedAt);
-        continue;
-      }
+      if (!carrier && !hasElapsed(instant(learnedAt), waitMs, now)) continue;
       const isSilent = events.every((event) => isSilenced(event, rules, cluster.nodes.length));
       const outage = { clusterId, clusterName, events };
       return { outage, customerId, arbiterId, rule, isSilent, isOld, carrier, during };

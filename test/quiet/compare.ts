@@ -69,12 +69,13 @@ const compareAlike = (
   const unpaired: RecordedEvent[] = [];
   const allSeries = seriesIn(trueEvents);
   for (const recorded of recordedEvents.toSorted((a, b) => b.to - b.from - (a.to - a.from))) {
-    const series = allSeries.find(
+    const fitting = allSeries.filter(
       (events) =>
         events.every((event) => free.has(event)) &&
         beginsRight(recorded, events[0] as TrueEvent, bounded) &&
         isNear(recorded.to, (events.at(-1) as TrueEvent).to),
     );
+    const series = fitting.find((events) => falseDetailOf(recorded, events) === undefined) ?? fitting[0];
     if (series === undefined) unpaired.push(recorded);
     for (const event of series ?? []) free.delete(event);
     const why = falseDetailOf(recorded, series ?? []);

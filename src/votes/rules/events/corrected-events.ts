@@ -95,11 +95,11 @@ const causeOf = (states: readonly Pick<Condition, 'cause'>[]): Condition['cause'
   return DOWN_CAUSES.find((cause) => causes.includes(cause)) ?? null;
 };
 
-/** A node has not been back if its peer gets quorum without it just when it starts. */
+/** A node has not been back if it only ran for a moment in which no node had quorum. The time of a crash is only a bound. */
 const staysDown = (question: Question, moments: readonly Moment[], at: number): boolean => {
   const [before, after] = [moments[at - 1], moments[at + 1]];
   if (!before || !after || after.from - before.to >= SECOND_MS || question.condition.kind !== 'node_down') return false;
-  return answerAt(question, before) === true && downIn(question, [after]).some(({ cause }) => cause === 'cut_off');
+  return answerAt(question, before) === true && downIn(question, [after]).some(({ cause }) => cause !== 'crashed');
 };
 
 const foundBy = (question: Question, moments: readonly Moment[], blind: readonly Span[]): Found[] => {

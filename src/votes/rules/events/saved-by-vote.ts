@@ -1,8 +1,8 @@
 import { SECOND_MS } from '../../../kernel/time.ts';
 import { ERROR_MS, hasStopped } from './corrected-events.ts';
 import type { EventDraft } from './event.ts';
-import type { Moment } from './moments.ts';
-import { overlap, spanOf } from './spans.ts';
+import { UNLOGGED_START_MS, type Moment } from './moments.ts';
+import { joined, overlap, spanOf, type Span } from './spans.ts';
 
 /** More than half of the nodes would have had a majority in a cluster without an arbiter too. */
 const isSaved = (
@@ -18,15 +18,16 @@ const isSaved = (
     [...nodes.values()].some((one) => one.kind === 'running' && one.hasWonVote),
   );
   // corosync takes some seconds to miss a node, and a device that is waiting for qnetd tells it only when the node has rejoined.
-  const wasNeeded = ({ from, to }: EventDraft): boolean =>
-    !hasWonVote &&
-    from < spanOf(event).to - SECOND_MS &&
-    (to ?? Infinity) > (event.fromLatest ?? event.from) + ERROR_MS;
+  const wasNeeded = ({ from, to }: Span): boolean =>
+    !hasWonVote && from < spanOf(event).to - SECOND_MS && to > (event.fromLatest ?? event.from) + ERROR_MS;
+  const withoutVote = joined(events.filter(({ kind }) => kind === 'no_vote').map(spanOf), UNLOGGED_START_MS);
   // A node keeps its quorum while it waits for a vote that does not come.
   const span = { ...spanOf(event), to: spanOf(event).to + (hasWonVote ? 0 : SECOND_MS) };
   const meanwhile = events
     .filter((other) => other === event || overlap(other.kind === 'no_quorum' ? span : spanOf(event), spanOf(other)))
-    .filter((other) => other.kind !== 'no_vote' || wasNeeded(other));
+    .filter(
+      (other) => other.kind !== 'no_vote' || withoutVote.some((one) => overlap(one, spanOf(other)) && wasNeeded(one)),
+    );
   if (event.kind !== 'node_down' || own.some(hasStopped) || meanwhile.some(({ kind }) => kind !== 'node_down'))
     return false;
   const downAt = (at: number): number => meanwhile.filter((one) => one.from <= at && at <= spanOf(one).to).length;
