@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { isAboutQuorum } from '../diagnosis/rules/cause.ts';
 import { Injectable } from '@nestjs/common';
 import { ignoreOvertaken, Overtaken } from '../alerts/keep-alerts.ts';
 import { mayReopen } from '../alerts/rules/reopening.ts';
@@ -14,7 +15,6 @@ import type { Facts } from './rules/facts.ts';
 import { planRound, type Outcome, type Round } from './rules/plan-round.ts';
 import { finalAssessment } from './rules/review.ts';
 import type { IncidentResolution, IncidentState } from './rules/incident-state.ts';
-import { isAboutQuorum } from './rules/sighting.ts';
 import { SendIncidentNotice, type Sending } from './send-incident-notice.ts';
 import { SightingsStore } from './sightings.store.ts';
 

@@ -1,11 +1,17 @@
-import { causeIs, type Assessment, type Cause, type CauseCode } from '../../diagnosis/rules/cause.ts';
+import {
+  causeIs,
+  isAboutQuorum,
+  isAboutSite,
+  type Assessment,
+  type Cause,
+  type CauseCode,
+} from '../../diagnosis/rules/cause.ts';
 import { instant, MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { overlap, spanOf } from '../../votes/rules/events/spans.ts';
 import { causeSinceOf } from './cause-start.ts';
 import { STABLE_MS } from './grace-period.ts';
 import { causesOf, nodeOf, periodOf } from './outages.ts';
-import { isAboutQuorum, isAboutSite } from './sighting.ts';
 import type { Related } from './unreported.ts';
 
 const ABSENT_NODE: readonly (CauseCode | undefined)[] = ['node_down', 'node_shut_down', 'link_cut', 'corosync_stopped'];

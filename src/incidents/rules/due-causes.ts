@@ -1,11 +1,9 @@
 import { alertRule } from '../../alerts/rules/rule.ts';
-import { causeIs, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
+import { causeIs, isAboutQuorum, isAboutSite, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
 import { countsFor } from '../../inventory/maintenance/rules/window.ts';
 import type { Facts } from './facts.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf } from './grace-period.ts';
 import {
-  isAboutQuorum,
-  isAboutSite,
   isShown,
   lasts,
   runningTimers,

@@ -1,20 +1,18 @@
-import { causeIs, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
+import {
+  causeIs,
+  isAboutNodes,
+  isAboutQuorum,
+  isAboutSite,
+  KEYS,
+  type Assessment,
+} from '../../diagnosis/rules/cause.ts';
 import { SKEW_MS } from '../../votes/rules/cadence.ts';
 import { isQuorumRule, subjectIdOf } from './alert-cause.ts';
 import type { Facts } from './facts.ts';
 import { namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
 import type { IncidentState } from './incident-state.ts';
-import {
-  isAboutNodes,
-  isAboutQuorum,
-  isAboutSite,
-  isHeld,
-  isShown,
-  lasts,
-  type Sighting,
-  type Timer,
-} from './sighting.ts';
+import { isHeld, isShown, lasts, type Sighting, type Timer } from './sighting.ts';
 
 /** A round's result, as far as the end of one incident depends on it. */
 export interface Aftermath {

@@ -1,5 +1,15 @@
 import { ruleIs } from '../../alerts/rules/rule.ts';
-import { causeIs, CAUSES, KEYS, narrowTo, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
+import {
+  causeIs,
+  CAUSES,
+  isAboutNodes,
+  isAboutQuorum,
+  isAboutSite,
+  KEYS,
+  narrowTo,
+  type Assessment,
+  type Cause,
+} from '../../diagnosis/rules/cause.ts';
 import { instant, plus, type Instant } from '../../kernel/time.ts';
 import { SKEW_MS } from '../../votes/rules/cadence.ts';
 import { assessAlert, isQuorumRule, ownKeyOf, subjectOfAlert, type MemberAlert } from './alert-cause.ts';
@@ -7,16 +17,7 @@ import type { Facts, Watched } from './facts.ts';
 import { namesHost, timersFor, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
 import type { IncidentState } from './incident-state.ts';
-import {
-  isAboutNodes,
-  isAboutQuorum,
-  isAboutSite,
-  isShown,
-  lasts,
-  SETTLING_MS,
-  type Sighting,
-  type Timer,
-} from './sighting.ts';
+import { isShown, lasts, SETTLING_MS, type Sighting, type Timer } from './sighting.ts';
 import { isTooEarly } from './too-early.ts';
 
 /** The key that an alert has whatever else is wrong. A host that is away explains a failed job, and a clone its client. */
@@ -157,18 +158,13 @@ export const followCauses = (watched: Watched, facts: Facts): Sighting[] => {
     const isOfAlert =
       watched.alerts.some((alert) => ownKeyOf(alert) === key) ||
       (alerts.length > 0 && alerts.every(({ rule }) => ruleIs(rule, 'ownCause')));
-    const moment = {
-      view,
-      start: isAboutQuorum({ key }) ? watched.changedAt : start,
-      now,
-      others,
-      isKnown: old && isReported(old, facts),
-    };
+    const moment = { view, start, now, others, isKnown: old && isReported(old, facts) };
     return !shown.has(key) && isOfAlert ? [] : timersFor(key, shown.get(key), stored, moment);
   };
   const all = [...new Set([...shown.keys(), ...before.keys()])].flatMap((key): Sighting[] => {
     const [old, start] = [before.get(key), startOf(key, watched, facts)];
-    const timers = timersOf(key, old, start);
+    // An alert about the quorum may be older than the faults that come with it.
+    const timers = timersOf(key, old, isAboutQuorum({ key }) ? watched.changedAt : start);
     const assessment = shown.get(key) ?? old?.assessment;
     const incidentId = old?.incidentId === facts.open.get(key)?.id ? (old?.incidentId ?? null) : null;
     if (!assessment || (timers.length === 0 && incidentId === null)) return [];

@@ -1,5 +1,5 @@
 import { CONFIRM_AFTER_MS } from '../../conformance/rules/judge.ts';
-import { causeIs, CAUSES, KEYS, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
+import { causeIs, CAUSES, isAboutQuorum, KEYS, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
 import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
 import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { SKEW_MS } from '../../votes/rules/cadence.ts';
@@ -43,7 +43,7 @@ export const eventsOf = ({ code, culprits, units }: Cause): Event[] =>
 export const endOf = ({ kind, since }: Pick<Timer, 'kind' | 'since'>): Instant => plus(since, GRACE_PERIOD_MS[kind]);
 
 /** A lost quorum and two votes never wait, whatever has caused them. */
-export const QUORUM_EVENT: Event = { kind: 'superseded', host: null, code: 'too_few_votes' };
+const QUORUM_EVENT: Event = { kind: 'superseded', host: null, code: 'too_few_votes' };
 
 /** Without a node's log, a shutdown cannot be told from a crash. But a node that was hidden may have booted and crashed meanwhile. */
 const eventsIn = ({ key, causes }: Assessment, before: readonly Timer[], { view, now }: Moment): Event[] => {
@@ -52,7 +52,7 @@ const eventsIn = ({ key, causes }: Assessment, before: readonly Timer[], { view,
   const wasShutDown = ({ code, host }: Event): boolean =>
     code === 'node_down' && view.readsNoNode && had('shutdown', host) && !had('crash', host);
   const all = [
-    ...(key.startsWith(KEYS.quorum('')) ? [QUORUM_EVENT] : []),
+    ...(isAboutQuorum({ key }) ? [QUORUM_EVENT] : []),
     ...causes.flatMap(eventsOf).map((event): Event => (wasShutDown(event) ? { ...event, kind: 'shutdown' } : event)),
   ];
   return all.filter((event, at) => all.findIndex((other) => topicOf(event) === topicOf(other)) === at);
@@ -77,8 +77,8 @@ const timerFor = (event: Event, before: readonly Timer[], { start, others = [], 
   const own = before.find((timer) => topicOf(timer) === topicOf(event) && !isUnrelated(event, timer));
   if (own && start - (own.pausedAt ?? start) <= STABLE_MS) {
     const showsMs = causeIs(event.code, 'passing') ? STABLE_MS : own.pausedAt ? SKEW_MS : NEXT_ROUND_MS;
-    const renamedUntil = own.code === event.code ? own.renamedUntil : plus(start, showsMs);
-    return { ...own, ...event, renamedUntil, pausedAt: undefined };
+    const renamed = own.code === event.code ? own.renamed : { from: start, to: plus(start, showsMs) };
+    return { ...own, ...event, renamed, pausedAt: undefined };
   }
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;
@@ -138,9 +138,8 @@ export const timersFor = (
   stored: readonly Timer[],
   moment: Moment,
 ): Timer[] => {
-  const { now } = moment;
   // After the clock was set back, a grace period is counted from now.
-  const before = stored.map((timer) => (timer.since > now ? { ...timer, since: now } : timer));
+  const before = stored.map((timer) => (timer.since > moment.now ? { ...timer, since: moment.now } : timer));
   const events = shown ? eventsIn(shown, before, moment) : [];
   const away = before.filter((timer) => !events.some((event) => topicOf(event) === topicOf(timer)));
   return [

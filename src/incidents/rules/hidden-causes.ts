@@ -1,5 +1,5 @@
 import { isAboutUmpire, isUnanswered } from '../../diagnosis/rules/access.ts';
-import { causeIs, CAUSES, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { causeIs, CAUSES, isAboutSite, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { reasonOf } from '../../diagnosis/rules/cluster-facts.ts';
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import type { VoteFindingCode } from '../../votes/rules/vote-finding.ts';
@@ -76,5 +76,5 @@ export const isHidden = (key: string, { code, host }: Pick<Timer, 'code' | 'host
   // No cause names a node that may be about to join.
   if (offline.includes(host) && !isNamed) return true;
   // Once a node answers, the silence of the others has other causes.
-  return unread.includes(host) && !(isNamed && !isSilent && key.startsWith(KEYS.site('')) && causeIs(code, 'unread'));
+  return unread.includes(host) && !(isNamed && !isSilent && isAboutSite({ key }) && causeIs(code, 'unread'));
 };

@@ -1,22 +1,12 @@
 import { alertRule } from '../../alerts/rules/rule.ts';
-import { causeIs, KEYS } from '../../diagnosis/rules/cause.ts';
+import { causeIs, isAboutNodes, isAboutQuorum, KEYS } from '../../diagnosis/rules/cause.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { ownKeyOf } from './alert-cause.ts';
 import { isNewFault } from './cause-start.ts';
 import { isAnnounced } from './due-causes.ts';
 import type { Facts, Watched } from './facts.ts';
 import { endOf, STABLE_MS } from './grace-period.ts';
-import {
-  isAboutAccess,
-  isAboutNodes,
-  isAboutQuorum,
-  isShown,
-  lasts,
-  SETTLING_MS,
-  unheldTimers,
-  type Sighting,
-  type Timer,
-} from './sighting.ts';
+import { isAboutAccess, isShown, lasts, SETTLING_MS, unheldTimers, type Sighting, type Timer } from './sighting.ts';
 
 /* Which sightings have an incident of their own, whether or not an alert needs one. */
 

@@ -1,20 +1,11 @@
-import { KEYS } from '../../diagnosis/rules/cause.ts';
+import { isAboutQuorum, KEYS } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import type { MemberAlert } from './alert-cause.ts';
 import type { Facts, Watched } from './facts.ts';
 import { hasQuorumAlert, isReported, keyOfAlert } from './follow-causes.ts';
 import { STABLE_MS } from './grace-period.ts';
 import { awaitsKey, isPartOf, isPartOfRecovery, mayHaveIncident, needsIncident } from './own-incident.ts';
-import {
-  isAboutAccess,
-  isAboutQuorum,
-  isHeld,
-  isShown,
-  lasts,
-  runningTimers,
-  SETTLING_MS,
-  type Sighting,
-} from './sighting.ts';
+import { isAboutAccess, isHeld, isShown, lasts, runningTimers, SETTLING_MS, type Sighting } from './sighting.ts';
 import { isTooEarly, opensNoIncident } from './too-early.ts';
 
 /* Where an alert is decides only the severity of an incident. No message depends on it, so a wrong place hides nothing. */

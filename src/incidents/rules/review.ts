@@ -1,4 +1,4 @@
-import { causeIs, CAUSES, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { causeIs, CAUSES, isAboutQuorum, isAboutSite, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts';
 import { withStart } from './cause-start.ts';
@@ -6,7 +6,7 @@ import { begunWith, dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStat
 import type { Facts } from './facts.ts';
 import { endOf, GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import type { IncidentState, Notified, Reviewed } from './incident-state.ts';
-import { isAboutQuorum, isAboutSite, isRenamed, runningTimers, type Sighting, type Timer } from './sighting.ts';
+import { isRenamed, runningTimers, type Sighting, type Timer } from './sighting.ts';
 import { longestOf, waitingOf } from './waiting.ts';
 
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
@@ -124,10 +124,7 @@ export const reviewIncident = <T extends IncidentState>(
     runningTimers(one).some((timer) => topics.has(topicOf(timer)) && !isAnnounced(timer, one, facts));
   const reported = sightings.filter((one) => dueIn.get(one)?.length || hasNews(one));
   // What a site's fault means differs between its clusters.
-  const own = isAboutSite(before)
-    ? statusOf(sightings.filter(({ timers }) => timers.some((one) => told.includes(one))))
-    : status;
-  const meaning = typeof own === 'object' ? own.meaning : incident.assessment.meaning;
+  const { meaning } = ((isAboutSite(before) && reported[0]) || incident).assessment;
   const due = typeof status === 'object' ? narrowedTo({ ...incident.assessment, meaning }, told) : null;
   const assessment = due ?? (isAboutQuorum(before) && typeof status === 'object' ? incident.assessment : null);
   const next = assessment && {

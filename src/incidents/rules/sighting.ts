@@ -1,8 +1,9 @@
 import type { AlertRuleName, AlertSeverity } from '../../alerts/rules/rule.ts';
-import { KEYS, type Assessment, type CauseCode } from '../../diagnosis/rules/cause.ts';
+import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
 import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
-import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
+import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
 import { SKEW_MS } from '../../votes/rules/cadence.ts';
+import { covers } from '../../votes/rules/events/spans.ts';
 
 /** The cluster or the arbiter that something is about. All are null for Umpire itself. */
 export interface Owner {
@@ -32,8 +33,8 @@ export interface Timer {
   readonly since: Instant;
   /** Since when it is hidden, or its host shows something else. It is not due meanwhile. */
   readonly pausedAt?: Instant | undefined;
-  /** Its cause has changed, perhaps only for a moment, and is not named before this. */
-  readonly renamedUntil?: Instant | undefined;
+  /** Its cause has just changed, perhaps only for a moment, and is not named during this time. */
+  readonly renamed?: Period | undefined;
   /** People know of it from another incident, so it gets no grace period. */
   readonly isReported?: true | undefined;
 }
@@ -67,7 +68,7 @@ export const lasts = ({ endedAt }: Sighting): boolean => endedAt === null;
 export const runningTimers = ({ timers }: Pick<Sighting, 'timers'>): Timer[] =>
   timers.filter(({ pausedAt }) => !pausedAt);
 
-export const isRenamed = ({ renamedUntil }: Timer, now: Instant): boolean => now < (renamedUntil ?? now);
+export const isRenamed = ({ renamed }: Timer, now: Instant): boolean => covers(renamed ? [renamed] : [], now);
 
 export const isShown = ({ timers }: Sighting): boolean => timers.some(({ pausedAt }) => !pausedAt);
 
@@ -85,9 +86,3 @@ export const unheldTimers = (sighting: Sighting, now: Instant): Timer[] => {
 
 /** Umpire cannot log in, and the votes may be fine. */
 export const isAboutAccess = ({ kind }: Timer): boolean => kind === 'unseen' || kind === 'refusal';
-
-export const isAboutQuorum = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.quorum(''));
-
-export const isAboutSite = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.site(''));
-
-export const isAboutNodes = ({ key }: { readonly key: string }): boolean => key.startsWith(KEYS.cluster(''));

@@ -17,7 +17,7 @@ export const isSplitSuspected = (vote: Found): boolean => has(vote, 'split_brain
 const mayUseAnotherHost = (vote: Found): boolean =>
   has(vote, 'views_disagree') && has(vote, 'client_absent') && !has(vote, 'cluster_absent_at_arbiter');
 
-/** What is said about the quorum rests on a node that was read before the arbiter showed a change. */
+/** What is said about the quorum rests on a node that was read before another host showed a change. */
 export const awaitsReading = ({ findings }: Found): boolean =>
   findings.some(({ params = {} }) => 'awaitsReading' in params);
 

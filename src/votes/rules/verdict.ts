@@ -25,6 +25,12 @@ const isViewOlder = ({ clusters, clustersUnchanged: list }: Evidence, { quorum, 
   unchanged !== null &&
   unchanged.to < list.from;
 
+/** Its device was connected, and a peer has stopped since, whose vote then passes to it. Only a silent arbiter would not show that. */
+const mayHaveInheritedVote = ({ clusters, nodes }: Evidence, { device, unchanged }: NodeEvidence): boolean =>
+  clusters.kind !== 'known' &&
+  Boolean(valueOf(device)?.net.connectedSince) &&
+  nodes.some((peer) => peer.quorum.kind === 'down' && (unchanged?.to ?? Infinity) < (peer.unchanged?.from ?? 0));
+
 /** The node may have been read before the arbiter's vote arrived. corosync starts without quorum, so that often happens to a new one. */
 const mayHaveGainedQuorum = (evidence: Evidence, node: NodeEvidence): boolean =>
   (node.isCorosyncNew === true || isViewOlder(evidence, node)) &&
@@ -128,7 +134,9 @@ export const isProvenQuorate: ClusterRule = (evidence) => {
   const { clusterName } = evidence.inventory;
   const verdict = verdictOf(evidence);
   if (verdict === 'quorate') return null;
-  const outdated = evidence.nodes.some((node) => isViewOlder(evidence, node)) && { awaitsReading: true };
+  const isOutdated = (node: NodeEvidence): boolean =>
+    isViewOlder(evidence, node) || mayHaveInheritedVote(evidence, node);
+  const outdated = evidence.nodes.some(isOutdated) && { awaitsReading: true };
   if (verdict === 'lost') {
     const isStarting = evidence.nodes.some((node) => isAboutToAskForVote(evidence, node));
     return voteError('quorum_lost', clusterName, {
