@@ -1,11 +1,4 @@
-import {
-  causeIs,
-  isAboutQuorum,
-  isAboutSite,
-  type Assessment,
-  type Cause,
-  type CauseCode,
-} from '../../diagnosis/rules/cause.ts';
+import { causeIs, isAboutQuorum, isAboutSite, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
 import { instant, MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { overlap, spanOf } from '../../votes/rules/events/spans.ts';
@@ -14,7 +7,7 @@ import { STABLE_MS } from './grace-period.ts';
 import { causesOf, nodeOf, periodOf } from './outages.ts';
 import type { Related } from './unreported.ts';
 
-const ABSENT_NODE: readonly (CauseCode | undefined)[] = ['node_down', 'node_shut_down', 'link_cut', 'corosync_stopped'];
+const ABSENT_NODE: readonly Cause['code'][] = ['node_down', 'node_shut_down', 'link_cut', 'corosync_stopped'];
 
 /** Umpire sees a missing vote this late at most. One that was missing for much longer had another cause too. */
 const LATEST_MS = 3 * MINUTE_MS;
@@ -24,7 +17,7 @@ const isShownBy = (assessment: Assessment, event: ClusterEvent): boolean => {
   const [first] = assessment.causes;
   if (isAboutQuorum(assessment)) return event.kind === 'no_quorum' && assessment.meaning.endsWith('stopped');
   if (first?.code === 'site_dark') return event.kind !== 'node_down';
-  if (ABSENT_NODE.includes(first?.code)) return first?.culprits.includes(nodeOf(event) ?? '') ?? false;
+  if (first && ABSENT_NODE.includes(first.code)) return first.culprits.includes(nodeOf(event) ?? '');
   return event.kind === 'no_vote' && (first?.code === 'device_stopped' || causeIs(first?.code, 'unconnected'));
 };
 

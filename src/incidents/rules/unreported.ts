@@ -16,7 +16,7 @@ export interface Related extends Reviewed {
 /** Umpire may see a fault only when it has just ended. */
 const LATE_MS = 15 * SECOND_MS;
 
-/** A shorter crash ends within its grace period, so a message about its node is about another one. */
+/** A shorter crash ends within the default grace period, so an incident that lasts longer is about another fault of its node. */
 const SHORTEST_TOLD_MS = 25 * SECOND_MS;
 
 export const coincides = ({ since, clearedAt, resolvedAt }: Related, period: Span): boolean =>
@@ -37,7 +37,7 @@ const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean
   const told = incident.notified?.assessment;
   if (!told || !coincides(incident, event)) return false;
   if (toldOfStop(incident, clusterId, event)) return true;
-  if (event.to - event.from < SHORTEST_TOLD_MS) return false;
+  if (event.to - event.from < SHORTEST_TOLD_MS && (incident.clearedAt ?? Infinity) > event.to + LATE_MS) return false;
   const isAboutNodes = [KEYS.quorum(clusterId), KEYS.cluster(clusterId)].includes(incident.key);
   const absent = told.causes.filter(({ code }) => causeIs(code, 'hostAway')).flatMap(({ culprits }) => culprits);
   // An update may have replaced the message that named it.

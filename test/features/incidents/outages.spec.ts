@@ -3,6 +3,7 @@ import { alertRule } from '../../../src/alerts/rules/rule.ts';
 import { settingsOf } from '../../../src/alerts/rules/settings.ts';
 import { ReportOutages } from '../../../src/incidents/report-outages.ts';
 import { HOUR_MS, iso, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
+import { JournalCursorsStore } from '../../../src/votes/store/events/journal-cursors.store.ts';
 import { startMailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { handsOn, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
@@ -100,6 +101,48 @@ describe('what the nodes tell afterwards', () => {
     await timeline.play([10, {}]);
     await returns(crash(1, 40, 95), noQuorum(47, 99));
     expect(firstLines()).toEqual([expect.stringMatching(/^The cluster had no quorum for 52 seconds\. duo-1/)]);
+  });
+
+  describe('while a node has not told its part', () => {
+    const toldUntil = (...seconds: number[]): Promise<void> => {
+      const whole = { bootId: 'a', uptimeMs: 0, mark: '', ringId: null, bootStarts: {} };
+      const nodes = seconds.map((second, id) => [id, { ...whole, toldUntil: plus(begun, second * SECOND_MS) }]);
+      const cursor = { clusterId: app.clusterId, customerId: app.customerId, at: begun };
+      const store = app.umpire.app.get(JournalCursorsStore, { strict: false });
+      return app.database.write((tx) => store.put(tx, { ...cursor, nodes: Object.fromEntries(nodes) }));
+    };
+    beforeEach(async () => {
+      await app.pass(105);
+      await toldUntil(105, 0);
+      await learn(app, begun, [noQuorum(40, 100)]);
+      await timeline.play([600, {}]);
+    });
+
+    it('waits for that node, also if its journal changes nothing', async () => {
+      expect(messages()).toEqual([]);
+      await toldUntil(705, 705);
+      await timeline.play([10, {}]);
+      expect(firstLines()).toEqual(['The cluster had no quorum for 60 seconds. This is over.']);
+    });
+
+    it('gives only a bound after a quarter of an hour', async () => {
+      await timeline.play([310, {}]);
+      expect(firstLines()).toEqual(['The cluster had no quorum for up to 60 seconds. This is over.']);
+    });
+  });
+
+  it('adds no message to a short crash that an operator’s rule has reported', async () => {
+    const settings = { ...settingsOf(alertRule('next_failure_fatal')), afterSeconds: 0 };
+    await app.admin.put('/v1/alert-rules/next_failure_fatal').send(settings).expect(200);
+    await timeline.play([15, nodeDown('duo')]);
+    await returns(crash(2, -3, 15));
+    expect(firstLines()).toEqual([expect.stringContaining('is down'), expect.stringContaining('The problem is over')]);
+  });
+
+  it('tells of a stop that may have begun at any time after a reported one', async () => {
+    await timeline.play([40, stopped('duo')], [200, {}]);
+    await returns(noQuorum(0, 38), { ...noQuorum(39, 230), fromLatest: 220 });
+    expect(firstLines().at(-1)).toBe('The cluster had no quorum for up to 4 minutes. This is over.');
   });
 
   it('reports each of two stops, also while a node is known to be down', async () => {

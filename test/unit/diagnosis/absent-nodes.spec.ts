@@ -164,6 +164,15 @@ describe('a node without quorum that was read before the arbiter showed a change
   });
 });
 
+it('a cut-off node is read again if its peer has stopped since, and the arbiter cannot be read', () => {
+  const stopped = faults(readingOfNode(1, 'quorum', 'down'), readingOfNode(1, 'device', 'down'), unchangedFor(5_000));
+  const readAgo = (ms: number): ClusterViews => ({
+    ...withNode(2, { unchanged: { from: instant(NOW - 60_000), to: instant(NOW - ms) } })(stopped(SPLIT)),
+    arbiter: null,
+  });
+  expect([6_000, 1_000].map((ms) => awaitsReading(voteState(readAgo(ms))))).toEqual([true, false]);
+});
+
 describe('an arbiter that refuses Umpire', () => {
   const failing =
     (code: string): Fault =>

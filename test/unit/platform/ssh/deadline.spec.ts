@@ -18,6 +18,14 @@ describe('work within a deadline', () => {
     expect(unhinderedMs() - begun).toBeLessThan(1_000);
   });
 
+  it('takes an answer that could not be read while the process stalled', async () => {
+    const work = async (): Promise<string> => {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_100);
+      return after(20);
+    };
+    await expect(within({ timeoutMs: 10 }, endings, work)).resolves.toBe('done');
+  });
+
   it('ends when aborted (invariant 29)', async () => {
     const freeze = new AbortController();
     setTimeout(() => freeze.abort(), 20);

@@ -59,6 +59,19 @@ describe('one outage counts once', () => {
     expect(historyAfter([first, second])).toEqual(['92 at-risk', '100 lost', '200 ok']);
   });
 
+  it('if a node starts just before its peer gets quorum without it', () => {
+    const first = { 50: 'members 1', 100: 'inquorate', 200.5: 'quorate', 300: 'members 1 2' };
+    const second = { 50: 'device_stop, stop', 200: 'members 2, ring 2.9', 300: `${BACK}, device_start` };
+    expect(eventsAfter([first, second]).filter((line) => line.includes('pve-2'))).toEqual([
+      '50-300 pve-2 corosync_stopped',
+    ]);
+  });
+
+  it('if a device is stopped again before its first attempt could fail', () => {
+    const restarted = { 100: 'device_stop', 200: 'device_start', 207: 'device_stop', 300: 'device_start' };
+    expect(eventsAfter([restarted, {}])).toEqual(['100-300 no_vote']);
+  });
+
   it('and does not begin with a brief fault that Umpire saw just before it went blind', () => {
     const logs = [{ 105: 'unconnected 0', 500: 'unconnected 100000' }, {}] as const;
     expect(historyAfter(logs, { 100: 'at-risk', 110: 'unknown' })).toEqual(['400 at-risk', '504 ok']);
