@@ -2,6 +2,7 @@ import type { RuleInForce } from '../../alerts/rules/settings.ts';
 import { causeIs, KEYS } from '../../diagnosis/rules/cause.ts';
 import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import { MINUTE_MS, plus, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
+import { SKEW_MS } from '../../votes/rules/cadence.ts';
 import { overlap, type Span } from '../../votes/rules/events/spans.ts';
 import type { Outage, PastEvent } from './outages.ts';
 import type { Reviewed } from './incident-state.ts';
@@ -44,7 +45,7 @@ const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean
   const hasOutlastedOpening = event.from <= incident.openedAt && incident.openedAt + 2 * MINUTE_MS < event.to;
   const isNamed =
     absent.includes(event.node ?? '') && coincides({ ...incident, since: told.since ?? incident.since }, event);
-  return isAboutNodes && event.node !== null && (isNamed || hasOutlastedOpening);
+  return isAboutNodes && event.node !== null && (absent.length > 0 ? isNamed : hasOutlastedOpening);
 };
 
 /**
@@ -67,7 +68,7 @@ export const unreported = (
   return events.filter(
     (event) =>
       !reported.some((known) => covers(known, event)) &&
-      !toldStops.some((stop) => overlap(stop, event)) &&
+      !toldStops.some((stop) => overlap(stop, event) && (event.node === null || event.to > stop.from + SKEW_MS)) &&
       !related.some((one) => toldOf(one, clusterId, event)),
   );
 };

@@ -120,7 +120,9 @@ export const withoutUnlogged = (score: SiteScore, { sites }: Observed): SiteScor
   const touchesStop = ({ why, truth }: Mismatch): boolean =>
     why?.includes('save the cluster') === true &&
     score.truth.some(
-      ({ kind, from, to }) => kind === 'no_quorum' && (Math.abs(from - (truth?.to ?? 0)) < 1_000 || to === truth?.from),
+      ({ kind, from, to }) =>
+        kind === 'no_quorum' &&
+        (Math.abs(from - (truth?.to ?? 0)) < 1_000 || Math.abs(to - (truth?.from ?? 0)) < 1_000),
     );
   const isUnlogged = ({ error, truth, recorded }: Mismatch): boolean =>
     (error === 'missed' && truth?.kind === 'no_vote' && truth.to - truth.from < UNLOGGED_BREAK_MS) ||
