@@ -42,6 +42,7 @@ export class SimulatedService implements Service {
   readonly #chance: Chance;
   readonly #random: RandomSource;
   #umpire: Umpire | null = null;
+  #isStopping = false;
 
   constructor(seed: number, directory: string, ssh: Ssh) {
     this.#config = configIn(directory);
@@ -50,8 +51,9 @@ export class SimulatedService implements Service {
     this.#random = randomSourceOf(seed, 'service');
   }
 
+  /** While it stops, it only finishes what it has begun. */
   get isRunning(): boolean {
-    return this.#umpire !== null;
+    return this.#umpire !== null && !this.#isStopping;
   }
 
   get database(): Database {
@@ -74,8 +76,10 @@ export class SimulatedService implements Service {
   }
 
   async stop(): Promise<void> {
+    this.#isStopping = true;
     await this.#umpire?.close();
     this.#umpire = null;
+    this.#isStopping = false;
   }
 
   /** Sends a request through a pair of streams. @returns the body of the answer */

@@ -66,8 +66,9 @@ const confirming = (event: Event, since: Instant, start: Instant, notAfter = sta
 
 /** A host stays silent or unconnected, whatever its peer and the arbiter do. A missing tunnel includes a missing vote. */
 const continues = (event: Event, timer: Timer): boolean =>
+  event.code === timer.code ||
   (['unread', 'unconnected'] as const).some((trait) => causeIs(event.code, trait) && causeIs(timer.code, trait)) ||
-  (event.code === 'tunnel_absent' && timer.kind === event.kind);
+  (timer.kind === event.kind && (event.code === 'tunnel_absent' || causeIs(timer.code, 'unexplained')));
 
 /** The device may have been connected in between, so what has stopped it now is another fault. */
 const isUnrelated = (event: Event, { code, pausedAt }: Timer): boolean =>

@@ -131,13 +131,13 @@ export const reviewIncident = <T extends IncidentState>(
     ...before.notified,
     severity: incident.severity,
     assessment,
-    topics: [...new Set(told.map(topicOf))],
+    // A node that may be back is news if it is down again.
+    topics: [...new Set(told.filter(({ kind, pausedAt }) => kind !== 'crash' || !pausedAt).map(topicOf))],
   };
-  if (before.notified === null) {
-    if (next && news.length > 0)
-      return { incident: { ...incident, notified: next, waiting: null }, notice: 'open', reported };
+  if (before.notified === null && next && news.length > 0)
+    return { incident: { ...incident, notified: next, waiting: null }, notice: 'open', reported };
+  if (before.notified === null)
     return { incident: { ...incident, waiting: waitingOf(before, incident, sightings, now) }, notice: null, reported };
-  }
   const isSettled = all.every(isStillKnown) && sightings.flatMap(runningTimers).length === all.length;
   if (next && isUpdateDue(incident, next, news, isSettled, now))
     return { incident: { ...incident, notified: next, updateSentAt: now }, notice: 'update', reported };

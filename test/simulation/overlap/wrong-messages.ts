@@ -109,22 +109,28 @@ const inAlarm = (message: Message, observed: Observed): Violation[] => {
   return why ? [about(message, 'NEEDLESS', why)] : [];
 };
 
+/** A cut link counts as over while one of its nodes is down, and afterwards until a host can show it again. */
+const isCutShown = ({ site }: Claim, alarm: Message, end: Message, observed: Observed): boolean => {
+  const spansOf = (name: string, kind: 'lasts' | 'shows'): Spans =>
+    observed.causes.flatMap((cause) => (cause.site === site && cause.name.startsWith(name) ? cause[kind] : []));
+  const lately = justBefore(end, observed);
+  const seemsStopped = observed.claims.flatMap((claim) =>
+    claim.site === site && claim.topic === 'shut down' ? claim.isTrue : [],
+  );
+  const wasDown = [...spansOf('absence', 'lasts'), ...seemsStopped].some((span) =>
+    overlap(span, { from: alarm.at, to: end.at }),
+  );
+  return !wasDown || spansOf('cut link', 'shows').some(({ from, to }) => from <= lately.from && end.at < to);
+};
+
 /** The end repeats the words of the last alarm, so it is about what that said. */
 const inResolved = (message: Message, observed: Observed): Violation[] => {
   const alarm = alarmsBefore(message, observed).at(-1);
   if (!alarm) return [about(message, 'NEEDLESS', 'it ends no alarm')];
   const lastsIn = (spans: Spans): boolean => spans.some(({ from, to }) => from <= alarm.at && message.at < to);
-  // Nothing shows a cut link while one of its nodes is down.
-  const showsCut = ({ site }: Claim): boolean =>
-    observed.claims.every(
-      ({ topic, isTrue, ...one }) =>
-        one.site !== site ||
-        !['no corosync', 'shut down'].includes(topic) ||
-        !isTrue.some((span) => overlap(span, justBefore(message, observed))),
-    );
   const named = alarm.claims
     .filter(({ topic }) => topic !== 'no quorum' || isAboutQuorum(alarm))
-    .filter((claim) => claim.topic !== 'cut off' || showsCut(claim));
+    .filter((claim) => claim.topic !== 'cut off' || isCutShown(claim, alarm, message, observed));
   const lasting = named.find(
     ({ topic, isTrue, trouble }) =>
       lastsIn(isTrue) && (!['not connected', 'unreached qnetd'].includes(topic) || lastsIn(trouble)),
