@@ -63,10 +63,10 @@ export const begunWith = (due: readonly Timer[], sighting: Sighting, facts: Fact
 };
 
 /** Each kind of fault, and each jump host, appears once. At a site it has the nodes of all clusters; the arbiter knows its own best. */
-const combined = (first: Assessment, all: readonly Assessment[]): Assessment => {
-  if (all.length === 1) return first;
+const combined = (first: Assessment, others: readonly Assessment[]): Assessment => {
+  if (others.length === 0) return first;
   const byCode = Map.groupBy(
-    all.flatMap(({ causes }) => causes),
+    [first, ...others].flatMap(({ causes }) => causes),
     ({ code, detail }) => (code === 'jump_host_failed' ? `${code} ${detail}` : code),
   );
   const causes = [...byCode.values()].flatMap((alike) =>
@@ -87,10 +87,8 @@ export const statusOf = (sightings: readonly Sighting[]): CauseStatus => {
   const shown = sightings.filter(isShown).toSorted((a, b) => a.since - b.since || (a.id < b.id ? -1 : 1));
   const first = shown.find(({ clusterId }) => clusterId === null) ?? shown[0];
   if (!first) return sightings.some(lasts) ? 'unknown' : 'over';
-  return combined(
-    first.assessment,
-    [first, ...shown.filter((one) => one !== first)].map((one) => one.assessment),
-  );
+  const others = shown.filter((one) => one !== first).map((one) => one.assessment);
+  return combined(first.assessment, others);
 };
 
 /** Leaves out the causes and hosts that are still in their grace period. @returns null if that leaves none */

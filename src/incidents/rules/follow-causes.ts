@@ -94,6 +94,9 @@ const reportedIncidentOf = ({ key, incidentId }: Sighting, { open }: Facts): Inc
 export const isReported = (sighting: Sighting, facts: Facts): boolean =>
   reportedIncidentOf(sighting, facts) !== undefined;
 
+const untoldTimers = (sighting: Sighting, facts: Facts): Timer[] =>
+  sighting.timers.filter((timer) => !reportedIncidentOf(sighting, facts)?.notified?.topics?.includes(topicOf(timer)));
+
 /** The message about a lost quorum has named it or its node, or that about a dark site a node that has not come back. */
 const isKnownFrom = (earlier: Sighting, sighting: Sighting, timer: Timer, facts: Facts): boolean => {
   const incident = reportedIncidentOf(earlier, facts);
@@ -147,11 +150,10 @@ export const followCauses = (watched: Watched, facts: Facts): Sighting[] => {
   const before = new Map([...adopted(watched, facts), ...watched.sightings].map((one) => [one.key, one]));
   const shown = shownBy(watched, facts);
   const view = viewOf(facts.assessments.get(id) ?? null, facts.subjects.get(id));
-  const others = watched.sightings.flatMap((one) => (isAboutQuorum(one) || isReported(one, facts) ? [] : one.timers));
+  const others = watched.sightings.flatMap((one) => (isAboutQuorum(one) ? [] : untoldTimers(one, facts)));
   const timersOf = (key: string, old: Sighting | undefined, start: Instant): Timer[] => {
     const stored = old?.timers ?? [];
-    const isUnseen = isAboutQuorum({ key }) && !shown.has(key);
-    if (isUnseen)
+    if (isAboutQuorum({ key }) && !shown.has(key))
       return hasQuorumAlert(watched, true) ? stored.map((one) => ({ ...one, pausedAt: one.pausedAt ?? now })) : [];
     // What only an alert shows ends with that alert, and is never hidden.
     const alerts = old?.alerts ?? [];

@@ -65,8 +65,7 @@ export const SETTLING_MS = MINUTE_MS;
 /** It is shown, or hidden by another fault. */
 export const lasts = ({ endedAt }: Sighting): boolean => endedAt === null;
 
-export const runningTimers = ({ timers }: Pick<Sighting, 'timers'>): Timer[] =>
-  timers.filter(({ pausedAt }) => !pausedAt);
+export const runningTimers = ({ timers }: Sighting): Timer[] => timers.filter(({ pausedAt }) => !pausedAt);
 
 export const isRenamed = ({ renamed }: Timer, now: Instant): boolean => covers(renamed ? [renamed] : [], now);
 
