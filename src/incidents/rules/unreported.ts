@@ -43,9 +43,10 @@ const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean
   const absent = told.causes.filter(({ code }) => causeIs(code, 'hostAway')).flatMap(({ culprits }) => culprits);
   // An update may have replaced the message that named it.
   const hasOutlastedOpening = event.from <= incident.openedAt && incident.openedAt + 2 * MINUTE_MS < event.to;
+  const namesOnlyOthers = absent.length > 0 && !absent.includes(event.node ?? '');
   const isNamed =
     absent.includes(event.node ?? '') && coincides({ ...incident, since: told.since ?? incident.since }, event);
-  return isAboutNodes && event.node !== null && (absent.length > 0 ? isNamed : hasOutlastedOpening);
+  return isAboutNodes && event.node !== null && (isNamed || (hasOutlastedOpening && !namesOnlyOthers));
 };
 
 /**

@@ -70,7 +70,7 @@ export const startGuestsApp = async (start?: Start, options: TestOptions = {}): 
       setClock();
       await app.umpire.app.get(WatchVotes, { strict: false }).soon(clusterId);
       await app.tick('read-after-job');
-      await app.tick('read-guests', 'evaluate-alerts', 'update-incidents');
+      await app.tick('expire-views', 'read-guests', 'evaluate-alerts', 'update-incidents');
     },
     power: (isOn) => void (isOn ? hosts.cluster.down.delete(1) : hosts.cluster.down.add(1)),
     guests: async (query = '') => (await admin.get(`/v1/clusters/${clusterId}/guests?${query}`).expect(200)).body,
