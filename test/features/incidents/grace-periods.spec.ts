@@ -129,7 +129,7 @@ onEachDatabase('with default settings', (start) => {
         [10, disconnected('duo', { reason: 'attempt_pending' })],
         [180, dark('duo')],
       ],
-      255,
+      245,
       'reach neither',
     ],
     ['a node that stays off', reboot(TWO, 720).slice(0, 3), 630, TWO],
