@@ -1,4 +1,4 @@
-import type { ConformanceState, KeptCheck } from './rules/judge.ts';
+import type { ConformanceState, StoredCheck } from './rules/judge.ts';
 import { count, id, instant, json, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
 
@@ -15,7 +15,7 @@ export const ConformanceRow = table('conformance_results', {
   failed: count(),
   unseen: count(),
   due: count().default(0),
-  checks: json<readonly KeptCheck[]>(),
+  checks: json<readonly StoredCheck[]>(),
   checkedAt: instant(),
   nextAt: instant(),
   /** When its alerts must next be evaluated: right after a check, or when the passing of time can change one; null for never. */

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { byRunning } from './rules/fixes.ts';
 import { CHECK_RESULTS } from './rules/check.ts';
 import { outcomeOf } from './rules/due.ts';
-import { CONFORMANCE_STATES, conformanceState, type KeptCheck } from './rules/judge.ts';
+import { CONFORMANCE_STATES, conformanceState, type StoredCheck } from './rules/judge.ts';
 import { iso } from '../kernel/time.ts';
 import { actionSchema, time, uuid } from '../platform/http/schemas.ts';
 import type { ConformanceRow } from './conformance.entity.ts';
@@ -54,12 +54,12 @@ export interface ShownConformance {
   readonly qnetd: CheckedQnetd | null;
 }
 
-type WithResult = Pick<KeptCheck, 'result' | 'isDue'>;
+type WithResult = Pick<StoredCheck, 'result' | 'isDue'>;
 /** Anything that was never checked is unknown (invariant 21). */
 const NOT_CHECKED: WithResult = { result: 'unknown' };
 
 /** Programs send a fix that is nothing but a job as the request that it spells out. People are shown `action` instead. */
-const remedyOf = ({ mend, action }: KeptCheck): string | null =>
+const remedyOf = ({ mend, action }: StoredCheck): string | null =>
   action?.request && isDeepStrictEqual(byRunning(action), { mend, action })
     ? `${action.request.method} ${action.request.path} ${JSON.stringify(action.request.body)}`
     : mend;

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
-import type { KeptCheck } from './rules/judge.ts';
+import type { StoredCheck } from './rules/judge.ts';
 import { checksOfQnetd, forCustomer } from './rules/qnetd-evidence.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
@@ -17,7 +17,7 @@ export interface CheckedQnetd {
   readonly isShared: boolean;
   /** null before the first check. */
   readonly checkedAt: Instant | null;
-  readonly checks: readonly KeptCheck[];
+  readonly checks: readonly StoredCheck[];
 }
 
 /** Customers cannot see arbiters, so the checks of a qnetd that concern a cluster are shown with that cluster. */

@@ -1,5 +1,5 @@
 import { isUnreached } from '../../conformance/rules/check.ts';
-import { isNoLongerCheckable, type KeptCheck } from '../../conformance/rules/judge.ts';
+import { isNoLongerCheckable, type StoredCheck } from '../../conformance/rules/judge.ts';
 import { CORRECT_FIRST } from '../../conformance/rules/pending-file.ts';
 import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
@@ -11,7 +11,7 @@ import type { Symptom } from './symptom.ts';
 export interface JudgedConformance {
   /** For people, such as "Cluster duo". */
   readonly owner: string;
-  readonly checks: readonly KeptCheck[];
+  readonly checks: readonly StoredCheck[];
   readonly checkedAt: Instant;
 }
 
@@ -32,17 +32,17 @@ const WITHOUT_ALERT = 'router_apart';
 /** More would not be read; GET …/conformance has them all. */
 const MAX_FINDINGS = 20;
 
-const counted = (checks: readonly KeptCheck[], what: string): readonly string[] =>
+const counted = (checks: readonly StoredCheck[], what: string): readonly string[] =>
   checks.length === 0 ? [] : [`${checks.length} ${checks.length === 1 ? 'check' : 'checks'} ${what}`];
 
 /** Says why the usual fix would not work, if it would not. */
-const paramsOf = ({ result, mend: remedy }: KeptCheck): Finding['params'] => {
-  if (result === 'unknown') return { obstacle: 'unknown' };
-  return remedy === CORRECT_FIRST ? { obstacle: 'file' } : {};
+const paramsOf = (check: StoredCheck): Finding['params'] => {
+  if (check.result === 'unknown') return { obstacle: 'unknown' };
+  return check.mend === CORRECT_FIRST ? { obstacle: 'file' } : {};
 };
 
 /** A check is stored with its title and its fix, and an older version may have stored it. So its finding is made from those. */
-const findingOf = (check: KeptCheck, severity: Finding['severity'], message: string): Finding => ({
+const findingOf = (check: StoredCheck, severity: Finding['severity'], message: string): Finding => ({
   code: check.code,
   severity,
   subject: check.subject,
@@ -50,9 +50,9 @@ const findingOf = (check: KeptCheck, severity: Finding['severity'], message: str
   params: paramsOf(check),
 });
 
-const failedFinding = (check: KeptCheck): Finding =>
+const failedFinding = (check: StoredCheck): Finding =>
   findingOf(check, 'warning', `Not met: ${check.title}. ${(check.mend ?? '').slice(0, 1_000)}`.trim());
-const hiddenFinding = (check: KeptCheck): Finding =>
+const hiddenFinding = (check: StoredCheck): Finding =>
   findingOf(
     check,
     'warning',
@@ -60,12 +60,12 @@ const hiddenFinding = (check: KeptCheck): Finding =>
   );
 
 /** The first action that fixes one of these checks, which the incident offers. */
-const fixOf = (failed: readonly KeptCheck[]): { readonly fix?: Action } => {
+const fixOf = (failed: readonly StoredCheck[]): { readonly fix?: Action } => {
   const fix = failed.find(({ action }) => action)?.action;
   return fix ? { fix } : {};
 };
 
-const hadFailed = ({ result, known }: KeptCheck): boolean => result === 'unknown' && known?.result === 'failed';
+const hadFailed = ({ result, known }: StoredCheck): boolean => result === 'unknown' && known?.result === 'failed';
 
 /**
  * A check is bad if it failed, or if it was met and can no longer be judged although its host answers. While the host is
@@ -83,7 +83,7 @@ export const conformanceSymptom = ({ owner, checks: all, checkedAt }: JudgedConf
   const hidden = checks.filter((check) => isNoLongerCheckable(check) && !isUnreached(check));
   const unclear = checks.filter((check) => isNoLongerCheckable(check) || hadFailed(check));
   const began = [...failed.map(({ known, since }) => known?.since ?? since), ...hidden.map(({ since }) => since)];
-  const listed = (some: readonly KeptCheck[]) => some.map(({ code, subject, title }) => ({ code, subject, title }));
+  const listed = (some: readonly StoredCheck[]) => some.map(({ code, subject, title }) => ({ code, subject, title }));
   const problems = [...counted(failed, 'failed'), ...counted(hidden, 'can no longer be judged')].join(', ');
   return {
     rule: 'not_conformant',

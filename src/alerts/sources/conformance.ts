@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { UseNames } from '../../changes/advice/use-names.ts';
-import type { KeptCheck } from '../../conformance/rules/judge.ts';
+import type { StoredCheck } from '../../conformance/rules/judge.ts';
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import { ConformanceStore } from '../../conformance/conformance.store.ts';
 import { conformanceSymptom, ownRuleSymptom } from '../rules/conformance-symptoms.ts';
@@ -69,7 +69,7 @@ export class ConformanceSource implements AlertSource {
     return { customerId: cluster.customerId, clusterId: id, arbiterId, jobId: null, symptoms };
   }
 
-  private async withNamesInActions(session: Session, checks: readonly KeptCheck[]): Promise<KeptCheck[]> {
+  private async withNamesInActions(session: Session, checks: readonly StoredCheck[]): Promise<StoredCheck[]> {
     const commands = checks.flatMap(({ action }) => action?.command ?? []);
     const named = await this.useNames.inCommands(session, EVERYTHING, commands);
     return checks.map((check) =>

@@ -3,7 +3,7 @@ import { isUnreached, type CheckedNow, type CheckResult } from './check.ts';
 import { dueAfter, outcomeOf, type Due, type CheckOutcome } from './due.ts';
 
 /** A check result with its history. */
-export interface KeptCheck extends CheckedNow, Due {
+export interface StoredCheck extends CheckedNow, Due {
   /** Since when the check has had this result. */
   readonly since: Instant;
   /** The last result that was not unknown; null if there was none. */
@@ -19,7 +19,7 @@ export type ConformanceState = (typeof CONFORMANCE_STATES)[number];
  * One failed check makes the subject non-conformant; otherwise one unknown check makes it unknown (invariant 21).
  * A check that is only due does neither.
  */
-export const conformanceState = (checks: readonly Pick<KeptCheck, 'result' | 'isDue'>[]): ConformanceState => {
+export const conformanceState = (checks: readonly Pick<StoredCheck, 'result' | 'isDue'>[]): ConformanceState => {
   const outcomes = checks.map(outcomeOf);
   if (outcomes.includes('failed')) return 'not-conformant';
   return outcomes.length === 0 || outcomes.includes('unknown') ? 'unknown' : 'conformant';
@@ -39,10 +39,10 @@ const keyOf = ({ code, subject }: Pick<CheckedNow, 'code' | 'subject'>): string 
 export const keepChecks = (
   now: Instant,
   checks: readonly CheckedNow[],
-  before: readonly KeptCheck[],
-): { readonly kept: readonly KeptCheck[]; readonly changes: readonly CheckChange[] } => {
+  before: readonly StoredCheck[],
+): { readonly kept: readonly StoredCheck[]; readonly changes: readonly CheckChange[] } => {
   const past = new Map(before.map((check) => [keyOf(check), check]));
-  const kept = checks.map((check): KeptCheck => {
+  const kept = checks.map((check): StoredCheck => {
     const last = past.get(keyOf(check));
     const evaluated = { ...check, ...dueAfter(check, last) };
     const since = last && outcomeOf(last) === outcomeOf(evaluated) ? last.since : now;
@@ -67,20 +67,20 @@ export const keepChecks = (
 const UNKNOWN_RESULTS_TO_REPORT = 2;
 
 /** Unknown now, and met before. */
-const wasMet = ({ result, known }: KeptCheck): boolean => result === 'unknown' && known?.result === 'met';
+const wasMet = ({ result, known }: StoredCheck): boolean => result === 'unknown' && known?.result === 'met';
 
 /** It was met before, but can no longer be checked. The same change may have broken it. */
-export const isNoLongerCheckable = (check: KeptCheck): boolean =>
+export const isNoLongerCheckable = (check: StoredCheck): boolean =>
   wasMet(check) && (check.unjudged ?? 0) >= UNKNOWN_RESULTS_TO_REPORT;
 
 /** It was met before, and is unknown for the first time. Another check shows whether that lasts. */
-export const needsRecheck = (check: KeptCheck): boolean => wasMet(check) && check.unjudged === 1;
+export const needsRecheck = (check: StoredCheck): boolean => wasMet(check) && check.unjudged === 1;
 
 /** Longer than the reboot of a node may take, during which a check can fail without a fault. */
 export const CONFIRM_AFTER_MS = 11 * MINUTE_MS;
 
 /** When the checks that have only just failed are due to be confirmed; null if there is none. */
-export const confirmationAt = (checks: readonly KeptCheck[], now: Instant): Instant | null => {
+export const confirmationAt = (checks: readonly StoredCheck[], now: Instant): Instant | null => {
   const times = checks
     .filter((check) => outcomeOf(check) === 'failed')
     .map(({ since }) => plus(since, CONFIRM_AFTER_MS));

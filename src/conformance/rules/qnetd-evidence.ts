@@ -1,4 +1,4 @@
-import type { KeptCheck } from './judge.ts';
+import type { StoredCheck } from './judge.ts';
 
 /** What a customer may see of a check of the qnetd that serves it. */
 interface Visibility {
@@ -35,13 +35,13 @@ const WHY_UNKNOWN = ['why', 'finding'];
 
 /** The checks of an arbiter that concern a cluster served by this qnetd. */
 export const checksOfQnetd = (
-  checks: readonly KeptCheck[],
+  checks: readonly StoredCheck[],
   { name, isShared }: { readonly name: string; readonly isShared: boolean },
-): readonly KeptCheck[] =>
+): readonly StoredCheck[] =>
   checks.filter(({ code, subject }) => subject === name && VISIBLE[code] && (!isShared || VISIBLE[code].whenShared));
 
 /** Removes what a customer must not see. Only the MSP can fix its arbiter, so there are no instructions either. */
-export const forCustomer = (check: KeptCheck): KeptCheck => {
+export const forCustomer = (check: StoredCheck): StoredCheck => {
   const visible = new Set([...WHY_UNKNOWN, ...(VISIBLE[check.code]?.evidence ?? [])]);
   const evidence = Object.fromEntries(Object.entries(check.evidence).filter(([name]) => visible.has(name)));
   return { ...check, evidence, mend: null, action: null };

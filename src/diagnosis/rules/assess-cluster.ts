@@ -82,7 +82,7 @@ const meaningOfUnknown = (facts: ClusterFacts, first: Cause): Meaning => {
 };
 
 /** Only an older reading says that the remaining nodes are quorate, with a vote that the arbiter no longer gives. */
-const needsLostVote = (facts: ClusterFacts): boolean =>
+const reliesOnMissingVote = (facts: ClusterFacts): boolean =>
   has(facts, 'views_disagree') &&
   has(facts, 'cluster_absent_at_arbiter') &&
   2 * findingsOf(facts, 'node_offline').length >= facts.nodes.length;
@@ -95,7 +95,7 @@ const meaningOf = (facts: ClusterFacts, first: Cause): Meaning => {
   if (hasSilentLoneNode(facts.vote)) return 'may_run_alone';
   if (hasProbablyStopped(facts.vote)) return 'probably_stopped';
   if (state === 'unknown') return meaningOfUnknown(facts, first);
-  if (needsLostVote(facts)) return 'unknown';
+  if (reliesOnMissingVote(facts)) return 'unknown';
   if (first.code === 'other_qnetd') return 'voted_elsewhere';
   if (has(facts, 'one_failure_from_loss')) return 'next_failure_stops_it';
   return presence === 'absent' ? 'vote_missing' : 'still_quorate';

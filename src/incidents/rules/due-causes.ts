@@ -22,7 +22,7 @@ const covers = (window: Owner, { customerId, clusterId, arbiterId }: Owner): boo
   return window.clusterId === null ? window.customerId === customerId : window.clusterId === clusterId;
 };
 
-/** A lost quorum counts as a whole, with all the faults that its messages name. */
+/** For a lost quorum, the window must be older than the loss itself, and then covers all its faults. */
 export const isAnnounced = ({ since, isReported }: Timer, sighting: Sighting, { windows }: Facts): boolean =>
   !isReported &&
   windows.some((one) => covers(one, sighting) && countsFor(one, isAboutQuorum(sighting) ? sighting.since : since)) &&

@@ -105,7 +105,7 @@ const isKnownFrom = (earlier: Sighting, sighting: Sighting, timer: Timer, facts:
   const topics = isUntold ? [] : (incident?.notified?.topics ?? []);
   if (earlier.endedAt === null || timer.since > earlier.endedAt + SKEW_MS || !namesHost(topics, timer)) return false;
   if (!isAboutQuorum(earlier)) return timer.kind === 'shutdown' && isAboutSite(earlier);
-  // A node that only lacked a connection has got any other fault since.
+  // If the message said only that the node was disconnected, any other fault on it is new.
   const isOther = ({ code, culprits }: Cause): boolean =>
     code !== timer.code && culprits.includes(timer.host ?? '') && (code === 'link_cut' || causeIs(code, 'unconnected'));
   if (timer.kind === 'crash') return topics.includes(topicOf(timer));

@@ -123,7 +123,7 @@ export const reviewIncident = <T extends IncidentState>(
   const hasNews = (one: Sighting): boolean =>
     runningTimers(one).some((timer) => topics.has(topicOf(timer)) && !isAnnounced(timer, one, facts));
   const reported = sightings.filter((one) => dueIn.get(one)?.length || hasNews(one));
-  // What a site's fault means differs between its clusters.
+  // The clusters of a site can be in different states, so the message describes one that it lists.
   const { meaning } = ((isAboutSite(before) && reported[0]) || incident).assessment;
   const due = typeof status === 'object' ? narrowedTo({ ...incident.assessment, meaning }, told) : null;
   const assessment = due ?? (isAboutQuorum(before) && typeof status === 'object' ? incident.assessment : null);
@@ -131,7 +131,7 @@ export const reviewIncident = <T extends IncidentState>(
     ...before.notified,
     severity: incident.severity,
     assessment,
-    // A node that may be back is news if it is down again.
+    // A hidden crash may have ended, so it is reported again if it reappears.
     topics: [...new Set(told.filter(({ kind, pausedAt }) => kind !== 'crash' || !pausedAt).map(topicOf))],
   };
   if (before.notified === null && next && news.length > 0)

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { KeptCheck } from '../../conformance/rules/judge.ts';
+import type { StoredCheck } from '../../conformance/rules/judge.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { instant, type Clock, type Instant } from '../../kernel/time.ts';
@@ -22,7 +22,7 @@ const numberOf = (figure: number | string | null): number | null => (figure === 
 const candidateOf = (row: CandidateRow, now: Instant): Candidate => ({
   isOnboarded: row.stage === 'onboarded',
   nodeCount: Number(row.nodes),
-  isArbiterInside: (JSON.parse(row.checks ?? '[]') as KeptCheck[]).some(
+  isArbiterInside: (JSON.parse(row.checks ?? '[]') as StoredCheck[]).some(
     ({ code, known }) => code === 'arbiter_apart' && known?.result === 'failed',
   ),
   vote:

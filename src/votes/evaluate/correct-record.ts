@@ -100,7 +100,7 @@ const movedCursor = ({ cluster, cursor, statuses, accounts }: Answers, hasChange
   return { clusterId: cluster.id, customerId: cluster.customerId, at, nodes: Object.fromEntries(nodes) };
 };
 
-/** Adds the boots that the nodes have shown, and how far each has told its part. */
+/** Adds the boots that the nodes have shown, and how far each journal has been read. */
 const withAccounts = (
   { cursor, accounts, earlierAccounts, at }: Answers,
   hasChanged: boolean,

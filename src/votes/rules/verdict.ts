@@ -25,7 +25,7 @@ const isViewOlder = ({ clusters, clustersUnchanged: list }: Evidence, { quorum, 
   unchanged !== null &&
   unchanged.to < list.from;
 
-/** Its device was connected, and a peer has stopped since, whose vote then passes to it. Only a silent arbiter would not show that. */
+/** A connected node gets the vote when its peer stops. If the arbiter cannot be read, only a new reading of the node shows that. */
 const mayHaveInheritedVote = ({ clusters, nodes }: Evidence, { device, unchanged }: NodeEvidence): boolean =>
   clusters.kind !== 'known' &&
   Boolean(valueOf(device)?.net.connectedSince) &&

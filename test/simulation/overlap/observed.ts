@@ -13,7 +13,7 @@ export interface ObservedSite {
   readonly silent: Spans;
   /** When only nodes that Umpire could not read had the quorum, and it could not read the arbiter either. */
   readonly unseenQuorum: Spans;
-  /** Of its devices to qnetd. */
+  /** When each of its devices was connected to qnetd. */
   readonly connections: Spans;
   readonly events: readonly TrueEvent[];
   /** The times without power alone. A node may have been out of its cluster for longer. */

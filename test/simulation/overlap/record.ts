@@ -40,7 +40,7 @@ export const watchConditions = (fleet: SimulatedFleet, sampler: Sampler): (() =>
       .toSorted((a, b) => a.from - b.from);
 };
 
-/** A connection that has died between two samples still gets one. */
+/** A connection that begins and ends between two samples still counts for one sample. */
 export const watchConnections = (node: Node, sampler: Sampler): Spans => {
   const seen = new WeakSet<object>();
   return sampler.watch(() => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { conformanceSymptom } from '../../../src/alerts/rules/conformance-symptoms.ts';
-import type { KeptCheck } from '../../../src/conformance/rules/judge.ts';
+import type { StoredCheck } from '../../../src/conformance/rules/judge.ts';
 import { CORRECT_FIRST } from '../../../src/conformance/rules/pending-file.ts';
 import { diagnosisOf, type Reader } from '../../../src/diagnosis/rules/diagnosis.ts';
 import { assessAlert, type MemberAlert, type Subject } from '../../../src/incidents/rules/alert-cause.ts';
@@ -12,12 +12,12 @@ const since = instant(0);
 const CLUSTER: Subject = { id: 'C', name: 'duo', customer: { id: 'A', name: 'ACME' }, nodes: [] };
 const ARBITER: Subject = { id: 'N', name: 'north', customer: null, nodes: [] };
 
-const failed = (code: CheckCode, more: Partial<KeptCheck> = {}): KeptCheck => {
+const failed = (code: CheckCode, more: Partial<StoredCheck> = {}): StoredCheck => {
   const { title } = CONFORMANCE[code];
   return { code, title, result: 'failed', subject: 'a', evidence: {}, mend: '', since, known: null, ...more };
 };
 
-const diagnosisFor = (checks: readonly KeptCheck[], subject = CLUSTER, reader: Reader = 'provider') => {
+const diagnosisFor = (checks: readonly StoredCheck[], subject = CLUSTER, reader: Reader = 'provider') => {
   const symptom = conformanceSymptom({ owner: subject.name, checks, checkedAt: since });
   return diagnosisOf(assessAlert(symptom as unknown as MemberAlert, subject, 'key'), reader);
 };

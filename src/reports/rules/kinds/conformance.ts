@@ -1,13 +1,13 @@
 import { clipped } from '../../../conformance/rules/check.ts';
 import type { CheckOutcome } from '../../../conformance/rules/due.ts';
-import type { ConformanceState, KeptCheck } from '../../../conformance/rules/judge.ts';
+import type { ConformanceState, StoredCheck } from '../../../conformance/rules/judge.ts';
 import { isWithin, type Instant, type Period } from '../../../kernel/time.ts';
 import type { Body, Figure, ReportFrame, Table } from '../document.ts';
 import { customerField, figuresOf, sortedByName, tableOf } from '../tables.ts';
 import { CHECK_NAMES } from '../../../diagnosis/rules/words/checks.ts';
 import type { Words as CommonWords } from '../words/words.ts';
 
-export interface CheckInReport extends Pick<KeptCheck, 'code' | 'since' | 'mend'> {
+export interface CheckInReport extends Pick<StoredCheck, 'code' | 'since' | 'mend'> {
   readonly result: CheckOutcome;
   readonly host: string;
 }

@@ -27,11 +27,11 @@ export interface NodeCursor extends Uptime {
   readonly ringId: RingId | null;
   /** When this boot and the later ones that Umpire has seen began, by Umpire's clock. */
   readonly bootStarts: Readonly<Record<string, number>>;
-  /** Up to when the events after the cursor rest on its journal. */
+  /** How far its journal has been used to correct the events. */
   readonly toldUntil?: number;
 }
 
-/** Up to when the events rest on the journals of all nodes. Later ones are partly guessed. */
+/** How far the journals of all nodes confirm the events. Later ones are partly guessed. */
 export const completeUntil = ({ at, nodes }: { at: number; nodes: Readonly<Record<string, NodeCursor>> }): number =>
   Math.max(at, Math.min(...Object.values(nodes).map(({ toldUntil = 0 }) => toldUntil)));
 

@@ -4,7 +4,7 @@ import {
   confirmationAt,
   conformanceState,
   keepChecks,
-  type KeptCheck,
+  type StoredCheck,
 } from '../../../../src/conformance/rules/judge.ts';
 import { HOUR_MS, instant, type Instant } from '../../../../src/kernel/time.ts';
 import { nodeSeen, ofNode, output } from './seen.ts';
@@ -20,8 +20,8 @@ type Files = keyof typeof FILES;
 const at = (hour: number): Instant => instant(hour * HOUR_MS);
 
 /** The check of the files, after a node had these at one check per hour. */
-const after = (...history: Files[]): readonly KeptCheck[] =>
-  history.reduce<readonly KeptCheck[]>((kept, files, hour) => {
+const after = (...history: Files[]): readonly StoredCheck[] =>
+  history.reduce<readonly StoredCheck[]>((kept, files, hour) => {
     const checks = ofNode(nodeSeen({ support: output(`files ${FILES[files]}\n`) }));
     return keepChecks(
       at(hour),

@@ -6,7 +6,7 @@ import {
   keepChecks,
   nextCheckAt,
   needsRecheck,
-  type KeptCheck,
+  type StoredCheck,
 } from '../../../../src/conformance/rules/judge.ts';
 import type { FindingCode } from '../../../../src/kernel/findings/catalogue.ts';
 import { HOUR_MS, instant, MINUTE_MS } from '../../../../src/kernel/time.ts';
@@ -28,8 +28,11 @@ const check = (outcome: Outcome, code: FindingCode = 'clock_right'): CheckedNow 
   mend: outcome === 'failed' ? 'Fix it.' : null,
 });
 /** A check with these results, one per hour. */
-const after = (...outcomes: Outcome[]): readonly KeptCheck[] =>
-  outcomes.reduce<readonly KeptCheck[]>((kept, outcome, hour) => keepChecks(at(hour), [check(outcome)], kept).kept, []);
+const after = (...outcomes: Outcome[]): readonly StoredCheck[] =>
+  outcomes.reduce<readonly StoredCheck[]>(
+    (kept, outcome, hour) => keepChecks(at(hour), [check(outcome)], kept).kept,
+    [],
+  );
 const verdict = (...outcomes: Outcome[]) =>
   conformanceSymptom({ owner: 'Arbiter north', checks: after(...outcomes), checkedAt: at(9) }).verdict;
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { runChecks, type CheckedNow } from '../../../../src/conformance/rules/check.ts';
 import { INSTANCE_CHECKS } from '../../../../src/conformance/rules/instance-checks.ts';
-import { keepChecks, type KeptCheck } from '../../../../src/conformance/rules/judge.ts';
+import { keepChecks, type StoredCheck } from '../../../../src/conformance/rules/judge.ts';
 import { checksOfQnetd, forCustomer } from '../../../../src/conformance/rules/qnetd-evidence.ts';
 import { anyError } from '../../any-finding.ts';
 import { arbiterSeen, certificate, instanceSeen, NOW, ofArbiter, ofInstance, rules, rulesetOf } from './seen.ts';
 
 const NAME = 'north:5403';
-const kept = (checked: readonly CheckedNow[]): readonly KeptCheck[] => keepChecks(NOW, checked, []).kept;
-const codes = (checks: readonly KeptCheck[]): string[] => checks.map(({ code }) => code);
+const kept = (checked: readonly CheckedNow[]): readonly StoredCheck[] => keepChecks(NOW, checked, []).kept;
+const codes = (checks: readonly StoredCheck[]): string[] => checks.map(({ code }) => code);
 
 /** An instance with another customer's name and address in every possible place. */
 const invaded = (): readonly CheckedNow[] => {
