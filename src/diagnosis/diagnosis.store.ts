@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Job } from '../changes/engine/records/job.entity.ts';
 import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
+import { chunksOf } from '../kernel/chunks.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import { marks, rowsWhere } from '../platform/database/entity-rows.ts';
@@ -25,10 +26,8 @@ const CALLING_IN = `tunnels t JOIN nodes n ON n.via = t.id JOIN vote_states v ON
 const AT_ONCE = 50;
 
 const inChunks = async <Row>(ids: readonly string[], read: (some: string[]) => Promise<Row[]>): Promise<Row[]> => {
-  const distinct = [...new Set(ids)];
   const rows: Row[] = [];
-  for (let first = 0; first < distinct.length; first += AT_ONCE)
-    rows.push(...(await read(distinct.slice(first, first + AT_ONCE))));
+  for (const some of chunksOf([...new Set(ids)], AT_ONCE)) rows.push(...(await read(some)));
   return rows;
 };
 

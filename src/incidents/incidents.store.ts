@@ -93,14 +93,9 @@ export class IncidentsStore {
     await insertRows(tx, Incident, incident);
   }
 
-  /** @returns false when the row no longer has the expected version */
-  update(tx: Transaction, incident: Incident, expectedVersion: number): Promise<boolean> {
-    return replaceRow(tx, Incident, incident, expectedVersion);
-  }
-
   /** @returns false if it has changed since it was read */
   change(tx: Transaction, incident: Incident, change: Partial<Incident>): Promise<boolean> {
-    return this.update(tx, { ...incident, ...change, version: incident.version + 1 }, incident.version);
+    return replaceRow(tx, Incident, { ...incident, ...change, version: incident.version + 1 }, incident.version);
   }
 
   async linkTicket(tx: Transaction, id: string, ticket: Incident['ticket']): Promise<void> {

@@ -86,7 +86,7 @@ export class Incidents implements OnModuleInit {
       requireMatch(ifMatch, before.version);
       const notes = notesOf(change, caller.actor, this.clock.now());
       const after = { ...before, ...notes, version: before.version + 1 };
-      requireWritten(await this.incidents.update(tx, after, before.version));
+      requireWritten(await this.incidents.change(tx, before, notes));
       // Customers see their alerts, so those of the provider's incidents get only the mute.
       await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil: after.mutedUntil } : notes);
       const events = eventsOfNotes('incident', id, change).map((event) => ({ customerId: before.customerId, event }));

@@ -1,13 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, Not } from 'typeorm';
+import { chunksOf } from '../kernel/chunks.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/entity-rows.ts';
 import { insertRows, replaceRow } from '../platform/database/rows.ts';
 import { subjectIdOf } from './rules/alert-cause.ts';
 import type { Sighting } from './rules/sighting.ts';
 import { SightingRow } from './incident.entity.ts';
-
-const AT_ONCE = 500;
 
 const rowOf = (sighting: Sighting): SightingRow => ({
   ...sighting,
@@ -31,8 +30,7 @@ export class SightingsStore {
   }
 
   async delete(tx: Transaction, ids: readonly string[]): Promise<void> {
-    for (let first = 0; first < ids.length; first += AT_ONCE)
-      await tx.manager.delete(SightingRow, { id: In(ids.slice(first, first + AT_ONCE)) });
+    for (const some of chunksOf(ids)) await tx.manager.delete(SightingRow, { id: In(some) });
   }
 
   /** Those of a resolved incident only say which clusters it had. */

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { chunksOf } from '../../kernel/chunks.ts';
 import { covers, type Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { marks } from '../../platform/database/entity-rows.ts';
@@ -42,8 +43,7 @@ const rowsOf = async <Row extends NamedRow | NodeRow>(
   ids: readonly string[],
 ): Promise<Row[]> => {
   const rows: Row[] = [];
-  for (let first = 0; first < ids.length; first += AT_ONCE) {
-    const some = ids.slice(first, first + AT_ONCE);
+  for (const some of chunksOf(ids, AT_ONCE)) {
     rows.push(
       ...(await plainRows<Row>(session, `SELECT * FROM (${query}) AS named WHERE id IN (${marks(some)})`, some)),
     );

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { chunksOf } from '../../kernel/chunks.ts';
 import { covers, type Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { marks } from '../../platform/database/entity-rows.ts';
@@ -23,8 +24,7 @@ export class NamesStore {
   /** The names of these things by id, as far as they exist within the scope. */
   async of(session: Session, scope: Scope, kind: Nameable, ids: readonly string[]): Promise<Map<string, string>> {
     const names = new Map<string, string>();
-    for (let first = 0; first < ids.length; first += AT_ONCE) {
-      const some = ids.slice(first, first + AT_ONCE);
+    for (const some of chunksOf(ids, AT_ONCE)) {
       const sql = `${ROWS[kind]} WHERE id IN (${marks(some)})`;
       for (const { id, name, owner } of await plainRows<{ id: string; name: string; owner: string | null }>(
         session,
