@@ -25,6 +25,8 @@ const LATELY_MS = 5 * SECOND_MS;
 const STARTING_MS = 15 * SECOND_MS;
 /** Of the clusters that wait unchanged for their arbiter or for Umpire, so many are assessed in a round, in turn. */
 const MOST_UNCHANGED = 50;
+/** Each round reads all sightings, so with more than these every other round is skipped. */
+const MANY_SIGHTINGS = 1_000;
 
 /** It may have thousands of clusters. */
 const isFleetWide = ({ key, arbiterId }: Pick<Sighting, 'key' | 'arbiterId'>): boolean =>
@@ -39,6 +41,7 @@ export class GatherFacts {
   private readonly startedAt: Instant;
   private lastRoundAt: Instant | null = null;
   private turn = 0;
+  private skipsRound = false;
 
   constructor(
     private readonly database: Database,
@@ -57,9 +60,10 @@ export class GatherFacts {
 
   /** @returns null if there is nothing to decide */
   async run(): Promise<Facts<Incident> | null> {
-    const session = this.database.read;
-    const now = this.clock.now();
-    const stored = await this.sightings.open(session);
+    const [session, now] = [this.database.read, this.clock.now()];
+    const stored = this.skipsRound ? null : await this.sightings.open(session);
+    this.skipsRound = stored !== null && stored.length > MANY_SIGHTINGS;
+    if (stored === null) return null;
     const uptimeMs = isInFuture(this.startedAt, now) ? Infinity : Math.max(0, now - this.startedAt);
     if (uptimeMs < STARTING_MS && stored.length > 0 && this.lastRoundAt === null) return null;
     const lastRoundAt = instant(Math.min(this.lastRoundAt ?? this.startedAt, now));
@@ -75,11 +79,8 @@ export class GatherFacts {
     const resolved = await this.members.clustersResolvedSince(session, instant(lastRoundAt - SECOND_MS));
     const changed = [...unwell, ...resolved.filter((id) => bySubject.has(id))];
     const ids = new Set([...changed, ...outside.map(subjectIdOf), ...this.inTurn(bySubject)]);
-    const inside = await this.members.openInside(
-      session,
-      wideIds,
-      [...ids].filter((id) => bySubject.has(id)),
-    );
+    const sightedIds = [...ids].filter((id) => bySubject.has(id));
+    const inside = await this.members.openInside(session, wideIds, sightedIds);
     // A quorum that has returned during a downtime is reported from the journals.
     const isOutdated = ({ rule, incidentId, openedAt, clearedAt }: MemberAlert): boolean =>
       rule === 'vote_lost' && incidentId === null && clearedAt !== null && openedAt < now - uptimeMs;

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Outbox } from '../alerts/outbox.ts';
 import { AuditStore } from '../audit/audit.store.ts';
-import type { Assessment } from '../diagnosis/rules/cause.ts';
+import type { Assessment, Cause, CauseCode } from '../diagnosis/rules/cause.ts';
 import { diagnosisOf, type Reader } from '../diagnosis/rules/diagnosis.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { noticeFor, type Notice } from '../kernel/notice.ts';
@@ -35,7 +35,8 @@ const asTold = (incident: Incident, partOf: string | null): Assessment => {
   const told = state === 'open' && notified ? { ...notified.assessment, since: assessment.since } : assessment;
   const [first] = told.causes;
   if (!first || partOf === null || !notified?.parts?.[partOf]) return told;
-  return { ...told, causes: codesFor(partOf, notified).map((code) => ({ ...first, code })) };
+  const causeOf = (code: CauseCode): Cause => told.causes.find((one) => one.code === code) ?? { ...first, code };
+  return { ...told, causes: codesFor(partOf, notified).map(causeOf) };
 };
 
 const looksOf = ({ changedAt, clearedAt, assessment: { remaining, isUnseen } }: Incident): string =>

@@ -77,9 +77,20 @@ const isUnrelated = (event: Event, { code, pausedAt }: Timer): boolean =>
 const timerFor = (event: Event, before: readonly Timer[], { start, others = [], isKnown }: Moment): Timer => {
   const own = before.find((timer) => topicOf(timer) === topicOf(event) && !isUnrelated(event, timer));
   if (own && start - (own.pausedAt ?? start) <= STABLE_MS) {
-    const showsMs = causeIs(event.code, 'passing') ? STABLE_MS : own.pausedAt ? SKEW_MS : NEXT_ROUND_MS;
-    const renamed = own.code === event.code ? own.renamed : { from: start, to: plus(start, showsMs) };
-    return { ...own, ...event, renamed, pausedAt: undefined };
+    // A node that rejoins is in a partition of its own until the next reading.
+    const needsReading = own.pausedAt !== undefined || event.code === 'link_cut';
+    const showsMs = causeIs(event.code, 'passing') ? STABLE_MS : needsReading ? SKEW_MS + NEXT_ROUND_MS : NEXT_ROUND_MS;
+    // A cause that keeps changing is named after a minute at the latest.
+    const from = own.renamed && start < own.renamed.to + NEXT_ROUND_MS ? own.renamed.from : start;
+    const to = instant(Math.min(start + showsMs, from + SETTLING_MS));
+    const since = causeIs(event.code, 'unread') ? own.since : (own.ownSince ?? own.since);
+    return {
+      ...own,
+      ...event,
+      since,
+      renamed: own.code === event.code ? own.renamed : { from, to },
+      pausedAt: undefined,
+    };
   }
   const runs = (timer: Timer): boolean => timer.host === event.host && !timer.pausedAt;
   const wasTold = (timer: Timer): boolean => isKnown === true && start > endOf(timer) + STABLE_MS;
@@ -101,7 +112,8 @@ const timerFor = (event: Event, before: readonly Timer[], { start, others = [], 
   const cut = before.find(({ kind }) => kind === event.kind && event.code === 'link_cut');
   if (cut && !wasTold(cut)) return { ...event, since: cut.since };
   if (silence?.code === event.code) return { ...event, since: silence.since };
-  return silence ? confirming(event, silence.since, start) : { ...event, since: start };
+  if (!silence) return { ...event, since: start };
+  return { ...confirming(event, silence.since, start), ownSince: causeIs(silence.code, 'unread') ? start : undefined };
 };
 
 /** What becomes of the timer of an event that no longer shows. @returns nothing if it has ended */

@@ -24,14 +24,14 @@ const hasLasted = (timer: Timer, now: Instant): boolean => {
  * The alert rules decide what is worth an incident. But another fault can put off the alert about a host that cannot be read,
  * and while the vote is unknown, no other alert opens.
  */
-const isWanted = (timer: Timer, { id, alerts, setRules, clusterId }: Watched, { now, subjects }: Facts): boolean => {
-  const { code, since, isReported } = timer;
+const isWanted = (timer: Timer, { since }: Sighting, watched: Watched, { now, subjects }: Facts): boolean => {
+  const [{ code, isReported }, { id, alerts, setRules, clusterId }] = [timer, watched];
   if (code === 'unknown_client') return false;
   const lasting = alerts.filter((alert) => alert.clearedAt === null && ownKeyOf(alert) === null);
   const isDefault = !setRules.some(({ name }) => name === 'vote_unknown');
   if (clusterId === null || !isAboutAccess(timer))
     return isReported ?? (lasting.length > 0 || (isDefault && subjects.get(id)?.isUnknown === true));
-  const isDue = isDefault && now - since >= alertRule('vote_unknown').afterSeconds * SECOND_MS;
+  const isDue = isDefault && now - Math.min(since, timer.since) >= alertRule('vote_unknown').afterSeconds * SECOND_MS;
   return isDue || lasting.some(({ rule }) => rule === 'vote_unknown');
 };
 
@@ -75,6 +75,6 @@ export const mayHaveIncident = (
 export const needsIncident = (sighting: Sighting, watched: Watched, facts: Facts): boolean => {
   const { now } = facts;
   const counts = (timer: Timer): boolean =>
-    hasLasted(timer, now) && isWanted(timer, watched, facts) && !isAnnounced(timer, sighting, facts);
+    hasLasted(timer, now) && isWanted(timer, sighting, watched, facts) && !isAnnounced(timer, sighting, facts);
   return sighting.incidentId !== null || (!isAboutQuorum(sighting) && unheldTimers(sighting, now).some(counts));
 };

@@ -31,6 +31,8 @@ export interface Timer {
   /** The last cause that it has counted. */
   readonly code: CauseCode;
   readonly since: Instant;
+  /** When it began itself, if `since` is from an earlier cause that kept Umpire from reading its host. */
+  readonly ownSince?: Instant | undefined;
   /** Since when it is hidden, or its host shows something else. It is not due meanwhile. */
   readonly pausedAt?: Instant | undefined;
   /** Its cause has just changed, perhaps only for a moment, and is not named during this time. */

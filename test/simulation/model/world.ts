@@ -5,7 +5,7 @@ import type { Node } from './node.ts';
 import { Site, type SiteSettings } from './site.ts';
 import { repeat } from './time.ts';
 
-const STEP_MS = 100;
+export const STEP_MS = 100;
 
 /** Two arbiters and their sites. They go on by themselves for as long as timers fire. */
 export class World implements LabControls<Machine> {

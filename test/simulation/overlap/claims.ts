@@ -2,7 +2,7 @@ import type { Site } from '../../quiet/fleet.ts';
 import type { Node } from '../model/node.ts';
 import type { Site as ModelSite } from '../model/site.ts';
 import * as sight from './sight.ts';
-import type { Sampler, Spans } from './spans.ts';
+import { joined, msWithin, type Sampler, type Spans } from './spans.ts';
 
 /* What a sentence can say about a host, and when it may say that. */
 
@@ -116,8 +116,16 @@ const ofSite = (site: ModelSite): Definitions => ({
   'Umpire cut off': [() => !site.server.isPlugged, BREAK],
 });
 
-export const watchClaims = (site: Site, model: ModelSite, sampler: Sampler): Claim[] => {
-  const watch = (definitions: Definitions, host: string, isInSight: () => boolean): Claim[] => {
+/** A host that is well for less than this may not be seen so: its tunnel and its device need that long. */
+const SHORTEST_RECOVERY_MS = 45_000;
+
+/** The trouble behind a claim, without the pauses that Umpire could not see. */
+export const visibleTroubleOf = ({ trouble, inSight }: Claim): Spans =>
+  joined(trouble, (gap) => msWithin(inSight, gap) < SHORTEST_RECOVERY_MS);
+
+/** @param eachStep for the quorum, whose loss is reported however brief it is */
+export const watchClaims = (site: Site, model: ModelSite, usual: Sampler, eachStep: Sampler): Claim[] => {
+  const watch = (definitions: Definitions, host: string, isInSight: () => boolean, sampler = usual): Claim[] => {
     const inSight = sampler.watch(isInSight);
     return Object.entries(definitions).map(([topic, [isTrue, graceSeconds, trouble = isTrue]]) => ({
       topic: topic as Topic,
@@ -132,6 +140,6 @@ export const watchClaims = (site: Site, model: ModelSite, sampler: Sampler): Cla
   return [
     ...model.nodes.flatMap((node) => watch(ofNode(node), node.name, () => sight.isReadable(node))),
     ...watch(ofArbiter(model), site.arbiter.name, () => sight.isArbiterReadable(model)),
-    ...watch(ofSite(model), site.name, () => sight.isWatching(model)),
+    ...watch(ofSite(model), site.name, () => sight.isWatching(model), eachStep),
   ];
 };

@@ -1,7 +1,7 @@
 import { pastClaimOf, type PastClaim } from '../../quiet/claims.ts';
 import type { Site } from '../../quiet/fleet.ts';
 import type { Mail } from '../../quiet/record.ts';
-import { isRemark, topicOf, type Claim } from './claims.ts';
+import { isRemark, topicOf, visibleTroubleOf, type Claim } from './claims.ts';
 
 export interface ThreadedMail extends Mail {
   /** What a pager or a ticket system knows it by. */
@@ -52,10 +52,10 @@ export const messageOf = (mail: ThreadedMail, sites: readonly Site[], claims: re
   const named = sitesIn(mail, sites);
   // The list has all clusters of an arbiter that Umpire cannot read, so it does not say whose qnetd is meant.
   const unreached = claims.filter(
-    ({ topic, site, trouble }) =>
-      topic === 'unreached qnetd' &&
-      (mail.to === null ? mail.subject.includes(site.arbiter.name) : mail.to === site.customer) &&
-      trouble.some(({ from, to }) => from + 120_000 < mail.at && mail.at < to + 30_000),
+    (claim) =>
+      claim.topic === 'unreached qnetd' &&
+      (mail.to === null ? mail.subject.includes(claim.site.arbiter.name) : mail.to === claim.site.customer) &&
+      visibleTroubleOf(claim).some(({ from, to }) => from + 120_000 < mail.at && mail.at < to + 30_000),
   );
   const claimsIn = (sentence: string): Claim[] => {
     const isAboutArbiterAlone = sentences.every((one) => topicOf(one) !== 'no quorum');

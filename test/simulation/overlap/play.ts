@@ -3,6 +3,7 @@ import { siteText } from '../../quiet/score-table.ts';
 import { isTrueRecord, scoresOf } from '../../quiet/score.ts';
 import { conditionsAt, spanOf, trueEventsOf, type TrueEvent } from '../../quiet/truth.ts';
 import { pause } from '../model/time.ts';
+import { STEP_MS } from '../model/world.ts';
 import type { Simulation } from '../simulate.ts';
 import { SimulatedFleet } from '../simulated-fleet.ts';
 import { Trace } from '../trace.ts';
@@ -95,14 +96,14 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
   const mails = receiveMails(fleet, trace);
   await fleet.install();
   await pause(START_MS - performance.now());
-  const [from, sampler] = [Date.now(), new Sampler()];
+  const [from, sampler, eachStep] = [Date.now(), new Sampler(), new Sampler(STEP_MS)];
   const watched = fleet.sites.map((site) => {
     const model = world.site(site.name);
     void fleet.startSampling(site);
     return {
       site,
       causes: watchCauses(site, model, sampler),
-      claims: watchClaims(site, model, sampler),
+      claims: watchClaims(site, model, sampler, eachStep),
       well: sampler.watch(() => isWell(model)),
       silent: sampler.watch(() => !model.nodes.some(answers)),
       unseenQuorum: sampler.watch(() => hasUnseenQuorum(model)),

@@ -131,6 +131,14 @@ export const withoutUnlogged = (score: SiteScore, { sites }: Observed): SiteScor
         (event?.kind === 'no_vote' || event?.kind === 'interruption') &&
         brief.some((span) => overlap(span, { from: event.from - UNLOGGED_CONNECTION_MS, to: event.to })),
     );
+  const lacksUnloggedEdge = ({ truth, recorded }: Mismatch): boolean => {
+    if (truth?.kind !== 'interruption' || recorded === undefined) return false;
+    const short = score.truth.filter(({ kind, from, to }) => kind === 'no_vote' && to - from < UNLOGGED_BREAK_MS);
+    const starts = [truth.from, ...short.filter(({ from }) => from === truth.from).map(({ to }) => to)];
+    const ends = [truth.to, ...short.filter(({ to }) => to === truth.to).map(({ from }) => from)];
+    const isNear = (at: number, others: number[]): boolean => others.some((one) => Math.abs(one - at) <= TOLERANCE_MS);
+    return starts.length + ends.length > 2 && isNear(recorded.from, starts) && isNear(recorded.to, ends);
+  };
   const endsLate = ({ error, truth, recorded }: Mismatch): boolean =>
     error === 'misdated' &&
     truth?.kind === 'no_vote' &&
@@ -154,6 +162,7 @@ export const withoutUnlogged = (score: SiteScore, { sites }: Observed): SiteScor
       (mismatch) =>
         !isUnlogged(mismatch) &&
         !touchesStop(mismatch) &&
+        !lacksUnloggedEdge(mismatch) &&
         !endsLate(mismatch) &&
         !isSplitByBreak(mismatch, one.mismatches),
     ),

@@ -10,12 +10,12 @@ export type Spans = readonly Span[];
 
 export const SAMPLE_EVERY_MS = 500;
 
-/** Asks questions about the world twice a second. */
+/** Asks questions about the world again and again. */
 export class Sampler {
   readonly #questions: { readonly holds: () => boolean; readonly spans: { from: number; to: number }[] }[] = [];
 
-  constructor() {
-    repeat(SAMPLE_EVERY_MS, () => this.#sample());
+  constructor(everyMs = SAMPLE_EVERY_MS) {
+    repeat(everyMs, () => this.#sample());
   }
 
   /** @returns a list that grows while the world goes on. What still holds has no end */

@@ -2,17 +2,15 @@ import { describesPast } from '../../quiet/afterwards.ts';
 import { TOO_MANY_BREAKS } from '../../quiet/budget.ts';
 import { saysClusterKeptRunning, saysClusterRuns } from '../../quiet/claims.ts';
 import type { TrueEvent } from '../../quiet/truth.ts';
-import { topicOf, type Claim } from './claims.ts';
+import { topicOf, visibleTroubleOf, type Claim } from './claims.ts';
 import { isAlarm, type Message } from './messages.ts';
 import { about, alarmsBefore, type Observed, type Violation } from './observed.ts';
-import { joined, msWithin, overlap, SAMPLE_EVERY_MS, type Span, type Spans } from './spans.ts';
+import { msWithin, overlap, SAMPLE_EVERY_MS, type Span, type Spans } from './spans.ts';
 
 /* Each message is true and needed. */
 
 /** Umpire reads the hosts at intervals, so a sentence is also true of what has just ended. */
 const LAG_MS = 30_000;
-/** A host that is well for less than this may not be seen so: its tunnel and its device need that long. */
-const SHORTEST_RECOVERY_MS = 45_000;
 
 const claimText = ({ topic, host, site }: Claim): string =>
   `"${topic}" of ${host}${host.startsWith(site.name) ? '' : ` for ${site.name}`}`;
@@ -21,11 +19,6 @@ const justBefore = ({ at }: Message, { stalls }: Observed): Span => {
   const from = at - LAG_MS;
   return { from: from - msWithin(stalls, { from, to: at }), to: at + SAMPLE_EVERY_MS };
 };
-
-const troubleBehind = (claim: Claim, moment: Span): Span | undefined =>
-  joined(claim.trouble, (gap) => msWithin(claim.inSight, gap) < SHORTEST_RECOVERY_MS).findLast((span) =>
-    overlap(span, moment),
-  );
 
 const isAboutQuorum = ({ subject }: Message): boolean => topicOf(subject) === 'no quorum';
 
@@ -52,7 +45,7 @@ const openAlarmsAt = ({ to, at }: Message, { messages }: Observed): Message[] =>
 const whyNeedless = (claim: Claim, message: Message, observed: Observed): string | undefined => {
   if (claim.topic === 'no quorum' && !isAboutQuorum(message)) return undefined;
   const moment = justBefore(message, observed);
-  const trouble = troubleBehind(claim, moment);
+  const trouble = visibleTroubleOf(claim).findLast((span) => overlap(span, moment));
   const since = (trouble ?? claim.isTrue.findLast((span) => overlap(span, moment)))?.from ?? message.at;
   if (isKnown(claim, since, message, observed)) return undefined;
   const window = observed.windows.find(
@@ -103,9 +96,13 @@ const inAlarm = (message: Message, observed: Observed): Violation[] => {
   const isAboutAccess = message.claims.every(({ topic }) => ['no sshd', 'no key', 'no tunnel'].includes(topic));
   if (isAboutAccess && message.sites.length === 1 && last && wordsOf(last) === wordsOf(message))
     return [about(message, 'NEEDLESS', 'that has been said')];
-  const reasons = message.claims.map((claim) => whyNeedless(claim, message, observed));
-  // What is said of a whole arbiter is needed if it is for one of its sites.
-  const why = message.sites.length === 0 && reasons.includes(undefined) ? undefined : reasons.find(Boolean);
+  // What is said of a whole arbiter, or of "a qnetd" that it does not name, is needed if it is for one of its sites.
+  const statements = Map.groupBy(message.claims, (claim) =>
+    message.sites.length === 0 ? 'arbiter' : claim.topic === 'unreached qnetd' ? claim.topic : claim,
+  );
+  const why = [...statements.values()]
+    .map((claims) => claims.map((claim) => whyNeedless(claim, message, observed)))
+    .find((reasons) => reasons.every(Boolean))?.[0];
   return why ? [about(message, 'NEEDLESS', why)] : [];
 };
 
@@ -138,11 +135,21 @@ const inResolved = (message: Message, observed: Observed): Violation[] => {
   return lasting ? [about(message, 'NOT OVER', `${claimText(lasting)} lasts`)] : [];
 };
 
+/** A node logs nothing when it dies. If it was cut off until its cluster stopped, and then crashed, that is one absence. */
+const wholeAbsences = (events: readonly TrueEvent[]): TrueEvent[] =>
+  events.flatMap((crash) => {
+    const stop = events.find(({ kind, from, to }) => kind === 'no_quorum' && from <= crash.from && crash.from < to);
+    const cut = events.find(
+      ({ node, causes, to }) => node === crash.node && causes?.includes('cut_off') && to === stop?.from,
+    );
+    return cut && crash.causes?.includes('crashed') ? { ...crash, from: cut.from } : [];
+  });
+
 const aboutPast = (message: Message, observed: Observed): Violation[] => {
   const events = eventsAt(message, observed).filter(({ from }) => from <= message.at);
   const crashes = observed.sites.flatMap((one) => one.crashes);
   // Any node may be away and have told nothing, so not only a power cut excuses an upper bound.
-  const all = [...events, ...crashes].map((event) => ({ ...event, beganWithCrash: true }));
+  const all = [...events, ...crashes, ...wholeAbsences(events)].map((event) => ({ ...event, beganWithCrash: true }));
   const wrong = message.past.find((claim) => !all.some((event) => describesPast(claim, event)));
   if (wrong) return [about(message, 'FALSE', `"${wrong.sentence}" is not so`)];
   const alarm = alarmsBefore(message, observed)[0];

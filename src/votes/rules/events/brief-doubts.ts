@@ -4,7 +4,7 @@ import type { VoteFindingCode } from '../vote-finding.ts';
 import type { State } from '../vote-state.ts';
 
 /** corosync counts a vote for 10 s after the last word of its device. Umpire needs a few readings more to see that all is well again. */
-const BRIEF_MS = 30 * SECOND_MS;
+export const BRIEF_MS = 30 * SECOND_MS;
 
 /** What a device and qnetd show while they reconnect, as they do in many jobs. */
 const OF_CONNECTING: readonly string[] = [

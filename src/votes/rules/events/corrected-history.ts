@@ -4,7 +4,7 @@ import type { Presence } from '../presence.ts';
 import { hasTwoVotes } from '../split-brain.ts';
 import { voteError } from '../vote-finding.ts';
 import type { State } from '../vote-state.ts';
-import { briefDoubtsIn } from './brief-doubts.ts';
+import { BRIEF_MS, briefDoubtsIn } from './brief-doubts.ts';
 import { asSeenLate, ERROR_MS, type NamedNode } from './corrected-events.ts';
 import { ofCluster, type Condition, type EventDraft, type EventKind } from './event.ts';
 import { UNLOGGED_START_MS, type Moment } from './moments.ts';
@@ -119,7 +119,9 @@ export const correctedHistory = (seen: readonly HistoryEntry[], corrections: Cor
   if (!first || !last) return [];
   const journaled = events.filter(({ source }) => source === 'journal');
   const faults = moments.filter((moment) => faultsAt(moment, nodes).length > 0);
-  const late = asSeenLate([...journaled.map(spanOf), ...faults]);
+  // A break that is too short for any journal must not be taken to go on through a gap in the checks.
+  const breaks = events.filter(({ kind, from, to }) => kind === 'no_vote' && to !== null && to - from <= BRIEF_MS);
+  const late = [...asSeenLate([...journaled.map(spanOf), ...faults]), ...breaks.map(spanOf)];
   // An event can pass between two checks. The present state then holds only from its end.
   const unseenEnds = journaled.flatMap(({ from, to }) => (to && (from > last.from || last.state === 'ok') ? to : []));
   const presentSince = Math.max(last.from, ...unseenEnds);
