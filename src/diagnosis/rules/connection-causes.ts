@@ -21,7 +21,7 @@ import {
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
-import { unseenNodes } from './node-causes.ts';
+import { membersWithoutDevice, unseenNodes } from './node-causes.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
 
 /** Every device that can be asked says so. */
@@ -82,7 +82,7 @@ const disconnectedNodes = (facts: ClusterFacts): KnownNode[] => {
   const refusing = unreachableBecause(facts, (code) => !isUnanswered(code));
   // A missing tunnel is a cause that already says that the vote is missing too.
   const mayBeOff = isMember ? unreachableBecause(facts, isTunnelMissing) : without(unseenNodes(facts), refusing);
-  const silent = without(unlisted, [...explained, ...mayBeOff]);
+  const silent = without(unlisted, [...explained, ...mayBeOff, ...membersWithoutDevice(facts)]);
   return facts.nodes.filter((node) => reporting.includes(node) || silent.includes(node));
 };
 

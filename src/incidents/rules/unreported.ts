@@ -40,12 +40,13 @@ const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean
   if (toldOfStop(incident, clusterId, event)) return true;
   if (event.to - event.from < SHORTEST_TOLD_MS && (incident.clearedAt ?? Infinity) > event.to + LATE_MS) return false;
   const isAboutNodes = [KEYS.quorum(clusterId), KEYS.cluster(clusterId)].includes(incident.key);
-  const absent = told.causes.filter(({ code }) => causeIs(code, 'hostAway')).flatMap(({ culprits }) => culprits);
+  const away = told.causes.filter(({ code }) => causeIs(code, 'hostAway'));
+  const named = away.find(({ culprits }) => culprits.includes(event.node ?? ''));
   // An update may have replaced the message that named it.
   const hasOutlastedOpening = event.from <= incident.openedAt && incident.openedAt + 2 * MINUTE_MS < event.to;
-  const namesOnlyOthers = absent.length > 0 && !absent.includes(event.node ?? '');
-  const isNamed =
-    absent.includes(event.node ?? '') && coincides({ ...incident, since: told.since ?? incident.since }, event);
+  const namesOnlyOthers = !named && away.some(({ culprits }) => culprits.length > 0);
+  const since = told.since ?? incident.since;
+  const isNamed = named !== undefined && named.code !== 'node_shut_down' && coincides({ ...incident, since }, event);
   return isAboutNodes && event.node !== null && (isNamed || (hasOutlastedOpening && !namesOnlyOthers));
 };
 

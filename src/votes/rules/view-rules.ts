@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import { valueOf, type Evidence, type NodeEvidence } from './evidence.ts';
 import { ifOthersDialElsewhere } from './other-qnetd.ts';
 import { repairOf } from './repair.ts';
 import { about, ifForeign, ownCluster, withObstacle, type ClusterRule, type NodeRule } from './rule.ts';
@@ -40,6 +41,12 @@ const because = ({ code, message }: Finding) => ({ reason: code, detail: message
 /** What the tunnel server has seen of a node whose tunnel is absent. */
 const failedCalls = ({ params: { calls } }: Finding) => (typeof calls === 'string' ? { calls } : {});
 
+/** The other members know whether a node that cannot be read has a device. */
+const ifDeviceStopped = ({ nodes }: Evidence, { nodeId }: NodeEvidence): { readonly isDeviceStopped?: true } => {
+  const rows = nodes.flatMap(({ quorum }) => valueOf(quorum)?.members ?? []).filter((row) => row.nodeId === nodeId);
+  return rows.length > 0 && rows.every(({ device }) => device === 'not-registered') ? { isDeviceStopped: true } : {};
+};
+
 /** There is a fresh, readable view of the arbiter. Only for clusters with a device. */
 export const arbiterAnswers: ClusterRule = ({ clusters, inventory, unrecordedQnetd }) => {
   if (inventory.device === null || unrecordedQnetd) return null;
@@ -64,7 +71,8 @@ export const arbiterRequiresTls: ClusterRule = (evidence) =>
   evidence.acceptsPlaintext && ownCluster(evidence) !== null ? voteInfo('arbiter_accepts_plaintext', ARBITER) : null;
 
 /** There is a fresh, readable quorum view of the node, and it comes from the right machine. */
-export const nodeAnswers: NodeRule = ({ inventory }, node) => {
+export const nodeAnswers: NodeRule = (evidence, node) => {
+  const { inventory } = evidence;
   // Such a corosync may be running just now, between two exits.
   if (node.versionExit) {
     const detail = { ...node.versionExit, command: repairOf(inventory).repairCommand };
@@ -81,6 +89,7 @@ export const nodeAnswers: NodeRule = ({ inventory }, node) => {
       return voteWarning('node_unreachable', about(node), {
         ...because(node.quorum.finding),
         ...failedCalls(node.quorum.finding),
+        ...(inventory.device && ifDeviceStopped(evidence, node)),
       });
     case 'unreadable':
       return voteWarning('node_unreadable', about(node), because(node.quorum.finding));

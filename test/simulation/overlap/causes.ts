@@ -32,6 +32,9 @@ interface Definition {
   readonly shows: () => boolean;
 }
 
+/** Until then, a node that has booted may still find its peer. */
+const JOINING_MS = 30_000;
+
 const AWAY: readonly Topic[] = ['down', 'shut down', 'cut off'];
 const NO_VOTE: readonly Topic[] = [...AWAY, 'no corosync', 'no device', 'waits', 'not connected', 'dark', 'no tunnel'];
 const UNSEEN: readonly Topic[] = ['dark', 'unreachable', 'no tunnel', 'no sshd', 'no key'];
@@ -45,7 +48,7 @@ const ofNode = (node: Node): Record<string, Definition> => {
       topics: AWAY,
       dueSeconds: 90,
       lasts: () => sight.hasVanished(node),
-      shows: () => sight.hasWitness(node) && !sight.seemsStopped(node),
+      shows: () => sight.hasWitness(node) && !sight.seemsStopped(node) && Date.now() - peer.boot.start > JOINING_MS,
     },
     absence: {
       topics: NO_VOTE,

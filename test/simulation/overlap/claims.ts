@@ -73,7 +73,7 @@ const ofNode = (node: Node): Definitions => {
   const seemsDown = (): boolean =>
     sight.hasCrashed(node) || (isOut() && !sight.isReadable(node) && !sight.peerSawGoodbye(node));
   return {
-    down: [() => !node.isOn || (isOut() && !sight.isReadable(node)), 0, seemsDown],
+    down: [() => !node.isOn || (isOut() && !sight.isReadable(node)), 0, () => seemsDown() || !site.hasLink],
     'shut down': [
       () => (node.corosync === null && !sight.hasVanished(node)) || sight.seemsStopped(node),
       SHUTDOWN,

@@ -86,6 +86,8 @@ const wasTold = (event: TrueEvent, site: Site, messages: readonly Message[], { s
       ({ kind, nodes }) => kind === event.kind && (!event.node || nodes.includes(event.node)),
     );
     if (isPast) return message.at >= event.from;
+    const isPowerCut = event.kind === 'node_down' && message.sentences.includes('Both nodes lost power.');
+    if (isPowerCut && message.at >= event.from && message.text.includes(`${event.node} is back`)) return true;
     const end = messages.slice(index + 1).find((one) => one.thread === message.thread && !isAlarm(one));
     const names = message.claims.some(
       ({ topic, host }) =>

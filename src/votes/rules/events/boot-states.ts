@@ -53,7 +53,7 @@ const beginOfStop = (stop: number, entries: readonly JournalEntry[]): number =>
   stop - STOPPING_MS / 2;
 
 /** The members, or null while corosync does not run. A member that has vanished counts as gone from its last token on. */
-const membersIn = ({ from, members, entries }: BootPart): Step<readonly number[] | null>[] => {
+const membersIn = ({ from, members, entries, end }: BootPart): Step<readonly number[] | null>[] => {
   const steps = [{ from, value: members }];
   let silentSince = Infinity;
   for (const entry of entries) {
@@ -68,7 +68,12 @@ const membersIn = ({ from, members, entries }: BootPart): Step<readonly number[]
     steps.push({ from: notBefore(hasShrunk ? Math.min(silentSince, entry.atMs) : entry.atMs), value: entry.nodeIds });
     silentSince = Infinity;
   }
-  return steps;
+  // The members are logged only once the device has answered, and the node may die before that.
+  const last = steps.at(-1);
+  const hasLostPeer =
+    last?.value?.length === 2 && entries.some(({ kind, atMs }) => kind === 'ring' && atMs > silentSince);
+  const hasDied = end.hasVote === undefined;
+  return hasLostPeer && hasDied ? [...steps, { from: Math.max(silentSince, last.from), value: [] }] : steps;
 };
 
 const quorumIn = ({ from, members, entries }: BootPart): Step<boolean>[] => [

@@ -29,6 +29,9 @@ interface PlacedBoot extends JournalBoot {
   readonly start: number;
 }
 
+/** A slow reading dates a boot late, so that its first answers would seem to come from the boot before. */
+const LATE_BOOT_MS = 5 * SECOND_MS;
+
 const UNKNOWN = { kind: 'unknown' } as const;
 
 /** The start of a boot is only known to a second or two, but what a reading shows was over when it arrived. */
@@ -95,7 +98,7 @@ const afterBoot = (
   const from = Math.max(boot.lastMs, last.from);
   if (next === null || last.kind === 'unknown') return { from, ...UNKNOWN };
   if (last.kind === 'down') return { from, kind: 'down', cause: boot.wasShutDown ? 'shut_down' : 'crashed' };
-  const lastSign = Math.max(from, ...readAt.filter((at) => at < next.firstMs));
+  const lastSign = Math.max(from, ...readAt.filter((at) => at < next.firstMs - LATE_BOOT_MS));
   const latest = Math.min(next.firstMs, last.hasVote ? latestDeath(lastSign + 1, recorded) : Infinity);
   // What it logged last has held for a moment at least, so an absence that had just ended stays an event of its own.
   return { from: lastSign + 1, kind: 'down', cause: 'crashed', latest, hadLostQuorum: !last.isQuorate };
