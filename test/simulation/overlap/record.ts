@@ -4,7 +4,7 @@ import type { Site } from '../../quiet/fleet.ts';
 import type { Condition, RunRecord } from '../../quiet/record.ts';
 import type { Mismatch } from '../../quiet/compare.ts';
 import type { SiteScore } from '../../quiet/score.ts';
-import { TOLERANCE_MS } from '../../quiet/truth.ts';
+import { TOLERANCE_MS, type TrueEvent } from '../../quiet/truth.ts';
 import type { Node } from '../model/node.ts';
 import type { SimulatedFleet } from '../simulated-fleet.ts';
 import type { Observed } from './observed.ts';
@@ -108,8 +108,20 @@ export const recordOf = async (
   return record;
 };
 
+/** A node logs nothing when it dies. If it was cut off until its cluster stopped, and then crashed, that is one absence. */
+export const wholeAbsences = (events: readonly TrueEvent[]): TrueEvent[] =>
+  events.flatMap((crash) => {
+    const stop = events.find(({ kind, from, to }) => kind === 'no_quorum' && from <= crash.from && crash.from < to);
+    const cut = events.find(
+      ({ node, causes, to }) => node === crash.node && causes?.includes('cut_off') && to === stop?.from,
+    );
+    return cut && crash.causes?.includes('crashed') ? { ...crash, from: cut.from } : [];
+  });
+
 /** A device logs only failed attempts. */
 const [UNLOGGED_BREAK_MS, UNLOGGED_CONNECTION_MS, UNLOGGED_RETURN_MS] = [13_000, 20_000, 4_000];
+
+const isNear = (at: number, others: number[]): boolean => others.some((one) => Math.abs(one - at) <= TOLERANCE_MS);
 
 /** No journal shows a short break, or whether a device had the vote in a short connection (docs/explanation/record.md). */
 export const withoutUnlogged = (score: SiteScore, { sites }: Observed): SiteScore => {
@@ -136,7 +148,6 @@ export const withoutUnlogged = (score: SiteScore, { sites }: Observed): SiteScor
     const short = score.truth.filter(({ kind, from, to }) => kind === 'no_vote' && to - from < UNLOGGED_BREAK_MS);
     const starts = [truth.from, ...short.filter(({ from }) => from === truth.from).map(({ to }) => to)];
     const ends = [truth.to, ...short.filter(({ to }) => to === truth.to).map(({ from }) => from)];
-    const isNear = (at: number, others: number[]): boolean => others.some((one) => Math.abs(one - at) <= TOLERANCE_MS);
     return starts.length + ends.length > 2 && isNear(recorded.from, starts) && isNear(recorded.to, ends);
   };
   const endsLate = ({ error, truth, recorded }: Mismatch): boolean =>
@@ -156,6 +167,14 @@ export const withoutUnlogged = (score: SiteScore, { sites }: Observed): SiteScor
     if (recorded?.kind !== 'no_vote' || !truth || !whole || parts.length < 2 || others.length > 0) return false;
     return Math.abs(whole.from - truth.from) < UNLOGGED_BREAK_MS && Math.abs(whole.to - truth.to) <= UNLOGGED_RETURN_MS;
   };
+  const isOneAbsence = ({ truth }: Mismatch, all: readonly Mismatch[]): boolean =>
+    wholeAbsences(score.truth).some(
+      (whole) =>
+        truth?.kind === 'node_down' &&
+        truth.node === whole.node &&
+        overlap(truth, whole) &&
+        all.some(({ recorded }) => recorded && isNear(recorded.from, [whole.from]) && isNear(recorded.to, [whole.to])),
+    );
   const accounts = score.accounts.map((one) => ({
     ...one,
     mismatches: one.mismatches.filter(
@@ -164,6 +183,7 @@ export const withoutUnlogged = (score: SiteScore, { sites }: Observed): SiteScor
         !touchesStop(mismatch) &&
         !lacksUnloggedEdge(mismatch) &&
         !endsLate(mismatch) &&
+        !isOneAbsence(mismatch, one.mismatches) &&
         !isSplitByBreak(mismatch, one.mismatches),
     ),
   }));

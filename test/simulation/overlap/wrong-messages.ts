@@ -5,6 +5,7 @@ import type { TrueEvent } from '../../quiet/truth.ts';
 import { topicOf, visibleTroubleOf, type Claim } from './claims.ts';
 import { isAlarm, type Message } from './messages.ts';
 import { about, alarmsBefore, type Observed, type Violation } from './observed.ts';
+import { wholeAbsences } from './record.ts';
 import { msWithin, overlap, SAMPLE_EVERY_MS, type Span, type Spans } from './spans.ts';
 
 /* Each message is true and needed. */
@@ -134,16 +135,6 @@ const inResolved = (message: Message, observed: Observed): Violation[] => {
   );
   return lasting ? [about(message, 'NOT OVER', `${claimText(lasting)} lasts`)] : [];
 };
-
-/** A node logs nothing when it dies. If it was cut off until its cluster stopped, and then crashed, that is one absence. */
-const wholeAbsences = (events: readonly TrueEvent[]): TrueEvent[] =>
-  events.flatMap((crash) => {
-    const stop = events.find(({ kind, from, to }) => kind === 'no_quorum' && from <= crash.from && crash.from < to);
-    const cut = events.find(
-      ({ node, causes, to }) => node === crash.node && causes?.includes('cut_off') && to === stop?.from,
-    );
-    return cut && crash.causes?.includes('crashed') ? { ...crash, from: cut.from } : [];
-  });
 
 const aboutPast = (message: Message, observed: Observed): Violation[] => {
   const events = eventsAt(message, observed).filter(({ from }) => from <= message.at);
