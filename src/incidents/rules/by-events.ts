@@ -91,8 +91,7 @@ export const explained = <T extends Related>(
     };
   if (past.length > 0)
     return { ...incident, assessment: { ...assessment, causes: [...assessment.causes, ...past], meaning: 'is_over' } };
-  const seen = { ...seenPeriodOf(incident, now), from: incident.since };
-  const during = byCluster.map((events) => events.filter((event) => overlap(spanOf(event), seen)));
+  const during = byCluster.map((events) => events.filter((event) => spanOf(event).to > incident.since));
   const isHarmless = assessment.meaning === 'unknown' && during.length > 0 && during.every(hasKeptRunning);
   return isHarmless ? { ...incident, assessment: { ...assessment, meaning: 'kept_running' } } : incident;
 };

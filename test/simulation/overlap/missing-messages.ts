@@ -47,12 +47,12 @@ const deadlineOf = ({ site, dueSeconds }: Cause, shown: Span, observed: Observed
 /** The provider needs no list to know whom a whole arbiter or Umpire itself affects. */
 const tellsOf = (message: Message, { site, topics, hosts, unit, isShared }: Cause): boolean => {
   const startsIt = message.subject.includes(site.arbiter.name) && unit !== undefined && message.text.includes(unit);
+  const saysNoVotes = unit !== undefined && message.subject.includes('gives no votes');
+  const isMeant = ({ topic }: Claim): boolean => topics.includes(topic) || (saysNoVotes && topic === 'no key');
   const isAbout = (claim: Claim): boolean =>
     (claim.site === site && hosts.includes(claim.host)) ||
     (isShared && (claim.topic === 'Umpire cut off' || (message.to === null && hosts.includes(claim.host))));
-  return (
-    isAlarm(message) && (startsIt || message.claims.some((claim) => topics.includes(claim.topic) && isAbout(claim)))
-  );
+  return isAlarm(message) && (startsIt || message.claims.some((claim) => isMeant(claim) && isAbout(claim)));
 };
 
 /** It was told since it began, or it has returned while the last word about it still stands. */
