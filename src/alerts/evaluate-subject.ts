@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { MaintenanceStore, type WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
+import { earliestOf, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { AlertRulesStore } from './alert-rules.store.ts';
@@ -8,7 +8,7 @@ import type { AlertSource, SubjectStatus } from './alert-source.ts';
 import { AlertsStore, type Known } from './alerts.store.ts';
 import { ignoreOvertaken, KeepAlerts, type Decision } from './keep-alerts.ts';
 import { withoutAftermath } from './rules/aftermath.ts';
-import { earliestOf, judgeAlert, type Circumstances, type OnRecord } from './rules/judge.ts';
+import { judgeAlert, type Circumstances, type OnRecord } from './rules/judge.ts';
 import { dedupKeyOf, type AlertSubject, type Symptom } from './rules/symptom.ts';
 
 interface Evaluation {

@@ -24,6 +24,6 @@ export class CompleteIncident {
     const byCluster: ClusterEvent[][] = [];
     for (const id of clusterIds) byCluster.push(await this.events.since(session, id, since));
     const corrected = dated(incident, byCluster.flat(), now);
-    return state === 'resolved' ? explained(corrected, byCluster, now, remaining) : corrected;
+    return state === 'resolved' ? explained(corrected, byCluster, remaining) : corrected;
   }
 }

@@ -81,11 +81,15 @@ export class GatherFacts {
     const ids = new Set([...changed, ...outside.map(subjectIdOf), ...this.inTurn(bySubject)]);
     const sightedIds = [...ids].filter((id) => bySubject.has(id));
     const inside = await this.members.openInside(session, wideIds, sightedIds);
-    // A quorum that has returned during a downtime is reported from the journals.
-    const isOutdated = ({ rule, incidentId, openedAt, clearedAt }: MemberAlert): boolean =>
-      rule === 'vote_lost' && incidentId === null && clearedAt !== null && openedAt < now - uptimeMs;
-    const alerts = Map.groupBy([...outside.filter((one) => !isOutdated(one)), ...inside], subjectIdOf);
+    // A loss of quorum from before a downtime counts only if it still shows. Otherwise it is reported from the journals.
+    const isOld = ({ rule, incidentId, openedAt }: MemberAlert): boolean =>
+      rule === 'vote_lost' && incidentId === null && openedAt < now - uptimeMs;
+    const alerts = Map.groupBy([...outside.filter((one) => !isOld(one)), ...inside], subjectIdOf);
     const { subjects, assessments } = await this.evidence.run(ids, alerts);
+    for (const alert of outside.filter((one) => isOld(one) && one.clearedAt === null)) {
+      const id = subjectIdOf(alert);
+      if (assessments.get(id)?.key === KEYS.quorum(id)) alerts.set(id, [...(alerts.get(id) ?? []), alert]);
+    }
     const set = await this.settings.all(session);
     const watched = [...new Set([...ids, ...subjects.keys()])].map((id): Watched => {
       const [own, sightings, subject] = [alerts.get(id) ?? [], bySubject.get(id) ?? [], subjects.get(id)];

@@ -9,7 +9,7 @@ import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { covers, customerOf, EVERYTHING, type Scope } from '../kernel/scope.ts';
-import { iso, isoOrNull, type Clock } from '../kernel/time.ts';
+import { earliestOf, iso, isoOrNull, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
@@ -17,7 +17,6 @@ import { presentRecoveries } from '../votes/serve/events/cluster-events.schema.t
 import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { AlertNotes } from '../alerts/alerts.schema.ts';
 import { eventsOfNotes, NO_NOTES, notesOf, type Notes } from '../alerts/rules/notes.ts';
-import { earliestOf } from '../alerts/rules/judge.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsStore } from './incidents.store.ts';

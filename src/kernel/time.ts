@@ -81,3 +81,8 @@ export const monthOf = (text: string): Period | null => {
 export const monthName = (at: Instant): string => iso(at).slice(0, 7);
 
 export const isoOrNull = (at: Instant | null): string | null => (at === null ? null : iso(at));
+
+export const earliestOf = (moments: readonly (Instant | null)[]): Instant | null => {
+  const known = moments.filter((moment) => moment !== null);
+  return known.length === 0 ? null : instant(Math.min(...known));
+};

@@ -1,8 +1,7 @@
 import type { RefusedClient } from '../../certificates/rules/refusal.ts';
 import { lifeStage, type Validity } from '../../certificates/rules/validity.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
-import { DAY_MS, iso, isoOrNull, plus, type Instant } from '../../kernel/time.ts';
-import { earliestOf } from './judge.ts';
+import { DAY_MS, earliestOf, iso, isoOrNull, plus, type Instant } from '../../kernel/time.ts';
 import { bad, verdictFrom, type Symptom } from './symptom.ts';
 
 /** A certificate in an NSS database that is in use. */

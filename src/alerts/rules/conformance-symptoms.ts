@@ -3,8 +3,7 @@ import { isNoLongerCheckable, type StoredCheck } from '../../conformance/rules/j
 import { CORRECT_FIRST } from '../../conformance/rules/pending-file.ts';
 import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import { iso, type Instant } from '../../kernel/time.ts';
-import { earliestOf } from './judge.ts';
+import { earliestOf, iso, type Instant } from '../../kernel/time.ts';
 import type { Symptom } from './symptom.ts';
 
 /** The latest conformance results of a cluster or an arbiter. */

@@ -177,8 +177,3 @@ const suppressedUntil = (since: Instant, { rule, windows, now }: Circumstances):
   if (!rule.quietInMaintenance || suppressing.length === 0) return null;
   return instant(Math.min(Math.max(...suppressing.map(({ to }) => to)), plus(now, SUPPRESSED_CHECK_MS)));
 };
-
-export const earliestOf = (moments: readonly (Instant | null)[]): Instant | null => {
-  const known = moments.filter((moment) => moment !== null);
-  return known.length === 0 ? null : instant(Math.min(...known));
-};

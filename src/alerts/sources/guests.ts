@@ -3,13 +3,12 @@ import { GuestState } from '../../guests/guests.entity.ts';
 import { GuestsStore } from '../../guests/guests.store.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { earliestOf, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { AlertRulesStore } from '../alert-rules.store.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { AlertsStore } from '../alerts.store.ts';
 import { GUEST_RULES, guestSymptom } from '../rules/guest-symptoms.ts';
-import { earliestOf } from '../rules/judge.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { WatchedStore } from '../watched.store.ts';
 

@@ -77,7 +77,6 @@ const powerFailureIn = (
 export const explained = <T extends Related>(
   incident: T,
   byCluster: readonly (readonly ClusterEvent[])[],
-  now: Instant,
   remaining?: Assessment,
 ): T => {
   const { key, assessment, outages } = incident;

@@ -1,31 +1,17 @@
 import { alertRule } from '../../alerts/rules/rule.ts';
 import { causeIs, isAboutQuorum, isAboutSite, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
-import { countsFor } from '../../inventory/maintenance/rules/window.ts';
+import { appliesTo, countsFor } from '../../inventory/maintenance/rules/window.ts';
 import type { Facts } from './facts.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf } from './grace-period.ts';
-import {
-  isShown,
-  lasts,
-  runningTimers,
-  SETTLING_MS,
-  unheldTimers,
-  type Owner,
-  type Sighting,
-  type Timer,
-} from './sighting.ts';
+import { isShown, lasts, runningTimers, SETTLING_MS, unheldTimers, type Sighting, type Timer } from './sighting.ts';
 
 /** What is known now about the cause of an incident. */
 export type CauseStatus = Assessment | 'over' | 'unknown';
 
-const covers = (window: Owner, { customerId, clusterId, arbiterId }: Owner): boolean => {
-  if (window.arbiterId !== null) return window.arbiterId === arbiterId;
-  return window.clusterId === null ? window.customerId === customerId : window.clusterId === clusterId;
-};
-
 /** For a lost quorum, the window must be older than the loss itself, and then covers all its faults. */
 export const isAnnounced = ({ since, isReported }: Timer, sighting: Sighting, { windows }: Facts): boolean =>
   !isReported &&
-  windows.some((one) => covers(one, sighting) && countsFor(one, isAboutQuorum(sighting) ? sighting.since : since)) &&
+  windows.some((one) => appliesTo(one, sighting) && countsFor(one, isAboutQuorum(sighting) ? sighting.since : since)) &&
   sighting.alerts.every(({ rule }) => alertRule(rule).quietInMaintenance);
 
 /** By then, the hosts that answer have been read. Umpire's own downtime also ends the tunnels, so what it cannot see waits longer. */

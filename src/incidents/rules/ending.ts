@@ -74,12 +74,20 @@ const hasMissingNode = ({ key, notified }: IncidentState, aftermath: Aftermath, 
   return isAboutSite({ key }) && unseen.some(isMissing);
 };
 
+/** A lost quorum that was announced takes over its fault without a message, so nothing else would end the alarm. */
+const endingOfEmptied = (incident: IncidentState, { others, isReported }: Aftermath, { now }: Facts): Ending | null => {
+  const [quorum, topics] = [others.find(isAboutQuorum), incident.notified?.topics ?? []];
+  const goesOn = others.some(({ key, timers }) => key === incident.key && timers.some((one) => namesHost(topics, one)));
+  if (goesOn && !(quorum && isReported(quorum))) return null;
+  return quorum && (goesOn || incident.clearedAt === now) ? 'merged' : 'alerts';
+};
+
 /** @returns null while it stays open */
 export const endingOf = (incident: IncidentState, aftermath: Aftermath, facts: Facts): Ending | null => {
   const { now } = facts;
   const { sightings, others, successors, isReported } = aftermath;
   const { customerId, clearedAt, notified } = incident;
-  if (sightings.length === 0) return clearedAt === now && others.some(isAboutQuorum) ? 'merged' : 'alerts';
+  if (sightings.length === 0) return endingOfEmptied(incident, aftermath, facts);
   if (sightings.some((one) => lasts(one) || isHeld(one, now)) || hasMissingNode(incident, aftermath, facts))
     return null;
   const [alerts, isQuorum] = [sightings.flatMap((one) => one.alerts), isAboutQuorum(incident)];

@@ -4,7 +4,7 @@ import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts
 import { withStart } from './cause-start.ts';
 import { begunWith, dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
 import type { Facts } from './facts.ts';
-import { endOf, GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
+import { endOf, eventsOf, GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import type { IncidentState, Notified, Reviewed } from './incident-state.ts';
 import { isRenamed, runningTimers, type Sighting, type Timer } from './sighting.ts';
 import { longestOf, waitingOf } from './waiting.ts';
@@ -42,10 +42,8 @@ const isUnblocked = ({ causes: [now] }: Assessment, { causes: [known] }: Assessm
 /** A cause that people have not heard of must outlast its own grace period, also on a host that they have. */
 const stableAfter = ({ causes }: Assessment, known: Assessment): number => {
   const others = causes.filter(({ code }) => !known.causes.some((cause) => cause.code === code));
-  return Math.max(
-    STABLE_MS,
-    ...others.map(({ code }) => Math.min(GRACE_PERIOD_MS[CAUSES[code].gracePeriod], GRACE_PERIOD_MS.unseen)),
-  );
+  const longest = Math.max(STABLE_MS, ...others.map(({ code }) => GRACE_PERIOD_MS[CAUSES[code].gracePeriod]));
+  return Math.min(longest, GRACE_PERIOD_MS.unseen);
 };
 
 /** @param news the timers that have become due. @param isSettled whether no other is running or hidden */
@@ -141,5 +139,11 @@ export const reviewIncident = <T extends IncidentState>(
   const isSettled = all.every(isStillKnown) && sightings.flatMap(runningTimers).length === all.length;
   if (next && isUpdateDue(incident, next, news, isSettled, now))
     return { incident: { ...incident, notified: next, updateSentAt: now }, notice: 'update', reported };
-  return { incident: { ...incident, notified: { ...before.notified, topics: [...known] } }, notice: null, reported };
+  // What has ended, and is not in the last message, is news if it returns.
+  const standing = new Set([...all, ...before.notified.assessment.causes.flatMap(eventsOf)].map(topicOf));
+  const notified = {
+    ...before.notified,
+    topics: [...known].filter((one) => isAboutQuorum(before) || standing.has(one)),
+  };
+  return { incident: { ...incident, notified }, notice: null, reported };
 };

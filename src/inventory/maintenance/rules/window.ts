@@ -20,6 +20,14 @@ export const LONGEST_WINDOW_MS = 30 * DAY_MS;
 export const countsFor = ({ createdAt }: Pick<MaintenanceWindow, 'createdAt'>, outageFrom: Instant): boolean =>
   createdAt <= outageFrom;
 
+type Subject = Readonly<Record<'customerId' | 'clusterId' | 'arbiterId', string | null>>;
+
+/** A cluster's windows are its own, those of its customer as a whole, and those of its arbiter. */
+export const appliesTo = (window: Subject, { customerId, clusterId, arbiterId }: Subject): boolean => {
+  if (window.arbiterId !== null) return window.arbiterId === arbiterId;
+  return window.clusterId === null ? window.customerId === customerId : window.clusterId === clusterId;
+};
+
 /** Whether the window is open at this moment. */
 export const coversAt = ({ from, to }: Pick<MaintenanceWindow, 'from' | 'to'>, at: Instant): boolean =>
   from <= at && at < to;
