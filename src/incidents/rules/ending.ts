@@ -12,6 +12,7 @@ import type { Facts } from './facts.ts';
 import { namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import { viewOf } from './hidden-causes.ts';
 import type { IncidentState } from './incident-state.ts';
+import { hasOutlasted } from './own-incident.ts';
 import { isHeld, isShown, lasts, type Sighting, type Timer } from './sighting.ts';
 
 /** A round's result, as far as the end of one incident depends on it. */
@@ -76,8 +77,8 @@ const hasMissingNode = ({ key, notified }: IncidentState, aftermath: Aftermath, 
 
 /** A lost quorum that was announced takes over its fault without a message, so nothing else would end the alarm. */
 const endingOfEmptied = (incident: IncidentState, { others, isReported }: Aftermath, { now }: Facts): Ending | null => {
-  const [quorum, topics] = [others.find(isAboutQuorum), incident.notified?.topics ?? []];
-  const goesOn = others.some(({ key, timers }) => key === incident.key && timers.some((one) => namesHost(topics, one)));
+  const quorum = others.find(isAboutQuorum);
+  const goesOn = others.some((one) => hasOutlasted(one, incident));
   if (goesOn && !(quorum && isReported(quorum))) return null;
   return quorum && (goesOn || incident.clearedAt === now) ? 'merged' : 'alerts';
 };

@@ -5,7 +5,8 @@ import { ownKeyOf } from './alert-cause.ts';
 import { isNewFault } from './cause-start.ts';
 import { isAnnounced } from './due-causes.ts';
 import type { Facts, Watched } from './facts.ts';
-import { endOf, STABLE_MS } from './grace-period.ts';
+import { endOf, STABLE_MS, topicOf } from './grace-period.ts';
+import type { IncidentState } from './incident-state.ts';
 import { isAboutAccess, isShown, lasts, SETTLING_MS, unheldTimers, type Sighting, type Timer } from './sighting.ts';
 
 /* Which sightings have an incident of their own, whether or not an alert needs one. */
@@ -49,6 +50,11 @@ export const isPartOf = (quorum: Sighting | undefined, sighting: Sighting, now: 
   return isAboutNodes(sighting) && sighting.incidentId === null && !isOwn;
 };
 
+/** It still has a fault that the incident had reported before that seemed to be over. */
+export const hasOutlasted = ({ key, timers }: Sighting, incident: IncidentState): boolean =>
+  key === incident.key &&
+  timers.some((one) => one.since < (incident.clearedAt ?? 0) && incident.notified?.topics?.includes(topicOf(one)));
+
 /** An incident that is over stays open for a while, in case its fault returns. It has to end before another fault gets its key. */
 export const awaitsKey = (sighting: Sighting, { alerts }: Watched, { open, now }: Facts): boolean => {
   const incident = open.get(sighting.key);
@@ -58,7 +64,7 @@ export const awaitsKey = (sighting: Sighting, { alerts }: Watched, { open, now }
   const hasLastedThrough = alerts.some(
     ({ incidentId, lastingSince }) => incidentId === id && (lastingSince ?? Infinity) <= clearedAt,
   );
-  return !hasLastedThrough && isNewFault(sighting.assessment, incident, now);
+  return !hasLastedThrough && !hasOutlasted(sighting, incident) && isNewFault(sighting.assessment, incident, now);
 };
 
 export const mayHaveIncident = (
