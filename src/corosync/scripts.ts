@@ -94,7 +94,10 @@ export const SCRIPTS = {
     ),
   ),
   lookJournal: { ...reading('look-journal'), maxOutputBytes: JOURNAL_LIMIT },
-  lookGuests: { ...reading('look-guests', 'pve-facts', 'guest-needs'), maxOutputBytes: GUEST_FACTS_LIMIT },
+  lookGuests: {
+    ...reading('look-guests', 'pve-facts', 'storage-sources', 'guest-devices', 'guest-needs'),
+    maxOutputBytes: GUEST_FACTS_LIMIT,
+  },
   lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp', 'missing-rules'),
   lookClients: readingQnetd('look-clients'),
   lookLines: {

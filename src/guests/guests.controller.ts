@@ -48,7 +48,7 @@ export class GuestsController {
   @Requires('operate')
   @Answers(204, 'It is marked, until the mark is removed or the guest is deleted.')
   async markNotNeeded(@TheCaller() caller: Caller, @Param({ schema: guestParam }) { id, guestId }: GuestParam) {
-    await this.mark.run(caller, id, guestId, false);
+    await this.mark.asNeeded(caller, id, guestId, false);
   }
 
   @Delete(':guestId/not-needed')
@@ -56,6 +56,26 @@ export class GuestsController {
   @Requires('operate')
   @Answers(204, 'It counts again.')
   async markNeeded(@TheCaller() caller: Caller, @Param({ schema: guestParam }) { id, guestId }: GuestParam) {
-    await this.mark.run(caller, id, guestId, true);
+    await this.mark.asNeeded(caller, id, guestId, true);
+  }
+
+  @Put(':guestId/confirmation')
+  @Operation(
+    'guests.confirm',
+    'Confirm that a guest restarts',
+    'Only for one with a storage, folder or setting that Umpire cannot evaluate.',
+  )
+  @Requires('operate')
+  @Answers(204, 'It is confirmed, until its disks or devices change.')
+  async confirm(@TheCaller() caller: Caller, @Param({ schema: guestParam }) { id, guestId }: GuestParam) {
+    await this.mark.confirm(caller, id, guestId);
+  }
+
+  @Delete(':guestId/confirmation')
+  @Operation('guests.unconfirm', 'Withdraw the confirmation of a guest', 'Its outcome is unknown again.')
+  @Requires('operate')
+  @Answers(204, 'It is no longer confirmed.')
+  async unconfirm(@TheCaller() caller: Caller, @Param({ schema: guestParam }) { id, guestId }: GuestParam) {
+    await this.mark.unconfirm(caller, id, guestId);
   }
 }

@@ -21,6 +21,7 @@ export const GuestState = table('guest_states', {
   figures: compressedJson<State['figures']>(),
   tally: json<NonNullable<State['tally']>>().nullable(),
   notNeeded: json<State['notNeeded']>(),
+  confirmations: json<State['confirmations']>().default('[]'),
   lapses: json<State['lapses']>(),
   down: json<State['down']>(),
   followedSince: instant().nullable(),

@@ -39,6 +39,7 @@ export const tallySchema = resource('GuestTally', {
       restarting: z.int().describe('Those that would restart by themselves, also with outdated data.'),
       protected: z.int(),
       unknown: z.int(),
+      confirmed: z.int().describe('Those that are protected because a person has confirmed it.'),
     })
     .meta({ id: 'GuestCounts' }),
 });
@@ -51,6 +52,7 @@ const predictionSchema = resource('GuestPrediction', {
   outcome: z.enum(OUTCOMES),
   isProtected: z.boolean(),
   isNeeded: z.boolean(),
+  isConfirmed: z.boolean().describe('A person has confirmed what Umpire cannot tell.'),
   reasons: z
     .array(
       z.object({
@@ -85,7 +87,7 @@ export const guestsSchema = resource('Guests', {
 
 export const presentTally = ({ verdict, counts }: Tally) => ({
   verdict,
-  counts,
+  counts: { confirmed: 0, ...counts },
   headline: headlineOf({ verdict, counts }),
 });
 
@@ -105,6 +107,7 @@ export const presentGuests = (answer: GuestsAnswer) => ({
       outcome,
       isProtected: isProtected(prediction),
       isNeeded: !answer.notNeeded.includes(guest.id),
+      isConfirmed: answer.confirmed.includes(guest.id),
       reasons: reasons.map((reason) => ({ ...reason, why: REASONS[reason.code].why, fix: REASONS[reason.code].fix })),
       targets,
       copyAt: isoOrNull(copyAt),

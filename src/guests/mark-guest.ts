@@ -2,16 +2,25 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { notFound } from '../kernel/refusal.ts';
+import { conflict, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
 import { GuestsStore } from './guests.store.ts';
+import { confirmationOf } from './rules/confirmations.ts';
 import { singleFailures } from './rules/failures.ts';
-import { evaluated, knowledgeOf } from './rules/next-state.ts';
+import { evaluated, knowledgeOf, type State } from './rules/next-state.ts';
+import type { DecidedFailure, Knowledge } from './rules/prediction/loss.ts';
+import { CONFIRMABLE } from './rules/prediction/reasons.ts';
+import { protectionOf } from './rules/protection.ts';
 
-/** Marks a guest as not needed, so that it no longer counts, or takes that back. */
+type Kind = `cluster.guest-${'needed' | 'not-needed' | 'confirmed' | 'unconfirmed'}`;
+
+/** @returns null if it is so already */
+type Change = (state: State, knowledge: Knowledge, failures: readonly DecidedFailure[]) => Partial<State> | null;
+
+/** What people say about a guest: that it is not needed, or that it restarts although Umpire cannot tell. */
 @Injectable()
 export class MarkGuest {
   constructor(
@@ -23,19 +32,62 @@ export class MarkGuest {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
+  async asNeeded(caller: Caller, clusterId: string, guestId: number, isNeeded: boolean): Promise<void> {
+    await this.change(
+      caller,
+      clusterId,
+      guestId,
+      isNeeded ? 'cluster.guest-needed' : 'cluster.guest-not-needed',
+      ({ notNeeded }) => {
+        if (notNeeded.includes(guestId) !== isNeeded) return null;
+        return { notNeeded: isNeeded ? notNeeded.filter((id) => id !== guestId) : [...notNeeded, guestId] };
+      },
+    );
+  }
+
+  /** @throws `conflict` if Umpire can tell by itself what would become of the guest */
+  async confirm(caller: Caller, clusterId: string, guestId: number): Promise<void> {
+    await this.change(
+      caller,
+      clusterId,
+      guestId,
+      'cluster.guest-confirmed',
+      ({ confirmations }, knowledge, failures) => {
+        if (confirmations.some((one) => one.guestId === guestId)) return null;
+        const { predictions } = protectionOf(knowledge, failures, [], knowledge.readAt);
+        const own = predictions.find(({ guest }) => guest.id === guestId);
+        if (own?.outcome !== 'unknown' || !own.reasons.some(({ code }) => CONFIRMABLE.includes(code)))
+          throw conflict('nothing_to_confirm', { guestId });
+        return { confirmations: [...confirmations, confirmationOf(own.guest, knowledge.setup)] };
+      },
+    );
+  }
+
+  async unconfirm(caller: Caller, clusterId: string, guestId: number): Promise<void> {
+    await this.change(caller, clusterId, guestId, 'cluster.guest-unconfirmed', ({ confirmations }) => {
+      const others = confirmations.filter((one) => one.guestId !== guestId);
+      return others.length < confirmations.length ? { confirmations: others } : null;
+    });
+  }
+
   /** @throws `notFound` for a guest that the evidence does not have */
-  async run({ scope, actor }: Caller, clusterId: string, guestId: number, isNeeded: boolean): Promise<void> {
+  private async change(
+    { scope, actor }: Caller,
+    clusterId: string,
+    guestId: number,
+    kind: Kind,
+    changeOf: Change,
+  ): Promise<void> {
     const cluster = await this.clusters.require(this.database.read, scope, clusterId);
     const failures = singleFailures((await this.votes.run(cluster)).views, 'healthy', cluster.nodes);
     await this.database.write(async (tx) => {
       const before = await this.guests.stateForChange(tx, clusterId);
       const knowledge = knowledgeOf(before, await this.guests.evidence(tx, clusterId));
       if (!before || !knowledge?.setup.guests.some(({ id }) => id === guestId)) throw notFound('guest');
-      if (before.notNeeded.includes(guestId) !== isNeeded) return;
-      const notNeeded = isNeeded ? before.notNeeded.filter((id) => id !== guestId) : [...before.notNeeded, guestId];
-      const state = evaluated({ ...before, notNeeded }, knowledge, failures);
+      const change = changeOf(before, knowledge, failures);
+      if (change === null) return;
+      const state = evaluated({ ...before, ...change }, knowledge, failures);
       await this.guests.putState(tx, cluster, before, state, this.clock.now());
-      const kind = isNeeded ? 'cluster.guest-needed' : 'cluster.guest-not-needed';
       await this.audit.record(tx, actor, cluster.customerId, {
         kind,
         data: { clusterId, name: cluster.name, guestId },

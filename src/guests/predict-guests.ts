@@ -19,6 +19,7 @@ export interface GuestsAnswer extends Protection {
   /** Why the evidence is missing, or has not been confirmed. */
   readonly problem: ReadingProblem | 'not_onboarded' | 'not_read_yet' | null;
   readonly notNeeded: readonly number[];
+  readonly confirmed: readonly number[];
   /** The predictions are then about one more failure, and their nodes are those from before the first. */
   readonly isNodeDown: boolean;
   /** The guests of the nodes that are down, and those that HA has left down since an earlier failure. */
@@ -31,6 +32,7 @@ const NOTHING = {
   warnings: [],
   readAt: null,
   notNeeded: [],
+  confirmed: [],
   isNodeDown: false,
   recoveries: [],
 };
@@ -66,8 +68,9 @@ export class PredictGuests {
     const knowledge = knowledgeOf(state, await this.guests.evidence(this.database.read, cluster.id));
     if (!state || !knowledge) return { ...NOTHING, verdict: 'unknown', problem: state?.problem ?? 'not_read_yet' };
     const { readAt, problem, notNeeded } = state;
+    const { confirmed = [] } = knowledge;
     const protection = protectionOf(knowledge, await failures(), notNeeded, this.clock.now());
-    return { ...protection, ...(await this.sinceFailure(cluster.id, state)), readAt, problem, notNeeded };
+    return { ...protection, ...(await this.sinceFailure(cluster.id, state)), readAt, problem, notNeeded, confirmed };
   }
 
   private async sinceFailure(

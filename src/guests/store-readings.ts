@@ -22,7 +22,7 @@ interface Change {
 }
 
 const differ = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
-const versionOf = (state: State | null): unknown => state && [state.triedAt, state.notNeeded];
+const versionOf = (state: State | null): unknown => state && [state.triedAt, state.notNeeded, state.confirmations];
 
 /** Stores what readings have changed: the evidence, the state, and the guests of the nodes that were down. */
 @Injectable()

@@ -59,6 +59,9 @@ describeInOwnLab('the guests of a lost Proxmox VE node', { clusters: ['pve:2:pve
       'vm:149': "usb mapping not found for 'dongle'",
       'vm:150': "directory mapping not found for 'files'",
       'vm:151': "no PCI device found for '0000:02:00.0'",
+      'vm:153': "volume 'marked:153/vm-153-disk-0.raw' does not exist",
+      'vm:154': "USB Mapping invalid (hardware probably changed): usb device '1209:0001' not found",
+      'vm:155': 'Path /srv/plans does not exist',
     });
     expect(failures.filter(([, guest]) => guest === 'vm:140')).toHaveLength(4);
   });

@@ -3,7 +3,7 @@ import type { LabHost } from './host.ts';
 export interface Hardware {
   readonly processors?: number;
   readonly memoryMiB?: number;
-  /** Full addresses, such as `0000:01:00.0`. */
+  /** Full addresses, such as `0000:01:00.0`. Each has the id 8086:1521 in /sys, until the node boots. */
   readonly pciDevices?: readonly string[];
 }
 
@@ -17,8 +17,13 @@ export interface Sync {
 }
 
 /** Replaces the hardware of a Proxmox-shaped node. `.rrd` shows it within 10 seconds. */
-export const setHardware = (node: LabHost, hardware: Hardware): Promise<void> =>
-  node.writeFile('/etc/lab-hardware.json', JSON.stringify(hardware));
+export async function setHardware(node: LabHost, hardware: Hardware): Promise<void> {
+  await node.writeFile('/etc/lab-hardware.json', JSON.stringify(hardware));
+  const devices = (hardware.pciDevices ?? []).map((address) => `/sys/bus/pci/devices/${address}`);
+  await node.run('mountpoint -q /sys/bus || mount -t tmpfs tmpfs /sys/bus; rm -rf /sys/bus/pci');
+  for (const path of devices)
+    await node.run(`mkdir -p ${path}; echo 0x8086 >${path}/vendor; echo 0x1521 >${path}/device`);
+}
 
 /** The number in `vm:100` or `ct:200`. */
 export const vmidOf = (guest: string): number => Number(guest.slice('vm:'.length));

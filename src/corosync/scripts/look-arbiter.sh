@@ -5,7 +5,8 @@
 # This runs every few seconds, even on an arbiter with fifty instances, and each new process costs milliseconds. So one process
 # queries all sockets with the protocol of corosync-qnetd-tool (store_command and read_ipc_reply in corosync-qnetd-tool.c) and
 # prints what the tool would print: `status.INSTANCE` and `clients.INSTANCE`. An empty `outdated.INSTANCE` follows if an upgrade has
-# replaced the program since that instance was started. `clock` is the time in milliseconds, by which qnetd checks certificates.
+# replaced the program since that instance was started, and `started.INSTANCE` is the second at which it made its socket.
+# `clock` is the time in milliseconds, by which qnetd checks certificates.
 section sshd sshd_stamp
 [ ! -d /etc/umpire-redirect ] || section missingRules missing_rules
 shift
@@ -46,6 +47,7 @@ while (my ($instance, $path) = splice @instances, 0, 2) {
         push @asked, \%one;
     }
     push @asked, { section => "outdated.$instance", said => '', exit => 0, why => '' } if is_outdated($asked[-1]{qnetd});
+    push @asked, { section => "started.$instance", said => (stat _)[9], exit => 0, why => '' } if -S $path;
 }
 
 # A socket names the process that listens at its other end (unix(7)), and the kernel marks a program that is gone (proc(5)).

@@ -15,10 +15,15 @@ function processor(  line, model, flags, wanted, count, i, features) {
   return pair("cpu", model) pair("features", substr(features, 2))
 }
 
+function version(package,  field, i) {
+  for (i = split(packages, field, " "); i > 0; i--) if (field[i] == package) return field[i + 2]
+  return ""
+}
+
 function print_node(  members) {
   members = json_of(".members")
   self = member(members, "nodename")
-  print "node " word(self) pair("quorate", member(members, "quorate")) pair("time", now) pair("qemu", qemu) processor()
+  print "node " word(self) pair("quorate", member(members, "quorate")) pair("time", now) pair("qemu", version("pve-qemu-kvm")) pair("qemu_server", version("qemu-server")) processor()
   print "program kvm" path_number("/dev/kvm")
   print "program crm" path_number("/proc/" (slurp("/run/pve-ha-crm.pid") + 0))
 }
@@ -45,9 +50,11 @@ BEGIN {
   sections("mapping/usb.cfg", "usb")
   sections("mapping/directory.cfg", "directory")
   ceph(); ha(); replicas(); measurements()
+  storage_sources()
   for (n = 1; n < ARGC; n++) print_guest(ARGV[n])
   place_servers()
   test_paths()
+  print "format 2"
   print "end"
 }'
 
@@ -55,9 +62,9 @@ path_test='n=0; while IFS= read -r path; do n=$((n + 1)); [ ! -e "$path" ] || ec
 
 guest_facts() (
   cd /etc/pve && [ -e .members ] || exit
-  qemu=$(packages pve-qemu-kvm)
-  PATH_TEST=$path_test timeout -s KILL 6 awk -v most_guests="$most_guests" -v now="$(date +%s)" -v addresses="$(hostname -I)" -v qemu="${qemu##* }" \
-    "$pve_facts$guest_needs$node_facts" nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf
+  versions=$(packages pve-qemu-kvm qemu-server | tr '\n' ' ')
+  PATH_TEST=$path_test timeout -s KILL 6 awk -v most_guests="$most_guests" -v now="$(date +%s)" -v addresses="$(hostname -I)" -v packages="$versions" \
+    "$pve_facts$storage_sources$guest_devices$guest_needs$node_facts" nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf
 )
 
 section guestFacts guest_facts

@@ -40,7 +40,7 @@ entries() {
         began = at - (/Connect timeout/ ? 8 : 0)
       }
       /A new membership \([0-9a-f]+\.[0-9a-f]+\)/ { say("ring " part("membership \\([0-9a-f.]+", 12)) }
-      /\[QUORUM\] Members\[[0-9]+\]:( [0-9]+)+$/ { say("members" part("( [0-9]+)+$", 0)) }
+      /\[QUORUM\] (.* )?Members\[[0-9]+\]:( [0-9]+)+$/ { say("members" part("( [0-9]+)+$", 0)) }
       /within the primary component/ { say("quorate") }
       /within the non-primary component/ { say("inquorate") }
       /A processor failed.*timed out \([0-9]+ms/ { say("silence " part("timed out \\([0-9]+", 11)) }
@@ -55,21 +55,47 @@ entries() {
       /systemd\[1\]: Started .*[Qq]device/ { say("device_start"); lost = 0 }'
 }
 
-# Without syslog and stderr, the journal has only the lines of systemd, and would seem to prove that nothing has happened.
-logs_only_to_file() {
-  logging=$(timeout -s KILL 1 corosync-cmapctl logging. 2>/dev/null)
-  echo "$logging" | grep -q '^logging.to_syslog .* = no$' && ! echo "$logging" | grep -q '^logging.to_stderr .* = yes$'
+# The remaining lines would seem to prove that nothing else has happened. The units send stderr nowhere, so only syslog counts.
+corosync_drops_lines() {
+  timeout -s KILL 1 corosync-cmapctl logging. 2>/dev/null | grep -Eq \
+    '^logging\.(logger_subsys\.(MAIN|QDEVICE|QUORUM|TOTEM|VOTEQ)\.)?(to_syslog .* = no|syslog_priority .* = (emerg|alert|crit|err|warning|notice))$'
+}
+
+# systemd logs starts and stops at the level "info". The last setting of journald counts.
+systemd_drops_lines() {
+  {
+    systemd-analyze cat-config systemd/journald.conf
+    tr ' ' '\n' </proc/cmdline | sed -n 's/^systemd\.journald\.max[_-]level[_-]store=/MaxLevelStore=/p'
+    timeout -s KILL 1 systemctl show -p LogLevel -p LogTarget
+    timeout -s KILL 1 systemctl show -p LogLevelMax -p LogNamespace corosync corosync-qdevice
+    systemctl cat corosync corosync-qdevice | grep '^LogFilterPatterns='
+  } 2>/dev/null | awk -F '[ \t]*=[ \t]*' '
+    function is_quiet(level) { return level ~ /^([0-5]|emerg|alert|crit|err|warning|notice)[ \t\r]*$/ }
+    { sub(/^[ \t]+/, "") }
+    $1 == "MaxLevelStore" { stored = $2 }
+    $1 ~ /^LogLevel(Max)?$/ && is_quiet($2) || $1 ~ /^Log(Namespace|FilterPatterns)$/ && $2 != "" { drops = 1 }
+    $1 == "LogTarget" && $2 !~ /^(journal|auto)/ { drops = 1 }
+    END { exit !(drops || is_quiet(stored)) }'
+}
+
+# The settings may have been others in that boot, and a rate limit drops lines at any time. Arguments: BOOT-ID SECONDS
+has_lost_lines() {
+  [ -z "$(journal -b "$1" -o cat -n 1 _PID=1 PRIORITY=6)" ] ||
+    journal -b "$1" -o short-monotonic _TRANSPORT=driver MESSAGE_ID=a596d6fe7bfa4994828e72309e95d61e |
+    awk -v since="$2" '/ from (corosync(-qdevice)?\.service|init\.scope)$/ && substr($0, 2) + 0 > since { found = 1 } END { exit !found }'
 }
 
 read_journal() {
-  ! logs_only_to_file || return
+  ! corosync_drops_lines && ! systemd_drops_lines || return
   for id in $(boots); do
     printf 'boot %s' "$id"
     journal -b "$id" -o export --output-fields=_PID | times_of_entry
     journal -b "$id" -o export --output-fields=_PID -n 1 | times_of_entry
     echo
     [ -z "$(journal -b "$id" -o cat -n 1 _PID=1 UNIT=multi-user.target JOB_TYPE=stop)" ] || echo shutdown
-    if [ "$id" = "$since_boot" ]; then entries "$id" "$since"; else entries "$id" 0; fi
+    from=0
+    [ "$id" != "$since_boot" ] || from=$since
+    has_lost_lines "$id" "$from" || entries "$id" "$from"
   done
 }
 

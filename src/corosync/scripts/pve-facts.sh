@@ -7,6 +7,13 @@ function pair(key, value) { return value == "" ? "" : " " key "=" word(value) }
 function is_on(value) { return tolower(value) ~ /^(1|on|yes|true)$/ }
 function slurp(file,  line, text) { while ((getline line <file) > 0) text = text line; close(file); return text }
 
+# Shows that a text has changed, and is too short to give it away.
+function checksum(text,  i, sum) {
+  if (!(" " in code)) for (i = 32; i < 127; i++) code[sprintf("%c", i)] = i
+  for (i = length(text); i > 0; i--) sum = (sum * 131 + code[substr(text, i, 1)]) % 65521
+  return sum + 0
+}
+
 # The value of a key in a flat JSON object without spaces.
 function member(json, key) {
   if (!match(json, "\"" key "\":\"?[A-Za-z0-9_.-]+")) return ""
@@ -41,8 +48,9 @@ function hosts(text,  parts, count, i, host, list) {
 # What is printed for one property of a section. Of a rule, even the name of an unknown key counts: it may reverse its meaning.
 function property(kind, id, key, value, keys) {
   if (kind == "storage") storage[id, key] = value
-  if (kind == "storage" && key ~ /^(server2?|portal|monhost)$/) return pair("servers", hosts(value))
+  if (kind == "storage" && key ~ /^(server2?|portals?|monhost)$/) return pair("servers", hosts(value))
   if (kind == "storage" && key == "base") sub(/:.*/, "", value)
+  if (key == "map" && option(value, "node") == self) mapped[kind, id, ++mapped[kind, id]] = value
   if (key == "map") return pair("nodes", option(value, "node"))
   gsub(/[ \t;]+/, ",", value)
   if (index(" " keys " ", " " key " ")) return pair(key, value)
@@ -62,7 +70,7 @@ function sections(file, kind, keys,  line, fact, id, key, parts, count) {
     } else if (fact != "") fact = fact " invalid=1"
     else if (line ~ /^([a-z-]+:[ \t]*)?[A-Za-z0-9_.-]+$/) {
       count = split(line, parts, /:[ \t]*/); id = parts[count]
-      if (kind == "storage") storage[id, "type"] = parts[1]
+      if (kind == "storage") storage[storage_ids[++storage_count] = id, "type"] = parts[1]
       fact = kind " " id pair("type", parts[1])
     }
   }
@@ -96,6 +104,16 @@ function replicas(  parts, count, i, id, target) {
   }
 }
 
+# ZFS gives up its cache, down to a minimum, but the kernel does not count that as available.
+function zfs_cache(size,  line, field, least) {
+  while ((getline line <"/proc/spl/kstat/zfs/arcstats") > 0) {
+    split(line, field, " ")
+    if (field[1] == "size") size = field[3]
+    if (field[1] == "c_min") least = field[3]
+  }
+  return pair("cache", size) pair("least_cache", least)
+}
+
 # What pvestatd has measured: KEY:FIELD:FIELD… Version 8 has other keys, and no field for the available memory.
 function measurements(  line, field, key) {
   while ((getline line <".rrd") > 0) {
@@ -103,25 +121,8 @@ function measurements(  line, field, key) {
     if (key[1] ~ /-vm/) print "status " word(key[2]) pair("uptime", field[2]) pair("state", field[4]) pair("time", field[6])
     if (key[1] ~ /-node/ && key[2] != self) print "peer " word(key[2]) pair("time", field[4])
     if (key[2] != self) continue
-    if (key[1] ~ /-node/) print "capacity -" pair("processors", field[6]) pair("total", field[9]) pair("used", field[10]) pair("available", field[17])
-    if (key[1] ~ /-storage/) print "active " word(key[3])
-  }
-}
-
-# Whether the server of a storage is this node, or a guest with the MAC address that this node knows for it.
-function place_servers(  line, field, mac, host, address, lookup, lookups) {
-  while ((getline line <"/proc/net/arp") > 0) { split(line, field, " "); mac[field[1]] = field[4] }
-  for (host in servers) {
-    address = host
-    if (host !~ /^[0-9.]+$|:/) {
-      line = ""
-      lookup = "timeout 1 getent ahosts " host
-      if (host ~ /^[A-Za-z0-9][A-Za-z0-9._-]*$/ && lookups++ < 4) { lookup | getline line; close(lookup) }
-      split(line, field, " "); address = field[1]
-    }
-    if (address == "") print "server " host " unresolved=1"
-    else if (address ~ /^127\./ || index(" ::1 " addresses " ", " " address " ")) print "server " host " own=1"
-    else if (mac[address] in guest_with_mac) print "server " host pair("guest", guest_with_mac[mac[address]])
+    if (key[1] ~ /-node/) print "capacity -" pair("processors", field[6]) pair("total", field[9]) pair("used", field[10]) pair("available", field[17]) zfs_cache(field[18])
+    if (key[1] ~ /-storage/) { print "active " word(key[3]); active[key[3]] }
   }
 }
 '

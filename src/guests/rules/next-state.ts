@@ -1,5 +1,6 @@
 import { HOUR_MS, instant, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
+import { validConfirmations, type Confirmation } from './confirmations.ts';
 import type { GuestEvidence, Figures, NodeReport } from './evidence/evidence.ts';
 import type { ReportProblem } from './evidence/facts.ts';
 import { evidenceFrom } from './evidence/read-report.ts';
@@ -31,6 +32,7 @@ export interface State {
   /** For the cluster with all its votes. */
   readonly tally: Tally | null;
   readonly notNeeded: readonly number[];
+  readonly confirmations: readonly Confirmation[];
   readonly lapses: Lapses;
   readonly down: readonly DownGuest[];
   /** The start of the oldest failure after which guests are still awaited. Its end may yet be corrected to an earlier time. */
@@ -45,13 +47,21 @@ export const firstState = (at: Instant): State => ({
   figures: { freeMemory: [], replicas: [] },
   tally: null,
   notNeeded: [],
+  confirmations: [],
   lapses: NO_LAPSES,
   down: [],
   followedSince: null,
 });
 
 export const knowledgeOf = (state: State | null, evidence: GuestEvidence | null): Knowledge | null =>
-  state?.readAt && evidence ? { ...evidence, ...state.figures, readAt: state.readAt } : null;
+  state?.readAt && evidence
+    ? {
+        ...evidence,
+        ...state.figures,
+        readAt: state.readAt,
+        confirmed: state.confirmations.map(({ guestId }) => guestId),
+      }
+    : null;
 
 /** The events that a reading may add to are those that had not ended by then. */
 export const eventsNeededSince = ({ readAt, followedSince, triedAt }: State): Instant =>
@@ -71,12 +81,15 @@ export const evaluated = (state: State, knowledge: Knowledge, failures: readonly
   const { setup, readAt } = knowledge;
   const existing = new Set(setup.guests.map(({ id }) => id));
   const notNeeded = state.notNeeded.filter((id) => existing.has(id));
-  const { verdict, counts, predictions } = protectionOf(knowledge, failures, notNeeded, readAt);
+  const confirmations = validConfirmations(state.confirmations, setup);
+  const confirmed = confirmations.map(({ guestId }) => guestId);
+  const { verdict, counts, predictions } = protectionOf({ ...knowledge, confirmed }, failures, notNeeded, readAt);
   const needed = predictions.filter(({ guest }) => !notNeeded.includes(guest.id));
   return {
     ...state,
     tally: { verdict, counts },
     notNeeded,
+    confirmations,
     lapses: lapsesAfter(state.lapses, setup.guests, needed, readAt),
     down: state.down.filter(({ guestId }) => !notNeeded.includes(guestId)),
   };
@@ -96,7 +109,7 @@ const afterFailures = (state: State, before: Knowledge, reading: Reading, events
   const earlier = new Map(state.down.map((guest) => [guest.guestId, guest]));
   const down = downGuestsIn(followed, aftermath, reading.at)
     .filter(({ guestId }) => !state.notNeeded.includes(guestId))
-    .map((guest) => earlier.get(guest.guestId) ?? guest);
+    .map((guest) => ({ ...guest, since: earlier.get(guest.guestId)?.since ?? guest.since }));
   const isAwaited = ({ guests, to }: ClusterEvent): boolean =>
     (guests ?? []).some(({ id, state: own }) => {
       const isRecent = to === null || reading.at - to < FOLLOWED_MS;
@@ -106,6 +119,7 @@ const afterFailures = (state: State, before: Knowledge, reading: Reading, events
 };
 
 const problemIn = (results: Reading['results']): ReadingProblem => {
+  if (results.some((result) => typeof result !== 'string' && result.isOutdated)) return 'refused';
   const hasQuorum = results.every((result) => typeof result === 'string' || result.isQuorate);
   return results.find((result) => typeof result === 'string') ?? (hasQuorum ? 'unreadable' : 'node_absent');
 };

@@ -15,6 +15,8 @@ export interface GuestCounts {
   readonly restarting: number;
   readonly protected: number;
   readonly unknown: number;
+  /** Those that are protected because a person has confirmed it. */
+  readonly confirmed?: number;
 }
 
 export interface Tally {
@@ -30,11 +32,12 @@ export interface Protection extends Tally {
 
 export const NO_GUESTS: GuestCounts = { total: 0, restarting: 0, protected: 0, unknown: 0 };
 
-const countsOf = (needed: readonly Prediction[]): GuestCounts => ({
+const countsOf = (needed: readonly Prediction[], confirmed: readonly number[] = []): GuestCounts => ({
   total: needed.length,
   restarting: needed.filter(({ outcome }) => isRestart(outcome)).length,
   protected: needed.filter(isProtected).length,
   unknown: needed.filter(({ outcome }) => outcome === 'unknown').length,
+  confirmed: needed.filter((one) => isProtected(one) && confirmed.includes(one.guest.id)).length,
 });
 
 const verdictOn = (counts: GuestCounts, isInDoubt: boolean): GuestVerdict => {
@@ -59,7 +62,10 @@ export const protectionOf = (
   const predictions = worstForEachGuest(each.flat());
   const all = each.flatMap((own) => warningsAbout(own, knowledge));
   const warnings = [...new Map(all.map((warning) => [warning.code + warning.subject, warning])).values()];
-  const counts = countsOf(predictions.filter(({ guest }) => !notNeeded.includes(guest.id)));
+  const counts = countsOf(
+    predictions.filter(({ guest }) => !notNeeded.includes(guest.id)),
+    knowledge.confirmed,
+  );
   const isInDoubt = now - knowledge.readAt > EVIDENCE_LASTS_MS || warnings.some(({ code }) => code === 'memory_short');
   return { verdict: verdictOn(counts, isInDoubt), counts, predictions, warnings };
 };
@@ -84,12 +90,13 @@ export const tallyNow = (
 
 /** The line that people see everywhere. */
 export const headlineOf = ({ verdict, counts }: Tally): string => {
-  const { total, restarting, unknown } = counts;
+  const { total, restarting, unknown, confirmed = 0 } = counts;
   if (verdict === 'not_applicable') return 'Umpire knows only the guests of Proxmox VE.';
   if (total === 0) return verdict === 'protected' ? 'No guest would need a restart.' : 'The guests are not known.';
   const outdated = restarting - counts.protected;
   return [
     `${restarting} of ${total} ${total === 1 ? 'guest' : 'guests'} would restart`,
+    confirmed > 0 ? `, ${confirmed} as confirmed by a person` : '',
     outdated > 0 ? `, ${outdated} with outdated data` : '',
     unknown > 0 ? `, and for ${unknown} it is unknown` : '',
     verdict === 'unknown' && unknown === 0 ? ', but memory may be short.' : '.',

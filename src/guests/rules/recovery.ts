@@ -1,10 +1,10 @@
-import { instant, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { instant, MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { withoutActions, type GuestRecovery } from '../../votes/rules/events/guest-recovery.ts';
 import { isInUse, shouldHaRun, titleOf, type Guest, type NodeReport, type Setup } from './evidence/evidence.ts';
 import type { Knowledge } from './prediction/loss.ts';
 import { actionOf, predict, type Prediction } from './prediction/predict.ts';
-import { isRestart, REASONS } from './prediction/reasons.ts';
+import { isRestart, REASONS, type GuestReason } from './prediction/reasons.ts';
 
 /** A guest under HA that has not run since its node failed. */
 export interface DownGuest {
@@ -13,6 +13,7 @@ export interface DownGuest {
   readonly node: string;
   /** Since when HA could have started it. */
   readonly since: Instant;
+  readonly hasHaGivenUp?: boolean;
 }
 
 /** What the nodes that answer say after a failure. */
@@ -25,8 +26,14 @@ export interface Aftermath {
 /** The start of a guest is known only this exactly. */
 const PRECISION_MS = 2 * SECOND_MS;
 
+/** Nothing was predicted of a guest whose outcome was unknown. */
+const obstacleIn = ({ outcome, reasons }: Prediction): GuestReason | undefined =>
+  isRestart(outcome) || outcome === 'unknown'
+    ? undefined
+    : reasons.find(({ code }) => REASONS[code].outcome === outcome);
+
 const asDown = (guest: Guest, prediction: Prediction | undefined): GuestRecovery => {
-  const reason = prediction && !isRestart(prediction.outcome) ? prediction.reasons[0] : undefined;
+  const reason = prediction && obstacleIn(prediction);
   return {
     id: guest.id,
     type: guest.type,
@@ -38,7 +45,7 @@ const asDown = (guest: Guest, prediction: Prediction | undefined): GuestRecovery
     copyAt: prediction?.copyAt ?? null,
     hasHaGivenUp: false,
     reason: reason ? { code: reason.code, why: REASONS[reason.code].why } : null,
-    action: prediction ? actionOf(prediction) : null,
+    action: prediction ? actionOf({ ...prediction, guest }) : null,
   };
 };
 
@@ -49,9 +56,10 @@ const guestsOn = (node: string, before: Knowledge, now: Setup): GuestRecovery[] 
   const predictions = new Map(expected.map((prediction) => [prediction.guest.id, prediction]));
   const known = before.setup.guests.filter((guest) => guest.node === node && isInUse(guest));
   const late = now.guests.filter((guest) => guest.node === node && (guest.isRunning || shouldHaRun(guest)));
+  const locked = new Set(now.guests.filter(({ isLocked }) => isLocked).map(({ id }) => id));
   return [...new Map([...known, ...late].map((guest) => [guest.id, guest])).values()]
     .toSorted((a, b) => a.id - b.id)
-    .map((guest) => asDown(guest, predictions.get(guest.id)));
+    .map((guest) => asDown({ ...guest, isLocked: locked.has(guest.id) }, predictions.get(guest.id)));
 };
 
 /** Each node is believed only about the guests that run on itself. */
@@ -96,6 +104,13 @@ export const recoveriesIn = (events: readonly ClusterEvent[]): GuestRecovery[] =
   return [...new Map(stopped.map((guest) => [guest.id, guest])).values()].toSorted((a, b) => a.id - b.id);
 };
 
+/** HA needs about this long to start the guests of a failed node. */
+const RECOVERY_MS = 3 * MINUTE_MS;
+
+/** Nothing suggests any more that it will start by itself. */
+export const isOverdue = ({ hasHaGivenUp, since }: DownGuest, now: Instant): boolean =>
+  hasHaGivenUp === true || now - since > RECOVERY_MS;
+
 /** While HA is paused, another alert says so. If pvestatd hangs, HA's word that a guest has started must do. */
 const isLeftDown = (guest: Guest, { setup, reports }: Aftermath): boolean => {
   const isOnRunningNode = reports.some(({ node, isQuorate }) => isQuorate && node.name === guest.node);
@@ -114,7 +129,13 @@ export const downGuestsIn = (events: readonly ClusterEvent[], aftermath: Afterma
     const since = instant(Math.max(to ?? fromLatest ?? from, ...stops));
     return (guests ?? [])
       .filter(({ id, state }) => state === 'down' && leftDown.has(id))
-      .map((guest) => ({ guestId: guest.id, title: titleOf(guest), node: nodeName ?? '', since }));
+      .map((guest) => ({
+        guestId: guest.id,
+        title: titleOf(guest),
+        node: nodeName ?? '',
+        since,
+        hasHaGivenUp: guest.hasHaGivenUp,
+      }));
   });
   return [...Map.groupBy(down, ({ guestId }) => guestId).values()].flatMap((own) => own.slice(0, 1));
 };

@@ -13,4 +13,11 @@ export const GUESTS = {
       'Run `umpire guests` for the likely reason, and `ha-manager status` on a node. A guest in the state `error` must be disabled before HA tries again.',
     see: ['how-to/guests.md#after-a-failure'],
   },
+  nothing_to_confirm: {
+    refusal: ({ guestId }: { guestId: number }) =>
+      `Guest ${guestId} has no storage, folder or setting that leaves its outcome unknown, so there is nothing to confirm.`,
+    status: 409,
+    remedy: 'Run `umpire guests` for its outcome, and fix what is known to stop it first.',
+    see: ['how-to/guests.md#confirm-a-guest'],
+  },
 } satisfies Declarations;

@@ -27,6 +27,7 @@ export const [CURRENT_DATA, COPIED_DATA] = ['current', 'as of the last sync'];
 
 const PATIENTLY = { withinMs: 180_000 };
 const [NIC, GPU] = ['0000:01:00.0', '0000:02:00.0'];
+const USB_PORT = '/sys/bus/usb/devices/1-1';
 const SHARED_STORAGES = ['nas', 'narrow', 'export'];
 
 /**
@@ -37,6 +38,10 @@ export async function installGuestTable(pair: Pair): Promise<readonly Sync[]> {
   const { survivor, lost } = pair;
   await setHardware(survivor, { processors: 4, memoryMiB: 8192, pciDevices: [NIC] });
   await setHardware(lost, { memoryMiB: 65_536, pciDevices: [NIC, GPU] });
+  await lost.run(`mkdir -p /srv/plans ${USB_PORT}; echo 1209 >${USB_PORT}/idVendor; echo 0001 >${USB_PORT}/idProduct`);
+  await lost.run(
+    'mkdir /sys/bus/usb/devices/1-2; cd /sys/bus/usb/devices/1-2; echo 0529 >idVendor; echo 0001 >idProduct',
+  );
   await startHa([survivor, lost]);
   const syncs = syncsTo(survivor.name);
   const guests = ROWS.map((row) => [configPathOf(row.guest, lost.name), configOf(row)] as const);
@@ -46,6 +51,7 @@ export async function installGuestTable(pair: Pair): Promise<readonly Sync[]> {
   await lost.run('cat >>/etc/pve/ha/resources.cfg', { input: ROWS.map(resourceOf).join('') });
   const unmanaged = guestsWhere(({ fate, isOff }) => fate === 'unmanaged' && !isOff);
   await lost.run(unmanaged.map(startCommandOf).join(' && '));
+  await lost.run(`echo 'lock: backup' >>${configPathOf('vm:123', lost.name)}`);
   await untilReported(pair);
   return syncs;
 }
@@ -75,9 +81,11 @@ function clusterFiles({ survivor, lost }: Pair, syncs: readonly Sync[]): Record<
   const nfs = (name: string, server: string, ...more: readonly string[]): string =>
     section(`nfs: ${name}`, `export /${name}`, `path /mnt/pve/${name}`, `server ${server}`, 'content images', ...more);
   const pci = ({ name }: LabHost, path: string): string => `map id=8086:1521,iommugroup=1,node=${name},path=${path}`;
+  const onBoth = (entry: string): string[] => [survivor, lost].map(({ name }) => `map node=${name},${entry}`);
   const files = {
     'storage.cfg': [
       section('dir: local', 'path /var/lib/vz', 'content iso,images,rootdir'),
+      section('dir: marked', 'path /srv/marked', 'content images', 'shared 1'),
       section('zfspool: tank', 'pool tank', 'content images,rootdir'),
       section(
         'cifs: nas',
@@ -106,8 +114,14 @@ function clusterFiles({ survivor, lost }: Pair, syncs: readonly Sync[]): Record<
       section('nic', pci(survivor, NIC), pci(lost, NIC)),
       section('gpu', `description ${SECRET}-mapping`, pci(lost, GPU)),
     ],
-    'mapping/usb.cfg': [section('dongle', `map id=0529:0001,node=${lost.name}`)],
-    'mapping/directory.cfg': [section('files', `map node=${lost.name},path=/srv`)],
+    'mapping/usb.cfg': [
+      section('dongle', `map id=0529:0001,node=${lost.name}`),
+      section('licence', ...onBoth('id=1209:0001')),
+    ],
+    'mapping/directory.cfg': [
+      section('files', `map node=${lost.name},path=/srv`),
+      section('plans', ...onBoth('path=/srv/plans')),
+    ],
   };
   return Object.fromEntries(Object.entries(files).map(([path, parts]) => [`/etc/pve/${path}`, parts.join('')]));
 }

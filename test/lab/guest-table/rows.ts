@@ -58,10 +58,15 @@ export const ROWS: readonly Row[] = [
   vm(117, 'raw-usb', 'started', 'nas', 'usb0: host=0529:0001'),
   vm(118, 'much-memory', 'started', 'nas', 'memory: 16384'),
   vm(119, 'iso-in-snapshot', 'started', 'nas', '', '[old]', 'ide2: local:iso/one.iso,media=cdrom'),
+  {
+    ...container(108, 'vpn', 'started', 'nas'),
+    config: ['rootfs: nas:108/vm-108-disk-0.raw,size=8G', 'dev0: /dev/net/tun'],
+  },
 
   vm(120, 'not-under-ha', 'unmanaged', 'nas'),
   container(121, 'container-not-under-ha', 'unmanaged', 'nas'),
   { ...vm(122, 'ignored', 'unmanaged', 'nas'), resource: ['state ignored'] },
+  vm(123, 'locked-by-backup', 'unmanaged', 'nas'),
   vm(105, 'local-not-under-ha', 'unmanaged', 'local'),
 
   vm(130, 'strict-rule', 'recovery', 'nas'),
@@ -80,6 +85,9 @@ export const ROWS: readonly Row[] = [
   vm(149, 'mapped-usb', 'error', 'nas', 'usb0: mapping=dongle'),
   vm(150, 'mapped-directory', 'error', 'nas', 'virtiofs0: files'),
   vm(151, 'raw-pci', 'error', 'nas', 'hostpci0: 0000:02:00.0'),
+  vm(153, 'shared-in-name-only', 'error', 'marked'),
+  vm(154, 'dongle-on-one-node', 'error', 'nas', 'usb0: mapping=licence'),
+  vm(155, 'folder-on-one-node', 'error', 'nas', 'virtiofs0: plans'),
   {
     ...vm(152, 'already-failed', 'error', 'nas', 'ide2: local:iso/deleted.iso,media=cdrom'),
     resource: ['max_relocate 0', 'state started'],

@@ -27,7 +27,7 @@ describe('the rules of HA, for guest 100 on the first node', () => {
     ['disabled', 2, [1], onNodes('pve1', '\tstrict 1\n\tdisable'), 'restarts'],
     ['about another guest', 2, [1, 1], onNodes('pve1', '\tstrict 1', 'vm:101'), 'restarts'],
     ['with a key of a later version', 2, [1], onNodes('pve2', '\tavoid 1'), 'unknown ha_unknown'],
-    ['reversed', 2, [1], onNodes('pve2', '\tstrict 1\n\taffinity negative'), 'unknown ha_unknown'],
+    ['reversed', 2, [1], onNodes('pve2', '\tstrict 1\n\taffinity negative'), 'stays_down restricted_to_node'],
     ['apart', 2, [1, 2], related('negative', 100, 101), 'stays_down kept_apart'],
     ['apart, with a free node', 3, [1, 2], related('negative', 100, 101), 'restarts'],
     ['apart from more than fit', 2, [1, 2, 2], related('negative', 100, 101, 102), 'unknown ha_unknown'],

@@ -23,12 +23,11 @@ describe('a VM under HA whose node fails (invariant 45)', () => {
     ['scsi0: gone:vm-100-disk-0', 'stays_down storage_unavailable'],
     [`${SHARED}\nunused0: local-lvm:vm-100-disk-3`, 'restarts'],
     ['ide2: local:iso/debian.iso,media=cdrom', 'stays_down local_file'],
-    ['ide2: nas:iso/debian.iso,media=cdrom', 'restarts'],
     ['ide2: none,media=cdrom', 'restarts'],
     ['ide2: cdrom,media=cdrom', 'unknown setting_unknown'],
     ['ide2: local-lvm:vm-100-cloudinit,media=cdrom', 'restarts'],
     ['hookscript: local:snippets/hook.pl', 'stays_down local_file'],
-    ['cicustom: user=nas:snippets/a.yaml,network=local:snippets/b.yaml', 'stays_down local_file'],
+    ['cicustom: user=nas:snippets/a.yaml,network=local:snippets/b.yaml', 'stays_down local_file local_file'],
     ['scsi1: /dev/disk/by-id/ata-WDC_1,size=4T', 'stays_down local_path'],
     ['sockets: 2\ncores: 4', 'restarts'],
     ['sockets: 2\ncores: 5\nvcpus: 2', 'stays_down too_few_processors'],
@@ -85,6 +84,7 @@ describe('a VM under HA whose node fails (invariant 45)', () => {
       'mapping/pci.cfg',
       'gpu\n\tmap id=1:1,node=pve1,path=0000:01:00.0\n\tmap node=pve2,id=1:1,path=0000:02:00.0\n',
     );
+    site.plugPci('pve2', '0000:02:00.0', '1:1');
     expect(outcome()).toBe('restarts');
     site.guest(101, 'hostpci0: mapping=gpu', { node: 'pve2' });
     expect(outcome()).toBe('unknown device_in_use');
@@ -133,7 +133,8 @@ describe('a container', () => {
     ['mp0: /srv/both,mp=/data', 'unknown path_not_shared'],
     ['mp0: mp=/data,volume=/srv/both,shared=1', 'restarts'],
     ['dev0: /dev/dri/renderD128,gid=104', 'stays_down local_path'],
-    ['lxc.mount.entry = /dev/net/tun dev/net/tun none bind', 'unknown setting_unknown'],
+    ['lxc.mount.entry = /dev/net/tun dev/net/tun none bind', 'stays_down local_path'],
+    ['lxc.hook.autodev: /opt/hook', 'unknown setting_unknown'],
     ['lxc.cgroup2.devices.allow: c 10:200 rwm', 'restarts'],
   ])('with %j: %s', (config, expected) => {
     site.guest(100, config, { type: 'ct' }).writeOn('pve2', '/srv/both');
@@ -186,7 +187,6 @@ describe('a storage', () => {
     site.write('storage.cfg', `${STORAGES}\n${text}\n`).guest(100, 'scsi0: s:vm-100-disk-0');
 
   it.each([
-    ['lvm: s\n\tvgname san\n\tshared 1', 'restarts'],
     ['lvm: s\n\tvgname san\n\tshared 0', 'stays_down local_disk'],
     ['lvm: s\n\tshared 1\n\tnodes pve1', 'stays_down storage_unavailable'],
     ['cifs: s\n\tserver 192.0.2.50\n\tdisable', 'stays_down storage_unavailable'],
@@ -198,7 +198,7 @@ describe('a storage', () => {
     ['iscsi: san\n\tportal 192.0.2.1\n\nlvm: s\n\tbase san:0.0.0.scsi-1\n\tshared 1', 'stays_down storage_needs_node'],
     ['glusterfs: s\n\tserver 127.0.0.1', 'unknown storage_unknown'],
     ['drbd: s\n\tcontroller 192.0.2.9', 'unknown storage_unknown'],
-    ['rbd: s\n\tmonhost 192.0.2.60 192.0.2.61:6789;192.0.2.1', 'restarts'],
+    ['rbd: s\n\tmonhost 192.0.2.60 192.0.2.61:6789;192.0.2.62', 'restarts'],
     ['rbd: s\n\tmonhost 192.0.2.1,192.0.2.2', 'stays_down ceph_without_majority'],
     ['lvm: s\n\tshared 1\nlvm: t\n\tshared 1', 'unknown storage_unknown'],
   ])('%j: %s', (text, expected) => {

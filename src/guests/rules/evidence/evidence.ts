@@ -5,13 +5,20 @@ import type { Instant } from '../../../kernel/time.ts';
 export const GUEST_TYPES = ['vm', 'ct'] as const;
 export type GuestType = (typeof GUEST_TYPES)[number];
 
-/** `file`: an ISO image or a snippet. `path`: a file, folder or device outside any storage. `directory`: a mapping for virtiofs. */
+/**
+ * `file`: an ISO image or a snippet. `path`: a disk or folder outside any storage, which can be marked as shared. `local`: one that
+ * cannot. `device`: one without data, such as /dev/net/tun. `directory`: a mapping for virtiofs. `ids`: a range of user or group ids.
+ */
 export const NEED_KINDS = [
   'disk',
   'file',
   'cloudinit',
   'path',
+  'local',
+  'device',
+  'ids',
   'bridge',
+  'mtu',
   'pci',
   'usb',
   'directory',
@@ -25,6 +32,8 @@ export interface Need {
   readonly kind: (typeof NEED_KINDS)[number];
   /** Of its storage, bridge or mapping. A device without one is given by its address. */
   readonly name: string | null;
+  /** For a folder: the storage on a server that it lies in. */
+  readonly base?: string | null;
   /** For a disk: replication includes it. */
   readonly isReplicated: boolean;
   /** For a path: it is declared to be the same on all nodes. */
@@ -53,7 +62,12 @@ export interface Guest {
   readonly hasCpuFlags: boolean;
   /** The version of QEMU to which its machine type is pinned. */
   readonly qemu: string | null;
+  /** That version has a revision by Proxmox, such as `+pve1`. */
+  readonly hasRevision?: boolean;
+  readonly isLocked?: boolean;
   readonly needs: readonly Need[];
+  /** A checksum of the names of its disks and devices. */
+  readonly hardware?: number | null;
   /** null if it is not under HA. */
   readonly ha: HaResource | null;
 }
@@ -77,6 +91,8 @@ export interface HaRule {
   readonly guestIds: readonly number[];
   readonly nodes: readonly { readonly name: string; readonly priority: number }[];
   readonly isStrict: boolean;
+  /** Its nodes are the ones to avoid. */
+  readonly avoidsNodes?: boolean;
 }
 
 export interface ReplicationJob {
@@ -105,6 +121,17 @@ export interface Setup {
   readonly isHaDisarmed: boolean;
 }
 
+/** Where a node gets the data of a folder, or of a storage that is only marked as shared. */
+export interface Source {
+  /** The id of the storage, or a `thingOf`. */
+  readonly id: string;
+  /** `server`: it is mounted from one. `disks`: a volume group, with a checksum of its disks. */
+  readonly kind: 'local' | 'server' | 'disks' | 'other';
+  /** For a volume group, all that give the node block devices. */
+  readonly servers: readonly string[];
+  readonly disks: string | null;
+}
+
 /** The part that only a node itself knows. */
 export interface NodeFacts {
   readonly name: string;
@@ -113,6 +140,9 @@ export interface NodeFacts {
   readonly cpuModel: string | null;
   readonly cpuFeatures: readonly string[];
   readonly qemu: string | null;
+  readonly qemuServer?: string | null;
+  /** Missing in what an earlier version has stored, which lacks other facts too. */
+  readonly sources?: readonly Source[];
   /** What it has of the things that guests need: `kvm`, `crm`, and one `thingOf` for each need. */
   readonly has: readonly string[];
   readonly activeStorages: readonly string[];
@@ -120,6 +150,9 @@ export interface NodeFacts {
   readonly ownServers: readonly string[];
   readonly guestServers: readonly { readonly server: string; readonly guestId: number }[];
   readonly unresolvedServers: readonly string[];
+  /** Another node may mount something from this one, which only their addresses show. */
+  readonly addresses?: readonly string[];
+  readonly serverAddresses?: readonly { readonly server: string; readonly address: string }[];
   readonly seesHaManager: boolean;
   readonly runsLocalHaManager: boolean;
   readonly isInHaMaintenance: boolean;
@@ -152,6 +185,8 @@ export interface NodeReport extends Figures {
   readonly isQuorate: boolean;
   /** False if a mount has kept it from looking for the files that guests need. It still tells which guests run. */
   readonly isComplete: boolean;
+  /** A restricted node has run the script of an earlier version, which looks for less. */
+  readonly isOutdated: boolean;
   readonly setup: Setup;
   readonly node: NodeFacts;
   /** When each guest that runs on this node was started, by its id. */

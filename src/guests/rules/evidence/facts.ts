@@ -6,7 +6,7 @@ const MOST_FACTS: ReadonlyMap<string, number> = new Map([
   ['limit', 0],
   ['guest', MOST_GUESTS],
   ...['status', 'resource', 'service', 'job', 'replica'].map((kind): [string, number] => [kind, 3 * MOST_GUESTS]),
-  ...['need', 'path'].map((kind): [string, number] => [kind, 20 * MOST_GUESTS]),
+  ...['need', 'path', 'source'].map((kind): [string, number] => [kind, 20 * MOST_GUESTS]),
 ]);
 const MOST_OTHER_FACTS = 300;
 /** Of the values and the items of their lists in one line, apart from the guests of a rule. */

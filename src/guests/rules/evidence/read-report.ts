@@ -6,6 +6,7 @@ import {
   type NodeFacts,
   type NodeReport,
   type Replica,
+  type Source,
 } from './evidence.ts';
 import { byId, factsIn, NO_FACT, type Fact, type Facts, type ReportProblem } from './facts.ts';
 import { NODE_NAME, setupIn } from './read-setup.ts';
@@ -26,10 +27,17 @@ const idsOf = (facts: readonly Fact[]): string[] => facts.map(({ id }) => id).to
 
 const thingsIn = (facts: Facts): string[] => {
   const paths = byId(facts('path'));
-  const exists = (fact: Fact): boolean => paths.has(fact.text('path') ?? '');
+  const exists = (fact: Fact): boolean => fact.isOn('found') || paths.has(fact.text('path') ?? '');
   const needs = facts('need').filter(exists);
   return [...idsOf(facts('program').filter(exists)), ...needs.map((need) => thingOf(need.id, need.text('key') ?? ''))];
 };
+
+const sourceOf = (fact: Fact): Source => ({
+  id: fact.id,
+  kind: (['local', 'server', 'disks'] as const).find((kind) => kind === fact.text('kind')) ?? 'other',
+  servers: fact.list('servers'),
+  disks: fact.text('disks'),
+});
 
 const nodeFactsIn = (facts: Facts, node: Fact): NodeFacts => {
   const servers = facts('server').toSorted((a, b) => a.id.localeCompare(b.id, 'en'));
@@ -39,6 +47,8 @@ const nodeFactsIn = (facts: Facts, node: Fact): NodeFacts => {
     cpuModel: node.text('cpu'),
     cpuFeatures: node.list('features'),
     qemu: node.text('qemu'),
+    qemuServer: node.text('qemu_server'),
+    sources: facts('source').map(sourceOf),
     has: thingsIn(facts),
     activeStorages: [...new Set(idsOf(facts('active')))],
     ownServers: idsOf(servers.filter((server) => server.isOn('own'))),
@@ -47,6 +57,13 @@ const nodeFactsIn = (facts: Facts, node: Fact): NodeFacts => {
       return guestId === null ? [] : [{ server: server.id, guestId }];
     }),
     unresolvedServers: idsOf(servers.filter((server) => server.isOn('unresolved'))),
+    addresses: (facts('addresses')[0]?.list('own') ?? []).toSorted(),
+    serverAddresses: servers.flatMap((one) =>
+      one
+        .list('at')
+        .toSorted()
+        .map((address) => ({ server: one.id, address })),
+    ),
     seesHaManager: facts('manager').some((manager) => isRecent(manager, node)),
     runsLocalHaManager: facts('lrm').some((manager) => isRecent(manager, node)),
     isInHaMaintenance: facts('manager').some((manager) => manager.text('node') === 'maintenance'),
@@ -56,7 +73,8 @@ const nodeFactsIn = (facts: Facts, node: Fact): NodeFacts => {
 const freeMemoryIn = ([capacity = NO_FACT]: readonly Fact[], node: string): Figures['freeMemory'] => {
   const [total, used] = [capacity.number('total'), capacity.number('used')];
   const free = capacity.number('available') ?? (total === null || used === null ? null : total - used);
-  return free === null ? [] : [{ node, mib: Math.max(0, Math.floor(free / MIB)) }];
+  const cache = Math.max(0, (capacity.number('cache') ?? 0) - (capacity.number('least_cache') ?? 0));
+  return free === null ? [] : [{ node, mib: Math.max(0, Math.floor((free + cache) / MIB)) }];
 };
 
 const replicaOf = (fact: Fact, node: Fact, at: Instant): Replica => ({
@@ -94,6 +112,7 @@ export const reportIn = (text: string, at: Instant): NodeReport | ReportProblem 
   return {
     isQuorate: node.isOn('quorate'),
     isComplete: facts('tested').length > 0,
+    isOutdated: facts('format').length === 0,
     setup,
     node: nodeFactsIn(facts, node),
     freeMemory: freeMemoryIn(facts('capacity'), node.id),
@@ -109,7 +128,9 @@ export const evidenceFrom = (
 ): { evidence: GuestEvidence; figures: Figures } | null => {
   const [first] = reports;
   const names = new Set(
-    reports.filter(({ isQuorate, isComplete }) => isQuorate && isComplete).map(({ node }) => node.name),
+    reports
+      .filter(({ isQuorate, isComplete, isOutdated }) => isQuorate && isComplete && !isOutdated)
+      .map(({ node }) => node.name),
   );
   if (!first || names.size < nodeCount) return null;
   return {

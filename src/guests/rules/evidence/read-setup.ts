@@ -37,6 +37,7 @@ const needOf = (fact: Fact): Need => {
     key: nameIn(fact.text('key') ?? '?'),
     kind: NEED_KINDS.find((kind) => kind === fact.text('kind')) ?? 'unknown',
     name: name && nameIn(name),
+    base: fact.text('base'),
     isReplicated: fact.text('replicate') !== '0',
     isShared: fact.isOn('shared'),
   };
@@ -70,7 +71,10 @@ const guestsIn = (facts: Facts): Guest[] => {
       cpuType: fact.text('cpu'),
       hasCpuFlags: fact.isOn('flags'),
       qemu: fact.text('qemu'),
+      hasRevision: fact.isOn('revised'),
+      isLocked: fact.isOn('locked'),
       needs: (needs.get(fact.id) ?? []).map(needOf),
+      hardware: fact.number('hardware'),
       ha: resourceOf(resources.get(fact.id), type, services.get(fact.id)),
     };
   });
@@ -103,7 +107,7 @@ const nodesOf = (fact: Fact): HaRule['nodes'] =>
 const kindOf = (rule: Fact): HaRule['kind'] => {
   const kind = `${rule.text('type')} ${rule.text('affinity')}`;
   if (rule.isOn('invalid')) return 'unknown';
-  if (kind === 'node-affinity null' || kind === 'node-affinity positive') return 'nodes';
+  if (/^node-affinity (?:null|positive|negative)$/.test(kind)) return 'nodes';
   if (kind === 'resource-affinity positive') return 'together';
   return kind === 'resource-affinity negative' ? 'apart' : 'unknown';
 };
@@ -114,6 +118,7 @@ const ruleOf = (fact: Fact): HaRule => ({
   guestIds: [...new Set(fact.list('resources').map((item) => Number(item.replace(/^(?:vm|ct):/, '')) || 0))],
   nodes: nodesOf(fact),
   isStrict: fact.isOn('strict'),
+  avoidsNodes: kindOf(fact) === 'nodes' && fact.text('affinity') === 'negative',
 });
 
 /** As `migrate_groups_to_rules` in PVE::HA::Groups. */

@@ -1,4 +1,4 @@
-import type { HaRule, Setup } from '../evidence/evidence.ts';
+import type { HaRule, NodeFacts, Setup } from '../evidence/evidence.ts';
 
 /** The HA rules that bind some guests, which are to run together. What binds one of them binds all (`transform` in PVE::HA::Rules). */
 export interface Affinity {
@@ -48,8 +48,17 @@ const isDoubtful = (
   return hasPriorities || (kind === 'apart' && allowed.size < bound.length);
 };
 
+/** A rule that avoids nodes prefers all others. HA drops one that has priorities, or leaves no node. */
+const asPositive = (rule: HaRule, all: readonly NodeFacts[]): HaRule => {
+  if (!rule.avoidsNodes) return rule;
+  const others = all.filter(({ name }) => !rule.nodes.some((node) => node.name === name));
+  const isValid = others.length > 0 && rule.nodes.every(({ priority }) => priority === 0);
+  return { ...rule, kind: isValid ? 'nodes' : 'unknown', nodes: others.map(({ name }) => ({ name, priority: 0 })) };
+};
+
 /** @returns a function that gives the affinity of a guest */
-export const affinitiesIn = ({ rules }: Setup, nodeCount: number): ((guestId: number) => Affinity) => {
+export const affinitiesIn = (setup: Setup, nodes: readonly NodeFacts[]): ((guestId: number) => Affinity) => {
+  const [rules, nodeCount] = [setup.rules.map((rule) => asPositive(rule, nodes)), nodes.length];
   const [together, linked] = [groupsIn(ofKind(rules, 'together')), groupsIn(rules)];
   const mentions = rules.flatMap((rule) => rule.guestIds.map((guestId) => ({ guestId, rule })));
   const rulesBy = (groupOf: (id: number) => unknown): Map<unknown, HaRule[]> =>

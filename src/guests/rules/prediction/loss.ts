@@ -5,6 +5,8 @@ import type { GuestEvidence, Figures, Guest, NodeFacts } from '../evidence/evide
 export interface Knowledge extends GuestEvidence, Figures {
   /** When all nodes last confirmed it. */
   readonly readAt: Instant;
+  /** The guests of which a person has confirmed what Umpire cannot tell. */
+  readonly confirmed?: readonly number[];
 }
 
 /** A failure, as the votes decide it. */
@@ -17,6 +19,7 @@ export interface DecidedFailure {
 
 /** A failure, as the guests meet it. */
 export interface Loss extends Knowledge {
+  readonly confirmed: readonly number[];
   /** The nodes whose guests stop. */
   readonly lost: ReadonlySet<string>;
   /** The nodes that can take them over. */
@@ -30,6 +33,7 @@ export const lossIn = (knowledge: Knowledge, { down, quorate }: DecidedFailure):
   const hasQuorum = (node: string): boolean => !down.includes(node) && (quorate?.includes(node) ?? true);
   const reset = setup.guests.filter(({ ha, node }) => ha !== null && !setup.isHaDisarmed && !hasQuorum(node));
   return {
+    confirmed: [],
     ...knowledge,
     lost: new Set([...down, ...reset.map(({ node }) => node)]),
     survivors: nodes.filter(({ name }) => hasQuorum(name)),

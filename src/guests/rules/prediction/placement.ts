@@ -54,7 +54,7 @@ const select = (affinity: Affinity, affinityOf: (id: number) => Affinity, loss: 
 
 /** @returns a function that says where HA would recover a guest */
 export const placementsIn = (loss: Loss): ((guestId: number, ha: HaResource) => Placement) => {
-  const affinityOf = affinitiesIn(loss.setup, loss.nodes.length);
+  const affinityOf = affinitiesIn(loss.setup, loss.nodes);
   const known = new Map<Affinity, Placement>();
   return (guestId, ha) => {
     const reason = stateReason(ha, loss);

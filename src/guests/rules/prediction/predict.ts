@@ -67,8 +67,9 @@ export const predict = (knowledge: Knowledge, failure: DecidedFailure, now: Inst
   const loss = lossIn(knowledge, failure);
   if (loss.lost.size === 0) return [];
   const [starts, placementOf] = [new Starts(loss), placementsIn(loss)];
+  const isOutdated = now - knowledge.readAt > EVIDENCE_LASTS_MS || knowledge.nodes.some(({ sources }) => !sources);
   const doubts = [
-    ...(now - knowledge.readAt > EVIDENCE_LASTS_MS ? [because('evidence_outdated')] : []),
+    ...(isOutdated ? [because('evidence_outdated')] : []),
     ...(failure.quorate === null ? [because('quorum_unknown')] : []),
   ];
   const predictionsFor = (guest: Guest): Prediction[] => {
@@ -92,5 +93,7 @@ export const actionOf = ({ guest, outcome, targets: [host] }: Prediction): Guest
   if (outcome !== 'by_hand' || host === undefined) return null;
   const [folder, program] = guest.type === 'vm' ? ['qemu-server', 'qm'] : ['lxc', 'pct'];
   const move = `mv /etc/pve/nodes/${guest.node}/${folder}/${guest.id}.conf /etc/pve/nodes/${host}/${folder}/`;
-  return { host, command: `${move} && ${program} start ${guest.id}` };
+  // Only HA removes the lock that a backup has left. `pct unlock` fails without one.
+  const steps = [move, ...(guest.isLocked ? [`${program} unlock ${guest.id}`] : []), `${program} start ${guest.id}`];
+  return { host, command: steps.join(' && ') };
 };

@@ -23,6 +23,12 @@ const cpuReasons = ({ cpuType, hasCpuFlags }: Guest, home: NodeFacts, target: No
 const isOlder = (version: string | null, wanted: string | null): boolean =>
   version !== null && wanted !== null && version.localeCompare(wanted, 'en', { numeric: true }) < 0;
 
+/** Each version of qemu-server knows only the revisions up to its own time, and its own node has started the guest. */
+const mayLackRevision = ({ hasRevision }: Guest, home: NodeFacts, target: NodeFacts): boolean => {
+  const [own = null, other = null] = [home.qemuServer, target.qemuServer];
+  return hasRevision === true && own !== other && (own === null || other === null || isOlder(other, own));
+};
+
 /** Why a node could not run a virtual machine. A container simply gets fewer cores. */
 export const processorReasons = (guest: Guest, home: NodeFacts, target: NodeFacts): GuestReason[] => {
   if (guest.type === 'ct') return [];
@@ -32,5 +38,6 @@ export const processorReasons = (guest: Guest, home: NodeFacts, target: NodeFact
     ...(hasTooFew ? [because('too_few_processors', `${guest.processors} > ${target.processors}`)] : []),
     ...cpuReasons(guest, home, target),
     ...(isOlder(target.qemu, guest.qemu) ? [because('qemu_too_old', guest.qemu)] : []),
+    ...(mayLackRevision(guest, home, target) ? [because('qemu_server_older', target.qemuServer)] : []),
   ];
 };

@@ -57,6 +57,10 @@ export const REASONS = {
     'A storage is not enabled or not active on the remaining node.',
     'Check the storage under Datacenter > Storage, and run "pvesm status" on that node.',
   ),
+  only_marked_shared: down(
+    'A storage is marked as shared, but each node has its own, and the remaining one lacks the disk.',
+    'Clear the box "Shared" of that storage, and move the disk to shared storage, or to ZFS with a replication job.',
+  ),
   storage_needs_node: down(
     'A storage is served by the failed node, so it is not really shared.',
     'Serve the storage from another machine, or replicate the disks with ZFS.',
@@ -66,6 +70,18 @@ export const REASONS = {
     'Ceph needs at least three monitors on different machines.',
   ),
   bridge_missing: down('A bridge is missing on the remaining node.', 'Create a bridge of that name on all nodes.'),
+  mtu_too_small: down(
+    'A bridge of the remaining node has a smaller MTU than the guest asks for.',
+    'Give the bridge the same MTU on all nodes, or remove the MTU from the guest.',
+  ),
+  ids_not_allowed: down(
+    'The remaining node does not allow the ids that the container maps.',
+    'Add the lines for root from /etc/subuid and /etc/subgid of its node to those files on the other nodes.',
+  ),
+  mapped_device_missing: down(
+    'A mapped device or folder is not there on the remaining node.',
+    'Plug such a device into that node, or create the folder there.',
+  ),
   device_passed_through: down(
     'It uses a device or folder that is not mapped on the remaining node.',
     'Map one on all nodes under Datacenter > Resource Mappings, and use that mapping.',
@@ -84,15 +100,23 @@ export const REASONS = {
   ),
   setting_unknown: unknown(
     'Umpire does not understand one of its settings.',
-    'Shut it down, migrate it to the other node, and see whether it starts there.',
+    'Shut it down, migrate it to the other node, and see whether it starts there. Then confirm it.',
   ),
   storage_unknown: unknown(
     'Umpire cannot tell whether a storage works without the failed node.',
-    'Test it while that node is switched off.',
+    'Test it while that node is switched off. Then confirm the guest.',
   ),
   path_not_shared: unknown(
     'It uses a folder or device that may hold other data on the remaining node.',
     'If it is the same on all nodes, add "shared=1" to that setting.',
+  ),
+  path_may_differ: unknown(
+    'It uses a folder or device that may be another one on the remaining node.',
+    'Check that it is the same on all nodes. Then confirm the guest.',
+  ),
+  qemu_server_older: unknown(
+    'The remaining node has an older qemu-server, which may not know its machine version.',
+    'Upgrade the packages of that node.',
   ),
   device_in_use: unknown('Other guests may occupy its mapped device on the remaining node.', 'Map more devices there.'),
   ha_unknown: unknown('Umpire does not understand its HA state or rules.', 'Look for errors under Datacenter > HA.'),
@@ -110,6 +134,14 @@ export const REASONS = {
 
 export type ReasonCode = keyof typeof REASONS;
 export const REASON_CODES = Object.keys(REASONS) as [ReasonCode, ...ReasonCode[]];
+
+/** What a person can find out, although Umpire cannot. */
+export const CONFIRMABLE: readonly ReasonCode[] = [
+  'setting_unknown',
+  'storage_unknown',
+  'path_not_shared',
+  'path_may_differ',
+];
 
 export interface GuestReason {
   readonly code: ReasonCode;

@@ -1,5 +1,6 @@
 """Starts a guest on this node, or raises OSError where qemu-server and pve-container would fail. Memory is not checked, as there."""
 
+import glob
 import os
 import re
 import socket
@@ -62,7 +63,7 @@ def require_devices(config):
             require_pci(mapped("pci", device["mapping"])["path"] if "mapping" in device else device["host"])
         # Nothing looks for a USB device that is given by its id or port.
         elif kind == "usb" and "mapping" in device:
-            mapped("usb", device["mapping"])
+            require_usb(mapped("usb", device["mapping"])["id"])
         elif kind == "virtiofs":
             path = mapped("directory", device.get("dirid") or device["host"])["path"]
             if not os.path.isdir(path):
@@ -74,6 +75,15 @@ def require_pci(addresses):
     for address in addresses.split(";"):
         if not any(address in present for present in hardware()["pciDevices"]):
             raise OSError(f"no PCI device found for '{address}'")
+
+
+def require_usb(wanted):
+    def id_in(folder):
+        with open(f"{folder}idVendor", encoding="utf-8") as vendor, open(f"{folder}idProduct", encoding="utf-8") as product:
+            return f"{vendor.read().strip()}:{product.read().strip()}"
+
+    if wanted not in (id_in(path.removesuffix("idVendor")) for path in glob.glob("/sys/bus/usb/devices/*/idVendor")):
+        raise OSError(f"USB Mapping invalid (hardware probably changed): usb device '{wanted}' not found")
 
 
 def mapped(kind, name):

@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -74,6 +75,8 @@ describe('reading an arbiter', () => {
         'clients.5410': [0, 'the list\n'],
         'status.stock': [0, 'the status\n'],
         'clients.stock': [0, 'the list\n'],
+        'started.5410': [0, String(Math.floor(statSync(socketOf('5410')).mtimeMs / 1_000))],
+        'started.stock': [0, expect.stringMatching(/^\d{10}$/)],
       },
     );
   });
@@ -98,6 +101,7 @@ describe('reading an arbiter', () => {
       expect([...sections].map(([name, { exitCode }]) => [name, exitCode])).toEqual([
         ['status.5410', 137],
         ['clients.5410', 137],
+        ['started.5410', 0],
       ]);
       expect(seconds).toBeGreaterThan(2.9);
     });

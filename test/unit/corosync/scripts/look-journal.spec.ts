@@ -15,14 +15,18 @@ let host: ScriptHost;
 beforeEach(async () => {
   host = await ScriptHost.make();
   await host.program('corosync-cmapctl', 'echo "logging.to_syslog (str) = yes"');
+  await host.program('systemd-analyze', 'true');
+  await host.program('systemctl', 'true');
 });
 afterEach(() => host[Symbol.asyncDispose]());
 
 /** @param lines a command that prints the lines of the two units, newest first */
-const printed = async (lines: string, since = '0'): Promise<string> => {
+const printed = async (lines: string, since = '0', otherCases = ''): Promise<string> => {
   await host.program(
     'journalctl',
     `case "$*" in
+      ${otherCases}
+      *PRIORITY=6) echo 'Reached target' ;;
       *export*) printf '__REALTIME_TIMESTAMP=1798823933978000\\n__MONOTONIC_TIMESTAMP=15194921000\\n' ;;
       *'-u corosync.service -u corosync-qdevice.service') ${lines} ;;
     esac`,
@@ -103,7 +107,31 @@ it('is not believed beyond its limits, whatever the node prints', () => {
   expect([10, 11].map((boots) => journalIn(boot(1).repeat(boots)).length)).toEqual([10, 0]);
 });
 
-it('has no journal if corosync logs only to a file', async () => {
-  await host.program('corosync-cmapctl', 'echo "logging.to_syslog (str) = no"');
+it.each([
+  ['corosync-cmapctl', 'logging.to_syslog (str) = no'],
+  ['corosync-cmapctl', 'logging.logger_subsys.QUORUM.syslog_priority (str) = warning'],
+  ['systemd-analyze', 'MaxLevelStore=info\nMaxLevelStore = notice'],
+  ['systemctl', 'LogLevel=warning'],
+  ['systemctl', 'LogTarget=console'],
+  ['systemctl', 'LogFilterPatterns=~Members'],
+])('has no journal if %s shows %j', async (program, settings) => {
+  await host.program(program, `echo '${settings}'`);
   expect(await printed(RECORDED)).toBe('');
+});
+
+it('believes the last setting of journald, and no comment', async () => {
+  await host.program('systemd-analyze', `echo 'MaxLevelStore=notice\nMaxLevelStore=debug\n#MaxLevelStore=err'`);
+  expect(await entriesOf(RECORDED)).not.toHaveLength(0);
+});
+
+const suppressed = (at: number, unit: string): string =>
+  `*_TRANSPORT=driver*) echo '[${at}.0] pve systemd-journald[9]: Suppressed 7 messages from ${unit}' ;;`;
+
+it.each([
+  ['lines of corosync were suppressed', suppressed(15300, 'corosync.service'), false],
+  ['that was before the time in question', suppressed(15100, 'corosync.service'), true],
+  ['those of another unit were', suppressed(15300, 'pveproxy.service'), true],
+  ['the boot has no ordinary line of systemd', '*PRIORITY=6) ;;', false],
+])('if %s', async (_, otherCases, isComplete) => {
+  expect((await printed(RECORDED, '15213', otherCases)).endsWith('complete')).toBe(isComplete);
 });

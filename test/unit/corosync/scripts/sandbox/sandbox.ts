@@ -22,7 +22,7 @@ export const STATE = '/run/sandbox';
 
 /** Above every real process id (PID_MAX_LIMIT in proc(5)), because the script's own is in the sandbox's /proc too. */
 const FIRST_PID = 5_000_000;
-const ABSOLUTE_PATH = /(?<![\w.}/*])\/(?:etc|home|lib|opt|proc|root|run|sys|tmp|usr|var)(?![\w.-])/g;
+const ABSOLUTE_PATH = /(?<![\w.}/*])\/(?:etc|home|lib|mnt|opt|proc|root|run|sys|tmp|usr|var)(?![\w.-])/g;
 const DIRECTORIES = [
   '/etc/systemd/system/multi-user.target.wants',
   '/etc/default',
