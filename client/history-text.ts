@@ -15,9 +15,16 @@ const nodeDownText = (event: ClusterEvent, t: Translate): string => {
   return t('{node} dropped out of the cluster.', nodeOf(event));
 };
 
+const reasonTexts = ({ reasons }: ClusterEvent, t: Translate): string[] =>
+  reasons.map((reason) => {
+    if (reason === 'arbiter_failed') return t('The arbiter had failed.');
+    return reason === 'site_offline' ? t('The site was offline.') : t('A quorum device was not running.');
+  });
+
 export const eventText = (event: ClusterEvent, t: Translate): string => {
-  if (event.kind === 'no_quorum') return t('The cluster lost quorum.');
-  if (event.kind === 'no_vote') return t('The arbiter’s vote was missing.');
+  if (event.kind === 'no_quorum') return [t('The cluster lost quorum.'), ...reasonTexts(event, t)].join(' ');
+  if (event.kind === 'no_vote') return [t('The arbiter’s vote was missing.'), ...reasonTexts(event, t)].join(' ');
+  if (event.kind === 'split_brain') return t('Split brain: two sides had quorum, so guests may have run twice.');
   if (event.kind === 'unchecked') return t('Umpire could not check the cluster.');
   const saved = event.savedByVote ? ` ${t('The arbiter’s vote kept the cluster running.')}` : '';
   return `${nodeDownText(event, t)}${saved}`;
@@ -26,6 +33,7 @@ export const eventText = (event: ClusterEvent, t: Translate): string => {
 const eventEndText = (event: ClusterEvent, t: Translate): string => {
   if (event.kind === 'no_quorum') return t('The cluster had quorum again.');
   if (event.kind === 'no_vote') return t('The arbiter’s vote was back.');
+  if (event.kind === 'split_brain') return t('The split brain was over.');
   if (event.kind === 'unchecked') return t('Umpire could check the cluster again.');
   return t('{node} was back in the cluster.', nodeOf(event));
 };

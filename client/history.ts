@@ -19,6 +19,7 @@ const KEYS: Readonly<Record<ClusterEvent['kind'], RegExp>> = {
   no_quorum: /^(outage|quorum|site):[^:]+$/,
   node_down: /^(outage|quorum|site|cluster):[^:]+$/,
   no_vote: /^(outage|quorum|site|cluster|arbiter):[^:]+$/,
+  split_brain: /^quorum:[^:]+$/,
   unchecked: /^((quorum|site|cluster|access):[^:]+|umpire|checks|tunnels)$/,
 };
 
@@ -48,14 +49,30 @@ const isAbout = (incident: Incident, event: ClusterEvent): boolean =>
   endMs({ incident }) > Date.parse(event.from) &&
   (beganDuring(incident, event) || (incident.since < event.from && ['critical', 'error'].includes(incident.severity)));
 
+/** A device notices some seconds before or after corosync that the network is gone, or back. */
+const DEVICE_MS = 20_000;
+
+/** A cluster without quorum has no vote either, which is no news. */
+const isPartOfStop = (event: ClusterEvent, stops: readonly ClusterEvent[]): boolean =>
+  event.kind === 'no_vote' &&
+  stops.some(
+    (stop) =>
+      stop.clusterId === event.clusterId &&
+      Date.parse(event.from) >= Date.parse(stop.from) - DEVICE_MS &&
+      Date.parse(event.from) < endMs({ event: stop, incident: undefined }) &&
+      endMs({ event, incident: undefined }) <= endMs({ event: stop, incident: undefined }) + DEVICE_MS,
+  );
+
 /** Oldest first. Time in which nothing was checked is left out if an incident gives the reason. */
 export const historyOf = (events: readonly ClusterEvent[], incidents: readonly Incident[]): HistoryRow[] => {
   const covered = new Set<Incident>();
   const rows: HistoryRow[] = [];
+  const stops = events.filter(({ kind }) => kind === 'no_quorum');
   for (const event of events) {
     const own = incidents.filter((incident) => isAbout(incident, event));
     if (event.kind === 'unchecked' && own.length > 0) continue;
     for (const incident of own) if (beganDuring(incident, event)) covered.add(incident);
+    if (isPartOfStop(event, stops)) continue;
     rows.push({ event, incident: own.find(({ notified }) => notified) ?? own[0] });
   }
   for (const incident of incidents) if (!covered.has(incident)) rows.push({ incident });
@@ -74,7 +91,11 @@ export const readEvents = async (
 ): Promise<ClusterEvent[]> => {
   const events: ClusterEvent[] = [];
   try {
-    for await (const event of umpire.clusterEvents.all({ ...query, limit: Math.min(most, 500) }))
+    for await (const event of umpire.clusterEvents.all({
+      ...query,
+      withSplitBrains: 'true',
+      limit: Math.min(most, 500),
+    }))
       if (events.push(event) === most) break;
   } catch (thrown) {
     if (!(thrown instanceof UmpireError && thrown.status === 404)) throw thrown;

@@ -79,6 +79,7 @@ import { ReusableInvitations1764000099500 } from './1764000099500-reusable-invit
 import { SuspendedAccess1764000100500 } from './1764000100500-suspended-access.ts';
 import { Sightings1764000101500 } from './1764000101500-sightings.ts';
 import { HaWindows1764000102500 } from './1764000102500-ha-windows.ts';
+import { ReasonsAndConfirmations1764000103500 } from './1764000103500-reasons-and-confirmations.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -163,4 +164,5 @@ export const MIGRATIONS = [
   SuspendedAccess1764000100500,
   Sightings1764000101500,
   HaWindows1764000102500,
+  ReasonsAndConfirmations1764000103500,
 ];

@@ -374,6 +374,9 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.Freeze>('POST', '/v1/freeze', { ...options, body }),
   },
   guests: {
+    /** Confirm that a guest restarts. Only for one with a storage, folder or setting that Umpire cannot evaluate. Needs the scope `operate`. */
+    confirm: (id: Ref, guestId: Ref, options?: CallOptions) =>
+      connection.json<void>('PUT', '/v1/clusters/{id}/guests/{guestId}/confirmation', { ...options, refs: [id, guestId] }),
     /** Ask whether the guests of a cluster would restart. For each guest, the worst that the loss of any one node would do to it. The cluster must also keep its quorum. Needs the scope `read`. */
     get: (id: Ref, query?: T.GuestsGetData['query'], options?: CallOptions) =>
       connection.json<T.Guests>('GET', '/v1/clusters/{id}/guests', { ...options, refs: [id], query }),
@@ -383,6 +386,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Mark a guest as not needed. It is still listed, but no longer counts. Needs the scope `operate`. */
     markNotNeeded: (id: Ref, guestId: Ref, options?: CallOptions) =>
       connection.json<void>('PUT', '/v1/clusters/{id}/guests/{guestId}/not-needed', { ...options, refs: [id, guestId] }),
+    /** Withdraw the confirmation of a guest. Its outcome is unknown again. Needs the scope `operate`. */
+    unconfirm: (id: Ref, guestId: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/clusters/{id}/guests/{guestId}/confirmation', { ...options, refs: [id, guestId] }),
   },
   hostKeys: {
     /** Confirm an SSH host key. Send the fingerprint that you compared. This also accepts the new key of a reinstalled host. Needs the scope `operate`. */

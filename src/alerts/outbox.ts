@@ -3,8 +3,8 @@ import type { Notice } from '../kernel/notice.ts';
 import type { Transaction } from '../platform/database/database.ts';
 
 export interface NoticeQueue {
-  /** Stores the notice for all who subscribe to it. */
-  run(tx: Transaction, notice: Notice): Promise<void>;
+  /** Stores the notice for all who subscribe to it. @returns whether anybody does */
+  run(tx: Transaction, notice: Notice): Promise<boolean>;
   /** Whether any receiver listens to this customer alone. */
   hasListenerOf(tx: Transaction, customerId: string): Promise<boolean>;
 }
@@ -18,7 +18,7 @@ export class Outbox implements NoticeQueue {
     this.registered = queue;
   }
 
-  run(tx: Transaction, notice: Notice): Promise<void> {
+  run(tx: Transaction, notice: Notice): Promise<boolean> {
     return this.queue.run(tx, notice);
   }
 

@@ -38,7 +38,7 @@ export class EnqueueNotice implements NoticeQueue {
   }
 
   /** To all targets that subscribe to it. Without any, nothing is stored. */
-  async run(tx: Transaction, notice: Notice): Promise<void> {
+  async run(tx: Transaction, notice: Notice): Promise<boolean> {
     const of = concernsAll(notice.event) ? 'anybody' : notice.customerId;
     const webhooks = await this.webhooks.listeningTo(tx, of);
     const recipients = await this.recipients.listeningTo(tx, of);
@@ -51,6 +51,7 @@ export class EnqueueNotice implements NoticeQueue {
     const ofProvider = listeners.filter(({ customerId }) => customerId === null);
     await this.store(tx, notice, ofProvider);
     await this.store(tx, { ...notice, ...notice.forCustomer }, ofCustomer);
+    return listeners.length > 0;
   }
 
   /** Whether any target listens to this customer alone. */

@@ -25,8 +25,8 @@ export class SendCheckpoints implements OnModuleInit {
         text,
       });
     });
-    this.checkpoints.onDamaged((tx, detail) =>
-      this.enqueueNotice.run(tx, {
+    this.checkpoints.onDamaged(async (tx, detail) => {
+      await this.enqueueNotice.run(tx, {
         event: 'audit.damaged',
         customerId: null,
         occurredAt: this.clock.now(),
@@ -34,7 +34,7 @@ export class SendCheckpoints implements OnModuleInit {
         data: { detail },
         subject: 'Umpire: the audit log was changed',
         text: detail,
-      }),
-    );
+      });
+    });
   }
 }

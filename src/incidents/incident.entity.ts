@@ -1,6 +1,6 @@
 import type { Assessment } from '../diagnosis/rules/cause.ts';
 import type { Actor } from '../kernel/actor.ts';
-import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { count, flag, id, instant, json, text, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
 import { optional } from '../platform/database/index-choice.ts';
 import { NO_NOTES } from '../alerts/rules/notes.ts';
@@ -37,6 +37,8 @@ export const Incident = table('incidents', {
   waiting: json<Waiting>().nullable().optional(),
   /** null before the first notice, and for good if it ends within its grace period. */
   notified: json<Notified>().nullable(),
+  /** Nobody had subscribed to its first notice. */
+  hadNoReceiver: flag().nullable().optional(),
   /** When the last update was sent; null before the first. */
   updateSentAt: instant().nullable(),
   /** The customers that were told of their part in an incident of the provider, and not yet of its end. */

@@ -63,6 +63,7 @@ export const incidentSchema = resource('Incident', {
   notified: z
     .boolean()
     .describe('Whether its first message was sent. One that ends within its grace period sends none.'),
+  hadNoReceiver: z.boolean().describe('Its first message was due, but nobody had subscribed to it.'),
   notifyAt: time
     .nullable()
     .describe('When the first message is due if the problem lasts. null if it was sent, or the problem is over.'),

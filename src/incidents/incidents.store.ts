@@ -98,6 +98,10 @@ export class IncidentsStore {
     return replaceRow(tx, Incident, { ...incident, ...change, version: incident.version + 1 }, incident.version);
   }
 
+  async noteNoReceiver(tx: Transaction, id: string): Promise<void> {
+    await tx.manager.update(Incident, { id }, { hadNoReceiver: true });
+  }
+
   async linkTicket(tx: Transaction, id: string, ticket: Incident['ticket']): Promise<void> {
     await tx.manager.update(Incident, { id }, { ticket, version: () => 'version + 1' });
   }

@@ -70,6 +70,7 @@ export class Incidents implements OnModuleInit {
       affected: summarise(affected),
       guests: presentRecoveries(await this.guests.of(this.database.read, incident)),
       notified: incident.notified !== null,
+      hadNoReceiver: incident.hadNoReceiver ?? false,
       notifyAt: isoOrNull(earliestOf(incident.waiting?.timers.map(endOf) ?? [])),
     };
   }

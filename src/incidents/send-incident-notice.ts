@@ -12,6 +12,7 @@ import { noticeData, urgencyOf, type AlertAction } from '../alerts/rules/notice.
 import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { isNew, type Incident } from './incident.entity.ts';
+import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
@@ -63,6 +64,7 @@ const actionFor = (
 @Injectable()
 export class SendIncidentNotice {
   constructor(
+    private readonly incidents: IncidentsStore,
     private readonly members: MembersStore,
     private readonly guests: IncidentGuests,
     private readonly alerts: SendAlertNotice,
@@ -87,8 +89,9 @@ export class SendIncidentNotice {
     // Open pages follow the audit log, and need every change of the diagnosis.
     if (happened !== 'update' || action !== null || looksOf(after) !== looksOf(before))
       await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[happened], data });
-    if (action !== null)
-      await this.outbox.run(tx, { ...(await this.noticeOf(tx, action, after, null, now, clusterIds)), ...sending });
+    const notice = action && (await this.noticeOf(tx, action, after, null, now, clusterIds));
+    const isReceived = notice && (await this.outbox.run(tx, { ...notice, ...sending }));
+    if (action === 'open' && !isReceived) await this.incidents.noteNoReceiver(tx, incidentId);
     const tell = async (id: string, own: AlertAction | null, incident: Incident): Promise<void> => {
       if (own !== null && (await this.outbox.hasListenerOf(tx, id)))
         await this.outbox.run(

@@ -20,10 +20,9 @@ export const readNames = async (sources: ReportSourcesStore, session: Session, s
     customer: (id) => (id === null ? '' : (customers.get(id) ?? id)),
     subject: ({ clusterId, arbiterId }) => (clusterId === null ? arbiter(arbiterId) : cluster(clusterId)),
     host: (id) => (id === null ? '' : (nodes.get(id) ?? arbiters.get(id) ?? '')),
-    peer: (clusterId, address) => {
+    node: (clusterId, subject) => {
       const all = byCluster.get(clusterId) ?? [];
-      const [peer, ...more] = all.filter((node) => subjectOf(node, all) !== address);
-      return peer && all.length === 2 && more.length === 0 ? (peer.name ?? peer.address) : null;
+      return all.find((node) => subjectOf(node, all) === subject)?.name ?? subject;
     },
   };
 };

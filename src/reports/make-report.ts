@@ -17,6 +17,7 @@ import { drawInThread } from './pdf/pdf-thread.ts';
 import { error } from '../kernel/finding.ts';
 import { AuditCheckpoints } from '../audit/checkpoints.ts';
 import type { Report } from './report.entity.ts';
+import { ReportSchedules } from './report-schedules.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { Pace, ReportFailure, tooLarge } from './report-source.ts';
 import { Sources } from './sources.ts';
@@ -39,7 +40,8 @@ export class MakeReport {
     private readonly sources: Sources,
     private readonly store: ReportSourcesStore,
     private readonly customers: CustomersStore,
-    private readonly schedules: ReportSchedulesStore,
+    private readonly scheduleStore: ReportSchedulesStore,
+    private readonly schedules: ReportSchedules,
     private readonly checkpoints: AuditCheckpoints,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -56,7 +58,7 @@ export class MakeReport {
       language,
       frameworks,
       customer,
-      issuer: this.config.reportsIssuer,
+      issuer: await this.schedules.provider(),
       brand: this.config.brand,
       period: { from, to },
       timeZone: await this.timeZoneOf(report),
@@ -76,7 +78,8 @@ export class MakeReport {
 
   /** The command makes its schedules in UTC, which says nothing about where their readers are. */
   private async timeZoneOf({ scheduleId }: Report): Promise<string> {
-    const schedule = scheduleId === null ? null : await this.schedules.find(this.database.read, EVERYTHING, scheduleId);
+    const schedule =
+      scheduleId === null ? null : await this.scheduleStore.find(this.database.read, EVERYTHING, scheduleId);
     return schedule && schedule.timeZone !== 'UTC' ? schedule.timeZone : localTimeZone();
   }
 

@@ -47,7 +47,7 @@ export class ReportSchedulesController {
     @Query({ schema: reportScheduleQuery }) { customerId, ...query }: z.output<typeof reportScheduleQuery>,
   ) {
     const page = await this.store.page(this.database.read, scope, customerId, pageRequest(query));
-    return presentPage(mapPage(page, presentReportSchedule));
+    return { ...presentPage(mapPage(page, presentReportSchedule)), provider: await this.schedules.provider() };
   }
 
   @Get(':id')

@@ -3,7 +3,7 @@ import { COVERED } from './rules/periods.ts';
 import { FRAMEWORKS, REPORT_LANGUAGES } from './rules/report-kind.ts';
 import { iso } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { label, time, uuid } from '../platform/http/schemas.ts';
 import type { ReportSchedule } from './report.entity.ts';
 import { reportOptions } from './reports.schema.ts';
 import { resource } from '../platform/http/resource.ts';
@@ -38,6 +38,11 @@ export const newReportSchedule = z
     ...fields,
     deliver: deliver.default([]),
     forEachCustomer: forEachCustomer.default(false),
+    provider: label
+      .optional()
+      .describe(
+        'Your company’s name, for all reports. The setting `UMPIRE_REPORTS_ISSUER` outranks it. Not for a customer’s token.',
+      ),
   })
   .meta({ id: 'NewReportSchedule' });
 export type NewReportSchedule = z.output<typeof newReportSchedule>;
@@ -58,7 +63,9 @@ export const reportScheduleSchema = resource('ReportSchedule', {
   version: z.int(),
   createdAt: time,
 });
-export const reportSchedulePageSchema = pageOf(reportScheduleSchema);
+export const reportSchedulePageSchema = pageOf(reportScheduleSchema, {
+  provider: z.string().nullable().describe('The name that the reports give for their provider.'),
+});
 
 export const presentReportSchedule = ({ byWebhook, byMail, nextAt, createdAt, ...schedule }: ReportSchedule) => ({
   ...schedule,

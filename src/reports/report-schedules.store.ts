@@ -27,6 +27,11 @@ export class ReportSchedulesStore {
     return findPage(session.manager, ReportSchedule, ownedBy(visible), request);
   }
 
+  async latestProvider(session: Session): Promise<string | null> {
+    const sql = 'SELECT provider FROM report_schedules WHERE provider IS NOT NULL ORDER BY id DESC LIMIT 1';
+    return (await plainRows<{ provider: string }>(session, sql, []))[0]?.provider ?? null;
+  }
+
   countOf(session: Session, customerId: string): Promise<number> {
     return session.manager.countBy(ReportSchedule, { customerId });
   }

@@ -10,6 +10,7 @@ import { isAtMostDaily, opensWithinAYear, type Recurrence } from '../kernel/sche
 import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { readRecurrence } from '../platform/clock/cron.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import type { ReportSchedule } from './report.entity.ts';
@@ -31,6 +32,7 @@ export class ReportSchedules {
     private readonly reports: Reports,
     private readonly customers: CustomersStore,
     private readonly audit: AuditStore,
+    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -51,6 +53,8 @@ export class ReportSchedules {
       throw invalid('invalid_request', {
         detail: 'forEachCustomer needs a token for all customers, and no customerId.',
       });
+    if (options.provider !== undefined && caller.scope.kind !== 'all')
+      throw invalid('invalid_request', { detail: 'provider needs a token for all customers.' });
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.schedules.find(tx, scope, id));
       if (before) return before;
@@ -71,6 +75,11 @@ export class ReportSchedules {
       await this.audit.record(tx, caller.actor, customerId, { kind: 'report-schedule.created', data });
       return schedule;
     });
+  }
+
+  /** The name that reports give for their provider. */
+  async provider(): Promise<string | null> {
+    return this.config.reportsIssuer ?? this.schedules.latestProvider(this.database.read);
   }
 
   private async requireWithinLimits(session: Session, { scope }: Caller, cron: string): Promise<void> {

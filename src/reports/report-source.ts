@@ -24,8 +24,8 @@ export interface Names {
   subject(job: { readonly clusterId: string | null; readonly arbiterId: string }): string;
   /** The address of a node (its name if that address is shared or behind a route), or the name of an arbiter. */
   host(id: string | null): string;
-  /** The name of the other node of a cluster of two; null if it has more, or no longer has the node with this address. */
-  peer(clusterId: string, address: string | null): string | null;
+  /** The name of the node that is the subject of a finding. */
+  node(clusterId: string, subject: string): string;
 }
 
 /** What a report is about, and what every source needs to gather its data. */

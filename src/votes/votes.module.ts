@@ -32,6 +32,7 @@ import { PruneHistory } from './store/prune-history.ts';
 import { ReadVotes } from './read/read-votes.ts';
 import { ReadingSessions } from './read/reading-sessions.ts';
 import { RecordHistory } from './evaluate/record-history.ts';
+import { RecordReasons } from './evaluate/record-reasons.ts';
 import { RecentHistoryStore } from './store/recent-history.store.ts';
 import { RecordClientAddresses } from './evaluate/record-client-addresses.ts';
 import { ReportPace } from './evaluate/report-pace.ts';
@@ -70,6 +71,7 @@ import { Watchers } from './store/watchers/watchers.ts';
     FreshnessStore,
     ClusterEventsStore,
     RecordEvents,
+    RecordReasons,
     JournalCursorsStore,
     CorrectHistory,
     CorrectRecord,
@@ -115,6 +117,7 @@ import { Watchers } from './store/watchers/watchers.ts';
     VotesStore,
     ClusterEventsStore,
     JournalCursorsStore,
+    RecordReasons,
     PruneHistory,
     ProcessReadings,
     StoreStates,

@@ -125,6 +125,7 @@ describeWorld('The guests of a Proxmox VE node that loses power', { env }, (worl
       counting(1, total),
       counting(1, predictions().length),
       counting(0, total - 1),
+      { exitCode: 1, text: expect.stringContaining('nothing to confirm') },
       counting(1, total - 1),
     ]);
     expect(await run('guests', 'pve', '--needed', '105')).toEqual(counting(0, total));
@@ -181,7 +182,9 @@ describeWorld('The guests of a Proxmox VE node that loses power', { env }, (worl
 
   it('have the same files as before Umpire came, like their storages and HA', async () => {
     expect(Object.keys(files).length).toBeGreaterThan(ROWS.length);
-    expect(await guestFilesOn(survivor())).toEqual(files);
+    // The printed command has removed its lock.
+    const unlocked = { '/etc/pve/nodes/*/qemu-server/123.conf': expect.any(String) };
+    expect(await guestFilesOn(survivor())).toEqual({ ...files, ...unlocked });
   });
 
   it('keep their notes, passwords and keys on the nodes', async () => {
@@ -218,5 +221,6 @@ describeWorld('The guests of a Proxmox VE node that loses power', { env }, (worl
     const leftDown = async () => (await refreshed()).recoveries.map(sidOf).toSorted();
     await expect.poll(leftDown, PATIENCE).toEqual(failed);
     await expect.poll(alerted, PATIENCE).toEqual(failed);
+    expect(await run('status')).toEqual({ exitCode: 1, text: expect.stringContaining('The votes are ok, but') });
   });
 });

@@ -13,6 +13,7 @@ export interface AnsweredEvent extends Timed {
   readonly nodeName?: string | null;
   readonly fromLatest?: string | null;
   readonly cause?: string | null;
+  readonly reasons?: readonly string[];
   readonly savedByVote?: boolean | null;
 }
 
@@ -23,7 +24,8 @@ export interface Transition {
 }
 
 /** A row of a report. */
-export interface ListedEvent extends Omit<AnsweredEvent, 'nodeName' | 'savedByVote'> {
+export interface ListedEvent extends Omit<AnsweredEvent, 'nodeName' | 'reasons' | 'savedByVote'> {
+  readonly reason?: string | null;
   readonly node: string | null;
   readonly savedByVote: 'yes' | 'no';
 }

@@ -14,7 +14,7 @@ const UNKNOWN = {
 const UNKNOWN_GUESTS = {
   verdict: 'unknown' as const,
   headline: '',
-  counts: { total: 0, restarting: 0, protected: 0, unknown: 0 },
+  counts: { total: 0, restarting: 0, protected: 0, unknown: 0, confirmed: 0 },
 };
 
 export const staleCluster = (cluster: ClusterWithVote): ClusterWithVote => ({

@@ -63,6 +63,7 @@ export const EVENT_TONES: Readonly<Record<ClusterEvent['kind'], Tone>> = {
   node_down: 'risk',
   no_vote: 'risk',
   unchecked: 'unknown',
+  split_brain: 'lost',
 };
 
 export const SOURCES: Readonly<Record<ClusterEvent['source'], string>> = {

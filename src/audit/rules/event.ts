@@ -129,6 +129,7 @@ const EVENTS = [
   events('cluster.registered').with<{ clusterId: string; arbiterId: string; name: string; nodes: readonly string[] }>(),
   events('cluster.changed', 'cluster.deleted', 'cluster.forgotten').with<Cluster>(),
   events('cluster.guest-not-needed', 'cluster.guest-needed').with<Cluster & { guestId: number }>(),
+  events('cluster.guest-confirmed', 'cluster.guest-unconfirmed').with<Cluster & { guestId: number }>(),
   events('cluster.moved').with<Cluster & { fromInstanceId: string; toInstanceId: string }>(),
   events('cluster.followed').with<Cluster & { nodes: readonly string[]; nodesBefore: readonly string[] }>(),
   events('cluster.onboarded', 'cluster.reconciled').with<Cluster & { algorithm: string }>(),

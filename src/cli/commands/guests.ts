@@ -12,6 +12,8 @@ interface GuestFlags {
   readonly customer?: string;
   readonly notNeeded?: string[];
   readonly needed?: string[];
+  readonly confirm?: string[];
+  readonly unconfirm?: string[];
 }
 
 export const GUEST_EXITS: Readonly<Record<GuestTally['verdict'], ExitCode>> = {
@@ -36,8 +38,17 @@ const showFleet = async (session: Session, customer: string | undefined): Promis
   return GUEST_EXITS[rows[0]?.verdict ?? 'protected'];
 };
 
+/** Each flag with its request, and what is said afterwards. Only a confirmation can be refused, so it comes first. */
+const MARKS = [
+  ['confirm', 'confirm', 'Confirmed until their disks or devices change'],
+  ['unconfirm', 'unconfirm', 'No longer confirmed'],
+  ['notNeeded', 'markNotNeeded', 'No longer counted'],
+  ['needed', 'markNeeded', 'Counted again'],
+] as const;
+type Mark = (typeof MARKS)[number][0];
+
 /** Finds all guests before it marks one, so that a slip changes nothing. */
-const mark = async ({ umpire, terminal }: Session, cluster: Cluster, { notNeeded = [], needed = [] }: GuestFlags) => {
+const mark = async ({ umpire, terminal }: Session, cluster: Cluster, flags: GuestFlags) => {
   const { guests } = await umpire.guests.get(cluster, { refresh: 'true' });
   const idOfGuest = (text: string): number => {
     const id = /^(?:(?:vm|ct)[: ]?)?(\d+)$/i.exec(text)?.[1];
@@ -48,13 +59,15 @@ const mark = async ({ umpire, terminal }: Session, cluster: Cluster, { notNeeded
       guest ? `Several guests are called ${text}. Give the id.` : `${cluster.name} has no guest ${text} that runs.`,
     );
   };
-  const [off, on] = [notNeeded.map(idOfGuest), needed.map(idOfGuest)];
-  if (off.length + on.length === 0) throw wrongUsage('Give the ids or names of the guests.');
-  if (off.some((id) => on.includes(id))) throw wrongUsage('A guest cannot be both needed and not needed.');
-  for (const id of off) await umpire.guests.markNotNeeded(cluster, String(id));
-  for (const id of on) await umpire.guests.markNeeded(cluster, String(id));
-  if (off.length > 0) terminal.say(`No longer counted: ${off.join(', ')}.`);
-  if (on.length > 0) terminal.say(`Counted again: ${on.join(', ')}.`);
+  const idsOf = (flag: Mark): number[] => (flags[flag] ?? []).map(idOfGuest);
+  const isInBoth = (one: Mark, other: Mark): boolean => idsOf(one).some((id) => idsOf(other).includes(id));
+  if (MARKS.flatMap(([flag]) => idsOf(flag)).length === 0) throw wrongUsage('Give the ids or names of the guests.');
+  if (isInBoth('notNeeded', 'needed')) throw wrongUsage('A guest cannot be both needed and not needed.');
+  if (isInBoth('confirm', 'unconfirm')) throw wrongUsage('A guest cannot be both confirmed and not confirmed.');
+  for (const [flag, method, done] of MARKS) {
+    for (const id of idsOf(flag)) await umpire.guests[method](cluster, String(id));
+    if (flags[flag]?.length) terminal.say(`${done}: ${idsOf(flag).join(', ')}.`);
+  }
 };
 
 const showCluster = async (session: Session, cluster: Cluster): Promise<ExitCode> => {
@@ -73,7 +86,7 @@ const showCluster = async (session: Session, cluster: Cluster): Promise<ExitCode
 };
 
 const guests = async (session: Session, name: string | undefined, flags: GuestFlags): Promise<ExitCode> => {
-  const isMarking = Boolean(flags.notNeeded ?? flags.needed);
+  const isMarking = MARKS.some(([flag]) => flags[flag]);
   if (name === undefined && isMarking) throw wrongUsage('Name the cluster of the guests.');
   if (name === undefined) return showFleet(session, flags.customer);
   if (flags.customer !== undefined) throw wrongUsage('Give either a cluster or --customer.');
@@ -93,5 +106,7 @@ export const addGuests = (program: Command): void => {
     .option('--customer <name>', 'only the clusters of this customer')
     .option('--not-needed <guests>', 'stop counting these guests, by id or name: 105,test', several)
     .option('--needed <guests>', 'count them again', several)
+    .option('--confirm <guests>', 'say that these restart, where Umpire cannot tell and you have tried it', several)
+    .option('--unconfirm <guests>', 'take that back', several)
     .action(action(guests));
 };

@@ -33,11 +33,18 @@ const lengthOf = (row: HistoryRow, isCsv: boolean): string => {
   return row.event?.fromLatest ? `${spanText(row.event.fromLatest, end)} to ${longest}` : longest;
 };
 
-/** An event does not say why the vote was missing, but its incident does. */
+const messageOf = ({ incident }: HistoryRow): string => {
+  if (incident?.notified) return incident.hadNoReceiver ? 'no receiver' : 'sent';
+  return incident?.state === 'open' ? 'not yet' : 'none';
+};
+
+/** If an event does not say why the vote was missing, its incident may. */
 const whatOf = ({ event, incident }: HistoryRow): string => {
   if (!event) return incident.diagnosis.what;
   const text = eventText(event, inEnglish);
-  return event.kind === 'no_vote' && incident ? `${text} ${incident.diagnosis.what}` : text;
+  return event.kind === 'no_vote' && event.reasons.length === 0 && incident
+    ? `${text} ${incident.diagnosis.what}`
+    : text;
 };
 
 /** In CSV, later columns follow the released ones. */
@@ -49,7 +56,7 @@ const columnsFor = (isCsv: boolean): Columns<HistoryRow> => {
       event ? pathOf({ ...event, name: event.clusterName ?? event.clusterId }) : subjectText(incident),
     since: (row) => [toSecond(startOf(row)), !isCsv && latest(row).slice(11)].filter(Boolean).join(' to '),
     lasted: (row) => lengthOf(row, isCsv),
-    message: ({ incident }) => (incident?.notified ? 'sent' : incident?.state === 'open' ? 'not yet' : 'none'),
+    message: messageOf,
   };
   return isCsv
     ? { ...first, what: whatOf, source, 'since at the latest': latest, incident: ({ incident }) => incident?.id }

@@ -40,7 +40,23 @@ const list = async (session: Session): Promise<void> => {
   });
 };
 
-const add = async (session: Session, kind: NewReport['kind'], flags: AudienceFlags & ContentFlags): Promise<void> => {
+/** Without a name, a summary says only "We provide this vote". */
+const providerFor = async (
+  { umpire, terminal, flags }: Session,
+  given: string | undefined,
+): Promise<string | undefined> => {
+  if (given !== undefined || (await umpire.reportSchedules.list({ limit: 1 })).provider !== null) return given;
+  const answer = terminal.canAsk && !flags.yes ? await terminal.ask('Your company’s name, for the reports:') : '';
+  if (answer === '')
+    terminal.say('The reports will name no provider. To add one: sudo umpire set UMPIRE_REPORTS_ISSUER="NAME"');
+  return answer || undefined;
+};
+
+const add = async (
+  session: Session,
+  kind: NewReport['kind'],
+  flags: AudienceFlags & ContentFlags & { provider?: string },
+): Promise<void> => {
   const { language, framework: frameworks, eachCustomer: forEachCustomer = false } = flags;
   const customerId = await idOf(session, flags.customer, 'customer');
   const twin = (await allSchedules(session)).find(
@@ -59,6 +75,7 @@ const add = async (session: Session, kind: NewReport['kind'], flags: AudienceFla
     frameworks,
     customerId,
     forEachCustomer,
+    provider: await providerFor(session, flags.provider),
     deliver: ['mail', 'webhook'],
   });
   const lines = [
@@ -96,6 +113,7 @@ export const addReportSchedules = (program: Command): void => {
   withContentFlags(withAudience(schedules.command('add')))
     .summary('send a report every month')
     .description('Sends a PDF about the last month to the receivers, on the first of each month at 06:00 UTC.')
+    .option('--provider <name>', 'your company’s name, for all reports. It is asked for if there is none yet')
     .action(action(add));
   withAudience(schedules.command('remove')).description('stop sending it').action(action(remove));
 };

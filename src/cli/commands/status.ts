@@ -18,6 +18,7 @@ import { waitingLines } from '../onboarding/waiting-text.ts';
 import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import { briefingText } from '../terminal/briefing.ts';
+import { guestsDownText } from '../terminal/guests.ts';
 import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
 import { standbyCopyLines } from '../terminal/standby-copy.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
@@ -40,17 +41,20 @@ const columnsFor = ({ terminal }: Session): Columns<ClusterWithVote> => {
 
 const isAnnounced = ({ vote }: ClusterWithVote): boolean => vote?.isAnnounced === true;
 
-const headline = (
-  unwell: readonly ClusterWithVote[],
-  { clusters: { onboarded } }: FleetSummary,
-  open: readonly Incident[],
-): string => {
+/** An earlier version of the service does not say. */
+const guestsDownIn = ({ guestsDown = [] }: Partial<FleetSummary>): FleetSummary['guestsDown'] => guestsDown;
+
+const headline = (unwell: readonly ClusterWithVote[], summary: FleetSummary, open: readonly Incident[]): string => {
+  const { onboarded } = summary.clusters;
+  const down = guestsDownIn(summary).flatMap(({ guests }) => guests).length;
   const announced = unwell.filter(isAnnounced).length;
   const troubled = unwell.length - announced;
   if (onboarded === 0)
     return 'No cluster has its vote yet. Start with: umpire onboard --customer NAME --arbiter HOST root@NODE\nOr, if it is behind a router: umpire invite --customer NAME';
   if (troubled === 0 && open.some(({ diagnosis }) => diagnosis.cause === 'split_brain_unchecked'))
     return 'The votes are ok, but guests may run twice.';
+  if (troubled === 0 && down > 0)
+    return `${announced === 0 ? 'The votes are ok, but ' : ''}${counted(down, 'guest')} ${down === 1 ? 'is' : 'are'} down.`;
   if (troubled === 0 && announced > 0)
     return onboarded === 1
       ? 'The cluster is in announced maintenance.'
@@ -128,6 +132,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
   const briefing = hasBriefing ? await umpire.fleet.briefing() : undefined;
   const text = [
     blocks.join('\n\n'),
+    ...guestsDownIn(summary).map(guestsDownText),
     ...others,
     ...outdated,
     ...[summary.oldTunnelAddress, summary.endOfLife].flatMap((finding) => (finding ? findingsText([finding]) : [])),

@@ -1,5 +1,5 @@
 import { guestTitle } from '../../../client/guest-title.ts';
-import type { GuestPrediction, GuestRecovery, Guests, GuestTally } from '../../../client/umpire.ts';
+import type { FleetSummary, GuestPrediction, GuestRecovery, Guests, GuestTally } from '../../../client/umpire.ts';
 import { pathOf, quoted } from '../find.ts';
 import type { Columns } from './terminal.ts';
 import { age, counted, indented } from './text.ts';
@@ -14,8 +14,8 @@ const OUTCOMES: Readonly<Record<GuestPrediction['outcome'], string>> = {
   stays_down: 'stays down',
 };
 
-const outcomeOf = ({ outcome, copyAt }: GuestPrediction): string =>
-  `${OUTCOMES[outcome]}${copyAt ? `, with data that is ${age(copyAt)} old` : ''}`;
+const outcomeOf = ({ outcome, copyAt, isConfirmed }: GuestPrediction): string =>
+  `${OUTCOMES[outcome]}${copyAt ? `, with data that is ${age(copyAt)} old` : ''}${isConfirmed ? ' (confirmed by a person)' : ''}`;
 
 export const GUEST_COLUMNS: Columns<GuestPrediction> = {
   id: ({ id }) => id,
@@ -52,6 +52,9 @@ const reasonsText = (guests: readonly GuestPrediction[]): string[] => {
 /** The guests that are not protected, with their reasons, and the warnings. */
 export const unprotectedText = ({ guests, warnings, problem, readAt }: Guests): string[] => [
   ...reasonsText(guests.filter(({ isProtected, isNeeded }) => isNeeded && !isProtected)),
+  ...(guests.some(({ isNeeded, reasons }) => isNeeded && reasons.some(({ fix }) => fix.includes('confirm')))
+    ? ['To confirm a guest: umpire guests CLUSTER --confirm ID']
+    : []),
   ...warnings.map(({ message, subject }) => `Warning: ${message} (${subject})`),
   ...(problem ? [`${problem.message}${readAt ? ` The last complete reading is ${age(readAt)} old.` : ''}`] : []),
 ];
@@ -62,6 +65,11 @@ export const guestsLine = (tally: GuestTally | undefined, cluster: Named): strin
   return tally.verdict === 'protected'
     ? tally.headline
     : `${tally.headline} To see why: umpire guests ${quoted(pathOf(cluster))}`;
+};
+
+export const guestsDownText = (cluster: FleetSummary['guestsDown'][number]): string => {
+  const path = pathOf({ ...cluster, name: cluster.clusterName ?? cluster.clusterId });
+  return `Down in ${path} since a node failed: ${cluster.guests.join(', ')}. To see why: umpire guests ${quoted(path)}`;
 };
 
 const causeOf = ({ reason, isUnderHa, hasHaGivenUp }: GuestRecovery): string[] => [

@@ -4,6 +4,7 @@ import { FreezeModule } from '../../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../../changes/jobs.module.ts';
 import { DeliveryModule } from '../../delivery/delivery.module.ts';
 import { FailoverModule } from '../../failover/failover.module.ts';
+import { GuestsModule } from '../../guests/guests.module.ts';
 import { IncidentsModule } from '../../incidents/incidents.module.ts';
 import { ExposureModule } from '../exposure/exposure.module.ts';
 import { AnnouncedStore } from './announced.store.ts';
@@ -15,7 +16,16 @@ import { SummariseFleet } from './summarise-fleet.ts';
 import { WorkMetrics } from './work-metrics.ts';
 
 @Module({
-  imports: [JobsModule, FreezeModule, FailoverModule, AlertsModule, IncidentsModule, DeliveryModule, ExposureModule],
+  imports: [
+    JobsModule,
+    FreezeModule,
+    FailoverModule,
+    AlertsModule,
+    IncidentsModule,
+    GuestsModule,
+    DeliveryModule,
+    ExposureModule,
+  ],
   controllers: [FleetController],
   providers: [AnnouncedStore, FleetStore, SeriesStore, SummariseFleet, FleetMetrics, WorkMetrics],
   exports: [AnnouncedStore],

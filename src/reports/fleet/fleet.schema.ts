@@ -45,7 +45,7 @@ export const fleetSummarySchema = resource('FleetSummary', {
   needsAttention: z
     .boolean()
     .describe(
-      'Whether an incident lasts, a vote or a qnetd is not ok, a job is frozen, or a change freeze is in force.',
+      'Whether an incident lasts, a vote or a qnetd is not ok, guests are down, a job is frozen, or a change freeze is in force.',
     ),
   hasUnannouncedTrouble: z
     .boolean()
@@ -67,6 +67,9 @@ export const fleetSummarySchema = resource('FleetSummary', {
     })
     .nullable()
     .describe('All active qnetds; null for a customer’s token.'),
+  guestsDown: z
+    .array(resource('GuestsDown', { clusterId: uuid, customerId: uuid, guests: z.array(z.string()) }))
+    .describe('The guests that HA has left down since the failure of a node, each such as "VM 100 (mail)".'),
   jobs: z.object({ queued: count, running: count, frozen: count }),
   supportFiles: z
     .object({ due: count, finding: findingSchema.nullable() })
@@ -141,6 +144,7 @@ export const presentFleet = ({
   needsAttention,
   hasUnannouncedTrouble,
   announced,
+  guestsDown,
   counts,
   worst,
   instances,
@@ -163,6 +167,7 @@ export const presentFleet = ({
   },
   worst: worst.map(presentBad),
   arbiters: instances && presentArbiters(instances, announced.instances),
+  guestsDown: guestsDown.map(({ down, ...ids }) => ({ ...ids, guests: down.map(({ title }) => title) })),
   jobs: totals(['queued', 'running', 'frozen'], jobs, (open) => [open.state, open.jobs]),
   supportFiles: {
     due: supportDue,

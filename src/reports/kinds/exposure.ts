@@ -1,13 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import { PredictGuests } from '../../guests/predict-guests.ts';
-import { titleOf } from '../../guests/rules/evidence/evidence.ts';
+import { PredictGuests, type GuestsAnswer } from '../../guests/predict-guests.ts';
+import { titleOf, type Guest } from '../../guests/rules/evidence/evidence.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { FindExposed } from '../exposure/find-exposed.ts';
 import { FindGuestExposure } from '../exposure/find-guest-exposure.ts';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
 import type { Body } from '../rules/document.ts';
 import { exposureBody, type ExposedInReport } from '../rules/kinds/exposure.ts';
-import { isOnlyGuestsIssue, type GuestsInReport, type UnprotectedGuest } from '../rules/kinds/guests.ts';
+import {
+  isOnlyGuestsIssue,
+  type DownGuests,
+  type GuestsInReport,
+  type UnprotectedGuest,
+} from '../rules/kinds/guests.ts';
 
 @Injectable()
 export class ExposureSource implements ReportSource {
@@ -20,8 +25,7 @@ export class ExposureSource implements ReportSource {
 
   async gather(question: ReportQuestion): Promise<Body> {
     const [clusters, guests] = [await this.read(question), await this.readGuests(question)];
-    const unprotected: UnprotectedGuest[] = [];
-    for (const one of guests.filter(isOnlyGuestsIssue)) unprotected.push(...(await this.unprotectedIn(one, question)));
+    const unprotected = await this.readUnprotected(guests.filter(isOnlyGuestsIssue), question);
     return exposureBody({ clusters, guests, unprotected }, question.frame, question.words);
   }
 
@@ -30,6 +34,7 @@ export class ExposureSource implements ReportSource {
     pace.take(clusters.length);
     return clusters.map(({ clusterId, customerId, arbiterId, ...verdict }) => ({
       ...verdict,
+      nodes: verdict.nodes.map((subject) => names.node(clusterId, subject)),
       cluster: names.cluster(clusterId),
       customer: names.customer(customerId),
       arbiter: names.arbiter(arbiterId),
@@ -44,15 +49,39 @@ export class ExposureSource implements ReportSource {
     }));
   }
 
-  private async unprotectedIn(own: GuestsInReport, question: ReportQuestion): Promise<UnprotectedGuest[]> {
-    const { session, scope, pace } = question;
-    await pace.between();
-    const cluster = await this.clusters.find(session, scope, own.clusterId);
-    const { predictions = [], notNeeded = [] } = cluster ? await this.predict.afterAnyLoss(cluster) : {};
-    const rows = predictions.flatMap(({ guest, outcome, reasons: [reason] }) =>
-      reason && !notNeeded.includes(guest.id) ? [{ ...own, guest: titleOf(guest), outcome, reason: reason.code }] : [],
-    );
-    pace.take(rows.length);
+  async readUnprotected(clusters: readonly GuestsInReport[], question: ReportQuestion): Promise<UnprotectedGuest[]> {
+    const rows: UnprotectedGuest[] = [];
+    for (const own of clusters)
+      for (const {
+        guest,
+        outcome,
+        reasons: [reason],
+      } of (await this.guestsOf(own, question))?.predictions ?? [])
+        if (reason && !own.notNeeded.includes(guest.id))
+          rows.push({ ...own, ...named(guest), guest: titleOf(guest), outcome, reason: reason.code });
+    question.pace.take(rows.length);
     return rows;
   }
+
+  async readDown(clusters: readonly GuestsInReport[], question: ReportQuestion): Promise<DownGuests[]> {
+    const rows: DownGuests[] = [];
+    for (const own of clusters) {
+      if (own.followedSince === null) continue;
+      const { recoveries = [] } = (await this.guestsOf(own, question)) ?? {};
+      const guests = recoveries.filter(({ id, state }) => state === 'down' && !own.notNeeded.includes(id)).map(named);
+      if (guests.length > 0) rows.push({ ...own, since: own.followedSince, guests });
+    }
+    return rows;
+  }
+
+  private async guestsOf(
+    { clusterId }: GuestsInReport,
+    { session, scope, pace }: ReportQuestion,
+  ): Promise<GuestsAnswer | null> {
+    await pace.between();
+    const cluster = await this.clusters.find(session, scope, clusterId);
+    return cluster && this.predict.afterAnyLoss(cluster);
+  }
 }
+
+const named = (guest: Pick<Guest, 'type' | 'id' | 'name'>) => ({ id: guest.id, name: guest.name ?? titleOf(guest) });

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
 import type { Body } from '../rules/document.ts';
+import { isOnlyGuestsIssue } from '../rules/kinds/guests.ts';
+import { MOST_TASKS } from '../rules/kinds/summary-tasks.ts';
 import { summaryBody } from '../rules/kinds/summary.ts';
 import { Stories } from '../rules/stories.ts';
 import { AvailabilitySource } from './availability.ts';
@@ -14,12 +16,16 @@ export class SummarySource implements ReportSource {
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
-    const { frame, names, words } = question;
+    const { frame, words } = question;
     const stories = new Stories(frame.period, frame.timeZone);
     const past = await this.availability.read(question, (story) => stories.add(story));
     const exposed = await this.exposure.read(question);
     const guests = await this.exposure.readGuests(question);
-    const peerOf = (clusterId: string, address: string | null): string | null => names.peer(clusterId, address);
-    return summaryBody({ past, stories, exposed, guests, peerOf }, frame, words);
+    const unprotected = await this.exposure.readUnprotected(
+      guests.filter(isOnlyGuestsIssue).slice(0, MOST_TASKS),
+      question,
+    );
+    const down = await this.exposure.readDown(guests, question);
+    return summaryBody({ past, stories, exposed, guests, unprotected, down }, frame, words);
   }
 }

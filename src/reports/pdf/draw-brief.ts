@@ -29,7 +29,6 @@ interface Block {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  readonly align: 'left' | 'right';
 }
 
 interface Layout {
@@ -91,9 +90,9 @@ const layoutOf = ({ type, left, width }: Sheet, paragraphs: readonly BriefParagr
   const rules: number[] = [];
   const gap = size / 3.5;
   let y = 0;
-  const place = (text: string, style: TextStyle, x = left, room = width, align: Block['align'] = 'left'): number => {
+  const place = (text: string, style: TextStyle, x = left, room = width): number => {
     const lines = type.lines(text, style, room);
-    blocks.push({ lines, style, x, y, width: room, align });
+    blocks.push({ lines, style, x, y, width: room });
     return y + lines.length * type.lineHeight(style) + gap;
   };
   for (const [index, { title, lines, rows }] of paragraphs.entries()) {
@@ -106,13 +105,12 @@ const layoutOf = ({ type, left, width }: Sheet, paragraphs: readonly BriefParagr
     const side = size * 8.6;
     y += 3 * gap;
     y = place(title, { ...body, face: 'bold', size: isLast ? body.size : size + 2 });
-    for (const { when, what, length } of rows ?? []) {
+    for (const { when, what } of rows ?? []) {
       rules.push(y);
       y += gap;
       y = Math.max(
         place(when, { ...body, face: 'bold' }, left, side - 6),
-        place(what, body, left + side, width - 2 * side + 6),
-        place(length, body, left + width - side + 10, side - 10, 'right'),
+        place(what, body, left + side, width - side),
       );
     }
     if (!rows) for (const line of lines) y = place(line, body);

@@ -57,7 +57,6 @@ export type Tone = 'good' | 'middling' | 'bad' | 'nothing';
 export interface BriefRow {
   readonly when: string;
   readonly what: string;
-  readonly length: string;
 }
 
 export interface BriefParagraph {

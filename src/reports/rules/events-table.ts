@@ -1,4 +1,4 @@
-import type { ClusterEvent } from '../../votes/rules/events/event.ts';
+import { reasonsOf, type ClusterEvent } from '../../votes/rules/events/event.ts';
 import type { ReportFrame, Table } from './document.ts';
 import { customerField, tableOf } from './tables.ts';
 import type { Words } from './words/words.ts';
@@ -31,5 +31,6 @@ export const eventsTable = (
     field('to', 'time', ({ to }) => to, { width: 20 }),
     field('length', 'duration', ({ from, fromLatest, to }) => (to === null ? null : to - (fromLatest ?? from))),
     field('savedByVote', 'word', ({ savedByVote }) => (savedByVote ? 'yes' : 'no'), { names: { yes, no } }),
+    field('reason', 'word', (event) => reasonsOf([event])[0] ?? null, { names: says.voteReasons, width: 18 }),
   ]);
 };

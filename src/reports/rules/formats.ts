@@ -60,10 +60,16 @@ export const roundedDown = (share: number, decimals: number): number =>
   Math.floor(share * 10 ** decimals + 1e-7);
 
 /** `99.999%`, rounded down. */
-export const writtenShare = (share: number, language: ReportLanguage): string => {
+export const writtenShare = (share: number, language: ReportLanguage, decimals = DECIMALS): string => {
   const { point, percent } = CONVENTIONS[language];
-  const text = String(roundedDown(share, 2 + DECIMALS)).padStart(DECIMALS + 1, '0');
-  return `${text.slice(0, -DECIMALS)}${point}${text.slice(-DECIMALS)}${percent}`;
+  const text = String(roundedDown(share, 2 + decimals)).padStart(decimals + 1, '0');
+  return decimals === 0 ? `${text}${percent}` : `${text.slice(0, -decimals)}${point}${text.slice(-decimals)}${percent}`;
+};
+
+/** `76.2%`, `99.97%`, `100%`: it has further decimals only to show how much is missing. */
+export const writtenShortShare = (share: number, language: ReportLanguage): string => {
+  const needed = Math.ceil(-Math.log10(100 * (1 - share)) - 1e-7);
+  return writtenShare(share, language, share === 1 ? 0 : Math.min(DECIMALS, Math.max(1, needed)));
 };
 
 /** `3 d 04:05:06`, `04:05:06`, `0`. Cuts off fractions of a second, but shows durations below a second in milliseconds. */

@@ -1,5 +1,5 @@
 import { GRACE_PERIOD_MS } from '../../incidents/rules/grace-period.ts';
-import type { ClusterEvent, EventKind } from '../../votes/rules/events/event.ts';
+import { reasonsOf, type ClusterEvent, type EventKind } from '../../votes/rules/events/event.ts';
 import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
 import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
 import type { Tone } from './document.ts';
@@ -9,7 +9,6 @@ import { Worst } from './worst.ts';
 
 /** As many as fit on the page. */
 const MAX_STORIES = 8;
-const MAX_SAVES = 3;
 
 /** An interruption as the summary tells it: all events that overlap, such as those of a power cut, together. */
 export interface Story extends Interruption {
@@ -18,21 +17,28 @@ export interface Story extends Interruption {
   readonly customer: string;
 }
 
-/** A node whose absence the cluster survived only because of the vote. */
-export interface Save {
-  readonly story: Story;
-  readonly event: ClusterEvent;
-}
-
-const STORY_KINDS = ['stopped', 'server', 'vote', 'reduced', 'unchecked', 'maintenance'] as const;
+const STORY_KINDS = ['split', 'stopped', 'server', 'vote', 'reduced', 'unchecked', 'maintenance'] as const;
 type StoryKind = (typeof STORY_KINDS)[number];
 
 const SUMMED = ['lengthMs', 'maintenanceMs', 'stoppedMs', 'uncheckedMs'] as const;
-export type Total = Record<(typeof SUMMED)[number] | 'count', number>;
+/** Also how many of the stories have each of these reasons. */
+const COUNTED = ['arbiter_failed', 'site_offline'] as const;
+export type Total = Record<(typeof SUMMED)[number] | (typeof COUNTED)[number] | 'count', number>;
+
+const NO_TOTAL: Total = {
+  count: 0,
+  lengthMs: 0,
+  maintenanceMs: 0,
+  stoppedMs: 0,
+  uncheckedMs: 0,
+  arbiter_failed: 0,
+  site_offline: 0,
+};
 
 const has = ({ events }: Story, kind: EventKind): boolean => events.some((event) => event.kind === kind);
 
 export const kindOf = (story: Story): StoryKind => {
+  if (has(story, 'split_brain')) return 'split';
   if (has(story, 'no_quorum')) return 'stopped';
   if (story.inMaintenance) return 'maintenance';
   if (has(story, 'node_down')) return 'server';
@@ -40,15 +46,17 @@ export const kindOf = (story: Story): StoryKind => {
   return story.presence === 'unknown' ? 'unchecked' : 'reduced';
 };
 
-/** Stops come first, then failed servers, then whatever took the most from the figures. */
+/** Split brains come first, then stops, then failed servers, then whatever took the most from the figures. */
 const rankOf = (story: Story): number => {
-  const serious = story.events.filter(({ kind, cause }) => kind === 'no_quorum' || cause === 'crashed');
+  const serious = story.events.filter(
+    ({ kind, cause }) => kind === 'split_brain' || kind === 'no_quorum' || cause === 'crashed',
+  );
   return serious.reduce((rank, event) => Math.max(rank, rankOfEvent(event)), story.lengthMs - story.maintenanceMs);
 };
 
 /** It ended within the time for which Umpire waits before it sends a message. */
 const isShortBreak = (story: Story): boolean => {
-  if (story.to === null || has(story, 'no_quorum')) return false;
+  if (story.to === null || has(story, 'no_quorum') || has(story, 'split_brain')) return false;
   const causes = story.events.filter(({ kind }) => kind === 'node_down').map(({ cause }) => cause);
   const isCrash = causes.some((cause) => cause !== 'shut_down' && cause !== 'corosync_stopped');
   const gracePeriod = isCrash ? 'crash' : causes.includes('shut_down') ? 'shutdown' : 'interruption';
@@ -63,7 +71,9 @@ export const BEST_FIRST: readonly Tone[] = ['good', 'nothing', 'middling', 'bad'
 /** Takes one story at a time and holds only the worst, because a large fleet has a million in a year. */
 export class Stories {
   private readonly worst = new Worst<Story>(MAX_STORIES, rankOf);
-  readonly saves = new Worst<Save>(MAX_SAVES, ({ event }) => rankOfEvent(event));
+  /** How often a cluster ran on without a node only because of the vote. */
+  saves = 0;
+  splits = 0;
   /** Each day or week with the tone of its worst moment. Its bounds are local times. */
   readonly days: (Period & { tone: Tone })[];
   shortBreaks = 0;
@@ -87,17 +97,18 @@ export class Stories {
 
   add(story: Story): void {
     const kind = kindOf(story);
-    const total = this.totals.get(kind) ?? { count: 0, lengthMs: 0, maintenanceMs: 0, stoppedMs: 0, uncheckedMs: 0 };
-    this.totals.set(kind, withStory(total, story, 1));
+    this.totals.set(kind, withStory(this.totals.get(kind) ?? NO_TOTAL, story, 1));
     this.worst.add(story);
     if (isShortBreak(story)) this.shortBreaks += 1;
-    if (kind === 'stopped') this.areStopsAnnounced = (this.areStopsAnnounced ?? true) && story.inMaintenance;
+    if (kind === 'split') this.splits += 1;
+    if (has(story, 'no_quorum')) this.areStopsAnnounced = (this.areStopsAnnounced ?? true) && story.inMaintenance;
     const isUnknown = story.presence === 'unknown';
     if (kind !== 'maintenance') this.mark(story, isUnknown ? 'nothing' : 'middling');
     for (const event of story.events) {
-      if (event.kind === 'no_quorum') this.mark({ from: event.fromLatest ?? event.from, to: event.to }, 'bad');
+      if (event.kind === 'no_quorum' || event.kind === 'split_brain')
+        this.mark({ from: event.fromLatest ?? event.from, to: event.to }, 'bad');
       if (event.kind === 'no_quorum') this.maybeStoppedMs += uncertainMs(event, this.period);
-      if (event.savedByVote) this.saves.add({ story, event });
+      if (event.savedByVote && kind !== 'split') this.saves += 1;
     }
   }
 
@@ -132,5 +143,7 @@ export class Stories {
 const withStory = (total: Total, story: Story, sign: 1 | -1): Total => {
   const sum = { ...total, count: total.count + sign };
   for (const key of SUMMED) sum[key] += sign * story[key];
+  const reasons = reasonsOf(story.events);
+  for (const key of COUNTED) sum[key] += reasons.includes(key) ? sign : 0;
   return sum;
 };

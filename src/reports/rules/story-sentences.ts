@@ -1,8 +1,10 @@
-import type { ClusterEvent } from '../../votes/rules/events/event.ts';
-import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
+import { reasonsOf, type ClusterEvent } from '../../votes/rules/events/event.ts';
+import { restartsAfter } from '../../votes/rules/events/guest-recovery.ts';
+import { overlap, spanOf } from '../../votes/rules/events/spans.ts';
+import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import type { BriefRow, ReportFrame } from './document.ts';
 import { inZone, writtenClock, writtenCount, writtenDayOfYear, writtenLength, writtenLongDay } from './formats.ts';
-import { kindOf, type Save, type Stories, type Story, type Total } from './stories.ts';
+import { type Stories, type Story, type Total } from './stories.ts';
 import { wordsIn } from './words/words.ts';
 
 /** These limits keep the summary on one page. */
@@ -13,8 +15,8 @@ const MAX_CHARACTERS = 1_400;
 export interface Telling extends Pick<ReportFrame, 'customer' | 'language' | 'period' | 'timeZone'> {
   /** With one cluster, its name would only be repeated. */
   readonly namesClusters: boolean;
-  /** The name of the other node, if the cluster has two. */
-  readonly peerOf: (clusterId: string, address: string | null) => string | null;
+  /** The ids of the guests that do not count. */
+  readonly notNeededIn: (clusterId: string) => readonly number[];
 }
 
 export const shortened = (name: string): string => {
@@ -40,7 +42,7 @@ export const writtenRange = (leastMs: number, mostMs: number, language: Telling[
 };
 
 /** How long these events lasted within a period. */
-const lengthOf = (events: readonly ClusterEvent[], period: Period, { language }: Telling): string => {
+const lengthOf = (events: readonly ClusterEvent[], { language, period }: Telling): string => {
   const sum = (startOf: (event: ClusterEvent) => Instant): number => {
     const within = (event: ClusterEvent): number =>
       Math.max(0, Math.min(event.to ?? period.to, period.to) - Math.max(startOf(event), period.from));
@@ -52,9 +54,9 @@ const lengthOf = (events: readonly ClusterEvent[], period: Period, { language }:
 };
 
 /** " for 2 hours", " 3 times, for 2 hours in all" */
-const timeOf = (events: readonly ClusterEvent[], telling: Telling, period = telling.period): string => {
+const timeOf = (events: readonly ClusterEvent[], telling: Telling): string => {
   const says = wordsIn(telling.language).summary;
-  const length = lengthOf(events, period, telling);
+  const length = lengthOf(events, telling);
   return events.length === 1
     ? says.once(length)
     : says.often(events.length, writtenCount(events.length, telling.language), length);
@@ -64,7 +66,7 @@ const timeOf = (events: readonly ClusterEvent[], telling: Telling, period = tell
 const nodeSentences = (story: Story, telling: Telling): string[] => {
   const { language } = telling;
   const says = wordsIn(language).summary;
-  const isStop = kindOf(story) === 'stopped';
+  const isStop = story.events.some(({ kind }) => kind === 'no_quorum');
   const explained = new Set(story.events.filter(({ cause }) => isStop && cause !== null).map(({ address }) => address));
   const down = story.events.filter(
     ({ kind, cause, address }) => kind === 'node_down' && (cause !== null || !explained.has(address)),
@@ -84,7 +86,10 @@ const nodeSentences = (story: Story, telling: Telling): string[] => {
 };
 
 /** What the figures at the top of the page contain of a story, or of several. */
-const shareSentences = (total: Omit<Total, 'count'>, { language }: Telling): string[] => {
+const shareSentences = (
+  total: Pick<Total, 'lengthMs' | 'maintenanceMs' | 'uncheckedMs'>,
+  { language }: Telling,
+): string[] => {
   const says = wordsIn(language).summary;
   const { lengthMs, maintenanceMs, uncheckedMs } = total;
   const maintenance =
@@ -112,21 +117,45 @@ const stopSentences = (story: Story, stops: readonly ClusterEvent[], telling: Te
   ];
 };
 
+/** A stopped cluster has no vote either. That is only worth telling if the vote was missing first, or the stop came from lacking it. */
+const voteSentences = (story: Story, stops: readonly ClusterEvent[], telling: Telling): string[] => {
+  const says = wordsIn(telling.language).summary;
+  const { no_vote: noVotes = [], node_down: down = [] } = Object.groupBy(story.events, ({ kind }) => kind);
+  const earlier = noVotes.filter(({ from }) => from < (stops[0]?.from ?? Infinity) - MINUTE_MS);
+  const reasons = reasonsOf(story.events).map((code) =>
+    code === 'arbiter_failed' && story.inMaintenance ? says.arbiterPaused : says.voteReasons[code],
+  );
+  if (earlier.length > 0) return [...reasons, says.noVote(timeOf(earlier, telling))];
+  const isOneDown = new Set(down.map(({ address }) => address)).size === 1;
+  const wasNeeded = isOneDown && stops.some((stop) => noVotes.some((one) => overlap(spanOf(one), spanOf(stop))));
+  return reasons.length === 0 && wasNeeded ? [says.noVoteEither] : reasons;
+};
+
+/** That the cluster carried on must not suggest that all its guests did. */
+const guestsSentences = ({ clusterId, events }: Story, { language, notNeededIn }: Telling): string[] => {
+  const counts = events.filter(({ guests }) => guests).map((event) => restartsAfter(event, notNeededIn(clusterId)));
+  const sumOf = (key: 'moved' | 'stopped'): number => counts.reduce((sum, count) => sum + (count?.[key] ?? 0), 0);
+  if (counts.includes(null) || sumOf('stopped') === 0) return [];
+  const shown = (key: 'moved' | 'stopped'): string => writtenCount(sumOf(key), language);
+  return [wordsIn(language).summary.restarted(shown('moved'), shown('stopped'))];
+};
+
 const sentencesOf = (story: Story, telling: Telling): string[] => {
   const says = wordsIn(telling.language).summary;
-  const { no_quorum: stops, no_vote: noVotes } = Object.groupBy(story.events, ({ kind }) => kind);
-  // A stopped cluster has no vote either. That is only worth telling if the vote was missing first.
-  const lackedVote = noVotes?.filter(({ from }) => from < (stops?.[0]?.from ?? Infinity) - MINUTE_MS) ?? [];
+  const { no_quorum: stops, split_brain: splits } = Object.groupBy(story.events, ({ kind }) => kind);
   const faults = [
+    ...(splits ? [says.split(timeOf(splits, telling))] : []),
     ...nodeSentences(story, telling),
-    ...(lackedVote.length > 0 ? [says.noVote(timeOf(lackedVote, telling))] : []),
+    ...voteSentences(story, stops ?? [], telling),
     ...(stops ? stopSentences(story, stops, telling) : []),
   ];
   const isUnchecked = story.uncheckedMs === story.lengthMs;
   const withoutEvents = story.presence === 'unknown' ? says.protectionUnchecked : says.reduced;
+  const length = says.once(writtenLength(story.lengthMs, telling.language));
   return [
-    ...(faults.length > 0 || isUnchecked ? faults : [withoutEvents]),
-    ...(!stops && story.uncheckedMs === 0 ? [says.keptRunning] : []),
+    ...(faults.length > 0 || isUnchecked ? faults : [withoutEvents(length)]),
+    ...(!stops && !splits && story.uncheckedMs === 0 ? [says.keptRunning] : []),
+    ...(stops || splits ? [] : guestsSentences(story, telling)),
     ...shareSentences(story, telling),
     ...(story.from < telling.period.from ? [says.beganEarlier] : []),
     ...(story.to === null ? [says.notOver] : []),
@@ -154,39 +183,17 @@ export const storyRows = (stories: Stories, telling: Telling): BriefRow[] => {
   while (listed.length > 1 && listed.map(textOf).join('').length > MAX_CHARACTERS) listed.pop();
   listed.sort((a, b) => a.from - b.from);
   return [
-    ...listed.map((story) => ({
-      when: startOf(story, telling),
-      what: textOf(story),
-      length: writtenLength(story.lengthMs, language, 'short'),
-    })),
+    ...listed.map((story) => ({ when: startOf(story, telling), what: textOf(story) })),
     ...stories.rest(listed).map(([kind, total]) => ({
       when: (listed.length > 0 ? says.others : says.times)(writtenCount(total.count, language)),
       what: [
-        kind === 'stopped' ? says.otherStops(writtenLength(total.stoppedMs, language)) : says.otherKinds[kind],
-        ...(kind !== 'stopped' && total.uncheckedMs === 0 ? [says.keptRunning] : []),
+        says.otherKinds[kind](writtenLength(kind === 'stopped' ? total.stoppedMs : total.lengthMs, language)),
+        ...(['arbiter_failed', 'site_offline'] as const)
+          .filter((code) => total[code] > 0 && kind !== 'maintenance')
+          .map((code) => says.otherReasons[code](writtenCount(total[code], language))),
+        ...(kind !== 'stopped' && kind !== 'split' && total.uncheckedMs === 0 ? [says.keptRunning] : []),
         ...shareSentences(kind === 'maintenance' ? { ...total, maintenanceMs: 0 } : total, telling),
       ].join(' '),
-      length: writtenLength(total.lengthMs, language, 'short'),
     })),
   ];
-};
-
-/** That the cluster carried on must not suggest that all its guests did. */
-const guestsSentence = ({ guests, nodeName }: Save['event'], { language }: Telling): string[] => {
-  const stopped = (guests ?? []).filter(({ state }) => state !== 'kept_running');
-  const moved = stopped.filter(({ state, node }) => state === 'restarted' && node !== nodeName);
-  const shown = ({ length }: readonly unknown[]): string => writtenCount(length, language);
-  return stopped.length === 0 ? [] : [wordsIn(language).summary.restarted(shown(moved), shown(stopped))];
-};
-
-/** "On 3 March, pve-2 failed for 2 hours. pve-1 carried on, thanks to the arbiter's vote." */
-export const saveSentence = ({ story, event }: Save, telling: Telling): string => {
-  const says = wordsIn(telling.language).summary;
-  const { from, to, cause, address } = event;
-  const day = longDayOf(event, telling);
-  const time = to === null ? '' : timeOf([event], telling, { from, to });
-  const peer = telling.peerOf(story.clusterId, address);
-  const absence = says.onDay(day, time, (when) => says.nodeDown[cause ?? 'unknown'](nodeOf(event), when));
-  const rest = says.carriedOn(peer === null ? says.restOfCluster : shortened(peer));
-  return about(story, [absence, rest, ...guestsSentence(event, telling)].join(' '), telling);
 };

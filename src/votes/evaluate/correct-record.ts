@@ -5,7 +5,7 @@ import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { instant, plus, type Instant } from '../../kernel/time.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { quorumNeeded } from '../rules/arithmetic.ts';
-import { mayBeCorrected } from '../rules/events/brief-doubts.ts';
+import { BRIEF_MS, mayBeCorrected } from '../rules/events/brief-doubts.ts';
 import { cursorAt, isWhole, type NodeStatus } from '../rules/events/cursor.ts';
 import type { EventDraft } from '../rules/events/event.ts';
 import { LAG_MS } from '../rules/events/moments.ts';
@@ -27,6 +27,7 @@ export interface Answers {
   readonly accounts: ReadonlyMap<string, NodeAccount>;
   /** From earlier rounds with the same cursor. */
   readonly earlierAccounts?: ReadonlyMap<string, NodeAccount> | undefined;
+  readonly qnetdStartedAt?: number | undefined;
   /** When the readings had ended. */
   readonly at: Instant;
 }
@@ -58,7 +59,7 @@ export class CorrectRecord {
       const state = (await this.votes.statesForChange(tx, [cluster.id])).get(cluster.id);
       if (!state) return false;
       const outcome = cursor
-        ? await this.correct(tx, answers, cursor.at, now)
+        ? await this.correct(tx, answers, cursor.at, state.state === 'ok', now)
         : { events: await this.events.open(tx, [cluster.id]), hasChanged: true };
       const isInDoubt = state.presence === 'unknown' || mayBeCorrected(state.state, state.judgedAt, now);
       const isOver = !isInDoubt && outcome.events.every(({ to }) => to !== null);
@@ -68,8 +69,14 @@ export class CorrectRecord {
     });
   }
 
-  private async correct(tx: Transaction, answers: Answers, since: Instant, now: Instant): Promise<Outcome> {
-    const { cluster, accounts, earlierAccounts, at } = answers;
+  private async correct(
+    tx: Transaction,
+    answers: Answers,
+    since: Instant,
+    isOk: boolean,
+    now: Instant,
+  ): Promise<Outcome> {
+    const { cluster, statuses, accounts, earlierAccounts, qnetdStartedAt, at } = answers;
     const before = await this.events.since(tx, cluster.id, plus(since, -LAG_MS));
     const nodes = cluster.nodes.map((node) => ({
       nodeId: node.nodeId ?? 0,
@@ -78,7 +85,12 @@ export class CorrectRecord {
       account: accounts.get(node.id),
       earlierAccount: earlierAccounts?.get(node.id),
     }));
-    const { events, moments } = reconstruct(nodes, { from: since, to: at }, before);
+    const { events: logged, moments } = reconstruct(nodes, { from: since, to: at }, before, qnetdStartedAt);
+    const isAllWhole =
+      isOk && [...statuses.values()].filter((one) => isWhole(one, nodes.length)).length === nodes.length;
+    // Whatever a journal lacks, no event lasts while the cluster is whole. But it may tell of one that has begun since the readings.
+    const isOver = ({ from, to }: EventDraft): boolean => isAllWhole && to === null && at - from > BRIEF_MS;
+    const events = logged.map((event) => (isOver(event) ? { ...event, to: at } : event));
     const quorum = quorumNeeded({ nodeCount: nodes.length, device: cluster.device, twoNode: false });
     const corrections = { events, moments, nodes, clusterName: cluster.name, quorum };
     await this.events.revise(tx, [{ cluster, before, after: events }], now);

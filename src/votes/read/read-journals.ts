@@ -9,6 +9,7 @@ import { SECOND_MS, type Clock, type Instant, type Period } from '../../kernel/t
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { CorrectRecord } from '../evaluate/correct-record.ts';
+import { sourcesOf } from '../evaluate/evaluate-votes.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import {
   bootStartOf,
@@ -96,7 +97,8 @@ export class ReadJournals {
     );
     const hasFailed = cursor !== null && accounts.size < statuses.size;
     const earlierAccounts = last?.told?.since === cursor?.at ? last?.told?.accounts : undefined;
-    const answers = { cluster, cursor, statuses, accounts, earlierAccounts, at };
+    const qnetdStartedAt = (await this.views.of(sourcesOf(cluster).instance))?.content.startedAt;
+    const answers = { cluster, cursor, statuses, accounts, earlierAccounts, qnetdStartedAt, at };
     const hasMoved = await this.correct.run(answers, this.clock.now());
     // The first readings may be here before the first state, and a healthy cluster shows no change afterwards.
     if (!cursor && !hasMoved && [...statuses.values()].every((one) => isWhole(one, cluster.nodes.length)))

@@ -172,6 +172,7 @@ const outputOf = (key: string, sections: Sections): Readonly<Record<string, Tool
   status: section(sections, `status.${key}`),
   clients: section(sections, `clients.${key}`),
   ...(sections.has(`outdated.${key}`) && { outdated: section(sections, `outdated.${key}`) }),
+  ...(sections.has(`started.${key}`) && { started: section(sections, `started.${key}`) }),
   ...(lacksRedirect(key, sections) && { redirectMissing: { exitCode: 0, stdout: '', stderr: '' } }),
 });
 

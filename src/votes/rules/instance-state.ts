@@ -19,6 +19,8 @@ export interface InstanceState {
 /** The result of reading an instance. */
 export type ArbiterViewContent = Omit<ArbiterView, 'at'> & {
   readonly unreachable?: Finding;
+  /** By the service's clock. */
+  readonly startedAt?: number;
   /** Its program was upgraded after it had started. */
   readonly isOutdated?: boolean;
   /** The arbiter has a file with a redirect to it, but that rule is not loaded. */

@@ -21,7 +21,7 @@ const phaseOf = (at: Instant, events: readonly ClusterEvent[]): Phase => {
   if (has('no_quorum')) return { at, events, running: 'stopped', presence: 'absent' };
   if (events.some(({ kind }) => kind === 'unchecked' || kind === 'no_quorum'))
     return { at, events, running: 'unknown', presence: 'unknown' };
-  if (has('no_vote')) return { at, events, running: 'ran', presence: 'absent' };
+  if (has('no_vote') || has('split_brain')) return { at, events, running: 'ran', presence: 'absent' };
   if (has('node_down')) return { at, events, running: 'ran', presence: 'degraded' };
   return { at, events, running: 'ran', presence: events.length > 0 ? 'unknown' : 'present' };
 };

@@ -144,7 +144,9 @@ export const parseArbiterReading = (raw: RawReading): ArbiterViewContent => {
   if ('unreachable' in raw)
     return { reading: { kind: 'unknown', finding: raw.unreachable }, unreachable: raw.unreachable };
   const sections = new Map(Object.entries(raw.tools));
+  const started = /^\d{1,11}$/.exec(answer(sections, 'started') ?? '')?.[0];
   return {
+    ...(started && { startedAt: Number(started) * SECOND_MS - (raw.clockOffsetMs ?? 0) }),
     reading: qnetdListTool.parse(section(sections, 'clients'), ARBITER),
     status: qnetdStatusTool.parse(section(sections, 'status'), ARBITER),
     ...(sections.has('outdated') ? { isOutdated: true } : {}),

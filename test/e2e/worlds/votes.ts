@@ -8,6 +8,7 @@ export const VOTES: Worlds = {
   situations: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
   'split-alerts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   'overlapping-faults': { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 20, isQuick: true },
+  journals: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 7, isQuick: true },
   advice: { clusters: ['life:3'], arbiter: 'stock', minutes: 7, slices: [4] },
   'advice-device': { clusters: ['life:2'], arbiter: 'fresh', minutes: 16, slices: [3] },
   'advice-arbiter': { clusters: ['life:2'], arbiter: 'fresh', minutes: 7, slices: [1] },

@@ -129,8 +129,9 @@ export const handsOn = (
   const outbox = nest.get(EnqueueNotice, { strict: false });
   const put = outbox.run.bind(outbox);
   vi.spyOn(outbox, 'run').mockImplementation(async (tx, notice) => {
-    await put(tx, notice);
+    const isReceived = await put(tx, notice);
     tx.afterCommit(() => (notice.event.startsWith('incident.') ? incidentNotices : notices).push(notice));
+    return isReceived;
   });
   const { customerId, arbiterId } = ids;
   return {

@@ -9,7 +9,7 @@ import { eventually } from '../changes/jobs-app.ts';
 export const ALLOWED = { webhookAllow: ['127.0.0.0/8'] };
 
 /** Enqueues a notice the way the service does. */
-export const enqueue = (app: TestApp, notice: Partial<Notice> = {}): Promise<void> =>
+export const enqueue = (app: TestApp, notice: Partial<Notice> = {}): Promise<boolean> =>
   app.database.write((tx) =>
     app.umpire.app.get(EnqueueNotice, { strict: false }).run(tx, {
       event: 'alert.opened',

@@ -56,8 +56,9 @@ export const startGuestsApp = async (start?: Start, options: TestOptions = {}): 
   const outbox = app.umpire.app.get(EnqueueNotice, { strict: false });
   const enqueue = outbox.run.bind(outbox);
   vi.spyOn(outbox, 'run').mockImplementation(async (tx, notice) => {
-    await enqueue(tx, notice);
+    const isReceived = await enqueue(tx, notice);
     if (notice.event.startsWith('incident.') && !notice.isForCustomerOnly) messages.push(notice);
+    return isReceived;
   });
   const list = async <T>(path: string): Promise<T[]> => (await admin.get(`/v1/${path}`).expect(200)).body.items;
   return {

@@ -41,7 +41,7 @@ const guests: Target<string, Protection | null> = {
       ['a name that is not plain text', () => predictions.every(({ guest }) => /^\w[\w.-]*$/.test(guest.name ?? 'a'))],
       [
         'a command with more than paths',
-        () => commands.every((one) => /^mv [\w./-]+ [\w./-]+ && \w+ start \d+$/.test(one)),
+        () => commands.every((one) => /^mv [\w./-]+ [\w./-]+ (&& \w+ unlock \d+ )?&& \w+ start \d+$/.test(one)),
       ],
     );
   },

@@ -76,6 +76,7 @@ const askQnetds = (arbiter: Arbiter, ports: readonly string[]): Sections => {
   for (const qnetd of qnetdsAt(arbiter, ports)) {
     sections[`status.${qnetd.port}`] = printStatus(qnetd);
     sections[`clients.${qnetd.port}`] = printClients(qnetd);
+    if (qnetd.since !== null) sections[`started.${qnetd.port}`] = output(`${Math.floor(qnetd.since / 1_000)}\n`);
   }
   return { ...sections, clock: output(`${Math.floor(Date.now() / 1_000)}000`) };
 };

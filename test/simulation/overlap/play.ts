@@ -15,6 +15,7 @@ import { isAlarm, messageOf, type Message, type ThreadedMail } from './messages.
 import { missedCauses, unendedAlarms, untoldOutages } from './missing-messages.ts';
 import type { Observed, Violation } from './observed.ts';
 import { faultText, SITES, type Fault } from './plan.ts';
+import { watchFailures, wrongReasons } from './reasons.ts';
 import { recordOf, watchConditions, watchConnections, withoutUnlogged } from './record.ts';
 import { answers, hasUnseenQuorum, isWell } from './sight.ts';
 import { Sampler } from './spans.ts';
@@ -104,6 +105,7 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
       site,
       causes: watchCauses(site, model, sampler),
       claims: watchClaims(site, model, sampler, eachStep),
+      failures: watchFailures(site, model, sampler),
       well: sampler.watch(() => isWell(model)),
       silent: sampler.watch(() => !model.nodes.some(answers)),
       unseenQuorum: sampler.watch(() => hasUnseenQuorum(model)),
@@ -154,7 +156,7 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
       fleet,
     ),
   };
-  return { observed, record, mails };
+  return { observed, record, mails, failures: watched.map((one) => one.failures) };
 };
 
 /** Plays overlapping faults on the model, and checks the messages and the record. Only one can play at a time. */
@@ -165,7 +167,9 @@ export const play = (
   inVirtualTime(seed, async () => {
     const trace = new Trace(traced);
     const fleet = new SimulatedFleet(seed, { sites: SITES, before: [], after: [] }, noise, directory, trace);
-    const { observed, record, mails } = await observe(faults, fleet, trace).finally(() => fleet.service.stop());
+    const { observed, record, mails, failures } = await observe(faults, fleet, trace).finally(() =>
+      fleet.service.stop(),
+    );
     const nameOf = (cluster: string): string[] =>
       fleet.sites.filter((site) => site.cluster === cluster).map(({ name }) => name);
     const wrongRecords = scoresOf(record)
@@ -178,6 +182,7 @@ export const play = (
         sites: nameOf(score.customer),
         text: siteText(score),
       })),
+      ...failures.flatMap((one) => wrongReasons(one, trueEventsOf(one.site.cluster, record), record)),
       ...fleet.service.errors.slice(0, MOST_ERRORS).map((text): Violation => ({ rule: 'LOGGED', sites: [], text })),
     ];
     return { violations, messages: mails.length, simulatedMs: performance.now(), digest: trace.digestWith(violations) };

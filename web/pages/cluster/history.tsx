@@ -58,7 +58,7 @@ const spanOf = (from: string, to: string | null, kind: Span['kind'], what: strin
 const spansOf = (events: readonly ClusterEvent[]): Span[] =>
   events.map((event) => spanOf(event.from, event.to, EVENT_TONES[event.kind], eventText(event, t)));
 
-/** A split brain, for example, is no event, but its time must not look like one in which all was well. */
+/** An expired certificate, for example, is no event, but its time must not look like one in which all was well. */
 const incidentSpans = (rows: readonly HistoryRow[]): Span[] =>
   rows.flatMap((row) => {
     if (row.event) return [];
@@ -95,9 +95,9 @@ export const History = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => 
   const { period, from, to, rows, events, windows, availability } = past;
   // Time before the first check must not look like time in which all was well.
   const watched = spanOf(availability.firstCheckAt ?? iso(from), null, 'plain', t('On record'));
-  const laneOf = (kind: ClusterEvent['kind']): Span[] => [
+  const laneOf = (...kinds: readonly ClusterEvent['kind'][]): Span[] => [
     watched,
-    ...spansOf(events.filter((event) => event.kind === kind || event.kind === 'unchecked')),
+    ...spansOf(events.filter((event) => kinds.includes(event.kind) || event.kind === 'unchecked')),
   ];
   const ofNodes = cluster.nodes
     .map(({ name, address }) => {
@@ -114,7 +114,7 @@ export const History = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => 
         to={to}
         tick={period.ms <= DAY_MS ? clock : shortDay}
         lanes={[
-          [t('Quorum'), laneOf('no_quorum')],
+          [t('Quorum'), laneOf('no_quorum', 'split_brain')],
           [t('Arbiter’s vote'), laneOf('no_vote')],
           ...ofNodes,
           ...(others.length > 0 ? [[t('Other incidents'), others] as const] : []),

@@ -34,7 +34,7 @@ export const seriousAmong = (incidents: readonly Incident[] = []): Incident[] =>
 
 /** What may end by itself is shown at once, but its message waits. */
 export const silenceOf = (incident: Incident): string | null => {
-  if (incident.notified) return null;
+  if (incident.notified) return incident.hadNoReceiver ? t('the message had no receiver') : null;
   if (!isOpen(incident)) return t('no message was sent');
   const { notifyAt } = incident;
   return notifyAt

@@ -39,7 +39,7 @@ export const worstDays = (
     carried = changed?.last ?? carried;
     return events
       .filter(({ first, last }) => first <= day && day <= last)
-      .map(({ kind }): State => (kind === 'no_quorum' ? 'lost' : 'at-risk'))
+      .map(({ kind }): State => (kind === 'no_quorum' || kind === 'split_brain' ? 'lost' : 'at-risk'))
       .reduce(worse, changed ? worse(atFirst, changed.worst) : atFirst);
   });
 };

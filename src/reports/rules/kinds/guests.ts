@@ -1,5 +1,6 @@
 import type { GuestOutcome, ReasonCode } from '../../../guests/rules/prediction/reasons.ts';
 import type { Tally } from '../../../guests/rules/protection.ts';
+import type { Instant } from '../../../kernel/time.ts';
 import type { Figure, ReportFrame, Table } from '../document.ts';
 import { customerField, figuresOf, sortedByName, tableOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
@@ -9,9 +10,26 @@ export interface GuestsInReport extends Tally {
   readonly cluster: string;
   readonly customer: string;
   readonly keepsQuorum: boolean | null;
+  readonly notNeeded: readonly number[];
+  /** The start of the oldest failure after which guests may still be down. */
+  readonly followedSince: Instant | null;
 }
 
-export interface UnprotectedGuest extends Pick<GuestsInReport, 'cluster' | 'customer'> {
+type OfCluster = Pick<GuestsInReport, 'clusterId' | 'cluster' | 'customer'>;
+
+interface NamedGuest {
+  readonly id: number;
+  /** Its own, or else such as `VM 100`. */
+  readonly name: string;
+}
+
+/** Those that have not run since a node failed. */
+export interface DownGuests extends OfCluster {
+  readonly since: Instant;
+  readonly guests: readonly NamedGuest[];
+}
+
+export interface UnprotectedGuest extends OfCluster, NamedGuest {
   readonly guest: string;
   readonly outcome: GuestOutcome;
   readonly reason: ReasonCode;
@@ -25,10 +43,13 @@ export const isOnlyGuestsIssue = ({ verdict, keepsQuorum }: GuestsInReport): boo
 export const unprotectedCountOf = (clusters: readonly Tally[]): number =>
   clusters.reduce((sum, { counts }) => sum + counts.total - counts.protected - counts.unknown, 0);
 
+export const confirmedCountOf = (clusters: readonly Tally[]): number =>
+  clusters.reduce((sum, { counts }) => sum + (counts.confirmed ?? 0), 0);
+
 export const guestFigures = (clusters: readonly GuestsInReport[], words: Words): Figure[] => {
   const figure = figuresOf(words.guests.figures);
   const exposed = clusters.filter(isOnlyGuestsIssue).filter(({ verdict }) => verdict === 'exposed');
-  return [figure('guestsExposed', exposed.length)];
+  return [figure('guestsExposed', exposed.length), figure('guestsConfirmed', confirmedCountOf(clusters))];
 };
 
 export const guestTables = (

@@ -1,17 +1,24 @@
-import type { Fix } from '../../exposure/rules/exposure.ts';
+import { instant } from '../../../kernel/time.ts';
 import type { Body, Brief, BriefParagraph, Figure, ReportFrame, Tone } from '../document.ts';
 import { eventsTable, MAX_LISTED_EVENTS } from '../events-table.ts';
-import { inZone, NOTHING, writtenCount, writtenDay, writtenLength, writtenShare } from '../formats.ts';
+import {
+  inZone,
+  NOTHING,
+  writtenCount,
+  writtenDay,
+  writtenLength,
+  writtenLongDay,
+  writtenShortShare,
+} from '../formats.ts';
 import { BEST_FIRST, type Stories } from '../stories.ts';
-import { labelOf, saveSentence, storyRows, writtenRange, type Telling } from '../story-sentences.ts';
+import { storyRows, writtenRange, type Telling } from '../story-sentences.ts';
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { availabilityBody, measuredSince, type AvailabilityData } from './availability.ts';
-import type { ExposedInReport } from './exposure.ts';
-import { guestFigures, isOnlyGuestsIssue, unprotectedCountOf, type GuestsInReport } from './guests.ts';
+import { confirmedCountOf, guestFigures, unprotectedCountOf, type GuestsInReport } from './guests.ts';
 import { ranShareOf, runningOf } from './running.ts';
+import { tasksOf, type Needs } from './summary-tasks.ts';
 
-const MOST_ADVICE = 3;
 /** Taken from the availability report, so that the two always agree. */
 const FIGURES = [
   'ranShare',
@@ -25,35 +32,26 @@ const FIGURES = [
 /** With more unknown time than this, the headline is not shown as good news. */
 const WELL_KNOWN_SHARE = 0.99;
 
-/** An owner wants to know what kind of work is due, not the command. */
-const TASKS: Partial<Record<Fix, keyof Words['summary']['tasks']>> = {
-  'bring-node-back': 'server',
-  'start-corosync': 'server',
-  'repair-connection': 'connection',
-  'restore-monitoring': 'connection',
-  onboard: 'setUp',
-};
-
-export interface SummaryData extends Pick<Telling, 'peerOf'> {
+export interface SummaryData extends Needs {
   readonly past: AvailabilityData;
   readonly stories: Stories;
-  readonly exposed: readonly ExposedInReport[];
-  readonly guests: readonly GuestsInReport[];
 }
 
-type Frame = Pick<ReportFrame, 'customer' | 'language' | 'period' | 'timeZone'>;
+type Frame = Pick<ReportFrame, 'customer' | 'issuer' | 'language' | 'period' | 'timeZone'>;
 type Headline = Pick<Brief, 'tone' | 'headline'>;
 
 /** One page for the owner of a business: did the cluster run, what happened, what did the vote do, and what needs doing? */
 export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body => {
-  const { past, stories, exposed, guests, peerOf } = data;
+  const { past, stories, exposed, guests, down } = data;
   const { summary, chart, caveat } = availabilityBody(past, frame, words);
   const says = words.summary;
-  const telling = { ...frame, peerOf, namesClusters: frame.customer === null || past.clusters.length > 1 };
+  const notNeeded = new Map(guests.map((one) => [one.clusterId, one.notNeeded]));
+  const notNeededIn = (clusterId: string): readonly number[] => notNeeded.get(clusterId) ?? [];
+  const telling = { ...frame, notNeededIn, namesClusters: frame.customer === null || past.clusters.length > 1 };
   const paragraphs = [
     happenedIn(data, telling, words),
-    { title: says.vote, lines: savesIn(data, telling, words) },
-    { title: says.next, lines: nextOf(data, frame, words) },
+    { title: says.vote, lines: [savesIn(data, frame, words)] },
+    { title: says.next, lines: tasksOf(data, stories.splits > 0, frame, words) },
     { title: says.background, lines: backgroundOf(past, frame, words) },
   ];
   return {
@@ -62,6 +60,7 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
       figuresOf(says.figures)('shortBreaks', stories.shortBreaks),
       figuresOf(says.figures)('exposed', exposed.length),
       ...guestFigures(guests, words),
+      figuresOf(says.figures)('guestsDown', down.flatMap((one) => one.guests).length),
     ],
     chart,
     days: past.clusters.length === 0 ? undefined : daysOf(data, frame, words),
@@ -72,13 +71,16 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
   };
 };
 
-/** Both the period and today, in the tone of the worse. A cluster that is down now comes first. */
+/** Both the period and today, in the tone of the worse. What is down now comes first. */
 const verdictOf = (data: SummaryData, frame: Frame, words: Words): Headline => {
   const today = todayOf(data, frame, words);
   const period = periodOf(data, frame, words);
-  const both = today.tone === 'bad' ? [today, period] : [period, today];
-  const tone = BEST_FIRST.findLast((one) => one === today.tone || one === period.tone) ?? today.tone;
-  return { tone, headline: both.map(({ headline }) => headline).join(' ') };
+  const splits: Headline[] = data.stories.splits > 0 ? [{ tone: 'bad', headline: words.summary.hadSplit }] : [];
+  // It would sound like good news.
+  const past = period.tone === 'good' && (splits.length > 0 || data.down.length > 0) ? splits : [...splits, period];
+  const all = today.tone === 'bad' ? [today, ...past] : [...past, today];
+  const tone = BEST_FIRST.findLast((one) => all.some((part) => part.tone === one)) ?? today.tone;
+  return { tone, headline: all.map(({ headline }) => headline).join(' ') };
 };
 
 const periodOf = (
@@ -117,13 +119,21 @@ const guestsToday = (clusters: readonly GuestsInReport[], { language }: Frame, {
       headline: says.guestsExposed(count, writtenCount(count, language), writtenCount(all, language)),
     };
   if (has('unknown')) return { tone: 'nothing', headline: `${says.keepsQuorum} ${says.guestsUnknown}` };
-  return { tone: 'good', headline: has('not_applicable') ? says.keepsQuorum : says.safe };
+  if (has('not_applicable')) return { tone: 'good', headline: says.keepsQuorum };
+  const confirmed = confirmedCountOf(clusters);
+  const reservation = confirmed > 0 ? [says.guestsConfirmed(confirmed, writtenCount(confirmed, language))] : [];
+  return { tone: 'good', headline: [says.safe, ...reservation].join(' ') };
 };
 
-const todayOf = ({ past, exposed, guests }: SummaryData, frame: Frame, words: Words): Headline => {
-  const [{ language }, says] = [frame, words.summary];
+const todayOf = ({ past, exposed, guests, down }: SummaryData, frame: Frame, words: Words): Headline => {
+  const [{ language, timeZone }, says] = [frame, words.summary];
   const known = exposed.filter(({ exposure }) => exposure !== 'unknown').length;
   if (exposed.some(({ exposure }) => exposure === 'stopped')) return { tone: 'bad', headline: says.stopped };
+  if (down.length > 0) {
+    const count = down.flatMap((one) => one.guests).length;
+    const day = writtenLongDay(inZone(instant(Math.max(...down.map(({ since }) => since))), timeZone), language);
+    return { tone: 'bad', headline: says.guestsDown(count, writtenCount(count, language), day) };
+  }
   if (known > 0) return { tone: 'middling', headline: says.exposed(known, writtenCount(known, language)) };
   if (exposed.length > 0) return { tone: 'nothing', headline: says.unknown };
   return past.onboarded > 0 ? guestsToday(guests, frame, words) : { tone: 'nothing', headline: says.noClusters };
@@ -133,10 +143,8 @@ const shownFigures = (summary: readonly Figure[], { language }: Frame, { summary
   (['ranShare', 'shareOutsideMaintenance', 'stopped', 'unchecked', 'incidents'] as const).map((key) => {
     const { kind, value } = summary.find((figure) => figure.key === key) ?? {};
     const written = (number: number): string => {
-      if (kind === 'share') return writtenShare(number, language).replace(/(?<=^100)\D0+/, '');
-      return kind === 'duration' && number > 0
-        ? writtenLength(number, language, 'short')
-        : writtenCount(number, language);
+      if (kind === 'share') return writtenShortShare(number, language);
+      return kind === 'duration' ? writtenLength(number, language, 'short') : writtenCount(number, language);
     };
     return { label: says.shownFigures[key], text: typeof value === 'number' ? written(value) : NOTHING };
   });
@@ -159,38 +167,23 @@ const happenedIn = ({ past, stories }: SummaryData, telling: Telling, { summary:
   if (rows.length > 0)
     return {
       title: says.past,
-      lines: rows.map(({ when, what, length }) => says.about(`${when} (${length})`, what)),
+      lines: rows.map(({ when, what }) => says.about(when, what)),
       rows,
     };
   return { title: says.past, lines: [ranShareOf(runningOf(past.clusters)) ? says.noInterruptions : says.notMeasured] };
 };
 
-const savesIn = ({ past, stories }: SummaryData, telling: Telling, { summary: says }: Words): string[] => {
-  const saves = stories.saves.items().sort((a, b) => a.event.from - b.event.from);
-  const more = stories.saves.count - saves.length;
-  if (saves.length === 0)
-    return [ranShareOf(runningOf(past.clusters)) === 1 && stories.count === 0 ? says.notNeeded : says.noSaves];
-  return [
-    ...saves.map((save) => saveSentence(save, telling)),
-    ...(more > 0 ? [says.moreSaves(more, writtenCount(more, telling.language))] : []),
-  ];
-};
-
-const nextOf = ({ exposed, guests }: SummaryData, frame: Frame, { summary: says }: Words): string[] => {
-  const tasks = [
-    ...exposed.map((one) => says.about(labelOf(one, frame), says.tasks[TASKS[one.fix] ?? 'repair'])),
-    ...guests
-      .filter(isOnlyGuestsIssue)
-      .map((one) =>
-        says.about(labelOf(one, frame), says.tasks[one.verdict === 'exposed' ? 'guests' : 'guestsUnknown']),
-      ),
-  ];
-  const more = tasks.length > MOST_ADVICE ? [says.more(writtenCount(tasks.length - MOST_ADVICE, frame.language))] : [];
-  return tasks.length === 0 ? [says.nothingToDo] : [...tasks.slice(0, MOST_ADVICE), ...more];
+const savesIn = (
+  { past, stories: { saves, count } }: SummaryData,
+  { language }: Frame,
+  { summary: says }: Words,
+): string => {
+  if (saves > 0) return says.saves(saves, writtenCount(saves, language));
+  return ranShareOf(runningOf(past.clusters)) === 1 && count === 0 ? says.notNeeded : says.noSaves;
 };
 
 const backgroundOf = ({ clusters }: AvailabilityData, frame: Frame, { summary: says }: Words): string[] => {
-  const { period, language, timeZone } = frame;
+  const { issuer, period, language, timeZone } = frame;
   const since = measuredSince(clusters) ?? period.from;
   const measuring = [
     says.protection,
@@ -198,5 +191,5 @@ const backgroundOf = ({ clusters }: AvailabilityData, frame: Frame, { summary: s
     ...(since > period.from ? [says.measuredSince(writtenDay(inZone(since, timeZone), language))] : []),
     says.timeZone(timeZone),
   ];
-  return [says.explanation, measuring.join(' ')];
+  return [`${says.explanation} ${says.provider(issuer)}`, measuring.join(' ')];
 };

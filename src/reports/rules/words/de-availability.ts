@@ -19,6 +19,12 @@ export const DE_AVAILABILITY = {
     node_down: 'Knoten fehlte',
     no_vote: 'Stimme fehlte',
     unchecked: 'Quorum unbekannt',
+    split_brain: 'Split Brain',
+  },
+  voteReasons: {
+    arbiter_failed: 'Arbiter ausgefallen',
+    site_offline: 'Standort offline',
+    device_stopped: 'Device gestoppt',
   },
   downCauses: {
     crashed: 'Stromausfall, Absturz oder Reset',
@@ -46,6 +52,7 @@ export const DE_AVAILABILITY = {
     provisional: 'Vorläufig',
     node: 'Knoten',
     cause: 'Ursache',
+    reason: 'Warum die Stimme fehlte',
     fromLatest: 'Beginn spätestens',
     savedByVote: 'Dank der Stimme weitergelaufen',
   },

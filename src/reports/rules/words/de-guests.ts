@@ -1,5 +1,8 @@
 export const DE_GUESTS = {
-  figures: { guestsExposed: 'Stimme in Ordnung, Gäste ungeschützt' },
+  figures: {
+    guestsExposed: 'Stimme in Ordnung, Gäste ungeschützt',
+    guestsConfirmed: 'Von einer Person bestätigte Gäste',
+  },
   columns: { guest: 'Gast', guests: 'Gäste', protectedGuests: 'Geschützt' },
   clusters: {
     title: 'Cluster, deren Gäste nicht sicher neu starten',
@@ -101,15 +104,39 @@ export const DE_GUESTS = {
     },
     setting_unknown: {
       why: 'Umpire versteht eine seiner Einstellungen nicht.',
-      fix: 'Fahren Sie ihn herunter, migrieren Sie ihn auf den anderen Knoten, und prüfen Sie, ob er dort startet.',
+      fix: 'Fahren Sie ihn herunter, migrieren Sie ihn auf den anderen Knoten, und prüfen Sie, ob er dort startet. Bestätigen Sie ihn dann.',
     },
     storage_unknown: {
       why: 'Umpire kann nicht sagen, ob ein Speicher ohne den ausgefallenen Knoten arbeitet.',
-      fix: 'Prüfen Sie ihn, während dieser Knoten abgeschaltet ist.',
+      fix: 'Prüfen Sie ihn, während dieser Knoten abgeschaltet ist. Bestätigen Sie dann den Gast.',
     },
     path_not_shared: {
       why: 'Er nutzt einen Ordner oder ein Gerät, das auf dem verbleibenden Knoten andere Daten enthalten kann.',
       fix: 'Ist es auf allen Knoten dasselbe, ergänzen Sie die Einstellung um „shared=1“.',
+    },
+    only_marked_shared: {
+      why: 'Ein Speicher ist als verteilt markiert, aber jeder Knoten hat seinen eigenen, und dem verbleibenden fehlt die Disk.',
+      fix: 'Entfernen Sie bei diesem Speicher den Haken „Verteilt“, und verschieben Sie die Disk auf gemeinsamen Speicher oder auf ZFS mit Replikation.',
+    },
+    mtu_too_small: {
+      why: 'Eine Bridge des verbleibenden Knotens hat eine kleinere MTU, als der Gast verlangt.',
+      fix: 'Geben Sie der Bridge auf allen Knoten dieselbe MTU, oder entfernen Sie die MTU beim Gast.',
+    },
+    ids_not_allowed: {
+      why: 'Der verbleibende Knoten erlaubt die IDs nicht, die der Container abbildet.',
+      fix: 'Übernehmen Sie die Zeilen für root aus /etc/subuid und /etc/subgid seines Knotens auf die anderen Knoten.',
+    },
+    mapped_device_missing: {
+      why: 'Ein zugeordnetes Gerät oder ein zugeordneter Ordner fehlt auf dem verbleibenden Knoten.',
+      fix: 'Schließen Sie dort ein solches Gerät an, oder legen Sie dort den Ordner an.',
+    },
+    path_may_differ: {
+      why: 'Er nutzt einen Ordner oder ein Gerät, das auf dem verbleibenden Knoten ein anderes sein kann.',
+      fix: 'Prüfen Sie, ob es auf allen Knoten dasselbe ist. Bestätigen Sie dann den Gast.',
+    },
+    qemu_server_older: {
+      why: 'Der verbleibende Knoten hat einen älteren qemu-server, der seine Maschinenversion vielleicht nicht kennt.',
+      fix: 'Aktualisieren Sie die Pakete dieses Knotens.',
     },
     device_in_use: {
       why: 'Andere Gäste können sein zugeordnetes Gerät auf dem verbleibenden Knoten belegen.',

@@ -11,12 +11,17 @@ export const DE_SUMMARY = {
   guestsUnknown: 'Wir können nicht bestätigen, dass alle Ihre Systeme neu starten würden.',
   guestsExposed: (count: number, shown: string, all: string) =>
     `Heute ${count === 1 ? 'ist' : 'sind'} ${shown} von ${all} Systemen nicht gegen den Ausfall eines Servers geschützt.`,
+  guestsDown: (count: number, shown: string, day: string) =>
+    `${count === 1 ? 'Ein System läuft' : `${shown} Systeme laufen`} seit dem ${day} nicht mehr.`,
+  guestsConfirmed: (count: number, shown: string) =>
+    `Bei ${count === 1 ? 'einem' : shown} davon verlassen wir uns auf die Bestätigung einer Person.`,
+  hadSplit: 'Systeme liefen vielleicht doppelt, was ihre Daten beschädigen kann.',
   exposed: (count: number, shown: string) =>
     `Heute ${count === 1 ? 'würde ein' : `würden ${shown}`} Cluster den nächsten Ausfall nicht überstehen.`,
   stopped: 'Ein Cluster steht zurzeit still.',
   unknown: 'Wir können Ihren Schutz im Moment nicht bestätigen.',
   noClusters: 'Im Moment ist kein Cluster geschützt.',
-  figures: { shortBreaks: 'Ohne Alarm beendet', exposed: 'Heute zu bearbeiten' },
+  figures: { shortBreaks: 'Ohne Alarm beendet', exposed: 'Heute zu bearbeiten', guestsDown: 'Ausgefallene Systeme' },
   shownFigures: {
     ranShare: 'Nachweislich gelaufen',
     shareOutsideMaintenance: 'Stimme voll wirksam',
@@ -50,11 +55,19 @@ export const DE_SUMMARY = {
   servers: (shown: string) => `${shown} Server`,
   moreServers: 'Es gab weitere Ausfallzeiten von Servern.',
   noVote: (time: string) => `Die Stimme des Arbiters fehlte${time} auf mindestens einem Server.`,
+  noVoteEither: 'Der verbleibende Server bekam die Stimme des Arbiters nicht.',
+  voteReasons: {
+    arbiter_failed: 'Unser Arbiter fiel aus.',
+    site_offline: 'Ihr Standort war offline.',
+    device_stopped: 'Auf einem Server lief das Programm nicht, das die Stimme anfordert.',
+  },
+  arbiterPaused: 'Unser Arbiter war außer Betrieb.',
+  split: (time: string) => `Server arbeiteten${time} getrennt voneinander, sodass Systeme vielleicht doppelt liefen.`,
   clusterStopped: (time: string) => `Der Cluster stand${time} still.`,
   stoppedOn: (day: string, time: string) => ` am ${day}${time}`,
   ranOtherwise: (length: string) => `Außerdem lief er für ${length} ohne vollen Schutz.`,
-  reduced: 'Eine Störung schwächte den Schutz.',
-  protectionUnchecked: 'Wir konnten den Schutz nicht bestätigen.',
+  reduced: (time: string) => `Eine Störung schwächte${time} den Schutz.`,
+  protectionUnchecked: (time: string) => `Wir konnten den Schutz${time} nicht bestätigen.`,
   keptRunning: 'Der Cluster lief weiter.',
   unchecked: (length: string) => `Für ${length} wissen wir nicht, ob der Cluster lief.`,
   maintenance: 'Das war eine angekündigte Wartung.',
@@ -63,27 +76,41 @@ export const DE_SUMMARY = {
   notOver: 'Das dauerte am Ende des Zeitraums noch an.',
   times: (shown: string) => `${shown} insgesamt`,
   others: (shown: string) => `${shown} weitere`,
-  otherStops: (length: string) => `Der Cluster stand still, insgesamt ${length}.`,
   otherKinds: {
-    server: 'Ein Server war nicht verfügbar.',
-    vote: 'Die Stimme des Arbiters fehlte auf mindestens einem Server.',
-    reduced: 'Eine Störung schwächte den Schutz.',
-    unchecked: 'Wir konnten den Schutz nicht bestätigen.',
-    maintenance: 'Angekündigte Wartung.',
+    split: (length: string) => `Server arbeiteten getrennt voneinander, in insgesamt ${length}.`,
+    stopped: (length: string) => `Der Cluster stand still, insgesamt ${length}.`,
+    server: (length: string) => `Ein Server war nicht verfügbar, insgesamt ${length}.`,
+    vote: (length: string) => `Die Stimme des Arbiters fehlte auf mindestens einem Server, insgesamt ${length}.`,
+    reduced: (length: string) => `Eine Störung schwächte den Schutz, insgesamt ${length}.`,
+    unchecked: (length: string) => `Wir konnten den Schutz nicht bestätigen, insgesamt ${length}.`,
+    maintenance: (length: string) => `Angekündigte Wartung, insgesamt ${length}.`,
+  },
+  otherReasons: {
+    arbiter_failed: (shown: string) => `In ${shown} dieser Fälle fiel unser Arbiter aus.`,
+    site_offline: (shown: string) => `In ${shown} dieser Fälle war Ihr Standort offline.`,
   },
   vote: 'Was die Stimme für Sie getan hat',
-  onDay: (day: string, time: string, sentence: (time: string) => string) => sentence(` am ${day}${time}`),
-  carriedOn: (survivor: string) => `${survivor} lief dank der Stimme des Arbiters weiter.`,
+  saves: (count: number, shown: string) =>
+    `Sie hielt ${count === 1 ? 'einmal' : count === 2 ? 'zweimal' : `${shown}-mal`} einen Cluster am Laufen, während ein Server fehlte.`,
   restarted: (shown: string, all: string) =>
     `Systeme, die auf einem anderen Server wieder liefen: ${shown} von ${all}.`,
-  restOfCluster: 'Der übrige Cluster',
-  moreSaves: (count: number, shown: string) =>
-    `Die Stimme hielt ${count === 1 ? 'ein weiteres Mal' : `${shown} weitere Male`} einen Cluster am Laufen.`,
   notNeeded: 'Kein Server fehlte, deshalb wurde die Stimme nicht gebraucht. Sie stand die ganze Zeit bereit.',
   noSaves: 'Wir haben keinen Fall aufgezeichnet, in dem sie einen Cluster am Laufen hielt.',
   next: 'Was zu tun ist',
   nothingToDo: 'Nichts.',
+  startAgain: (names: string) => `Wir müssen die Ursache beheben und ${names} wieder starten.`,
+  cures: {
+    automate: (names: string) => `Für ${names} muss ein automatischer Neustart eingerichtet werden.`,
+    repair: (names: string) => `Der automatische Neustart von ${names} muss repariert werden.`,
+    allow: (names: string) => `Die Regel, die ${names} vom anderen Server fernhält, muss geändert werden.`,
+    copy: (names: string) =>
+      `Die Festplatten von ${names} brauchen eine aktuelle Kopie auf dem anderen Server oder gemeinsamen Speicher.`,
+    equip: (names: string) =>
+      `Der andere Server braucht für ${names} noch ein Gerät, eine Datei oder eine Einstellung.`,
+    test: (names: string) => `Wir müssen den Neustart von ${names} testen.`,
+  },
   tasks: {
+    checkData: 'Wir müssen die Daten der Systeme prüfen, die vielleicht doppelt liefen.',
     guests: 'Einige Systeme müssen für den Neustart auf einem anderen Server vorbereitet werden.',
     guestsUnknown: 'Wir müssen prüfen, ob alle Systeme neu starten würden.',
     repair: 'Wir müssen den Schutz wiederherstellen.',
@@ -94,7 +121,11 @@ export const DE_SUMMARY = {
   more: (shown: string) => `Und ${shown} weitere.`,
   background: 'Worum es geht',
   explanation:
-    'Ihre Server arbeiten als Gruppe, als sogenannter Cluster. Fällt einer aus, dürfen die anderen nur mit einer Mehrheit weiterarbeiten. Ein Rechner außer Haus, der Arbiter, gibt ihnen die entscheidende Stimme. Wir stellen diese Stimme bereit und prüfen sie rund um die Uhr.',
+    'Ihre Server arbeiten als Gruppe, als sogenannter Cluster. Fällt einer aus, dürfen die anderen nur mit einer Mehrheit weiterarbeiten. Ein Rechner außer Haus, der Arbiter, gibt ihnen die entscheidende Stimme.',
+  provider: (name: string | null) =>
+    name === null
+      ? 'Wir stellen diese Stimme bereit und prüfen sie rund um die Uhr.'
+      : `${name} stellt diese Stimme bereit und prüft sie rund um die Uhr.`,
   protection:
     'Eine Unterbrechung ist eine Zeit ohne den vollen Schutz der Stimme, auch wenn der Cluster lief. Angekündigte Wartung senkt den Prozentwert nicht.',
   added: 'Die Zeiten aller Cluster sind addiert.',

@@ -90,6 +90,8 @@ export const DE_VOCABULARY = {
     'cluster.reconciled': 'Quorum-Device an den Cluster angepasst',
     'cluster.guest-not-needed': 'Gast als nicht benötigt markiert',
     'cluster.guest-needed': 'Gast zählt wieder',
+    'cluster.guest-confirmed': 'Neustart eines Gastes bestätigt',
+    'cluster.guest-unconfirmed': 'Bestätigung eines Gastes zurückgenommen',
     'cluster.moved': 'Cluster zu anderem qnetd umgezogen',
     'ca.key-shredded': 'CA-Schlüssel vernichtet',
     'ca.key-left-in-token': 'CA-Schlüssel im Hardware-Token belassen',

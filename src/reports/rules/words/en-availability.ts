@@ -19,7 +19,9 @@ export const EN_AVAILABILITY = {
     node_down: 'node down',
     no_vote: 'vote missing',
     unchecked: 'quorum unknown',
+    split_brain: 'split brain',
   },
+  voteReasons: { arbiter_failed: 'arbiter failed', site_offline: 'site offline', device_stopped: 'device stopped' },
   downCauses: {
     crashed: 'power cut, crash or reset',
     shut_down: 'shut down',
@@ -46,6 +48,7 @@ export const EN_AVAILABILITY = {
     provisional: 'May still change',
     node: 'Node',
     cause: 'Cause',
+    reason: 'Why the vote was missing',
     fromLatest: 'Start at the latest',
     savedByVote: 'Saved by the vote',
   },

@@ -4,7 +4,7 @@ const reasons: Readonly<Record<keyof typeof REASONS, { why: string; fix: string 
 
 /** The texts about guests in the exposure report. */
 export const EN_GUESTS = {
-  figures: { guestsExposed: 'Vote fine, guests not protected' },
+  figures: { guestsExposed: 'Vote fine, guests not protected', guestsConfirmed: 'Guests that a person has confirmed' },
   columns: { guest: 'Guest', guests: 'Guests', protectedGuests: 'Protected' },
   clusters: {
     title: 'Clusters whose guests are in doubt',

@@ -91,6 +91,8 @@ export const EN_VOCABULARY = {
     'cluster.reconciled': 'Quorum device adapted to the cluster',
     'cluster.guest-not-needed': 'Guest marked as not needed',
     'cluster.guest-needed': 'Guest counts again',
+    'cluster.guest-confirmed': 'Guest confirmed to restart',
+    'cluster.guest-unconfirmed': 'Confirmation of a guest withdrawn',
     'cluster.moved': 'Cluster moved to another qnetd',
     'ca.key-shredded': 'CA key shredded',
     'ca.key-left-in-token': 'CA key left in hardware token',

@@ -19,6 +19,12 @@ export const FR_AVAILABILITY = {
     node_down: 'nœud absent',
     no_vote: 'voix manquante',
     unchecked: 'quorum inconnu',
+    split_brain: 'split-brain',
+  },
+  voteReasons: {
+    arbiter_failed: 'arbitre en panne',
+    site_offline: 'site hors ligne',
+    device_stopped: 'dispositif arrêté',
   },
   downCauses: {
     crashed: 'coupure, plantage ou réinitialisation',
@@ -46,6 +52,7 @@ export const FR_AVAILABILITY = {
     provisional: 'Provisoire',
     node: 'Nœud',
     cause: 'Cause',
+    reason: 'Pourquoi la voix manquait',
     fromLatest: 'Début au plus tard',
     savedByVote: 'Sauvé par la voix',
   },

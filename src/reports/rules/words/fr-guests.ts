@@ -1,5 +1,8 @@
 export const FR_GUESTS = {
-  figures: { guestsExposed: 'Vote en ordre, invités non protégés' },
+  figures: {
+    guestsExposed: 'Vote en ordre, invités non protégés',
+    guestsConfirmed: 'Invités confirmés par une personne',
+  },
   columns: { guest: 'Invité', guests: 'Invités', protectedGuests: 'Protégés' },
   clusters: {
     title: 'Clusters dont les invités sont incertains',
@@ -95,15 +98,39 @@ export const FR_GUESTS = {
     },
     setting_unknown: {
       why: 'Umpire ne comprend pas l’un de ses réglages.',
-      fix: 'Arrêtez-le, migrez-le vers l’autre nœud et voyez s’il y démarre.',
+      fix: 'Arrêtez-le, migrez-le vers l’autre nœud et voyez s’il y démarre, puis confirmez-le.',
     },
     storage_unknown: {
       why: 'Umpire ne peut pas dire si un stockage fonctionne sans le nœud en panne.',
-      fix: 'Vérifiez-le pendant que ce nœud est éteint.',
+      fix: 'Vérifiez-le pendant que ce nœud est éteint, puis confirmez l’invité.',
     },
     path_not_shared: {
       why: 'Il utilise un dossier ou un périphérique qui peut contenir d’autres données sur le nœud restant.',
       fix: 'S’il est le même sur tous les nœuds, ajoutez « shared=1 » à ce réglage.',
+    },
+    only_marked_shared: {
+      why: 'Un stockage est marqué comme partagé, mais chaque nœud a le sien, et le disque manque sur le nœud restant.',
+      fix: 'Décochez « Partagé » pour ce stockage, et déplacez le disque vers un stockage partagé, ou vers ZFS avec une réplication.',
+    },
+    mtu_too_small: {
+      why: 'Un pont du nœud restant a un MTU inférieur à celui que demande l’invité.',
+      fix: 'Donnez au pont le même MTU sur tous les nœuds, ou retirez le MTU de l’invité.',
+    },
+    ids_not_allowed: {
+      why: 'Le nœud restant n’autorise pas les identifiants que le conteneur utilise.',
+      fix: 'Ajoutez sur les autres nœuds les lignes de root de /etc/subuid et /etc/subgid de son nœud.',
+    },
+    mapped_device_missing: {
+      why: 'Un périphérique ou un dossier mappé manque sur le nœud restant.',
+      fix: 'Branchez-y un tel périphérique, ou créez-y le dossier.',
+    },
+    path_may_differ: {
+      why: 'Il utilise un dossier ou un périphérique qui peut être différent sur le nœud restant.',
+      fix: 'Vérifiez qu’il est le même sur tous les nœuds, puis confirmez l’invité.',
+    },
+    qemu_server_older: {
+      why: 'Le nœud restant a un qemu-server plus ancien, qui ne connaît peut-être pas sa version de machine.',
+      fix: 'Mettez à jour les paquets de ce nœud.',
     },
     device_in_use: {
       why: 'D’autres invités peuvent occuper son périphérique sur le nœud restant.',

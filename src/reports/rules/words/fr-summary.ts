@@ -11,12 +11,17 @@ export const FR_SUMMARY = {
   guestsUnknown: 'Nous ne pouvons pas confirmer que tous vos systèmes redémarreraient.',
   guestsExposed: (count: number, shown: string, all: string) =>
     `Aujourd’hui, ${shown} ${count === 1 ? `système sur ${all} n’est pas protégé` : `systèmes sur ${all} ne sont pas protégés`} contre la panne d’un serveur.`,
+  guestsDown: (count: number, shown: string, day: string) =>
+    `${count === 1 ? 'Un système est' : `${shown} systèmes sont`} à l’arrêt depuis le ${day}.`,
+  guestsConfirmed: (count: number, shown: string) =>
+    `Pour ${count === 1 ? 'l’un' : shown} d’entre eux, nous nous fions à la confirmation d’une personne.`,
+  hadSplit: 'Des systèmes ont pu tourner en double, ce qui peut endommager leurs données.',
   exposed: (count: number, shown: string) =>
     `Aujourd’hui, ${count === 1 ? 'un cluster ne survivrait' : `${shown} clusters ne survivraient`} pas à la prochaine panne.`,
   stopped: 'Un cluster est actuellement à l’arrêt.',
   unknown: 'Nous ne pouvons pas confirmer votre protection pour le moment.',
   noClusters: 'Aucun cluster n’est protégé pour le moment.',
-  figures: { shortBreaks: 'Résolus sans alarme', exposed: 'À traiter aujourd’hui' },
+  figures: { shortBreaks: 'Résolus sans alarme', exposed: 'À traiter aujourd’hui', guestsDown: 'Systèmes à l’arrêt' },
   shownFigures: {
     ranShare: 'Fonctionnement confirmé',
     shareOutsideMaintenance: 'Vote bien en place',
@@ -50,11 +55,19 @@ export const FR_SUMMARY = {
   servers: (shown: string) => `${shown} serveurs`,
   moreServers: 'Il y a eu d’autres indisponibilités de serveurs.',
   noVote: (time: string) => `La voix de l’arbitre a manqué sur au moins un serveur${time}.`,
+  noVoteEither: 'Le serveur restant n’a pas obtenu la voix de l’arbitre.',
+  voteReasons: {
+    arbiter_failed: 'Notre arbitre est tombé en panne.',
+    site_offline: 'Votre site était hors ligne.',
+    device_stopped: 'Sur un serveur, le programme qui demande la voix était arrêté.',
+  },
+  arbiterPaused: 'Notre arbitre était hors service.',
+  split: (time: string) => `Des serveurs ont travaillé séparément${time} ; des systèmes ont donc pu tourner en double.`,
   clusterStopped: (time: string) => `Le cluster s’est arrêté${time}.`,
   stoppedOn: (day: string, time: string) => ` le ${day}${time}`,
   ranOtherwise: (length: string) => `Il a aussi fonctionné ${length} sans protection complète.`,
-  reduced: 'Un défaut a affaibli la protection.',
-  protectionUnchecked: 'Nous n’avons pas pu confirmer la protection.',
+  reduced: (time: string) => `Un défaut a affaibli la protection${time}.`,
+  protectionUnchecked: (time: string) => `Nous n’avons pas pu confirmer la protection${time}.`,
   keptRunning: 'Le cluster a continué de fonctionner.',
   unchecked: (length: string) => `Pendant ${length}, nous ignorons si le cluster a fonctionné.`,
   maintenance: 'Il s’agissait d’une maintenance annoncée.',
@@ -63,27 +76,41 @@ export const FR_SUMMARY = {
   notOver: 'Ce n’était pas terminé à la fin de la période.',
   times: (shown: string) => `${shown} au total`,
   others: (shown: string) => `${shown} de plus`,
-  otherStops: (length: string) => `Le cluster s’est arrêté, pendant ${length} au total.`,
   otherKinds: {
-    server: 'Un serveur a été indisponible.',
-    vote: 'La voix de l’arbitre a manqué sur au moins un serveur.',
-    reduced: 'Un défaut a affaibli la protection.',
-    unchecked: 'Nous n’avons pas pu confirmer la protection.',
-    maintenance: 'Maintenance annoncée.',
+    split: (length: string) => `Des serveurs ont travaillé séparément, sur ${length} au total.`,
+    stopped: (length: string) => `Le cluster s’est arrêté, pendant ${length} au total.`,
+    server: (length: string) => `Un serveur a été indisponible, pendant ${length} au total.`,
+    vote: (length: string) => `La voix de l’arbitre a manqué sur au moins un serveur, pendant ${length} au total.`,
+    reduced: (length: string) => `Un défaut a affaibli la protection, pendant ${length} au total.`,
+    unchecked: (length: string) => `Nous n’avons pas pu confirmer la protection, pendant ${length} au total.`,
+    maintenance: (length: string) => `Maintenance annoncée, pendant ${length} au total.`,
+  },
+  otherReasons: {
+    arbiter_failed: (shown: string) => `Dans ${shown} de ces cas, notre arbitre était en panne.`,
+    site_offline: (shown: string) => `Dans ${shown} de ces cas, votre site était hors ligne.`,
   },
   vote: 'Ce que la voix a fait pour vous',
-  onDay: (day: string, time: string, sentence: (time: string) => string) => `Le ${day}, ${sentence(time)}`,
-  carriedOn: (survivor: string) => `${survivor} a continué de fonctionner, grâce à la voix de l’arbitre.`,
+  saves: (count: number, shown: string) =>
+    `Elle a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois pendant l’absence d’un serveur.`,
   restarted: (shown: string, all: string) =>
     `Systèmes de nouveau en marche sur un autre serveur : ${shown} sur ${all}.`,
-  restOfCluster: 'Le reste du cluster',
-  moreSaves: (count: number, shown: string) =>
-    `La voix a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois de plus.`,
   notNeeded: 'Aucun serveur n’a manqué, la voix n’a donc pas été nécessaire. Elle était prête en permanence.',
-  noSaves: 'Nous n’avons relevé aucun cas où il a maintenu un cluster en marche.',
+  noSaves: 'Nous n’avons relevé aucun cas où elle a maintenu un cluster en marche.',
   next: 'Ce qu’il reste à faire',
   nothingToDo: 'Rien.',
+  startAgain: (names: string) => `Nous devons corriger la cause et redémarrer ${names}.`,
+  cures: {
+    automate: (names: string) => `Il faut mettre en place un redémarrage automatique pour ${names}.`,
+    repair: (names: string) => `Il faut réparer le redémarrage automatique pour ${names}.`,
+    allow: (names: string) => `Il faut modifier la règle qui écarte ${names} de l’autre serveur.`,
+    copy: (names: string) =>
+      `Pour ${names}, il faut une copie à jour des disques sur l’autre serveur, ou un stockage partagé.`,
+    equip: (names: string) =>
+      `Pour ${names}, il faut ajouter un périphérique, un fichier ou un réglage sur l’autre serveur.`,
+    test: (names: string) => `Nous devons tester le redémarrage pour ${names}.`,
+  },
   tasks: {
+    checkData: 'Nous devons vérifier les données des systèmes qui ont pu tourner en double.',
     guests: 'Certains systèmes doivent être préparés à redémarrer sur un autre serveur.',
     guestsUnknown: 'Nous devons vérifier si tous les systèmes redémarreraient.',
     repair: 'Nous devons rétablir la protection.',
@@ -94,7 +121,11 @@ export const FR_SUMMARY = {
   more: (shown: string) => `Et ${shown} de plus.`,
   background: 'De quoi il s’agit',
   explanation:
-    'Vos serveurs travaillent en groupe, appelé cluster. Si l’un tombe en panne, les autres ne continuent que s’ils ont la majorité. Une machine hors de vos locaux, l’arbitre, leur donne la voix décisive. Nous fournissons cette voix et la contrôlons jour et nuit.',
+    'Vos serveurs travaillent en groupe, appelé cluster. Si l’un tombe en panne, les autres ne continuent que s’ils ont la majorité. Une machine hors de vos locaux, l’arbitre, leur donne la voix décisive.',
+  provider: (name: string | null) =>
+    name === null
+      ? 'Nous fournissons cette voix et la contrôlons jour et nuit.'
+      : `${name} fournit cette voix et la contrôle jour et nuit.`,
   protection:
     'Une interruption est un temps sans la pleine protection de la voix, même si le cluster a fonctionné. La maintenance annoncée ne réduit pas le pourcentage.',
   added: 'Les durées de tous les clusters sont additionnées.',

@@ -91,6 +91,8 @@ export const FR_VOCABULARY = {
     'cluster.reconciled': 'Dispositif de quorum adapté au cluster',
     'cluster.guest-not-needed': 'Invité marqué comme non nécessaire',
     'cluster.guest-needed': 'Invité de nouveau pris en compte',
+    'cluster.guest-confirmed': 'Redémarrage d’un invité confirmé',
+    'cluster.guest-unconfirmed': 'Confirmation d’un invité retirée',
     'cluster.moved': 'Cluster déplacé vers un autre qnetd',
     'ca.key-shredded': 'Clé de l’AC détruite',
     'ca.key-left-in-token': 'Clé de l’AC restée dans le jeton matériel',

@@ -8,6 +8,8 @@ export type NodePhase = { readonly from: number } & (
   | {
       readonly kind: 'running';
       readonly members: readonly number[];
+      /** The members that corosync last logged. It goes on counting one that has vanished until then. */
+      readonly formed?: readonly number[];
       readonly isQuorate: boolean;
       readonly hasVote: boolean;
       /** It has quorum in a ring of its own, which only the vote can give. */
@@ -106,7 +108,7 @@ const withoutVoteIn = ({ from, members, entries, end }: BootPart): Span[] => {
 export const statesInBoot = (boot: BootPart): NodePhase[] => {
   const [members, quorum, withoutVote] = [membersIn(boot), quorumIn(boot), withoutVoteIn(boot)];
   const rings = boot.entries.flatMap((entry) =>
-    entry.kind === 'members' ? { from: entry.atMs, size: entry.nodeIds.length } : [],
+    entry.kind === 'members' ? { from: entry.atMs, nodeIds: entry.nodeIds } : [],
   );
   const changes = [...members, ...quorum, ...rings].map(({ from }) => from);
   const moments = inOrder([...changes, ...withoutVote.flatMap(({ from, to }) => [from, to])]);
@@ -117,9 +119,10 @@ export const statesInBoot = (boot: BootPart): NodePhase[] => {
       const hasNotStarted = step === members[0];
       if (!step?.value) return { from, kind: 'down', cause: hasNotStarted ? null : 'corosync_stopped' };
       const isQuorate = stepAt(quorum, from)?.value ?? false;
+      const formed = stepAt(rings, from)?.nodeIds ?? boot.members ?? step.value;
       // The failures of the device before and after such a time may be one series.
-      const hasWonVote = isQuorate && stepAt(rings, from)?.size === 1;
+      const hasWonVote = isQuorate && formed.length === 1;
       const hasVote = hasWonVote || !covers(withoutVote, from);
-      return { from, kind: 'running', members: step.value, isQuorate, hasVote, hasWonVote };
+      return { from, kind: 'running', members: step.value, formed, isQuorate, hasVote, hasWonVote };
     });
 };

@@ -32,6 +32,7 @@ const lacksVote = ({ nodes, votes, arbiter }: VoteState): boolean =>
 
 export const conditionsIn = (vote: VoteState, nodes: readonly InventoryNode[]): Condition[] => [
   ...(hasStopped(vote) ? [ofCluster('no_quorum')] : []),
+  ...(vote.findings.some(({ code }) => code === 'two_quorate_partitions') ? [ofCluster('split_brain')] : []),
   ...nodesDownIn(vote, nodes),
   ...(lacksVote(vote) ? [ofCluster('no_vote')] : []),
   ...(isUnproven(vote.findings.map(({ code }) => code)) ? [ofCluster('unchecked')] : []),

@@ -3,6 +3,7 @@ import type { NodePhase } from './boot-states.ts';
 import { DOWN_CAUSES, isSameCondition, ofCluster, type Condition, type EventDraft } from './event.ts';
 import { isQuorate, LAG_MS, UNLOGGED_START_MS, type Moment } from './moments.ts';
 import { joined, overlap, spanOf, stepAt, without, type Span } from './spans.ts';
+import { isSplit, SHORTEST_SPLIT_MS } from './split-brains.ts';
 
 /** What the journals say about one condition. */
 interface Question {
@@ -51,6 +52,13 @@ const NO_VOTE: Question = {
   },
   about: () => [],
   shortestMs: () => ERROR_MS,
+};
+
+const SPLIT_BRAIN: Question = {
+  condition: ofCluster('split_brain'),
+  holds: isSplit,
+  about: () => [],
+  shortestMs: () => SHORTEST_SPLIT_MS,
 };
 
 const isDown = ({ nodeId, address, nodeName }: NamedNode): Question => ({
@@ -140,7 +148,8 @@ const merged = (
   return joined([...found, ...remains]).flatMap((span) => {
     const earlier = recorded.filter((event) => event.from === span.from || overlap(spanOf(event), span));
     const own = found.filter((one) => overlap(one, span));
-    if (own[0] && !own[0].mayHaveLasted && span.to - span.from < shortestMs(own[0].cause)) return [];
+    const isProven = own[0]?.mayHaveLasted || (condition.kind === 'split_brain' && earlier.length > 0);
+    if (own[0] && !isProven && span.to - span.from < shortestMs(own[0].cause)) return [];
     const reused = earlier.find((event) => unused.delete(event));
     const [first] = earlier;
     // A peer's journal may raise the lower bound of a start, but the upper one stays.
@@ -184,7 +193,7 @@ export const correctedEvents = (
   const now = moments.at(-1)?.to;
   const recordOf = (condition: Condition): EventDraft[] => recorded.filter((one) => isSameCondition(one, condition));
   const unchecked = recordOf(ofCluster('unchecked'));
-  const questions = [NO_QUORUM, NO_VOTE, ...nodes.map(isDown)];
+  const questions = [NO_QUORUM, NO_VOTE, SPLIT_BRAIN, ...nodes.map(isDown)];
   const answers = questions.map((question) => ({ question, all: foundBy(question, moments, blind) }));
   // A device that hangs, or that qnetd turns down, logs nothing.
   const justBefore = recorded.filter(

@@ -88,7 +88,7 @@ const standingWith = (
       .map((event) => voteError('node_offline', subjectOf(event), { address: event.address ?? '' })),
     ...(has('no_vote') ? withVote(false).map((node) => voteError('client_absent', subjectOf(node))) : []),
   ];
-  if (has('no_quorum')) return { state: 'lost', presence: 'absent', findings };
+  if (has('no_quorum') || has('split_brain')) return { state: 'lost', presence: 'absent', findings };
   const isAbsent = has('no_vote') && withVote(true).length === 0;
   return { state: 'at-risk', presence: isAbsent ? 'absent' : 'degraded', findings };
 };

@@ -4,13 +4,24 @@ import type { GuestRecovery } from './guest-recovery.ts';
 /**
  * `no_quorum`: no node had quorum. `node_down`: the corosync of one node did not run, or was outside the quorate partition. `no_vote`: a
  * running node lacked the arbiter's vote, and was quorate itself, or no node was. `unchecked`: nothing is known about the quorum.
+ * `split_brain`: two partitions had quorum.
  */
-export const EVENT_KINDS = ['no_quorum', 'node_down', 'no_vote', 'unchecked'] as const;
+export const EVENT_KINDS = ['no_quorum', 'node_down', 'no_vote', 'unchecked', 'split_brain'] as const;
 export type EventKind = (typeof EVENT_KINDS)[number];
 
 /** `crashed` also stands for a power cut and for a reset: a node cannot tell them apart afterwards. */
 export const DOWN_CAUSES = ['crashed', 'shut_down', 'corosync_stopped', 'cut_off'] as const;
 export type DownCause = (typeof DOWN_CAUSES)[number];
+
+/** Why a vote was missing. `site_offline`: the nodes reached neither Umpire nor the arbiter, although that was up. */
+export const VOTE_REASONS = ['arbiter_failed', 'site_offline', 'device_stopped'] as const;
+export type VoteReason = (typeof VOTE_REASONS)[number];
+
+/** With a moment at which it held, so that it stays with the right event when the journals correct the times. */
+export interface SeenReason {
+  readonly code: VoteReason;
+  readonly at: number;
+}
 
 /** `check`: Umpire saw it, up to a minute late. `journal`: the nodes have logged it. */
 export const EVENT_SOURCES = ['check', 'journal'] as const;
@@ -35,6 +46,8 @@ export interface EventDraft extends Condition {
   /** The other nodes had quorum all the time, and would have had none without the arbiter's vote. */
   readonly savedByVote: boolean;
   readonly source: EventSource;
+  /** What was seen meanwhile. `reasonsOf` says which of it explains this event. */
+  readonly reasons?: readonly SeenReason[] | null | undefined;
 }
 
 /** A continuous time in which one condition held. Events of different kinds or nodes can overlap. */
@@ -49,6 +62,14 @@ export interface ClusterEvent extends EventDraft {
 }
 
 export const ofCluster = (kind: EventKind): Condition => ({ kind, address: null, nodeName: null, cause: null });
+
+/** Each once, the provider's own failure first. Events of other kinds only store them for what the journals may show in their time. */
+export const reasonsOf = (events: readonly Pick<EventDraft, 'kind' | 'reasons'>[]): VoteReason[] =>
+  VOTE_REASONS.filter((code) =>
+    events.some(
+      ({ kind, reasons }) => (kind === 'no_vote' || kind === 'no_quorum') && reasons?.some((one) => one.code === code),
+    ),
+  );
 
 export const isSameCondition = (one: Condition, other: Condition): boolean =>
   one.kind === other.kind && one.address === other.address;

@@ -26,3 +26,27 @@ export interface GuestRecovery {
 /** A guest may be started by hand only while its node is down. */
 export const withoutActions = (guests: readonly GuestRecovery[] | null | undefined): GuestRecovery[] | undefined =>
   guests?.map((guest) => ({ ...guest, action: null }));
+
+/**
+ * How many of the guests that a node's absence has stopped ran on another node meanwhile.
+ * @returns null if that is not known: one that HA was expected to move may have been moved back before Umpire looked
+ */
+export const restartsAfter = (
+  {
+    guests,
+    nodeName,
+    to,
+  }: {
+    readonly guests?: readonly GuestRecovery[] | null | undefined;
+    readonly nodeName: string | null;
+    readonly to: Instant | null;
+  },
+  notNeeded: readonly number[],
+): { readonly moved: number; readonly stopped: number } | null => {
+  const stopped = (guests ?? []).filter(({ id, state }) => state !== 'kept_running' && !notNeeded.includes(id));
+  const hasMoved = ({ state, node, restartedAt }: GuestRecovery): boolean =>
+    state === 'restarted' && node !== nodeName && (restartedAt ?? 0) <= (to ?? Infinity);
+  const mayHaveMoved = (guest: GuestRecovery): boolean =>
+    to !== null && guest.isUnderHa && !guest.reason && !guest.hasHaGivenUp && !hasMoved(guest);
+  return stopped.some(mayHaveMoved) ? null : { moved: stopped.filter(hasMoved).length, stopped: stopped.length };
+};

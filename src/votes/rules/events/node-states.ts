@@ -1,6 +1,6 @@
 import type { JournalBoot } from '../../../corosync/tools/journal.ts';
 import { SECOND_MS } from '../../../kernel/time.ts';
-import { isSameRing } from '../rings.ts';
+import { isComplete } from './complete-journal.ts';
 import { statesInBoot, type NodePhase } from './boot-states.ts';
 import type { NodeCursor, NodeStatus } from './cursor.ts';
 import type { EventDraft } from './event.ts';
@@ -58,22 +58,6 @@ const placed = ({ cursor: { bootStarts }, status, boots }: NodeAccount, since: n
   });
 };
 
-/** A journal that lacks the node's present ring, or a stop of its corosync, has lost lines or never had them. */
-const agreesWithReading = (
-  { id, entries }: PlacedBoot,
-  states: readonly NodePhase[],
-  account: NodeAccount,
-): boolean => {
-  const { cursor, status } = account;
-  if (id !== status.bootId) return true;
-  const { ringId } = status;
-  if (ringId === null) return states.some(({ kind }) => kind === 'down');
-  const rings = (entries ?? []).flatMap((entry) => (entry.kind === 'ring' ? entry.ringId : []));
-  return [...(id === cursor.bootId ? [cursor.ringId] : []), ...rings].some(
-    (ring) => ring !== null && isSameRing(ring, ringId),
-  );
-};
-
 const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, recorded }: NodeContext): NodePhase[] => {
   const { cursor, status } = account;
   const isFirst = boot.id === cursor.bootId;
@@ -84,7 +68,7 @@ const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, reco
   const reading = { at: beforeReading(boot.start + status.uptimeMs, status), hasVote: status.hasVote };
   const end = boot.id === status.bootId ? reading : { at: boot.lastMs };
   const states = statesInBoot({ from, members: isFirst ? nodeIds : null, entries: boot.entries, end });
-  return agreesWithReading(boot, states, account) ? states : [{ from, ...UNKNOWN }];
+  return isComplete(boot, states, cursor, status) ? states : [{ from, ...UNKNOWN }];
 };
 
 /** The last lines before a power cut may never reach the disk, so its time has only bounds. */

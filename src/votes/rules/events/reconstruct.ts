@@ -3,8 +3,10 @@ import { correctedEvents, type NamedNode } from './corrected-events.ts';
 import type { EventDraft } from './event.ts';
 import { LAG_MS, momentsOf, type Moment } from './moments.ts';
 import { statesOfNode, type NodeAccount } from './node-states.ts';
+import { withCorrectedReasons } from './reasons.ts';
 import { withSavedByVote } from './saved-by-vote.ts';
 import { spanOf, type Span } from './spans.ts';
+import { withLateResets } from './split-brains.ts';
 
 export interface QuestionedNode extends NamedNode {
   /** Missing if it does not answer. */
@@ -38,6 +40,7 @@ export const reconstruct = (
   nodes: readonly QuestionedNode[],
   period: Span,
   recorded: readonly EventDraft[],
+  qnetdStartedAt?: number,
 ): Reconstruction => {
   const nodeIds = nodes.map(({ nodeId }) => nodeId);
   const surroundings = { since: period.from, nodeIds, recorded };
@@ -53,6 +56,8 @@ export const reconstruct = (
     recorded,
     unheard.map(({ nodeId }) => nodeId),
   );
-  const events = correctedEvents(recorded, moments, nodes, blindSpans(recorded, nodes, period.from));
+  const corrected = correctedEvents(recorded, moments, nodes, blindSpans(recorded, nodes, period.from));
+  const nodeIdOf = (event: EventDraft): number => nodes.find(({ address }) => address === event.address)?.nodeId ?? 0;
+  const events = withCorrectedReasons(withLateResets(corrected, recorded, moments, nodeIdOf), recorded, qnetdStartedAt);
   return { events: withSavedByVote(events, period.from, nodes.length, moments), moments };
 };

@@ -30,7 +30,12 @@ export class ClusterEventsController {
     @TheCaller() { scope }: Caller,
     @Query({ schema: clusterEventQuery }) query: z.output<typeof clusterEventQuery>,
   ) {
-    const filter = { ...query, from: instantOf(query.from), to: instantOf(query.to) };
+    const filter = {
+      ...query,
+      withSplitBrains: query.withSplitBrains === 'true',
+      from: instantOf(query.from),
+      to: instantOf(query.to),
+    };
     const page = await this.events.page(this.database.read, scope, filter, pageRequest(query));
     return presentPage(mapPage(page, presentClusterEvent));
   }

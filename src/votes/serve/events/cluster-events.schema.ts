@@ -3,7 +3,14 @@ import { withIsoTimes } from '../../../kernel/iso-times.ts';
 import { pageOf, pageQuery } from '../../../platform/http/paging.ts';
 import { resource } from '../../../platform/http/resource.ts';
 import { time, uuid } from '../../../platform/http/schemas.ts';
-import { DOWN_CAUSES, EVENT_KINDS, EVENT_SOURCES, type ClusterEvent } from '../../rules/events/event.ts';
+import {
+  DOWN_CAUSES,
+  EVENT_KINDS,
+  EVENT_SOURCES,
+  reasonsOf,
+  VOTE_REASONS,
+  type ClusterEvent,
+} from '../../rules/events/event.ts';
 import { withoutActions, RECOVERY_STATES, type GuestRecovery } from '../../rules/events/guest-recovery.ts';
 
 const kind = z.enum(EVENT_KINDS);
@@ -13,6 +20,10 @@ export const clusterEventQuery = pageQuery.extend({
   clusterId: uuid.optional(),
   arbiterId: uuid.optional().describe('Those of the clusters that this arbiter serves now.'),
   kind: kind.optional(),
+  withSplitBrains: z
+    .enum(['true', 'false'])
+    .optional()
+    .describe('true: also list the kind `split_brain`, which earlier clients do not know.'),
   from: time.optional().describe('Leaves out those that had ended by then.'),
   to: time.optional().describe('Leaves out those that had not begun by then.'),
 });
@@ -49,7 +60,7 @@ export const clusterEventSchema = resource('ClusterEvent', {
   clusterId: uuid,
   customerId: uuid,
   kind: kind.describe(
-    'no_quorum: no node had quorum. node_down: the corosync of a node did not run, or was outside the quorate partition. no_vote: a running node lacked the arbiter’s vote. unchecked: nothing is known about the quorum.',
+    'no_quorum: no node had quorum. node_down: the corosync of a node did not run, or was outside the quorate partition. no_vote: a running node lacked the arbiter’s vote. unchecked: nothing is known about the quorum. split_brain: two partitions had quorum.',
   ),
   address: z.string().nullable().describe('Of the node that was down; null for the other kinds.'),
   nodeName: z.string().nullable(),
@@ -57,6 +68,11 @@ export const clusterEventSchema = resource('ClusterEvent', {
     .enum(DOWN_CAUSES)
     .nullable()
     .describe('Why the node was down; null if unknown. crashed also stands for a power cut and a reset.'),
+  reasons: z
+    .array(z.enum(VOTE_REASONS))
+    .describe(
+      'Why the vote was missing, as far as Umpire knows. Only for no_vote, and for no_quorum while the vote was missing.',
+    ),
   from: time,
   fromLatest: time.nullable().describe('null if the start is known. Otherwise it lies between `from` and this.'),
   to: time.nullable().describe('null while it lasts.'),
@@ -74,5 +90,6 @@ export const clusterEventPageSchema = pageOf(clusterEventSchema);
 
 export const presentClusterEvent = (event: ClusterEvent) => ({
   ...withIsoTimes(event, 'from', 'fromLatest', 'to', 'learnedAt'),
+  reasons: reasonsOf([event]),
   guests: presentRecoveries(event.to === null ? event.guests : withoutActions(event.guests)),
 });

@@ -1,7 +1,7 @@
 import { flag, id, instant, json, word } from '../../../platform/database/columns.ts';
 import { optional } from '../../../platform/database/index-choice.ts';
 import { table } from '../../../platform/database/table.ts';
-import type { DownCause, EventKind, EventSource } from '../../rules/events/event.ts';
+import type { DownCause, EventKind, EventSource, SeenReason } from '../../rules/events/event.ts';
 import type { GuestRecovery } from '../../rules/events/guest-recovery.ts';
 
 /** The one account of what happened to each cluster. `ClusterEvent` explains the columns. */
@@ -18,6 +18,7 @@ export const ClusterEventRow = table('cluster_events', {
   to: instant().named('to_at').nullable().indexed(),
   savedByVote: flag(),
   source: word<EventSource>(),
+  reasons: json<readonly SeenReason[]>().nullable().optional(),
   learnedAt: instant().indexed(),
   guests: json<readonly GuestRecovery[]>().nullable().optional(),
 })

@@ -18,6 +18,8 @@ export interface EventFilter {
   readonly customerId?: string;
   readonly arbiterId?: string;
   readonly kind?: EventKind;
+  /** Without it, split brains are listed only if they are asked for by their kind. */
+  readonly withSplitBrains?: boolean;
   /** Leaves out those that had ended by then. */
   readonly from?: Instant;
   /** Leaves out those that had not begun by then. */
@@ -41,16 +43,22 @@ const NOT_ENDED =
 
 const FIELDS = ['nodeName', 'cause', 'from', 'fromLatest', 'to', 'savedByVote', 'source'] as const;
 const PUT = `INSERT INTO cluster_events
-    (id, cluster_id, customer_id, kind, address, learned_at, node_name, cause, from_at, from_latest, to_at, saved_by_vote, source)
-  VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? = 1, ?)
+    (id, cluster_id, customer_id, kind, address, learned_at, node_name, cause, from_at, from_latest, to_at, saved_by_vote, source, reasons)
+  VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? = 1, ?, ?)
   ON CONFLICT (id) DO UPDATE SET learned_at = excluded.learned_at, node_name = excluded.node_name, cause = excluded.cause,
     from_at = excluded.from_at, from_latest = excluded.from_latest, to_at = excluded.to_at,
-    saved_by_vote = excluded.saved_by_vote, source = excluded.source`;
+    saved_by_vote = excluded.saved_by_vote, source = excluded.source, reasons = excluded.reasons`;
+
+const reasonsText = (event: EventDraft | undefined): string | null =>
+  event?.reasons ? JSON.stringify(event.reasons) : null;
+
+const differs = (event: EventDraft, stored: ClusterEvent | undefined): boolean =>
+  FIELDS.some((field) => event[field] !== stored?.[field]) || reasonsText(event) !== reasonsText(stored);
 
 const changedIn = ({ cluster, before, after }: Revision, now: Instant): ClusterEvent[] => {
   const stored = new Map<string | undefined, ClusterEvent>(before.map((event) => [event.id, event]));
   return after
-    .filter((event) => FIELDS.some((field) => event[field] !== stored.get(event.id)?.[field]))
+    .filter((event) => differs(event, stored.get(event.id)))
     .map(({ id = randomUUIDv7(), ...event }) => ({
       ...event,
       id,
@@ -78,6 +86,7 @@ export class ClusterEventsStore {
       event.address,
       event.learnedAt,
       ...FIELDS.map((field) => (field === 'savedByVote' ? Number(event[field]) : event[field])),
+      reasonsText(event),
     ]);
     const ended = changed.filter(({ to }) => to !== null).toSorted((a, b) => a.from - b.from);
     const lastOfKind = new Map(
@@ -119,7 +128,7 @@ export class ClusterEventsStore {
 
   /** The latest to begin come first. */
   async page(session: Session, scope: Scope, filter: EventFilter, request: PageRequest): Promise<Page<ClusterEvent>> {
-    const { clusterId, arbiterId, kind, from, to } = filter;
+    const { clusterId, arbiterId, kind, from, to, withSplitBrains = false } = filter;
     const visible = narrowed(scope, filter.customerId);
     if (visible === null) return { items: [], next: null };
     const isNarrowed = (clusterId ?? arbiterId) !== undefined || visible.kind !== 'all';
@@ -133,7 +142,16 @@ export class ClusterEventsStore {
       id: from === undefined || isNarrowed ? undefined : Raw((column) => `${column} IN (${NOT_ENDED})`, { from }),
       ...broadFilters({ kind }, { isNarrowed: isNarrowed || from !== undefined, common: [] }),
     });
-    return findPageByTime(session.manager, ClusterEventRow, 'from', { ...where, ...ownedBy(visible) }, request);
+    const page = await findPageByTime(
+      session.manager,
+      ClusterEventRow,
+      'from',
+      { ...where, ...ownedBy(visible) },
+      request,
+    );
+    const isWanted = (event: ClusterEvent): boolean =>
+      event.kind !== 'split_brain' || kind === event.kind || withSplitBrains;
+    return { ...page, items: page.items.filter(isWanted) };
   }
 
   /** @returns the number of deleted rows */

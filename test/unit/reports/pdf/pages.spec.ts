@@ -52,7 +52,7 @@ const longer = (one: ReportDocument, rows: number): ReportDocument => ({
 const textsOf = ({ headline, figures, paragraphs }: Brief): string[] => [
   headline,
   ...figures.flatMap(({ label, text }) => [label, text]),
-  ...paragraphs.flatMap(({ lines, rows }) => rows?.flatMap(({ when, what, length }) => [when, what, length]) ?? lines),
+  ...paragraphs.flatMap(({ lines, rows }) => rows?.flatMap(({ when, what }) => [when, what]) ?? lines),
 ];
 
 describe('The pages of a report', { tags: 'viewers' }, () => {

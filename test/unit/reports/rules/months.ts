@@ -1,7 +1,7 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../../../src/kernel/time.ts';
 import type { ReportDocument, ReportFrame } from '../../../../src/reports/rules/document.ts';
 import type { ExposedInReport } from '../../../../src/reports/rules/kinds/exposure.ts';
-import type { GuestsInReport } from '../../../../src/reports/rules/kinds/guests.ts';
+import type { DownGuests, GuestsInReport, UnprotectedGuest } from '../../../../src/reports/rules/kinds/guests.ts';
 import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
 import { REPORT_LANGUAGES, type ReportLanguage } from '../../../../src/reports/rules/report-kind.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
@@ -10,8 +10,11 @@ import {
   type ClusterEvent,
   type DownCause,
   type EventKind,
+  type VoteReason,
 } from '../../../../src/votes/rules/events/event.ts';
 import { event } from '../../votes/rules/accounts.ts';
+import type { GuestRecovery } from '../../../../src/votes/rules/events/guest-recovery.ts';
+import { guestsOf } from './guests.ts';
 import { NOVEMBER, pastOf, type ClusterHistory } from './past.ts';
 import { exposed, LONG_NAME, report } from './world.ts';
 
@@ -19,6 +22,8 @@ export interface Month {
   readonly clusters: readonly ClusterHistory[];
   readonly exposed?: readonly ExposedInReport[];
   readonly guests?: readonly GuestsInReport[];
+  readonly unprotected?: readonly UnprotectedGuest[];
+  readonly down?: readonly DownGuests[];
   readonly frame?: Partial<ReportFrame>;
 }
 
@@ -30,6 +35,25 @@ export const lasting = (kind: EventKind, from: Instant, ms: number, more?: Parti
 
 export const down = (nodeName: string, cause: DownCause | null, from: Instant, ms: number, savedByVote = false) =>
   lasting('node_down', from, ms, { nodeName, cause, savedByVote });
+
+export const noVote = (from: Instant, ms: number, ...codes: VoteReason[]): ClusterEvent =>
+  lasting('no_vote', from, ms, { reasons: codes.map((code) => ({ code, at: from })) });
+
+/** A guest of pve-2 under HA, which was expected to restart. */
+export const recovered = (id: number, own: Partial<GuestRecovery>): GuestRecovery => ({
+  id,
+  type: 'vm',
+  name: null,
+  isUnderHa: true,
+  state: 'restarted',
+  node: 'pve-1',
+  restartedAt: null,
+  copyAt: null,
+  hasHaGivenUp: false,
+  reason: null,
+  action: null,
+  ...own,
+});
 
 /** Nobody knows the second at which the power went. One node is back after 40 minutes, and the other three minutes later. */
 export const powerCut = (from: Instant): ClusterEvent[] =>
@@ -61,6 +85,40 @@ const BAD_MONTH = bakery(
   ],
   { windows: [{ from: on(14, 19), to: on(14, 22), createdAt: on(10, 0) }] },
 );
+
+const SHOP = guestsOf('bakery', 'exposed');
+
+/** Each party has failed once, and guests are still down. */
+const WORST_MONTH: Month = {
+  ...bakery([
+    down('pve-2', 'shut_down', on(4, 8), 50 * MINUTE_MS),
+    noVote(on(4, 8.5), 58 * SECOND_MS, 'arbiter_failed'),
+    lasting('no_quorum', on(4, 8.5), 58 * SECOND_MS),
+    noVote(on(11, 14), 200 * SECOND_MS, 'site_offline'),
+    lasting('split_brain', on(19, 1), 9 * SECOND_MS),
+    down('pve-2', 'cut_off', plus(on(19, 1), 9 * SECOND_MS), 2 * MINUTE_MS, true),
+    {
+      ...down('pve-2', 'crashed', on(27, 6), 5 * MINUTE_MS, true),
+      guests: [recovered(100, {}), ...[101, 102].map((id) => recovered(id, { state: 'down', hasHaGivenUp: true }))],
+    },
+  ]),
+  guests: [SHOP],
+  down: [
+    {
+      ...SHOP,
+      since: on(27, 6),
+      guests: [
+        { id: 101, name: 'till' },
+        { id: 102, name: 'orders' },
+      ],
+    },
+  ],
+  unprotected: [
+    { ...SHOP, id: 101, name: 'till', guest: 'VM 101 (till)', outcome: 'stays_down', reason: 'ha_error' },
+    { ...SHOP, id: 103, name: 'recipes', guest: 'VM 103 (recipes)', outcome: 'stays_down', reason: 'local_disk' },
+  ],
+  frame: { issuer: 'Example IT' },
+};
 
 const branch = (index: number): ClusterHistory => ({
   cluster: `branch-${index + 1}`,
@@ -104,6 +162,7 @@ const needs = (cluster: string, exposure: ExposedInReport['exposure'], fix: Expo
 export const MONTHS = {
   quiet: bakery([]),
   bad: { ...BAD_MONTH, exposed: needs('bakery', 'unknown', 'restore-monitoring') },
+  worst: WORST_MONTH,
   twenty: {
     clusters: Array.from({ length: 20 }, (_, index) => branch(index)),
     exposed: needs('branch-7', 'exposed', 'reconcile'),
@@ -117,13 +176,12 @@ export const MONTHS = {
 
 export const summaryOf = (month: Month, language: ReportLanguage = 'en'): ReportDocument => {
   const frame = { customer: { id: 'c', name: 'Bakery' }, timeZone: 'Europe/Berlin', ...month.frame };
-  const peerOf = (_: string, address: string | null): string | null =>
-    ({ 'pve-1': 'pve-2', 'pve-2': 'pve-1' })[address ?? ''] ?? null;
   const data = {
     ...pastOf(month.clusters, frame.timeZone),
     exposed: month.exposed ?? [],
     guests: month.guests ?? [],
-    peerOf,
+    unprotected: month.unprotected ?? [],
+    down: month.down ?? [],
   };
   return report('summary', language, frame, (_, whole) => summaryBody(data, whole, wordsIn(language)));
 };

@@ -46,9 +46,9 @@ describe('whether the cluster ran', () => {
       headline: expect.stringMatching(/^Your cluster ran without stopping\./),
       shown: [
         'Known to have run: 100%',
-        'Vote fully in place: 99.722%',
-        'Stopped: 0',
-        'Not known: 0',
+        'Vote fully in place: 99.7%',
+        'Stopped: 0 sec',
+        'Not known: 0 sec',
         'Interruptions: 1',
       ],
     });
@@ -75,7 +75,7 @@ describe('whether the cluster ran', () => {
       tone: 'nothing',
       headline: expect.stringMatching(/^We saw no stop, but could not check for 3 days\./),
       figures: { ranShare: 0.9, stopped: 0, unchecked: 3 * DAY_MS, incidents: 1 },
-      happened: ['5 Nov, 01:00 (3 days): For 3 days, we do not know whether the cluster ran.'],
+      happened: ['5 Nov, 01:00: For 3 days, we do not know whether the cluster ran.'],
       vote: ['We recorded no case in which it kept a cluster running.'],
     });
   });
@@ -84,7 +84,7 @@ describe('whether the cluster ran', () => {
     expect(read(bakery([lasting('no_quorum', on(14, 20), 72 * MINUTE_MS)], PLANNED))).toMatchObject({
       tone: 'middling',
       headline: expect.stringMatching(/^Your cluster stopped for 1 hour 12 minutes\. This was announced maintenance\./),
-      shown: expect.arrayContaining(['Known to have run: 99.833%', 'Vote fully in place: 100%']),
+      shown: expect.arrayContaining(['Known to have run: 99.8%', 'Vote fully in place: 100%']),
     });
   });
 });
@@ -92,7 +92,7 @@ describe('whether the cluster ran', () => {
 describe('what happened', () => {
   it('tells a power cut as one story, with the bounds of its start', () => {
     expect(read(bakery(powerCut(on(18, 16)))).happened).toEqual([
-      '18 Nov, between 17:00 and 17:02 (43 min): pve-1 and pve-2 lost power or crashed. The cluster stopped for between 38 minutes and 40 minutes. It ran without full protection for another 3 minutes. For 2 minutes, we do not know whether the cluster ran.',
+      '18 Nov, between 17:00 and 17:02: pve-1 and pve-2 lost power or crashed. The cluster stopped for between 38 minutes and 40 minutes. It ran without full protection for another 3 minutes. For 2 minutes, we do not know whether the cluster ran.',
     ]);
   });
 
@@ -102,7 +102,7 @@ describe('what happened', () => {
       lasting('unchecked', plus(on(3, 13), 144_000), 2_000),
     ];
     expect(read(bakery(events)).happened).toEqual([
-      '3 Nov, 14:00 (2 min 26 sec): pve-2 failed for 2 minutes 24 seconds. For 2 seconds, we do not know whether the cluster ran.',
+      '3 Nov, 14:00: pve-2 failed for 2 minutes 24 seconds. For 2 seconds, we do not know whether the cluster ran.',
     ]);
   });
 
@@ -121,13 +121,13 @@ describe('what happened', () => {
       lasting('no_quorum', later, 54_000),
     ];
     expect(read(bakery(events)).happened).toEqual([
-      '5 Nov, 10:00 (60 sec): pve-2 was cut off from the cluster. The cluster stopped for 54 seconds.',
+      '5 Nov, 10:00: pve-2 was cut off from the cluster. The cluster stopped for 54 seconds.',
     ]);
   });
 
   it('does not blame the vote for a stop that took the vote away', () => {
     const events = [lasting('no_vote', on(5, 9), MINUTE_MS), lasting('no_quorum', on(5, 9), MINUTE_MS)];
-    expect(read(bakery(events)).happened).toEqual(['5 Nov, 10:00 (60 sec): The cluster stopped for 60 seconds.']);
+    expect(read(bakery(events)).happened).toEqual(['5 Nov, 10:00: The cluster stopped for 60 seconds.']);
   });
 
   it('has an interruption without an event too, and counts only what lies in the period', () => {
@@ -136,7 +136,7 @@ describe('what happened', () => {
       { id: 'b', at: on(1, 2), presence: 'present', state: 'ok' },
     ] as const;
     expect(read(bakery([], { changes })).happened).toEqual([
-      '31 Oct, 22:00 (2 hr): A fault weakened the protection. The cluster kept running. Only the part in this period is counted.',
+      '31 Oct, 22:00: A fault weakened the protection for 2 hours. The cluster kept running. Only the part in this period is counted.',
     ]);
   });
 
@@ -144,7 +144,7 @@ describe('what happened', () => {
     expect(read(bakery([FAILURE, ...nightlyBreaks()]))).toMatchObject({
       happened: [
         expect.stringContaining('pve-2 failed'),
-        '30 more (6 min): The arbiter’s vote was missing on at least one server. The cluster kept running.',
+        '30 more: The arbiter’s vote was missing on at least one server, for 6 minutes in all. The cluster kept running.',
       ],
       figures: { incidents: 31, shortBreaks: 30 },
     });
@@ -181,7 +181,7 @@ describe('what happened', () => {
     expect(read(late)).toMatchObject({ happened: [expect.stringMatching(/^4 Nov, 00:30/)], days: { 4: 'middling' } });
     expect(read({ ...late, frame: { timeZone: 'America/St_Johns' } })).toMatchObject({
       happened: [expect.stringMatching(/^3 Nov, 20:00/)],
-      vote: [expect.stringMatching(/^On 3 November/)],
+      days: { 3: 'middling' },
     });
     expect(inZone(plus(NOVEMBER, -30 * DAY_MS), 'Europe/Berlin') - plus(NOVEMBER, -30 * DAY_MS)).toBe(2 * HOUR_MS);
   });
@@ -189,25 +189,22 @@ describe('what happened', () => {
 
 describe('what the vote did', () => {
   it.each([
-    ['en', 'On 3 November, pve-2 failed for 2 hours. pve-1 carried on, thanks to the arbiter’s vote.'],
-    ['de', 'pve-2 fiel am 3. November für 2 Stunden aus. pve-1 lief dank der Stimme des Arbiters weiter.'],
-    [
-      'fr',
-      'Le 3 novembre, pve-2 a été en panne pendant 2 heures. pve-1 a continué de fonctionner, grâce à la voix de l’arbitre.',
-    ],
+    ['en', 'It kept a cluster running while a server was down: once.'],
+    ['de', 'Sie hielt einmal einen Cluster am Laufen, während ein Server fehlte.'],
+    ['fr', 'Elle a maintenu un cluster en marche une fois pendant l’absence d’un serveur.'],
   ] as const)('is said in %s', (language, sentence) => {
     expect(read(bakery([FAILURE]), language).vote).toEqual([sentence]);
   });
 
   it('is not claimed where the cluster would have run without it', () => {
-    expect(read(bakery([{ ...FAILURE, savedByVote: false }])).vote.join()).not.toContain('thanks');
+    expect(read(bakery([{ ...FAILURE, savedByVote: false }])).vote.join()).toMatch(/^We recorded no case/);
   });
 
   it.each(['shut_down', 'corosync_stopped', 'cut_off', null] as const)(
     'does not call the cause %s a failure',
     (cause) => {
       const { happened, vote } = read(bakery([{ ...FAILURE, cause }]));
-      expect(vote.join()).toContain('thanks to the arbiter’s vote');
+      expect(vote.join()).toContain('It kept a cluster running');
       expect([...happened, ...vote].join()).not.toContain('fail');
     },
   );

@@ -243,11 +243,7 @@ const bodyOf = (kind: ReportKind, frame: ReportFrame): Body => {
     case 'exposure':
       return exposureBody({ clusters: exposed(), ...guestExposure() }, frame, words);
     case 'summary':
-      return summaryBody(
-        { ...twelveClusters(), exposed: exposed(), guests: guestExposure().guests, peerOf: () => 'pve-1' },
-        frame,
-        words,
-      );
+      return summaryBody({ ...twelveClusters(), exposed: exposed(), ...guestExposure(), down: [] }, frame, words);
     case 'certificates':
       return certificatesBody(certificates(), frame, words);
     case 'rotations': {

@@ -1,0 +1,73 @@
+import { SECOND_MS } from '../../../kernel/time.ts';
+import type { EventDraft, SeenReason, VoteReason } from './event.ts';
+import { covers, overlap, spanOf, type Span } from './spans.ts';
+
+/** Devices have connected this long after their qnetd has started. */
+const RECONNECT_MS = 30 * SECOND_MS;
+/** The start of a qnetd is known to a second, by the arbiter's clock. */
+const ERROR_MS = 3 * SECOND_MS;
+
+/** A reason that lasts is noted again, ever more rarely, because the journals may show that the vote was missing only later. */
+const REPEAT = { afterMs: 40 * SECOND_MS, shareOfAge: 1 / 8 };
+
+const isDue = (earlier: readonly SeenReason[], at: number): boolean => {
+  const [first, last] = [earlier[0], earlier.at(-1)];
+  return !first || !last || at - last.at >= Math.max(REPEAT.afterMs, (at - first.at) * REPEAT.shareOfAge);
+};
+
+const withReasons = (event: EventDraft, reasons: readonly SeenReason[]): EventDraft => {
+  const distinct = new Map(reasons.map((one) => [`${one.at} ${one.code}`, one]));
+  return { ...event, reasons: distinct.size === 0 ? null : [...distinct.values()].toSorted((a, b) => a.at - b.at) };
+};
+
+/**
+ * Adds what Umpire sees now to the events that last. A site without power seems to be offline too, so a stop gets that reason only from
+ * the journals.
+ */
+export const withSeenReasons = (
+  events: readonly EventDraft[],
+  codes: readonly VoteReason[],
+  at: number,
+): EventDraft[] =>
+  events.map((event) => {
+    const { kind, to, reasons } = event;
+    if (to !== null) return event;
+    const isNew = (code: VoteReason): boolean =>
+      isDue(reasons?.filter((one) => one.code === code) ?? [], at) && (kind !== 'no_quorum' || code !== 'site_offline');
+    const added = [...new Set(codes)].filter(isNew).map((code) => ({ code, at }));
+    return added.length === 0 ? event : withReasons(event, [...(reasons ?? []), ...added]);
+  });
+
+/** A qnetd that starts while the vote is missing anyway explains nothing, unless the vote then returns, or nobody saw what came before. */
+const wasAwaited = (startedAt: number, event: Span, blind: readonly Span[]): boolean =>
+  event.from - ERROR_MS <= startedAt &&
+  startedAt <= event.to + ERROR_MS &&
+  (event.to - startedAt <= RECONNECT_MS || covers(blind, startedAt));
+
+/**
+ * Gives the corrected events the reasons that were seen during them. A stop has those of the vote that it lacked.
+ * @param qnetdStartedAt tells of a failure of the arbiter that Umpire could not see, as when both run on one server
+ */
+export const withCorrectedReasons = (
+  events: readonly EventDraft[],
+  recorded: readonly EventDraft[],
+  qnetdStartedAt: number | undefined,
+): EventDraft[] => {
+  const seen = recorded.flatMap(({ reasons }) => reasons ?? []);
+  const blind = recorded.filter(({ kind, reasons }) => kind === 'unchecked' && !reasons).map(spanOf);
+  const reasonsDuring = (event: EventDraft): SeenReason[] => {
+    const span = spanOf(event);
+    const own = seen.filter(({ at }) => covers([span], at));
+    if (event.kind !== 'no_vote' || qnetdStartedAt === undefined || !wasAwaited(qnetdStartedAt, span, blind))
+      return own;
+    const isKnown = own.some(({ code }) => code === 'arbiter_failed');
+    // The middle stays within the event if another journal moves its ends.
+    const at = Math.floor((span.from + Math.min(span.to, Math.max(span.from, qnetdStartedAt))) / 2);
+    return isKnown ? own : [...own, { code: 'arbiter_failed', at }];
+  };
+  const noVotes = events.filter(({ kind }) => kind === 'no_vote');
+  return events.map((event) => {
+    if (event.kind !== 'no_quorum') return withReasons(event, reasonsDuring(event));
+    return withReasons(event, noVotes.filter((one) => overlap(spanOf(one), spanOf(event))).flatMap(reasonsDuring));
+  });
+};
