@@ -46,11 +46,13 @@ const StartByHand = ({ action }: Pick<GuestPrediction, 'action'>) =>
     </details>
   );
 
-export const Outcome = ({ of: { outcome, isProtected, copyAt, reasons, action } }: { of: GuestPrediction }) => {
+export const Outcome = ({ of: guest }: { of: GuestPrediction }) => {
+  const { outcome, isProtected, isConfirmed, copyAt, reasons, action } = guest;
   const [state, word] = OUTCOMES[outcome];
   return (
     <>
       <State is={state === 'ok' && !isProtected ? 'at-risk' : state}>{word}</State>
+      {isConfirmed && <small>{t('confirmed by a person')}</small>}
       {copyAt && <small>{t('Age of its replica: {age}', { age: age(copyAt) })}</small>}
       {reasons.map(({ code, why, subject, fix }) => (
         <>

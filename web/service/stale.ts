@@ -45,6 +45,7 @@ export const staleWhatIf = (answer: WhatIf): WhatIf => ({
 
 export const staleSummary = (summary: FleetSummary): FleetSummary => ({
   ...summary,
+  guestsDown: [],
   clusters: {
     ...summary.clusters,
     announced: 0,

@@ -1,6 +1,7 @@
 import { guestTitle } from '../../../client/guest-title.ts';
 import { Action } from '../../parts/action.tsx';
 import { Waiting } from '../../parts/findings.tsx';
+import { ask } from '../../parts/form.tsx';
 import { GuestsHeadline, GuestWarnings, Outcome, Recoveries } from '../../parts/guests.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Table } from '../../parts/table.tsx';
@@ -24,6 +25,30 @@ const Mark = ({ cluster, guest: { id, isNeeded, isProtected } }: { cluster: Clus
   );
 };
 
+const askToConfirm = (cluster: Cluster, guest: GuestPrediction): void =>
+  ask(t('Confirm that {guest} restarts', { guest: guestTitle(guest) }), {
+    intro: t(
+      'Test first that it starts on the other node. Reports will say that a person has confirmed it. That lapses when its disks or devices change.',
+    ),
+    button: t('Confirm'),
+    submit: () => umpire.guests.confirm(cluster, String(guest.id)),
+  });
+
+/** Offered where the service advises it. */
+const Confirmation = ({ cluster, guest }: { cluster: Cluster; guest: GuestPrediction }) => {
+  if (guest.isConfirmed)
+    return (
+      <Action needs="operate" run={() => umpire.guests.unconfirm(cluster, String(guest.id))}>
+        {t('Withdraw the confirmation')}
+      </Action>
+    );
+  return guest.outcome === 'unknown' && guest.reasons.some(({ fix }) => fix.includes('confirm')) ? (
+    <Action needs="operate" opens={() => askToConfirm(cluster, guest)}>
+      {t('Confirm')}
+    </Action>
+  ) : null;
+};
+
 const GuestName = ({ of: guest }: { of: GuestPrediction }) => (
   <>
     {guestTitle(guest)}
@@ -35,7 +60,7 @@ const Result = ({ cluster, guest }: { cluster: Cluster; guest: GuestPrediction }
   <>
     {guest.isNeeded ? <Outcome of={guest} /> : t('not needed')}
     <div>
-      <Mark cluster={cluster} guest={guest} />
+      {guest.isNeeded && <Confirmation cluster={cluster} guest={guest} />} <Mark cluster={cluster} guest={guest} />
     </div>
   </>
 );

@@ -15,14 +15,14 @@ import { WaitingClusters } from '../onboarding/waiting-clusters.tsx';
 import { WithBriefing } from './briefing.tsx';
 import { ClusterList, FewClusters } from './clusters.tsx';
 import { FleetField } from './fleet-field.tsx';
-import { ExposedGuests } from './guests.tsx';
+import { DownGuests, ExposedGuests } from './guests.tsx';
 import { OpenIncidents } from './open-incidents.tsx';
 
 /** Beyond this, a cluster is a mark instead of a row. */
 const MOST_ROWS = 12;
 
 const headlineOf = (
-  { hasUnannouncedTrouble: needsAttention, clusters }: FleetSummary,
+  { hasUnannouncedTrouble: needsAttention, clusters, guestsDown }: FleetSummary,
   worst: Incident | undefined,
   isStale: boolean,
 ) => {
@@ -34,6 +34,12 @@ const headlineOf = (
       tone: needsAttention ? STATES[worst?.severity ?? 'warning'][0] : 'ok',
       title: needsAttention ? t('Something besides the maintenance needs attention') : t('Nothing needs attention'),
       lead: t('{n} cluster is in announced maintenance.|{n} clusters are in announced maintenance.', { n: announced }),
+    } as const;
+  const down = guestsDown.flatMap(({ guests }) => guests).length;
+  if (n === 0 && down > 0)
+    return {
+      tone: worst?.severity === 'critical' ? 'lost' : 'serious',
+      title: t('The votes are ok, but {n} guest is down|The votes are ok, but {n} guests are down', { n: down }),
     } as const;
   if (n === 0)
     return {
@@ -108,6 +114,7 @@ export const NowPage = () => {
       )}
       <AccessWindows />
       <OpenIncidents hasTrouble={byState.ok < onboarded} />
+      <DownGuests of={summary} />
       {onboarded > 0 && (
         <WithBriefing>
           {onboarded > MOST_ROWS ? <FleetField /> : <FewClusters most={MOST_ROWS} />}
