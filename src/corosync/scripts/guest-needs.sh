@@ -61,6 +61,14 @@ function volume_need(key, volume, options,  id, name) {
   return "disk" pair("storage", id) (storage[id, "type"] == "zfspool" ? path_number(dataset_path(id, name)) : "")
 }
 
+# Only a start checks the content types of a storage, so a guest runs on after its type has been removed. A subvolume needs none.
+function print_content(key, volume,  id, wanted) {
+  id = volume; sub(/:.*/, "", id)
+  if (!((id, "content") in storage) || key == "hookscript" || type == "ct" && volume ~ /[:\/]subvol-/) return
+  wanted = type == "ct" ? "rootdir" : volume ~ /:iso\// ? "iso" : "images"
+  if (!index(storage[id, "content"], wanted)) print_need(key ".content", "unknown" pair("storage", id))
+}
+
 function dataset_path(id, name) {
   if (name !~ /^(subvol|basevol)-/) return "/dev/zvol/" storage[id, "pool"] "/" name
   return ((id, "mountpoint") in storage ? storage[id, "mountpoint"] : "/" storage[id, "pool"]) "/" name
@@ -99,6 +107,7 @@ function print_setting(key, value,  first, parts, count, i) {
   if (key ~ /^((ide|sata|scsi|virtio|mp|dev|parallel|serial)[0-9]+|efidisk0|tpmstate0|rootfs|cdrom|hookscript)$/) {
     first = first option(value, "file") option(value, "volume") option(value, "path")
     if (first != "none") print_need(key, volume_need(key, first, value))
+    print_content(key, first)
     return first
   }
   if (key ~ /^net[0-9]+$/) { print_network(key, value); return "" }
