@@ -2270,6 +2270,10 @@ export type GuestPrediction = {
      */
     isConfirmed: boolean;
     /**
+     * Its outcome is unknown for a reason that a person can check.
+     */
+    isConfirmable: boolean;
+    /**
      * At most five. Empty if it is protected.
      */
     reasons: Array<{

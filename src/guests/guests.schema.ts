@@ -6,7 +6,7 @@ import { guestRecoverySchema, presentRecoveries } from '../votes/serve/events/cl
 import type { GuestsAnswer } from './predict-guests.ts';
 import { GUEST_TYPES } from './rules/evidence/evidence.ts';
 import { MOST_GUESTS } from './rules/evidence/facts.ts';
-import { actionOf, isProtected } from './rules/prediction/predict.ts';
+import { actionOf, isConfirmable, isProtected } from './rules/prediction/predict.ts';
 import { OUTCOMES, REASON_CODES, REASONS } from './rules/prediction/reasons.ts';
 import { WARNINGS } from './rules/prediction/warnings.ts';
 import { GUEST_VERDICTS, headlineOf, type Tally } from './rules/protection.ts';
@@ -53,6 +53,7 @@ const predictionSchema = resource('GuestPrediction', {
   isProtected: z.boolean(),
   isNeeded: z.boolean(),
   isConfirmed: z.boolean().describe('A person has confirmed what Umpire cannot tell.'),
+  isConfirmable: z.boolean().describe('Its outcome is unknown for a reason that a person can check.'),
   reasons: z
     .array(
       z.object({
@@ -108,6 +109,7 @@ export const presentGuests = (answer: GuestsAnswer) => ({
       isProtected: isProtected(prediction),
       isNeeded: !answer.notNeeded.includes(guest.id),
       isConfirmed: answer.confirmed.includes(guest.id),
+      isConfirmable: isConfirmable(prediction),
       reasons: reasons.map((reason) => ({ ...reason, why: REASONS[reason.code].why, fix: REASONS[reason.code].fix })),
       targets,
       copyAt: isoOrNull(copyAt),

@@ -12,7 +12,7 @@ import { confirmationOf } from './rules/confirmations.ts';
 import { singleFailures } from './rules/failures.ts';
 import { evaluated, knowledgeOf, type State } from './rules/next-state.ts';
 import type { DecidedFailure, Knowledge } from './rules/prediction/loss.ts';
-import { CONFIRMABLE } from './rules/prediction/reasons.ts';
+import { isConfirmable } from './rules/prediction/predict.ts';
 import { protectionOf } from './rules/protection.ts';
 
 type Kind = `cluster.guest-${'needed' | 'not-needed' | 'confirmed' | 'unconfirmed'}`;
@@ -56,8 +56,7 @@ export class MarkGuest {
         if (confirmations.some((one) => one.guestId === guestId)) return null;
         const { predictions } = protectionOf(knowledge, failures, [], knowledge.readAt);
         const own = predictions.find(({ guest }) => guest.id === guestId);
-        if (own?.outcome !== 'unknown' || !own.reasons.some(({ code }) => CONFIRMABLE.includes(code)))
-          throw conflict('nothing_to_confirm', { guestId });
+        if (!own || !isConfirmable(own)) throw conflict('nothing_to_confirm', { guestId });
         return { confirmations: [...confirmations, confirmationOf(own.guest, knowledge.setup)] };
       },
     );

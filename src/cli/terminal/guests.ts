@@ -52,7 +52,7 @@ const reasonsText = (guests: readonly GuestPrediction[]): string[] => {
 /** The guests that are not protected, with their reasons, and the warnings. */
 export const unprotectedText = ({ guests, warnings, problem, readAt }: Guests): string[] => [
   ...reasonsText(guests.filter(({ isProtected, isNeeded }) => isNeeded && !isProtected)),
-  ...(guests.some(({ isNeeded, reasons }) => isNeeded && reasons.some(({ fix }) => fix.includes('confirm')))
+  ...(guests.some(({ isNeeded, isConfirmable }) => isNeeded && isConfirmable)
     ? ['To confirm a guest: umpire guests CLUSTER --confirm ID']
     : []),
   ...warnings.map(({ message, subject }) => `Warning: ${message} (${subject})`),

@@ -50,6 +50,7 @@ const NOBODY_REFUSED = '/v1/refused-subjects/01900000-0000-7000-8000-00000000000
 
 const statusPage: Row['at'] = ({ customerId }) => `/v1/customers/${customerId}/status-page`;
 const notNeeded: Row['at'] = ({ clusterId }) => `/v1/clusters/${clusterId}/guests/100/not-needed`;
+const confirmation: Row['at'] = ({ clusterId }) => `/v1/clusters/${clusterId}/guests/100/confirmation`;
 
 const NEW_NODE = { nodes: [{ address: 'new.example' }] };
 const onboarding =
@@ -205,6 +206,8 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'get /v1/clusters/{id}/guests': read(({ clusterId }) => `/v1/clusters/${clusterId}/guests`),
   'put /v1/clusters/{id}/guests/{guestId}/not-needed': operate(notNeeded, { own: 204 }),
   'delete /v1/clusters/{id}/guests/{guestId}/not-needed': operate(notNeeded, { own: 204 }),
+  'put /v1/clusters/{id}/guests/{guestId}/confirmation': operate(confirmation, { own: 409 }),
+  'delete /v1/clusters/{id}/guests/{guestId}/confirmation': operate(confirmation, { own: 204 }),
   'get /v1/clusters/{id}/availability': read(({ clusterId }) => `/v1/clusters/${clusterId}/availability`),
   'post /v1/clusters/{id}/readings': {
     needs: 'agent',

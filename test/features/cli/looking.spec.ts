@@ -309,7 +309,12 @@ describe('the umpire command on a small fleet', () => {
 
   it('schedules has a monthly report only once', async () => {
     const add = ['schedules', 'add', 'digest', '--each-customer'];
-    expect(await user.json(...add)).toMatchObject({ kind: 'summary', covers: 'month', forEachCustomer: true });
+    expect(await user.json(...add, '--provider', 'Example IT')).toMatchObject({
+      kind: 'summary',
+      covers: 'month',
+      forEachCustomer: true,
+    });
+    expect((await app.admin.get('/v1/report-schedules')).body.provider).toBe('Example IT');
     expect((await user.run(...add)).exitCode).toBe(1);
     expect((await user.run('schedules')).out).toMatch(/^summary +each customer +month/m);
     expect((await user.run('schedules', 'remove', 'summary', '--yes')).exitCode).toBe(0);

@@ -1,6 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { User } from '../../cli/user.ts';
 import { ADMIN_TOKEN, TestClock } from '../app.ts';
+import { STORAGES } from '../../unit/guests/site.ts';
+import { readJson } from '../reports/reports-app.ts';
 import { ISO, LOCAL, SHARED, startGuestsApp, type GuestsApp } from './guests-app.ts';
 
 let app: GuestsApp;
@@ -64,4 +67,42 @@ it('check keeps its exit code during an incident about a guest', async () => {
   expect((await app.incidents()).map(({ diagnosis }) => diagnosis.cause)).toEqual(['guest_unprotected']);
   const checks = await Promise.all([user.run('check', '--customer', 'The customer'), user.run('check', 'c1')]);
   expect(checks.map(({ exitCode }) => exitCode)).toEqual([0, 0]);
+});
+
+it('guests confirms one that Umpire cannot evaluate, until its disks change', async () => {
+  const row = async () => (await user.run('guests', 'c1', '--csv')).out.match(/^105,.*$/m)?.[0];
+  app.site.write('storage.cfg', `${STORAGES}\ndrbd: linstor\n\tcontroller 192.0.2.9\n`);
+  app.site.guest(105, 'scsi0: linstor:pm-1234_105');
+  await app.pass(60);
+  expect((await user.run('guests', 'c1')).out).toContain('To confirm a guest: umpire guests CLUSTER --confirm ID');
+  expect(await user.run('guests', 'c1', '--confirm', '101')).toMatchObject({
+    exitCode: 1,
+    err: expect.stringContaining('nothing to confirm'),
+  });
+  expect((await user.run('guests', 'c1', '--confirm', '105')).err).toContain('Confirmed until');
+  expect(await row()).toContain('confirmed by a person');
+
+  for (const disks of ['scsi0: linstor:pm-1234_105\nscsi1: linstor:pm-5678_105', 'scsi0: linstor:pm-1234_105']) {
+    app.site.guest(105, disks);
+    await app.pass(60);
+    expect(await row()).not.toContain('confirmed');
+  }
+});
+
+it('status and the summary do not call a cluster well while a guest is down after a failover', async () => {
+  app.power(false);
+  await app.pass(1);
+  app.site.move(103, app.names[1], { startedAt: null, haState: 'error' });
+  await app.pass(10);
+  app.power(true);
+  for (const minutes of [1, 5, 15]) await app.pass(minutes);
+  const { out } = await user.run('status');
+  expect(out).toMatch(/^The votes are ok, but \d guests? (is|are) down\./);
+  expect(out).toMatch(/^Down in .* since a node failed: .*VM 103/m);
+  const { summary } = await readJson(app.admin, {
+    kind: 'summary',
+    from: iso(plus(app.clock.now(), -DAY_MS)),
+    to: iso(app.clock.now()),
+  });
+  expect(summary.guestsDown).toBeGreaterThan(0);
 });

@@ -50,6 +50,18 @@ describe('the history', () => {
       [ofArbiter('other'), incident('cluster:other', 11, 20, { clusterId: 'other' })],
       ['no_vote -', '- arbiter:a', '- cluster:other'],
     ],
+    [
+      'has one row for a switch that restarts, although the vote was missing too',
+      [event('no_quorum', 10, 12), event('no_vote', 10, 12.1)],
+      [],
+      ['no_quorum -'],
+    ],
+    [
+      'keeps a missing vote that came before the stop',
+      [event('no_vote', 5, 12), event('no_quorum', 10, 12)],
+      [],
+      ['no_vote -', 'no_quorum -'],
+    ],
     ['knows the incident of its arbiter', [event('no_vote', 9, 20)], [ofArbiter('c')], ['no_vote arbiter:a']],
     [
       'has unchecked time only where no incident gives the reason',

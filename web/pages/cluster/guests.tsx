@@ -42,7 +42,7 @@ const Confirmation = ({ cluster, guest }: { cluster: Cluster; guest: GuestPredic
         {t('Withdraw the confirmation')}
       </Action>
     );
-  return guest.outcome === 'unknown' && guest.reasons.some(({ fix }) => fix.includes('confirm')) ? (
+  return guest.isConfirmable ? (
     <Action needs="operate" opens={() => askToConfirm(cluster, guest)}>
       {t('Confirm')}
     </Action>

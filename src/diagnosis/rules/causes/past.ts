@@ -6,15 +6,15 @@ export const PAST = {
     gracePeriod: 'none',
     en: ({ subject, detail, span }) => ({
       what: `${detail ? subject : 'The cluster'} had no quorum for ${span}.`,
-      next: 'Check that all guests are running again. Then look for the reason, such as a power cut or a restart of the switch.',
+      next: 'Check that all guests are running again. The history of the cluster shows the reason, as far as it is known.',
     }),
     de: ({ subject, detail, span }) => ({
       what: `${detail ? subject : 'Der Cluster'} hatte ${span} lang kein Quorum.`,
-      next: 'Prüfen Sie, ob alle Gäste wieder laufen. Suchen Sie dann den Grund, etwa einen Stromausfall oder einen Neustart des Switches.',
+      next: 'Prüfen Sie, ob alle Gäste wieder laufen. Der Verlauf des Clusters zeigt den Grund, soweit er bekannt ist.',
     }),
     fr: ({ subject, detail, span }) => ({
       what: `${detail ? subject : 'Le cluster'} est resté sans quorum pendant ${span}.`,
-      next: 'Vérifiez que tous les invités tournent de nouveau. Cherchez ensuite la raison, par exemple une coupure de courant ou un redémarrage du commutateur.',
+      next: 'Vérifiez que tous les invités tournent de nouveau. L’historique du cluster en montre la raison, si elle est connue.',
     }),
   },
   /** `detail` has the nodes that are back. */

@@ -3,7 +3,16 @@ import type { GuestRecovery } from '../../../votes/rules/events/guest-recovery.t
 import { isInUse, shouldHaRun, type Guest } from '../evidence/evidence.ts';
 import { lossIn, type DecidedFailure, type Knowledge, type Loss } from './loss.ts';
 import { placementsIn, type Placement } from './placement.ts';
-import { because, isRestart, rankOf, REASONS, worstOf, type GuestOutcome, type GuestReason } from './reasons.ts';
+import {
+  because,
+  CONFIRMABLE,
+  isRestart,
+  rankOf,
+  REASONS,
+  worstOf,
+  type GuestOutcome,
+  type GuestReason,
+} from './reasons.ts';
 import { Starts, type Start } from './start.ts';
 
 export const EVIDENCE_LASTS_MS = 15 * MINUTE_MS;
@@ -87,6 +96,9 @@ export const predict = (knowledge: Knowledge, failure: DecidedFailure, now: Inst
 };
 
 export const isProtected = ({ reasons }: Pick<Prediction, 'reasons'>): boolean => reasons.length === 0;
+
+export const isConfirmable = ({ outcome, reasons }: Pick<Prediction, 'outcome' | 'reasons'>): boolean =>
+  outcome === 'unknown' && reasons.some(({ code }) => CONFIRMABLE.includes(code));
 
 /** What starts a guest by hand. Its own node must be off, or it would run twice. */
 export const actionOf = ({ guest, outcome, targets: [host] }: Prediction): GuestRecovery['action'] => {

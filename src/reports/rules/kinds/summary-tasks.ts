@@ -1,8 +1,7 @@
 import type { ReasonCode } from '../../../guests/rules/prediction/reasons.ts';
 import type { Fix } from '../../exposure/rules/exposure.ts';
-import type { ReportFrame } from '../document.ts';
 import { writtenCount } from '../formats.ts';
-import { labelOf, shortened } from '../story-sentences.ts';
+import { labelOf, shortened, type Telling } from '../story-sentences.ts';
 import type { Words } from '../words/words.ts';
 import type { ExposedInReport } from './exposure.ts';
 import { isOnlyGuestsIssue, type DownGuests, type GuestsInReport, type UnprotectedGuest } from './guests.ts';
@@ -54,14 +53,19 @@ export interface Needs {
 export const tasksOf = (
   { exposed, guests, unprotected, down }: Needs,
   hasSplit: boolean,
-  frame: Pick<ReportFrame, 'customer' | 'language'>,
+  frame: Telling,
   { summary: says }: Words,
 ): string[] => {
   const listed = (names: readonly string[]): string => {
     const more =
       names.length > MOST_NAMES ? [says.others(writtenCount(names.length - MOST_NAMES, frame.language))] : [];
-    return new Intl.ListFormat(frame.language).format([...names.slice(0, MOST_NAMES).map(shortened), ...more]);
+    return new Intl.ListFormat(frame.language).format([
+      ...names.slice(0, MOST_NAMES).map((name) => says.quoted(shortened(name))),
+      ...more,
+    ]);
   };
+  const about = (cluster: DownGuests | GuestsInReport, text: string): string =>
+    frame.namesClusters ? says.about(labelOf(cluster, frame), text) : text;
   const ofGuests = ({ clusterId, verdict }: GuestsInReport): string[] => {
     const downIds = down.flatMap((one) => (one.clusterId === clusterId ? one.guests.map(({ id }) => id) : []));
     const all = unprotected.filter((one) => one.clusterId === clusterId);
@@ -73,12 +77,10 @@ export const tasksOf = (
     return [...byCure].map(([cure, own]) => says.cures[cure](listed(own.map(({ name }) => name))));
   };
   const tasks = [
-    ...down.map((one) => says.about(labelOf(one, frame), says.startAgain(listed(one.guests.map(({ name }) => name))))),
+    ...down.map((one) => about(one, says.startAgain(listed(one.guests.map(({ name }) => name))))),
     ...(hasSplit ? [says.tasks.checkData] : []),
     ...exposed.map((one) => says.about(labelOf(one, frame), says.tasks[TASKS[one.fix] ?? 'repair'])),
-    ...guests
-      .filter(isOnlyGuestsIssue)
-      .flatMap((one) => ofGuests(one).map((text) => says.about(labelOf(one, frame), text))),
+    ...guests.filter(isOnlyGuestsIssue).flatMap((one) => ofGuests(one).map((text) => about(one, text))),
   ];
   const more = tasks.length > MOST_TASKS ? [says.more(writtenCount(tasks.length - MOST_TASKS, frame.language))] : [];
   return tasks.length === 0 ? [says.nothingToDo] : [...tasks.slice(0, MOST_TASKS), ...more];

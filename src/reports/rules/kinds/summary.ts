@@ -51,7 +51,7 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
   const paragraphs = [
     happenedIn(data, telling, words),
     { title: says.vote, lines: [savesIn(data, frame, words)] },
-    { title: says.next, lines: tasksOf(data, stories.splits > 0, frame, words) },
+    { title: says.next, lines: tasksOf(data, stories.splits > 0, telling, words) },
     { title: says.background, lines: backgroundOf(past, frame, words) },
   ];
   return {
@@ -149,16 +149,22 @@ const shownFigures = (summary: readonly Figure[], { language }: Frame, { summary
     return { label: says.shownFigures[key], text: typeof value === 'number' ? written(value) : NOTHING };
   });
 
-const daysOf = ({ past, stories }: SummaryData, { period, timeZone }: Frame, words: Words): Body['days'] => {
+const daysOf = ({ past, stories, down }: SummaryData, { period, timeZone }: Frame, words: Words): Body['days'] => {
   const since = inZone(measuredSince(past.clusters) ?? period.from, timeZone);
   const tones: readonly Tone[] = ['good', 'middling', 'bad', 'nothing'];
+  const downSince = Math.min(...down.map((one) => inZone(one.since, timeZone)));
+  const { days, seriousFault } = words.summary;
+  const labels = stories.splits > 0 || downSince < period.to ? { ...days, bad: seriousFault } : days;
   return {
-    series: tones.map((tone) => ({ key: tone, tone, label: words.summary.days[tone] })),
-    bars: stories.days.map(({ from, to, tone: own }) => ({
-      from,
-      to,
-      values: tones.map((tone) => (tone === own && (to > since || to === period.to) ? to - from : 0)),
-    })),
+    series: tones.map((tone) => ({ key: tone, tone, label: labels[tone] })),
+    bars: stories.days.map(({ from, to, tone: ofCluster }) => {
+      const own = to > downSince ? 'bad' : ofCluster;
+      return {
+        from,
+        to,
+        values: tones.map((tone) => (tone === own && (to > since || to === period.to) ? to - from : 0)),
+      };
+    }),
   };
 };
 

@@ -15,7 +15,7 @@ export const DE_SUMMARY = {
     `${count === 1 ? 'Ein System läuft' : `${shown} Systeme laufen`} seit dem ${day} nicht mehr.`,
   guestsConfirmed: (count: number, shown: string) =>
     `Bei ${count === 1 ? 'einem' : shown} davon verlassen wir uns auf die Bestätigung einer Person.`,
-  hadSplit: 'Systeme liefen vielleicht doppelt, was ihre Daten beschädigen kann.',
+  hadSplit: 'Zeitweise liefen dieselben Systeme vielleicht auf beiden Servern, was Daten beschädigen kann.',
   exposed: (count: number, shown: string) =>
     `Heute ${count === 1 ? 'würde ein' : `würden ${shown}`} Cluster den nächsten Ausfall nicht überstehen.`,
   stopped: 'Ein Cluster steht zurzeit still.',
@@ -30,6 +30,8 @@ export const DE_SUMMARY = {
     incidents: 'Unterbrechungen',
   },
   days: { good: 'ohne Störung', middling: 'weniger Schutz', bad: 'Stillstand', nothing: 'nicht ganz geprüft' },
+  seriousFault: 'schwere Störung',
+  quoted: (name: string) => `„${name}“`,
   past: 'Was geschehen ist',
   noInterruptions: 'Nichts. Der Schutz durch die Stimme war nie unterbrochen.',
   about: (subject: string, text: string) => `${subject}: ${text}`,
@@ -62,7 +64,8 @@ export const DE_SUMMARY = {
     device_stopped: 'Auf einem Server lief das Programm nicht, das die Stimme anfordert.',
   },
   arbiterPaused: 'Unser Arbiter war außer Betrieb.',
-  split: (time: string) => `Server arbeiteten${time} getrennt voneinander, sodass Systeme vielleicht doppelt liefen.`,
+  split: (time: string) =>
+    `Server arbeiteten${time} getrennt voneinander, sodass dieselben Systeme vielleicht auf beiden liefen.`,
   clusterStopped: (time: string) => `Der Cluster stand${time} still.`,
   stoppedOn: (day: string, time: string) => ` am ${day}${time}`,
   ranOtherwise: (length: string) => `Außerdem lief er für ${length} ohne vollen Schutz.`,
@@ -91,7 +94,7 @@ export const DE_SUMMARY = {
   },
   vote: 'Was die Stimme für Sie getan hat',
   saves: (count: number, shown: string) =>
-    `Sie hielt ${count === 1 ? 'einmal' : count === 2 ? 'zweimal' : `${shown}-mal`} einen Cluster am Laufen, während ein Server fehlte.`,
+    `Die Stimme des Arbiters hielt ${count === 1 ? 'einmal' : count === 2 ? 'zweimal' : `${shown}-mal`} einen Cluster am Laufen, während ein Server fehlte.`,
   restarted: (shown: string, all: string) =>
     `Systeme, die auf einem anderen Server wieder liefen: ${shown} von ${all}.`,
   notNeeded: 'Kein Server fehlte, deshalb wurde die Stimme nicht gebraucht. Sie stand die ganze Zeit bereit.',
@@ -110,7 +113,7 @@ export const DE_SUMMARY = {
     test: (names: string) => `Wir müssen den Neustart von ${names} testen.`,
   },
   tasks: {
-    checkData: 'Wir müssen die Daten der Systeme prüfen, die vielleicht doppelt liefen.',
+    checkData: 'Wir müssen die Daten der Systeme prüfen, die vielleicht auf beiden Servern liefen.',
     guests: 'Einige Systeme müssen für den Neustart auf einem anderen Server vorbereitet werden.',
     guestsUnknown: 'Wir müssen prüfen, ob alle Systeme neu starten würden.',
     repair: 'Wir müssen den Schutz wiederherstellen.',
@@ -121,7 +124,7 @@ export const DE_SUMMARY = {
   more: (shown: string) => `Und ${shown} weitere.`,
   background: 'Worum es geht',
   explanation:
-    'Ihre Server arbeiten als Gruppe, als sogenannter Cluster. Fällt einer aus, dürfen die anderen nur mit einer Mehrheit weiterarbeiten. Ein Rechner außer Haus, der Arbiter, gibt ihnen die entscheidende Stimme.',
+    'Ihre Server arbeiten als Gruppe, als sogenannter Cluster, und betreiben Ihre Systeme. Fällt einer aus, dürfen die anderen nur mit einer Mehrheit weiterarbeiten. Ein Rechner außer Haus, der Arbiter, gibt ihnen die entscheidende Stimme.',
   provider: (name: string | null) =>
     name === null
       ? 'Wir stellen diese Stimme bereit und prüfen sie rund um die Uhr.'

@@ -16,7 +16,7 @@ export const EN_SUMMARY = {
     `${count === 1 ? 'One system has' : `${shown} systems have`} not run since ${day}.`,
   guestsConfirmed: (count: number, shown: string) =>
     `For ${count === 1 ? 'one' : shown} of them, we rely on a person’s confirmation.`,
-  hadSplit: 'Systems may have run twice, which can damage their data.',
+  hadSplit: 'For a time, both servers may have run the same systems, which can damage data.',
   exposed: (count: number, shown: string) =>
     `Today, ${count === 1 ? 'one cluster' : `${shown} clusters`} would not survive the next failure.`,
   stopped: 'A cluster is down right now.',
@@ -35,6 +35,8 @@ export const EN_SUMMARY = {
     incidents: 'Interruptions',
   },
   days: { good: 'no fault', middling: 'less protection', bad: 'stopped', nothing: 'not fully checked' },
+  seriousFault: 'serious fault',
+  quoted: (name: string) => `“${name}”`,
   past: 'What happened',
   noInterruptions: 'Nothing. The vote’s protection was never interrupted.',
   about: (subject: string, text: string) => `${subject}: ${text}`,
@@ -67,7 +69,7 @@ export const EN_SUMMARY = {
     device_stopped: 'A server was not running the program that asks for the vote.',
   },
   arbiterPaused: 'Our arbiter was out of service.',
-  split: (time: string) => `Servers worked without each other${time}, so systems may have run twice.`,
+  split: (time: string) => `Servers worked without each other${time}, so both may have run the same systems.`,
   clusterStopped: (time: string) => `The cluster stopped${time}.`,
   stoppedOn: (day: string, time: string) => ` on ${day}${time}`,
   ranOtherwise: (length: string) => `It ran without full protection for another ${length}.`,
@@ -96,7 +98,7 @@ export const EN_SUMMARY = {
   },
   vote: 'What the vote did for you',
   saves: (count: number, shown: string) =>
-    `It kept a cluster running while a server was down: ${count === 1 ? 'once' : count === 2 ? 'twice' : `${shown} times`}.`,
+    `The arbiter’s vote kept a cluster running ${count === 1 ? 'once' : count === 2 ? 'twice' : `${shown} times`} while a server was down.`,
   restarted: (shown: string, all: string) => `Systems that ran again on another server: ${shown} of ${all}.`,
   notNeeded: 'No server was down, so the vote was not needed. It was ready the whole time.',
   noSaves: 'We recorded no case in which it kept a cluster running.',
@@ -112,7 +114,7 @@ export const EN_SUMMARY = {
     test: (names: string) => `We need to test whether ${names} would restart.`,
   },
   tasks: {
-    checkData: 'We need to check the data of the systems that may have run twice.',
+    checkData: 'We need to check the data of the systems that may have run on both servers.',
     guests: 'Some systems must be prepared to restart on another server.',
     guestsUnknown: 'We need to check whether all systems would restart.',
     repair: 'We need to repair the protection.',
@@ -123,7 +125,7 @@ export const EN_SUMMARY = {
   more: (shown: string) => `And ${shown} more.`,
   background: 'What this is about',
   explanation:
-    'Your servers work as a group, called a cluster. If one fails, the others may carry on only if they have a majority. A machine outside your premises, the arbiter, gives them the deciding vote.',
+    'Your servers work as a group, called a cluster, and run your systems. If one fails, the others may carry on only if they have a majority. A machine outside your premises, the arbiter, gives them the deciding vote.',
   provider: (name: string | null) =>
     `${name === null ? 'We provide this vote, and check' : `${name} provides this vote, and checks`} it around the clock.`,
   protection:

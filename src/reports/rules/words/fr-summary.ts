@@ -15,7 +15,8 @@ export const FR_SUMMARY = {
     `${count === 1 ? 'Un système est' : `${shown} systèmes sont`} à l’arrêt depuis le ${day}.`,
   guestsConfirmed: (count: number, shown: string) =>
     `Pour ${count === 1 ? 'l’un' : shown} d’entre eux, nous nous fions à la confirmation d’une personne.`,
-  hadSplit: 'Des systèmes ont pu tourner en double, ce qui peut endommager leurs données.',
+  hadSplit:
+    'Pendant un temps, les mêmes systèmes ont pu tourner sur les deux serveurs, ce qui peut endommager des données.',
   exposed: (count: number, shown: string) =>
     `Aujourd’hui, ${count === 1 ? 'un cluster ne survivrait' : `${shown} clusters ne survivraient`} pas à la prochaine panne.`,
   stopped: 'Un cluster est actuellement à l’arrêt.',
@@ -24,12 +25,14 @@ export const FR_SUMMARY = {
   figures: { shortBreaks: 'Résolus sans alarme', exposed: 'À traiter aujourd’hui', guestsDown: 'Systèmes à l’arrêt' },
   shownFigures: {
     ranShare: 'Fonctionnement confirmé',
-    shareOutsideMaintenance: 'Vote bien en place',
+    shareOutsideMaintenance: 'Voix bien en place',
     stopped: 'À l’arrêt',
     unchecked: 'Inconnu',
     incidents: 'Interruptions',
   },
   days: { good: 'sans défaut', middling: 'protection réduite', bad: 'arrêt', nothing: 'contrôle incomplet' },
+  seriousFault: 'panne grave',
+  quoted: (name: string) => `« ${name} »`,
   past: 'Ce qui s’est passé',
   noInterruptions: 'Rien. La protection par la voix n’a jamais été interrompue.',
   about: (subject: string, text: string) => `${subject} : ${text}`,
@@ -62,7 +65,8 @@ export const FR_SUMMARY = {
     device_stopped: 'Sur un serveur, le programme qui demande la voix était arrêté.',
   },
   arbiterPaused: 'Notre arbitre était hors service.',
-  split: (time: string) => `Des serveurs ont travaillé séparément${time} ; des systèmes ont donc pu tourner en double.`,
+  split: (time: string) =>
+    `Des serveurs ont travaillé séparément${time} ; les mêmes systèmes ont donc pu tourner sur les deux.`,
   clusterStopped: (time: string) => `Le cluster s’est arrêté${time}.`,
   stoppedOn: (day: string, time: string) => ` le ${day}${time}`,
   ranOtherwise: (length: string) => `Il a aussi fonctionné ${length} sans protection complète.`,
@@ -91,7 +95,7 @@ export const FR_SUMMARY = {
   },
   vote: 'Ce que la voix a fait pour vous',
   saves: (count: number, shown: string) =>
-    `Elle a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois pendant l’absence d’un serveur.`,
+    `La voix de l’arbitre a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois pendant l’absence d’un serveur.`,
   restarted: (shown: string, all: string) =>
     `Systèmes de nouveau en marche sur un autre serveur : ${shown} sur ${all}.`,
   notNeeded: 'Aucun serveur n’a manqué, la voix n’a donc pas été nécessaire. Elle était prête en permanence.',
@@ -110,7 +114,7 @@ export const FR_SUMMARY = {
     test: (names: string) => `Nous devons tester le redémarrage pour ${names}.`,
   },
   tasks: {
-    checkData: 'Nous devons vérifier les données des systèmes qui ont pu tourner en double.',
+    checkData: 'Nous devons vérifier les données des systèmes qui ont pu tourner sur les deux serveurs.',
     guests: 'Certains systèmes doivent être préparés à redémarrer sur un autre serveur.',
     guestsUnknown: 'Nous devons vérifier si tous les systèmes redémarreraient.',
     repair: 'Nous devons rétablir la protection.',
@@ -121,7 +125,7 @@ export const FR_SUMMARY = {
   more: (shown: string) => `Et ${shown} de plus.`,
   background: 'De quoi il s’agit',
   explanation:
-    'Vos serveurs travaillent en groupe, appelé cluster. Si l’un tombe en panne, les autres ne continuent que s’ils ont la majorité. Une machine hors de vos locaux, l’arbitre, leur donne la voix décisive.',
+    'Vos serveurs travaillent en groupe, appelé cluster, et font tourner vos systèmes. Si l’un tombe en panne, les autres ne continuent que s’ils ont la majorité. Une machine hors de vos locaux, l’arbitre, leur donne la voix décisive.',
   provider: (name: string | null) =>
     name === null
       ? 'Nous fournissons cette voix et la contrôlons jour et nuit.'

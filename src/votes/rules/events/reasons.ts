@@ -22,7 +22,7 @@ const withReasons = (event: EventDraft, reasons: readonly SeenReason[]): EventDr
 
 /**
  * Adds what Umpire sees now to the events that last. A site without power seems to be offline too, so a stop gets that reason only from
- * the journals.
+ * the journals. So does one that has not yet reconnected to an arbiter that was away.
  */
 export const withSeenReasons = (
   events: readonly EventDraft[],
@@ -32,8 +32,9 @@ export const withSeenReasons = (
   events.map((event) => {
     const { kind, to, reasons } = event;
     if (to !== null) return event;
-    const isNew = (code: VoteReason): boolean =>
-      isDue(reasons?.filter((one) => one.code === code) ?? [], at) && (kind !== 'no_quorum' || code !== 'site_offline');
+    const earlier = (code: VoteReason): SeenReason[] => reasons?.filter((one) => one.code === code) ?? [];
+    const mayBeOffline = kind !== 'no_quorum' && isDue(earlier('arbiter_failed'), at - RECONNECT_MS);
+    const isNew = (code: VoteReason): boolean => isDue(earlier(code), at) && (code !== 'site_offline' || mayBeOffline);
     const added = [...new Set(codes)].filter(isNew).map((code) => ({ code, at }));
     return added.length === 0 ? event : withReasons(event, [...(reasons ?? []), ...added]);
   });
@@ -66,8 +67,14 @@ export const withCorrectedReasons = (
     return isKnown ? own : [...own, { code: 'arbiter_failed', at }];
   };
   const noVotes = events.filter(({ kind }) => kind === 'no_vote');
+  // The missing vote that explained a stop may have ended before the time that is corrected now.
+  const correctedStops = recorded.filter(({ kind, source }) => kind === 'no_quorum' && source === 'journal');
   return events.map((event) => {
     if (event.kind !== 'no_quorum') return withReasons(event, reasonsDuring(event));
-    return withReasons(event, noVotes.filter((one) => overlap(spanOf(one), spanOf(event))).flatMap(reasonsDuring));
+    const isMeanwhile = (one: EventDraft): boolean => overlap(spanOf(one), spanOf(event));
+    return withReasons(event, [
+      ...correctedStops.filter(isMeanwhile).flatMap(({ reasons }) => reasons ?? []),
+      ...noVotes.filter(isMeanwhile).flatMap(reasonsDuring),
+    ]);
   });
 };

@@ -20,7 +20,7 @@ describe('the summary says who failed', () => {
 
   it('does not blame only the server if the reason for the missing vote is not known', () => {
     expect(read(bakery([absence, noVote(stop.from, MINUTE_MS), stop])).happened).toEqual([
-      expect.stringMatching(/pve-2 failed\. .*vote was missing.* The cluster stopped/),
+      expect.stringMatching(/pve-2 failed\. The remaining server did not get the arbiter’s vote\./),
     ]);
   });
 
@@ -45,17 +45,26 @@ describe('the summary says what is still wrong', () => {
     const { tone, headline, tasks } = read(MONTHS.worst);
     expect([tone, headline]).toEqual(['bad', expect.stringMatching(/^2 systems have not run since 27 November\./)]);
     expect(tasks).toEqual([
-      'bakery: We need to fix the cause, and start till and orders again.',
-      'We need to check the data of the systems that may have run twice.',
-      'bakery: The disks of recipes need a current copy on the other server, or shared storage.',
+      'We need to fix the cause, and start “till” and “orders” again.',
+      'We need to check the data of the systems that may have run on both servers.',
+      'The disks of “recipes” need a current copy on the other server, or shared storage.',
     ]);
+  });
+
+  it('does not show the days since then as free of faults', () => {
+    const { series = [], bars = [] } = summaryOf(MONTHS.worst).days ?? {};
+    const labels = bars.map(({ values }) => series[values.findIndex(Boolean)]?.label);
+    expect(labels.slice(25)).toEqual(['no fault', ...Array.from({ length: 4 }, () => 'serious fault')]);
   });
 
   it('does not say that a cluster ran well during a split brain', () => {
     const { tone, headline, happened } = read(bakery([lasting('split_brain', on(19, 1), 9_000)]));
-    expect([tone, headline]).toEqual(['bad', expect.stringMatching(/^Systems may have run twice/)]);
+    expect([tone, headline]).toEqual([
+      'bad',
+      expect.stringMatching(/^For a time, both servers may have run the same systems/),
+    ]);
     expect(happened).toEqual([
-      '19 Nov, 02:00: Servers worked without each other for 9 seconds, so systems may have run twice.',
+      '19 Nov, 02:00: Servers worked without each other for 9 seconds, so both may have run the same systems.',
     ]);
   });
 });
@@ -65,12 +74,17 @@ describe('how many guests ran again', () => {
   const moved = recovered(100, { restartedAt: plus(crash.from, 2 * MINUTE_MS) });
 
   it('is counted', () => {
-    const guests = [moved, recovered(101, { state: 'down' })];
+    const guests = [moved, recovered(101, { state: 'down', hasHaGivenUp: true })];
     expect(read(bakery([{ ...crash, guests }])).happened[0]).toContain('on another server: 1 of 2.');
   });
 
+  it('is not said if HA may have moved one back before Umpire looked', () => {
+    const guests = [recovered(100, { node: 'pve-2', restartedAt: plus(crash.from, 6 * MINUTE_MS) })];
+    expect(read(bakery([{ ...crash, guests }])).happened[0]).not.toContain('ran again');
+  });
+
   it('leaves out a guest that is not needed', () => {
-    const guests = [moved, recovered(101, { state: 'down' })];
+    const guests = [moved, recovered(101, { state: 'down', hasHaGivenUp: true })];
     const month = bakery([{ ...crash, guests }]);
     const [shop] = MONTHS.worst.guests ?? [];
     const marked = { ...(shop ?? expect.fail()), clusterId: crash.clusterId, notNeeded: [101] };

@@ -189,9 +189,9 @@ describe('what happened', () => {
 
 describe('what the vote did', () => {
   it.each([
-    ['en', 'It kept a cluster running while a server was down: once.'],
-    ['de', 'Sie hielt einmal einen Cluster am Laufen, während ein Server fehlte.'],
-    ['fr', 'Elle a maintenu un cluster en marche une fois pendant l’absence d’un serveur.'],
+    ['en', 'The arbiter’s vote kept a cluster running once while a server was down.'],
+    ['de', 'Die Stimme des Arbiters hielt einmal einen Cluster am Laufen, während ein Server fehlte.'],
+    ['fr', 'La voix de l’arbitre a maintenu un cluster en marche une fois pendant l’absence d’un serveur.'],
   ] as const)('is said in %s', (language, sentence) => {
     expect(read(bakery([FAILURE]), language).vote).toEqual([sentence]);
   });
@@ -204,7 +204,7 @@ describe('what the vote did', () => {
     'does not call the cause %s a failure',
     (cause) => {
       const { happened, vote } = read(bakery([{ ...FAILURE, cause }]));
-      expect(vote.join()).toContain('It kept a cluster running');
+      expect(vote.join()).toContain('vote kept a cluster running');
       expect([...happened, ...vote].join()).not.toContain('fail');
     },
   );
