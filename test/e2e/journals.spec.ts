@@ -61,7 +61,10 @@ describeWorld(
     const reboot = async (node: LabHost): Promise<void> => {
       await node.run('systemctl reboot', { allowFailure: true });
       await until(`${node.name} is off`, async () => (await node.pid()) === null, { withinMs: PATIENCE.timeout });
-      await untilState('at-risk');
+      // A host of the lab would be back before the next reading.
+      await until('Umpire misses it', async () => (await events()).some(({ kind }) => kind === 'node_down'), {
+        withinMs: PATIENCE.timeout,
+      });
       await node.powerOn();
     };
 

@@ -24,17 +24,32 @@ const REASONS: Partial<Record<CauseCode, readonly [VoteReason, number]>> = {
   device_stopped: ['device_stopped', CONFIRMED_MS],
 };
 
-const isConfirmed = (timer: Timer, sighting: Sighting, now: Instant): boolean => {
+export const isUmpireCutOff = (sightings: readonly Sighting[]): boolean =>
+  sightings.some((one) => runningTimers(one).some(({ code }) => code === 'umpire_cut_off'));
+
+const isConfirmed = (timer: Timer, sighting: Sighting, now: Instant, cutOffAt: number): boolean => {
   const afterMs = REASONS[timer.code]?.[1] ?? Infinity;
-  const since = Math.max(timer.ownSince ?? timer.since, timer.renamed?.from ?? 0, sighting.since);
+  const since = Math.max(
+    timer.ownSince ?? timer.since,
+    timer.renamed?.from ?? 0,
+    sighting.since,
+    timer.code === 'umpire_cut_off' ? 0 : cutOffAt,
+  );
   return now - since >= afterMs && (afterMs === 0 || !isRenamed(timer, now));
 };
 
-/** @returns by the id of the cluster */
-export const voteReasonsIn = (sightings: readonly Sighting[], facts: Facts): Map<string, VoteReason[]> => {
+/**
+ * @param cutOffAt when Umpire's own network was last away. What hosts seemed to show until then does not count
+ * @returns by the id of the cluster
+ */
+export const voteReasonsIn = (
+  sightings: readonly Sighting[],
+  facts: Facts,
+  cutOffAt: number,
+): Map<string, VoteReason[]> => {
   const confirmed = [...sightings, ...facts.otherSightings].flatMap((sighting) =>
     runningTimers(sighting)
-      .filter((timer) => isConfirmed(timer, sighting, facts.now))
+      .filter((timer) => isConfirmed(timer, sighting, facts.now, cutOffAt))
       .map(({ code }) => ({ code, clusterId: sighting.clusterId, arbiterId: sighting.arbiterId })),
   );
   const byCluster = Map.groupBy(

@@ -187,7 +187,9 @@ export const storyRows = (stories: Stories, telling: Telling): BriefRow[] => {
     ...stories.rest(listed).map(([kind, total]) => ({
       when: (listed.length > 0 ? says.others : says.times)(writtenCount(total.count, language)),
       what: [
-        says.otherKinds[kind](writtenLength(kind === 'stopped' ? total.stoppedMs : total.lengthMs, language)),
+        ...(kind === 'unchecked' && total.uncheckedMs === total.lengthMs
+          ? []
+          : [says.otherKinds[kind](writtenLength(kind === 'stopped' ? total.stoppedMs : total.lengthMs, language))]),
         ...(['arbiter_failed', 'site_offline'] as const)
           .filter((code) => total[code] > 0 && kind !== 'maintenance')
           .map((code) => says.otherReasons[code](writtenCount(total[code], language))),

@@ -40,7 +40,7 @@ onEachDatabasePreferringPostgres('what stayed silent', (start) => {
       expect.stringMatching(/^Bakery\/duo .* 22 s +none +check +The quorum device is not running/),
       expect.stringMatching(/^Bakery\/duo .* 42 s +none +check +The quorum device is not running/),
       expect.stringMatching(/^north .* none +check +The arbiter north does not answer/),
-      expect.stringMatching(/^Bakery\/duo .* 10 min 2 s +sent +check +duo-2.example is down/),
+      expect.stringMatching(/^Bakery\/duo .* 10 min 2 s +no receiver +check +duo-2.example is down/),
     ]);
   });
 });

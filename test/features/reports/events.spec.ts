@@ -91,7 +91,8 @@ onEachDatabasePreferringPostgres('the events of a cluster in its reports', (star
       ]);
     }
     expect(summary.brief?.headline).toMatch(/^Your cluster stopped twice/);
-    expect(textOf(summary)).toContain('pve-2 failed for 2 minutes 24 seconds. pve-1 carried on, thanks to');
+    expect(textOf(summary)).toContain('pve-2 failed for 2 minutes 24 seconds. The cluster kept running.');
+    expect(textOf(summary)).toContain('vote kept a cluster running once');
   });
 
   it('are not in the reports of another customer', async () => {
@@ -111,7 +112,7 @@ onEachDatabasePreferringPostgres('the events of a cluster in its reports', (star
     );
     const { api, summary } = await everywhere(periodOf(10, 13));
     expect([api.incidentCount, api.incidents.length, summary.summary['incidents']]).toEqual([510, 500, 510]);
-    expect(textOf(summary)).toMatch(/The cluster stopped for 20 seconds.\n509 more \(2 hr 50 min\)/);
+    expect(textOf(summary)).toMatch(/The cluster stopped for 20 seconds.\n509 more: .*, for 2 hours 50 minutes in all/);
   });
 
   it('leave the time unknown in which the cluster was offboarded', async () => {
@@ -154,7 +155,7 @@ onEachDatabasePreferringPostgres('the events of a cluster in its reports', (star
     const path = `${PATH}/${id}`;
     const { sha256 } = await ended(app.admin, path);
     const { bytes } = await fileOf(app.admin, path);
-    expect(textOf(JSON.parse(bytes.toString()) as JsonReport)).toMatch(/30 Nov, 22:36 .*Time zone: Europe\/Berlin/s);
+    expect(textOf(JSON.parse(bytes.toString()) as JsonReport)).toMatch(/30 Nov, 22:36: .*Time zone: Europe\/Berlin/s);
 
     const back = at(30, HOUR_MS);
     await app.database.write((tx) => tx.manager.update(ClusterEventRow, { id: silence.id }, { to: at(29.95) }));

@@ -3,7 +3,7 @@ const till = { id: 101, type: 'vm', name: 'till' };
 const tally = {
   verdict: 'exposed',
   headline: '0 of 1 guest would restart.',
-  counts: { total: 1, restarting: 0, protected: 0, unknown: 0 },
+  counts: { total: 1, restarting: 0, protected: 0, unknown: 0, confirmed: 0 },
 };
 
 const guests = {
@@ -18,6 +18,8 @@ const guests = {
       outcome: 'stays_down',
       isProtected: false,
       isNeeded: true,
+      isConfirmed: false,
+      isConfirmable: false,
       reasons: [
         {
           ...reason,
@@ -41,5 +43,6 @@ export const GUESTS: Readonly<Record<string, unknown>> = Object.fromEntries([
   ...fieldsOf('Guests', guests),
   ...fieldsOf('GuestTally', tally),
   ...fieldsOf('ClusterGuests', tally),
+  ...fieldsOf('GuestsDown', { guests: ['VM 101 (till)'] }),
   ...fieldsOf('GuestRecovery', recovery),
 ]);
