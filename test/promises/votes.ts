@@ -38,8 +38,8 @@ export const VOTES: readonly SafetyPromise[] = [
       {
         what: 'takes a journal without the lines of corosync for proof that nothing happened',
         file: 'src/votes/rules/events/node-states.ts',
-        from: 'if (id !== status.bootId) return true;',
-        to: 'if (id) return true;',
+        from: 'isComplete(boot, states, cursor, status) ? states',
+        to: 'boot ? states',
       },
       {
         what: 'thanks the vote although the cluster had stopped',
@@ -70,8 +70,8 @@ export const VOTES: readonly SafetyPromise[] = [
       {
         what: 'takes a setting that it does not know for harmless',
         file: 'src/guests/rules/prediction/start.ts',
-        from: "if (need.kind === 'unknown') return 'setting_unknown';",
-        to: "if (need.kind === 'unknown') return null;",
+        from: "return 'setting_unknown';",
+        to: 'return null;',
       },
       {
         what: 'takes a local ISO image for present',

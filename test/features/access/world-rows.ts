@@ -93,7 +93,7 @@ const numberNodes = async (tx: Transaction, clusterId: string): Promise<void> =>
 const putGuest = async (tx: Transaction, { clock }: TestApp, { low, clusterId, customerId }: Whose): Promise<void> => {
   const at = clock.now();
   const report = reportIn(
-    `node ${low}-1 quorate=1 time=1\nguest 100 node=${low}-1 name=${low}-mail\ntested -\nend`,
+    `format 2\nnode ${low}-1 quorate=1 time=1\nguest 100 node=${low}-1 name=${low}-mail\ntested -\nend`,
     at,
   );
   const { state, evidence } = nextState(firstState(at), null, { at, results: [report], failures: [] }, []);

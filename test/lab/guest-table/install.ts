@@ -51,6 +51,7 @@ export async function installGuestTable(pair: Pair): Promise<readonly Sync[]> {
   await lost.run('cat >>/etc/pve/ha/resources.cfg', { input: ROWS.map(resourceOf).join('') });
   const unmanaged = guestsWhere(({ fate, isOff }) => fate === 'unmanaged' && !isOff);
   await lost.run(unmanaged.map(startCommandOf).join(' && '));
+  for (const node of [lost, survivor]) await node.run('mkdir -p /dev/net; mknod /dev/net/tun c 10 200');
   await lost.run(`echo 'lock: backup' >>${configPathOf('vm:123', lost.name)}`);
   await untilReported(pair);
   return syncs;

@@ -17,6 +17,7 @@ const isDue = (earlier: readonly SeenReason[], at: number): boolean => {
 
 const withReasons = (event: EventDraft, reasons: readonly SeenReason[]): EventDraft => {
   const distinct = new Map(reasons.map((one) => [`${one.at} ${one.code}`, one]));
+  if (distinct.size === 0 && !event.reasons) return event;
   return { ...event, reasons: distinct.size === 0 ? null : [...distinct.values()].toSorted((a, b) => a.at - b.at) };
 };
 
@@ -67,13 +68,17 @@ export const withCorrectedReasons = (
     return isKnown ? own : [...own, { code: 'arbiter_failed', at }];
   };
   const noVotes = events.filter(({ kind }) => kind === 'no_vote');
-  // The missing vote that explained a stop may have ended before the time that is corrected now.
+  // The missing vote that explained a stop may have ended before the time that is corrected now. But a site that seemed to be
+  // offline may turn out to have had no power.
   const correctedStops = recorded.filter(({ kind, source }) => kind === 'no_quorum' && source === 'journal');
   return events.map((event) => {
     if (event.kind !== 'no_quorum') return withReasons(event, reasonsDuring(event));
     const isMeanwhile = (one: EventDraft): boolean => overlap(spanOf(one), spanOf(event));
     return withReasons(event, [
-      ...correctedStops.filter(isMeanwhile).flatMap(({ reasons }) => reasons ?? []),
+      ...correctedStops
+        .filter(isMeanwhile)
+        .flatMap(({ reasons }) => reasons ?? [])
+        .filter(({ code }) => code !== 'site_offline'),
       ...noVotes.filter(isMeanwhile).flatMap(reasonsDuring),
     ]);
   });

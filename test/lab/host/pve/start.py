@@ -28,6 +28,9 @@ def start(guest):
     if guest.startswith("vm:"):
         require_processors(config)
         require_devices(config)
+    for path in (properties(value, "path")["path"] for key, value in config.items() if key.rstrip("0123456789") == "dev"):
+        if not os.path.exists(path):
+            raise OSError(f"Device {path} does not exist")
     guests.run(guest, data)
 
 

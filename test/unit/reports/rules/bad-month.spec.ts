@@ -87,7 +87,7 @@ describe('how many guests ran again', () => {
     const guests = [moved, recovered(101, { state: 'down', hasHaGivenUp: true })];
     const month = bakery([{ ...crash, guests }]);
     const [shop] = MONTHS.worst.guests ?? [];
-    const marked = { ...(shop ?? expect.fail()), clusterId: crash.clusterId, notNeeded: [101] };
+    const marked = { ...(shop ?? expect.fail()), notNeeded: [101] };
     expect(read({ ...month, guests: [marked] }).happened[0]).toContain('on another server: 1 of 1.');
   });
 });

@@ -14,6 +14,8 @@ export interface Told {
   readonly seen: Readonly<Record<string, number>>;
   /** The present one; null if corosync does not run. */
   readonly ring: string | null;
+  /** By default both nodes. */
+  readonly members?: readonly number[];
   readonly hasVote?: boolean;
   readonly readAt?: readonly number[];
   /** By how much Umpire has dated the boots too late. */
@@ -21,7 +23,7 @@ export interface Told {
 }
 
 const accountOf = (
-  { journal, seen, ring, hasVote = true, readAt = [], lateMs = 0 }: Told,
+  { journal, seen, ring, members = [1, 2], hasVote = true, readAt = [], lateMs = 0 }: Told,
   now: number,
 ): NodeAccount => {
   const ids = Object.keys(seen);
@@ -36,7 +38,7 @@ const accountOf = (
       from: at,
       to: at,
       ringId: ringId(ring ?? '') ?? null,
-      members: [1, 2],
+      members,
       isQuorate: true,
       hasVote,
       mark: 'now',

@@ -94,8 +94,9 @@ describe('the vote', () => {
       150: 'quorate',
       162: 'inquorate',
       200: 'unconnected 100000, quorate',
+      300: 'members 1 2',
     };
-    const events = eventsAfter([lone, { 50: 'device_stop, stop' }]);
+    const events = eventsAfter([lone, { 50: 'device_stop, stop', 300: `${BACK}, device_start` }]);
     expect(events.filter((line) => line.endsWith('no_vote'))).toEqual(['100-150 no_vote', '162-200 no_vote']);
   });
 

@@ -79,6 +79,7 @@ describe('the record agrees with the nodes (invariant 44)', () => {
       ...first,
       journal: first.journal.replace(/^.* members 1 2\n.* quorate\n.* ring .*\n/m, ''),
       ring: '1.d',
+      members: [1],
     };
     const { events } = reconstructed([alone, null], [0, 890], seen);
     expect(linesOf(events)).toContain('80~180-875 no_quorum');
@@ -118,7 +119,7 @@ describe('while a node does not answer', () => {
   const alone = (act: (typeof ACTS)[number]): Told => {
     const { journal, ...rest } = after(act)[1];
     const earlier = journal.replace(/^.* members 1 2\n.* quorate\n.* ring .*\n/m, '');
-    return { ...rest, journal: earlier, ring: /ring (\S+)/.exec(earlier)?.[1] ?? '' };
+    return { ...rest, journal: earlier, members: [2], ring: /ring (\S+)/.exec(earlier)?.[1] ?? '' };
   };
 
   it('the other dates its absence, which lasts', () => {

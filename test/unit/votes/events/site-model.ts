@@ -87,8 +87,10 @@ export class ModelSite {
 
   switchRestarts(from: number, to: number): void {
     for (const node of this.nodes) {
-      this.misses(node, from - 12);
-      node.log(from, 'inquorate');
+      // corosync names the members only when the device has given up waiting for the arbiter.
+      node.log(from - 9, 'silence 3000');
+      node.log(from - 5.4, `ring ${this.nextRing()}`);
+      node.log(from, 'inquorate', `members ${node.id}`);
     }
     this.join(to);
     this.lineAway(from, to);
