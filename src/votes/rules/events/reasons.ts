@@ -70,16 +70,18 @@ export const withCorrectedReasons = (
   const noVotes = events.filter(({ kind }) => kind === 'no_vote');
   // The missing vote that explained a stop may have ended before the time that is corrected now. But a site that seemed to be
   // offline may turn out to have had no power.
-  const correctedStops = recorded.filter(({ kind, source }) => kind === 'no_quorum' && source === 'journal');
+  const ofStops = recorded.flatMap(({ kind, source, reasons }) =>
+    kind === 'no_quorum' && source === 'journal' ? (reasons ?? []) : [],
+  );
   return events.map((event) => {
     if (event.kind !== 'no_quorum') return withReasons(event, reasonsDuring(event));
     const isMeanwhile = (one: EventDraft): boolean => overlap(spanOf(one), spanOf(event));
+    // The failure of an arbiter may be dated only by its return.
+    const mayExplain = ({ code, at }: SeenReason): boolean =>
+      code === 'arbiter_failed' || at < spanOf(event).to + RECONNECT_MS;
     return withReasons(event, [
-      ...correctedStops
-        .filter(isMeanwhile)
-        .flatMap(({ reasons }) => reasons ?? [])
-        .filter(({ code }) => code !== 'site_offline'),
-      ...noVotes.filter(isMeanwhile).flatMap(reasonsDuring),
+      ...ofStops.filter(({ code, at }) => code !== 'site_offline' && covers([spanOf(event)], at)),
+      ...noVotes.filter(isMeanwhile).flatMap(reasonsDuring).filter(mayExplain),
     ]);
   });
 };
