@@ -43,6 +43,7 @@ const IN_SUITES = Object.entries({
   '../features/votes/odd-nodes.spec.ts': 'node_output_excessive',
   'firewall.spec.ts': `firewall_drops_node firewall_may_drop_node firewall_behind_nat firewall_addresses_fixed
     firewall_list_full`,
+  '../features/guests/command.spec.ts': 'nothing_to_confirm',
   '../features/guests/messages.spec.ts': 'guest_unprotected guest_down',
   'ha.spec.ts': 'guests_frozen ha_disarmed',
   'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',

@@ -70,7 +70,11 @@ const scheduleReport = (): void =>
         label: t('One for each customer, sent to its own recipients'),
         type: 'check',
       },
-      isMsp() && { name: 'provider', label: t('Your company’s name, if the reports do not have it yet'), isOptional: true },
+      isMsp() && {
+        name: 'provider',
+        label: t('Your company’s name, if the reports do not have it yet'),
+        isOptional: true,
+      },
     ],
     submit: (schedule) => umpire.reportSchedules.create(schedule),
   });

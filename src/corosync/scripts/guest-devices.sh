@@ -39,7 +39,7 @@ function mapping_need(kind, name,  count, is_there, i) {
 
 function has_mtu(bridge, mtu) { return bridge !~ /\// && kernel_value("class/net/" bridge "/mtu") + 0 >= mtu + 0 }
 
-# newuidmap and newgidmap refuse ids that root has not been given. A line of lxc.idmap is: u|g FIRST FIRST-ON-THE-NODE COUNT.
+# newuidmap and newgidmap reject ids that root has not been given. A line of lxc.idmap is: u|g FIRST FIRST-ON-THE-NODE COUNT.
 function has_ids(map,  wanted, file, line, field, count, first, past, i, j, at) {
   split(map, wanted, " "); file = wanted[1] == "u" ? "/etc/subuid" : "/etc/subgid"
   while ((getline line <file) > 0) if (split(line, field, ":") == 3 && field[1] ~ /^(root|0)$/) { first[++count] = field[2]; past[count] = field[2] + field[3] }

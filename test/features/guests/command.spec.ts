@@ -89,6 +89,17 @@ it('guests confirms one that Umpire cannot evaluate, until its disks change', as
   }
 });
 
+it('guests answers nothing_to_confirm with advice that leads to a restart', async () => {
+  const row = async () => (await user.run('guests', 'c1', '--csv')).out.match(/^106,.*$/m)?.[0];
+  app.site.guest(106, LOCAL);
+  await app.pass(60);
+  expect((await user.run('guests', 'c1', '--confirm', '106')).err).toMatch(/nothing to confirm[^]*umpire guests/);
+  expect(await row()).toContain('stays down');
+  app.site.guest(106, SHARED);
+  await app.pass(60);
+  expect(await row()).toContain('restarts');
+});
+
 it('status and the summary do not call a cluster well while a guest is down after a failover', async () => {
   app.power(false);
   await app.pass(1);

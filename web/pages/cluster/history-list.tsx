@@ -32,7 +32,10 @@ const Summary = ({ of: row }: { of: HistoryRow }) => {
   return (
     <>
       {incident ? <a href={`/incidents/${incident.id}`}>{what}</a> : what}
-      {event?.kind === 'no_vote' && event.reasons.length === 0 && incident && ` ${sentencesOf(incident.diagnosis).what}`}
+      {event?.kind === 'no_vote' &&
+        event.reasons.length === 0 &&
+        incident &&
+        ` ${sentencesOf(incident.diagnosis).what}`}
       <small>
         <When at={startOf(row)} as={dayAndSecond} />
         {event?.fromLatest && ` – ${exactClock(event.fromLatest)}`}

@@ -122,7 +122,7 @@ export interface Setup {
 }
 
 /** Where a node gets the data of a folder, or of a storage that is only marked as shared. */
-export interface Source {
+export interface StorageSource {
   /** The id of the storage, or a `thingOf`. */
   readonly id: string;
   /** `server`: it is mounted from one. `disks`: a volume group, with a checksum of its disks. */
@@ -142,7 +142,7 @@ export interface NodeFacts {
   readonly qemu: string | null;
   readonly qemuServer?: string | null;
   /** Missing in what an earlier version has stored, which lacks other facts too. */
-  readonly sources?: readonly Source[];
+  readonly sources?: readonly StorageSource[];
   /** What it has of the things that guests need: `kvm`, `crm`, and one `thingOf` for each need. */
   readonly has: readonly string[];
   readonly activeStorages: readonly string[];

@@ -6,7 +6,7 @@ import {
   type NodeFacts,
   type NodeReport,
   type Replica,
-  type Source,
+  type StorageSource,
 } from './evidence.ts';
 import { byId, factsIn, NO_FACT, type Fact, type Facts, type ReportProblem } from './facts.ts';
 import { NODE_NAME, setupIn } from './read-setup.ts';
@@ -32,7 +32,7 @@ const thingsIn = (facts: Facts): string[] => {
   return [...idsOf(facts('program').filter(exists)), ...needs.map((need) => thingOf(need.id, need.text('key') ?? ''))];
 };
 
-const sourceOf = (fact: Fact): Source => ({
+const sourceOf = (fact: Fact): StorageSource => ({
   id: fact.id,
   kind: (['local', 'server', 'disks'] as const).find((kind) => kind === fact.text('kind')) ?? 'other',
   servers: fact.list('servers'),

@@ -1,4 +1,4 @@
-import type { NodeFacts, Source, Storage } from '../evidence/evidence.ts';
+import type { NodeFacts, StorageSource, Storage } from '../evidence/evidence.ts';
 import type { Loss } from './loss.ts';
 import type { ReasonCode } from './reasons.ts';
 
@@ -67,7 +67,7 @@ export class DataSources {
   private readonly loss: Loss;
   private readonly states: ReadonlyMap<string, ServerState>;
   private readonly storages: ReadonlyMap<string, Storage>;
-  private readonly sources: ReadonlyMap<string, Source>;
+  private readonly sources: ReadonlyMap<string, StorageSource>;
 
   constructor(loss: Loss) {
     this.loss = loss;
@@ -108,7 +108,7 @@ export class DataSources {
     return this.sourceOn(node, id)?.kind === 'local';
   }
 
-  private sourceOn({ name }: NodeFacts, id: string): Source | undefined {
+  private sourceOn({ name }: NodeFacts, id: string): StorageSource | undefined {
     return this.sources.get(`${name} ${id}`);
   }
 
