@@ -3,7 +3,6 @@ import type { VoteState } from '../../../client/umpire.ts';
 import type { Flags } from '../session.ts';
 import { ServiceLogin } from '../sign-in/service-login.ts';
 import { oneLine } from '../terminal/text.ts';
-import { lightFetch } from './light-fetch.ts';
 
 /* A plugin for Icinga, Checkmk and Nagios: https://www.monitoring-plugins.org/doc/guidelines.html */
 
@@ -68,6 +67,6 @@ export const runCheck = async (
   const late = new Promise<never>((_, reject) =>
     setTimeout(reject, timeoutMs, new Unreachable('Umpire did not answer in time.')).unref(),
   );
-  const login = new ServiceLogin(flags.context, lightFetch);
+  const login = new ServiceLogin(flags.context);
   report(flags, login, await Promise.race([check(login), late]).catch(failed));
 };
