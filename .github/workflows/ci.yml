@@ -35,7 +35,7 @@ jobs:
       - name: Give the files to root, or git refuses them
         run: chown -R root:root . "$HOME"
       - run: .ci/run
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-results
