@@ -75,6 +75,21 @@ describe('the Debian package', () => {
     expect(textOf(SBOM)).toContain(`"pkg:generic/sqlite@${sqlite}"`);
   });
 
+  it('has a date in its bill of materials, and a path from Umpire to each part', () => {
+    const { metadata, components, dependencies } = JSON.parse(textOf(SBOM)) as {
+      metadata: { timestamp: string; component: { 'bom-ref': string } };
+      components: { 'bom-ref': string }[];
+      dependencies: { ref: string; dependsOn: string[] }[];
+    };
+    expect(Date.parse(metadata.timestamp)).toBeGreaterThan(Date.UTC(2026, 0));
+    const needs = (part: string) => dependencies.find(({ ref }) => ref.startsWith(part))?.dependsOn ?? [];
+    const reached = new Set([metadata.component['bom-ref']]);
+    for (const part of reached) for (const other of needs(part)) reached.add(other);
+    expect(components.filter((one) => !reached.has(one['bom-ref']))).toEqual([]);
+    expect(needs('pkg:npm/ssh2@').join()).toMatch(/asn1@.*bcrypt-pbkdf@/);
+    expect(needs('pkg:npm/better-sqlite3@').join()).toContain('pkg:generic/sqlite@');
+  });
+
   it('has a manual page with every command, the manual, and completion for three shells', async () => {
     const page = await run('man --warnings --local-file usr/share/man/man1/umpire.1.gz 2>&1', { MANWIDTH: '200' });
     expect(page).toMatch(/^UMPIRE\(1\)/);
