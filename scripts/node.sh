@@ -12,6 +12,8 @@ MINOR=16
 RELEASE=24.21.0
 SHA256_X64=6e1db87ef58b8819e5d5402eff1536491b18edd8eb7bee5ef7897876e88dc5ff
 SHA256_ARM64=724282c3b43aec998aa9527380465b45d229e021b58035f5f4f63095eabfe5d5
+SHA256_MAC_X64=1462cb3b3046b815cf8ea436d3da450ec1a9f11dac7e5a46b0ada5305d7e8097
+SHA256_MAC_ARM64=bed7eea5325e1108f32ce5228ddd6a5f0f08a499ee42aa7442aea583702f6057
 
 # A higher number is not enough: crypto.randomUUIDv7 came with 24.16 and 26.1, and 25 never got it. So only tested lines are listed.
 is_supported() {
@@ -52,15 +54,22 @@ download() {
   fi
 }
 
+# macOS has only shasum, or a sha256sum without long options.
+check_digest() {
+  if [ "$(uname -s)" = Darwin ]; then shasum -a 256 --check --quiet; else sha256sum --check --quiet; fi
+}
+
 from_nodejs_org() {
   case $(uname -s)-$machine in
     Linux-x86_64) name=node-v$RELEASE-linux-x64 digest=$SHA256_X64 ;;
     Linux-aarch64) name=node-v$RELEASE-linux-arm64 digest=$SHA256_ARM64 ;;
+    Darwin-x86_64) name=node-v$RELEASE-darwin-x64 digest=$SHA256_MAC_X64 ;;
+    Darwin-arm64) name=node-v$RELEASE-darwin-arm64 digest=$SHA256_MAC_ARM64 ;;
     *) give_up "It cannot be downloaded for $(uname -s) on $machine." ;;
   esac
   mkdir -p "$own/bin"
   download "${NODEJS_ORG_MIRROR:-https://nodejs.org/dist}/v$RELEASE/$name.tar.gz" "$own/$name.tar.gz" || return
-  echo "$digest  $own/$name.tar.gz" | sha256sum --check --quiet >&2 || return
+  echo "$digest  $own/$name.tar.gz" | check_digest >&2 || return
   tar --extract --gzip --no-same-owner --file "$own/$name.tar.gz" --directory "$own" --strip-components=1 \
     "$name/bin/node" "$name/LICENSE" || return
   rm "$own/$name.tar.gz"

@@ -23,7 +23,7 @@ import { startProxiedMirror } from './package/proxied-mirror.ts';
 
 const SCRIPT = readFileSync(join(PROJECT, 'scripts/node.sh'), 'utf8');
 const [, RELEASE = ''] = /^RELEASE=(.+)$/m.exec(SCRIPT) ?? [];
-const NAME = `node-v${RELEASE}-linux-${process.arch}`;
+const NAMES = [`linux-${process.arch}`, 'darwin-arm64', 'darwin-x64'].map((system) => `node-v${RELEASE}-${system}`);
 const MICROMAMBA = spawnSync('sh', ['-c', 'command -v micromamba'], { encoding: 'utf8' }).stdout.trim();
 const NO_MICROMAMBA = 'micromamba is not installed; mamba.readthedocs.io explains how to install it';
 /** Where nothing may be skipped, its absence is a failure. */
@@ -34,7 +34,7 @@ describe('scripts/node.sh, which finds the Node that the project runs on', () =>
   const directory = mkdtempSync(join(tmpdir(), 'umpire-node-'));
   let downloads = 0;
   const mirror = createServer((request, response) => {
-    if (request.url !== `/v${RELEASE}/${NAME}.tar.gz`) return void response.writeHead(404).end();
+    if (!NAMES.some((name) => request.url === `/v${RELEASE}/${name}.tar.gz`)) return void response.writeHead(404).end();
     downloads++;
     response.end(readFileSync(join(directory, 'archive')));
   });
@@ -78,9 +78,11 @@ describe('scripts/node.sh, which finds the Node that the project runs on', () =>
 
   beforeAll(async () => {
     // Packed like the official archive, with a small stub instead of the 100 MB binary.
-    programOf(join(directory, NAME, 'bin/node'), nodeOf(RELEASE));
-    writeFileSync(join(directory, NAME, 'LICENSE'), '');
-    spawnSync('tar', ['--create', '--gzip', '--file', join(directory, 'archive'), '--directory', directory, NAME]);
+    for (const name of NAMES) {
+      programOf(join(directory, name, 'bin/node'), nodeOf(RELEASE));
+      writeFileSync(join(directory, name, 'LICENSE'), '');
+    }
+    spawnSync('tar', ['--create', '--gzip', '--file', join(directory, 'archive'), '--directory', directory, ...NAMES]);
     await new Promise<void>((resolve) => mirror.listen(0, '127.0.0.1', resolve));
   });
   afterAll(() => {
@@ -129,11 +131,21 @@ describe('scripts/node.sh, which finds the Node that the project runs on', () =>
   });
 
   it('works on a system without flock, and says what to do if it cannot download one', async () => {
-    const tools = { flock: 'exit 127\n', uname: 'case $1 in -s) echo Darwin ;; *) echo arm64 ;; esac\n' };
+    const tools = { flock: 'exit 127\n', uname: 'case $1 in -s) echo FreeBSD ;; *) echo arm64 ;; esac\n' };
     expect(await run(project({ node: '24.16.0', tools }))).toEqual({ code: 0, said: '42\n' });
     const { code, said } = await run(project({ node: '20.20.2', tools }));
     expect(code).toBe(1);
-    expect(said).toContain('It cannot be downloaded for Darwin on arm64.\nInstall one of them, or micromamba,');
+    expect(said).toContain('It cannot be downloaded for FreeBSD on arm64.\nInstall one of them, or micromamba,');
+  });
+
+  it.each(['arm64', 'x86_64'])('downloads the official build for macOS on %s, and checks it', async (machine) => {
+    const uname = `case $1 in -s) echo Darwin ;; *) echo ${machine} ;; esac\n`;
+    const tools = { flock: 'exit 127\n', sha256sum: 'exit 127\n', uname };
+    expect(await run(project({ node: '20.20.2', tools }))).toEqual({
+      code: 0,
+      said: 'Installing Node 24 for Umpire\n42\n',
+    });
+    expect(await run(project({ node: '20.20.2', tools, digest: '0'.repeat(64) }))).toMatchObject({ code: 1 });
   });
 
   it('downloads the official build if the machine’s is too old, only once even for two concurrent starts', async () => {

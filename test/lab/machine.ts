@@ -37,8 +37,15 @@ export function machineObstacle(): string | null {
   if (process.getuid?.() !== 0) return 'The lab needs root: it creates namespaces and mounts.';
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
   if (!/^ID=debian$/m.test(release)) return 'The lab needs Debian: it uses apt and debootstrap.';
+  if (!mayAdminister()) return 'The lab needs more rights than root has in an ordinary container.';
   const missing = missingKernelFeature();
   return missing === null ? null : `The lab needs a kernel with ${missing}.`;
+}
+
+function mayAdminister(): boolean {
+  const [CAP_NET_ADMIN, CAP_SYS_ADMIN] = [12n, 21n];
+  const effective = BigInt(`0x${/^CapEff:\s+(\w+)/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? 0}`);
+  return [CAP_NET_ADMIN, CAP_SYS_ADMIN].every((bit) => (effective >> bit) & 1n);
 }
 
 function missingKernelFeature(): string | null {

@@ -1,16 +1,10 @@
-import { existsSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import type { Plugin } from 'vite';
 import { isStale, PROJECT } from '../machine/build.ts';
+import { builtFileOf } from './built-files.ts';
 
 /** For `server.deps.external`: Node loads these files itself. */
 export const BUILT_FILES = /\/compiled\/(src|migrations)\//;
-
-const builtFileOf = (source: string): string | null => {
-  const path = relative(PROJECT, source);
-  const built = join(PROJECT, 'compiled', path.replace(/\.ts$/, '.js'));
-  return /^(src|migrations)\/.*\.ts$/.test(path) && existsSync(source) && existsSync(built) ? built : null;
-};
 
 /**
  * Lets tests import the service from `compiled` if the build is up to date. Otherwise Vitest would compile every file again in every run,

@@ -86,7 +86,7 @@ const RELEASED_TITLES = new Map([
 const titleOf = ({ kind }: Pick<Figure, 'kind'>, shown: string): string =>
   csvText(`${RELEASED_TITLES.get(shown) ?? shown}${unitOf(kind)}`);
 
-const headOf = ({ title, customer, period, madeAt, id, language }: ReportDocument): string[][] => {
+const headOf = ({ title, customer, period, madeAt, id, issuer, language }: ReportDocument): string[][] => {
   const words = wordsIn(language);
   return [
     [csvText(words.report), csvText(title)],
@@ -94,6 +94,7 @@ const headOf = ({ title, customer, period, madeAt, id, language }: ReportDocumen
     [csvText(words.period), iso(period.from), iso(period.to)],
     [csvText(words.madeAt), iso(madeAt)],
     [csvText(words.reportId), csvText(id)],
+    ...(issuer === null ? [] : [[csvText(words.provider), csvText(issuer)]]),
   ];
 };
 

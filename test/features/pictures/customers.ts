@@ -1,6 +1,6 @@
 import type { SiteGuest } from '../../unit/guests/site.ts';
 
-/* The fleet in the pictures. Its customers are made up. */
+/* The fleet in the pictures and in the simulated demo. Its customers are made up. */
 
 interface GuestPlan extends Partial<Pick<SiteGuest, 'type' | 'ha'>> {
   readonly config: string;
@@ -42,4 +42,11 @@ export const CLUSTERS = {
   depot: { customer: 'Northgate Freight', name: 'depot', nodes: 'depot', subnet: '10.17.1', guests: OFFICE },
   harbour: { customer: 'Northgate Freight', name: 'harbour', nodes: 'harbour', subnet: '10.17.2', guests: OFFICE },
   school: { customer: 'Elm Park School', name: 'campus', nodes: 'pve', subnet: '10.21.0', guests: OFFICE },
+  vet: {
+    customer: 'Oakfield Vets',
+    name: 'surgery',
+    nodes: 'pve',
+    subnet: '10.23.0',
+    guests: [vm('records', 1), vm('phones', 2)],
+  },
 } as const satisfies Record<string, ClusterPlan>;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import { created } from '../changes/jobs-app.ts';
 import { CLUSTERS } from './customers.ts';
-import type { Onboarded, SimulatedFleet } from './simulated-fleet.ts';
+import type { Registered, SimulatedFleet } from './simulated-fleet.ts';
 import { NODES, type NodeNumber } from './simulated-site.ts';
 
 /* What happens to the fleet. Only the hosts and the people act here: Umpire works out every state, event and message itself. */
@@ -19,25 +19,25 @@ const seconds = (...steps: number[]): number[] => steps.map((step) => step * SEC
 const NOTICING = seconds(5, 5, 20, 5, 30, 60);
 const SETTLING = seconds(5, 5, 60, 120, 600);
 
-const rebootNode = async (fleet: SimulatedFleet, { site }: Onboarded, id: NodeNumber): Promise<void> => {
+const rebootNode = async (fleet: SimulatedFleet, { site }: Registered, id: NodeNumber): Promise<void> => {
   site.switchOff(id, 'shutdown');
   await fleet.pass(...seconds(5, 60, 90 + 11 * id));
   site.switchOn(id);
   await fleet.pass(...SETTLING);
 };
 
-const announce = (fleet: SimulatedFleet, { clusterId }: Onboarded, from: number, reason: string): Promise<string> => {
+const announce = (fleet: SimulatedFleet, { clusterId }: Registered, from: number, reason: string): Promise<string> => {
   const [start, end] = [from, from + 2 * HOUR_MS].map((at) => new Date(at).toISOString());
   return created(fleet.app.admin, '/v1/maintenance-windows', { clusterId, from: start, to: end, reason });
 };
 
-const patch = async (fleet: SimulatedFleet, cluster: Onboarded): Promise<void> => {
+const patch = async (fleet: SimulatedFleet, cluster: Registered): Promise<void> => {
   await announce(fleet, cluster, fleet.app.clock.now(), 'Monthly updates');
   await fleet.pass(9 * MINUTE_MS);
   for (const id of NODES) await rebootNode(fleet, cluster, id);
 };
 
-const loseInternet = async (fleet: SimulatedFleet, { site }: Onboarded, stepsMs: readonly number[]): Promise<void> => {
+const loseInternet = async (fleet: SimulatedFleet, { site }: Registered, stepsMs: readonly number[]): Promise<void> => {
   site.loseInternet();
   await fleet.pass(...stepsMs);
   site.regainInternet();
@@ -45,7 +45,11 @@ const loseInternet = async (fleet: SimulatedFleet, { site }: Onboarded, stepsMs:
 };
 
 /** @returns the id of its incident */
-const crash = async (fleet: SimulatedFleet, { site, clusterId }: Onboarded, id: NodeNumber): Promise<string> => {
+export const crash = async (
+  fleet: SimulatedFleet,
+  { site, clusterId }: Registered,
+  id: NodeNumber,
+): Promise<string> => {
   site.switchOff(id, 'crash');
   await fleet.pass(...NOTICING, 14 * SECOND_MS);
   site.recoverGuests(id);
@@ -54,7 +58,7 @@ const crash = async (fleet: SimulatedFleet, { site, clusterId }: Onboarded, id: 
   return body.items[0]?.id ?? assert.fail('the crash has opened no incident');
 };
 
-const replacePowerSupply = async (fleet: SimulatedFleet, cluster: Onboarded): Promise<string> => {
+const replacePowerSupply = async (fleet: SimulatedFleet, cluster: Registered): Promise<string> => {
   const { agent } = await fleet.app.tokenFor({ scopes: ['read', 'operate'], name: 'night shift' });
   const incidentId = await crash(fleet, cluster, 1);
   const change = (body: object) =>
@@ -70,10 +74,12 @@ const replacePowerSupply = async (fleet: SimulatedFleet, cluster: Onboarded): Pr
 };
 
 export interface Month {
-  readonly bakery: Onboarded;
+  readonly bakery: Registered;
+  readonly dental: Registered;
   readonly incidentId: string;
 }
 
+/** It ends two hours ago, with every cluster well. */
 export const playMonth = async (fleet: SimulatedFleet): Promise<Month> => {
   const bakery = await fleet.onboard(CLUSTERS.bakery);
   const dental = await fleet.onboard(CLUSTERS.dental);
@@ -100,8 +106,5 @@ export const playMonth = async (fleet: SimulatedFleet): Promise<Month> => {
   await fleet.app.tick('make-backups', 'scan-certificates', 'watch-renewals');
   await fleet.checkConformance(bakery);
   await announce(fleet, school, timeOf(-3, '17:00'), 'Monthly updates');
-  await fleet.passUntil(Date.now() - 9 * MINUTE_MS);
-  await crash(fleet, dental, 2);
-  await fleet.passUntil(Date.now());
-  return { bakery, incidentId };
+  return { bakery, dental, incidentId };
 };

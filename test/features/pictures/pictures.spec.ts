@@ -7,11 +7,11 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { SECOND_MS } from '../../../src/kernel/time.ts';
+import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { VERSION } from '../../../src/platform/version.ts';
 import { DESKTOP, launchBrowser, SCREENSHOTS, Visitor } from '../../browser/browser.ts';
 import { ask, ended, fileOf } from '../reports/reports-app.ts';
-import { DAYS, daysAgo, playMonth, type Month } from './month.ts';
+import { crash, DAYS, daysAgo, playMonth, type Month } from './month.ts';
 import { SimulatedFleet } from './simulated-fleet.ts';
 
 /* The pictures of the manual. `npm run pictures` replaces those in docs/images. */
@@ -24,6 +24,9 @@ beforeAll(async () => {
   mkdirSync(FOLDER, { recursive: true });
   fleet = await SimulatedFleet.start(daysAgo(DAYS));
   [month, browser] = await Promise.all([playMonth(fleet), launchBrowser()]);
+  await fleet.passUntil(Date.now() - 9 * MINUTE_MS);
+  await crash(fleet, month.dental, 2);
+  await fleet.passUntil(Date.now());
   await fleet.app.nobody.get('/metrics').expect(200);
   visitor = await Visitor.of(browser, fleet.app.url, { timezoneId: 'UTC' });
   await visitor.signIn((await fleet.app.tokenFor({ scopes: ['admin'], name: 'support' })).token);

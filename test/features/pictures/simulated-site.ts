@@ -1,20 +1,23 @@
 import assert from 'node:assert/strict';
 import type { HostAddress } from '../../../src/kernel/names.ts';
-import { iso, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../../../src/kernel/time.ts';
+import { iso, SECOND_MS, type Clock, type Instant } from '../../../src/kernel/time.ts';
 import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
-import type { Script } from '../../../src/platform/ssh/script.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
-import type { FinishedCommand, ScriptOptions, SshTarget } from '../../../src/platform/ssh/ssh.ts';
+import type { FinishedCommand } from '../../../src/platform/ssh/ssh.ts';
 import { NODE_SECTIONS } from '../../unit/conformance/rules/seen.ts';
 import { Site } from '../../unit/guests/site.ts';
-import { addressOf, ARBITER_ADDRESS, CLUSTER_NAME, sha256, told } from '../fake-cluster.ts';
+import { addressOf, CLUSTER_NAME, DONE, instanceIn, sha256, told, versionIn } from '../fake-cluster.ts';
 import { FakeHosts } from '../fake-hosts.ts';
 import type { ClusterPlan } from './customers.ts';
 import { NodeJournal } from './node-journal.ts';
+import { NssDatabases } from './nss-databases.ts';
+import { HA_SCRIPTS, runOnFake, type ScriptCall } from './run-on-fake.ts';
 
 export type NodeNumber = 1 | 2;
 export const NODES: readonly NodeNumber[] = [1, 2];
 const BOOT_MS = 50 * SECOND_MS;
+
+const NO: ToolOutput = { ...DONE, exitCode: 1 };
 
 const otherThan = (id: NodeNumber): NodeNumber => (id === 1 ? 2 : 1);
 
@@ -25,12 +28,16 @@ export class SimulatedSite implements Disposable {
   readonly files: Site;
   readonly #clock: Clock;
   readonly #journals: Readonly<Record<NodeNumber, NodeJournal>>;
+  readonly #databases = { 1: new NssDatabases(), 2: new NssDatabases() };
+  readonly #isRefused: (serial: string) => boolean;
   #ring = 1;
   #connectedAt: Instant;
   #offlineSince: Instant | null = null;
 
-  constructor(plan: ClusterPlan, clock: Clock) {
+  /** @param isRefused whether qnetd refuses the certificate with this serial number */
+  constructor(plan: ClusterPlan, clock: Clock, isRefused: (serial: string) => boolean) {
     this.plan = plan;
+    this.#isRefused = isRefused;
     this.#clock = clock;
     this.#connectedAt = clock.now();
     this.#journals = { 1: new NodeJournal(clock), 2: new NodeJournal(clock) };
@@ -40,6 +47,11 @@ export class SimulatedSite implements Disposable {
         /nodeid: (\d)\n/g,
         (line, id) => `${line}    name: ${this.nameOf(id)}\n`,
       );
+    for (const script of HA_SCRIPTS)
+      this.hosts.before(script, () => {
+        this.files.manager = script === 'arm-ha.sh' ? {} : { disarm: { mode: 'freeze', state: 'disarmed' } };
+        return DONE;
+      });
     this.files = new Site(NODES.map((id) => this.nameOf(id)));
     this.files.now = this.#seconds;
     for (const [at, { config, node, ...own }] of plan.guests.entries())
@@ -63,21 +75,17 @@ export class SimulatedSite implements Disposable {
     return `${this.plan.nodes}${id}`;
   }
 
-  /** Runs a script on one of the nodes, or the part of the arbiter in a job of this cluster. */
-  async run(
-    address: string,
-    script: Script,
-    args: readonly string[],
-    options: ScriptOptions,
-  ): Promise<FinishedCommand> {
-    const id = NODES[this.addresses.indexOf(address)];
-    if (id && (this.#offlineSince !== null || this.hosts.cluster.down.has(id)))
+  /** Runs a script on one of the nodes. */
+  async run(address: string, ...[script, args, options]: ScriptCall): Promise<FinishedCommand> {
+    const id = NODES[this.addresses.indexOf(address)] ?? assert.fail();
+    if (this.#offlineSince !== null || this.hosts.cluster.down.has(id))
       throw new SshFailure('ssh_connect_timeout', address as HostAddress);
-    if (id) this.hosts.printed.set(addressOf(id), this.#sectionsOf(id, script.name, args));
-    const target = { address: id ? addressOf(id) : ARBITER_ADDRESS } as SshTarget;
-    await using connection = await this.hosts.connect(target, { deadlineMs: MINUTE_MS });
-    const output = await connection.script(script, args, options);
-    return id ? { ...output, stdout: this.#renamed(output.stdout) } : output;
+    this.#databases[id].store(args, options.payload);
+    this.#showCertificate(id);
+    this.hosts.printed.set(addressOf(id), this.#sectionsOf(id, script.name, args));
+    const output = await runOnFake(this.hosts, 'node', addressOf(id), script, args, options);
+    if (options.payload?.['PAYLOAD_CONFIG']) this.#spreadConfigOf(id);
+    return { ...output, stdout: this.#renamed(output.stdout) };
   }
 
   switchOff(id: NodeNumber, how: 'crash' | 'shutdown'): void {
@@ -134,6 +142,36 @@ export class SimulatedSite implements Disposable {
     this.files[Symbol.dispose]();
   }
 
+  #showCertificate(id: NodeNumber): void {
+    const { cluster } = this.hosts;
+    const { address, hasCertificates, database } = cluster.node(addressOf(id));
+    const serial = this.#databases[id].serialIn(database);
+    cluster.databases.set(address, hasCertificates ? this.#databases[id].listOf(database) : '');
+    cluster.distrusted.clear();
+    if (serial && this.#isRefused(serial)) cluster.distrusted.add(serial);
+  }
+
+  /** A write to /etc/pve/corosync.conf reaches every node, and reloads corosync. */
+  #spreadConfigOf(id: NodeNumber): void {
+    const { cluster } = this.hosts;
+    const { config } = cluster.node(addressOf(id));
+    for (const node of cluster.nodes)
+      Object.assign(node, { config, runningVersion: versionIn(config), named: instanceIn(config) });
+  }
+
+  /** What Proxmox VE adds to `gather-node.sh`. */
+  #proxmoxSections(id: NodeNumber): Record<string, ToolOutput> {
+    const status = { timestamp: this.#seconds, state: 'active' };
+    return {
+      pveStopped: NO,
+      pveWritable: DONE,
+      pveConfig: told(btoa(this.hosts.cluster.node(addressOf(id)).config)),
+      haManager: told(JSON.stringify({ timestamp: this.#seconds, ...this.files.manager })),
+      haNode: told(JSON.stringify(status)),
+      haPackage: told('pve-ha-manager installed 5.2.0\n'),
+    };
+  }
+
   #logMembers(id: NodeNumber): void {
     const members = NODES.filter((one) => !this.hosts.cluster.down.has(one));
     this.#journals[id].log(`ring ${members[0]}.${this.#ring.toString(16)}`, `members ${members.join(' ')}`, 'quorate');
@@ -153,7 +191,8 @@ export class SimulatedSite implements Disposable {
     const { quorum, device } = cluster.viewOf(cluster.node(addressOf(id)));
     const stdout = device.stdout.replace(/(?<=Connected since:\s+)\S+/, iso(this.#connectedAt).slice(0, 19));
     const named = NODES.reduce((text, one) => text.replace(addressOf(one), this.nameOf(one)), quorum.stdout);
-    return { machine, boot: told(journal.uptime), quorum: told(named), device: { ...device, stdout } };
+    const proxmox = script === 'gather-node.sh' && this.#proxmoxSections(id);
+    return { machine, boot: told(journal.uptime), quorum: told(named), device: { ...device, stdout }, ...proxmox };
   }
 
   #renamed(text: string): string {

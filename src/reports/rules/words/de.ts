@@ -19,6 +19,7 @@ export const DE = {
   checkpoint: 'Prüfpunkt des Audit-Protokolls',
   checkpointAbout:
     'Dieser Bericht beruht auf dem Audit-Protokoll bis zu diesem Prüfpunkt. Der Schlüssel des Protokolls hat den Prüfpunkt und, mit einer separaten Signatur, diese Datei signiert.',
+  provider: 'Anbieter',
   reportId: 'Berichts-ID',
   events: (count: string) => `${count} erfasste Ereignisse`,
   rowsLeftOut: (shown: string, all: string) =>

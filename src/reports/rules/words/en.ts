@@ -20,6 +20,7 @@ export const EN = {
   checkpoint: 'Audit checkpoint',
   checkpointAbout:
     'This report is based on the audit log up to this checkpoint. The key of the log has signed both the checkpoint and, with a detached signature, this file.',
+  provider: 'Provider',
   reportId: 'Report ID',
   events: (count: string) => `${count} recorded events`,
   rowsLeftOut: (shown: string, all: string) =>

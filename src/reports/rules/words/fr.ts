@@ -20,6 +20,7 @@ export const FR = {
   checkpoint: 'Point de contrôle du journal d’audit',
   checkpointAbout:
     'Ce rapport repose sur le journal d’audit jusqu’à ce point de contrôle. La clé du journal a signé le point de contrôle et, par une signature détachée, ce fichier.',
+  provider: 'Prestataire',
   reportId: 'Identifiant du rapport',
   events: (count: string) => `${count} événements enregistrés`,
   rowsLeftOut: (shown: string, all: string) =>

@@ -3,9 +3,9 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
-import { TUNNELS_ON } from '../e2e/site-access.ts';
-import type { Lab } from '../lab/lab.ts';
-import { PROJECT } from '../machine/build.ts';
+import { TUNNELS_ON } from '../../e2e/site-access.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { PROJECT } from '../../machine/build.ts';
 import { Child } from './child.ts';
 import { tunnel } from './tunnel.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JobView } from '../e2e/client.ts';
+import type { JobView } from '../../e2e/client.ts';
 import { jobLine, stepLine, type StepView } from './job-lines.ts';
 
 const NAMES = new Map([['10.77.1.1', 'duo-1']]);

@@ -1,5 +1,5 @@
-import type { Client, JobView } from '../e2e/client.ts';
-import type { Progress } from '../lab/progress.ts';
+import type { Client, JobView } from '../../e2e/client.ts';
+import type { Progress } from '../../lab/progress.ts';
 import { eventsOf } from './event-stream.ts';
 import { jobLine, stepLine, type StepView } from './job-lines.ts';
 

@@ -1,40 +1,29 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { Client, type Finding } from '../e2e/client.ts';
-import { Inventory } from '../e2e/inventory.ts';
-import { callIn } from '../e2e/site-access.ts';
-import { Lab, type LabCluster } from '../lab/lab.ts';
-import { LabPaths } from '../lab/paths.ts';
-import type { Progress } from '../lab/progress.ts';
-import { buildWhenStale } from '../machine/build.ts';
-import { installLab } from '../machine/packages.ts';
+import { Client, type Finding } from '../../e2e/client.ts';
+import { Inventory } from '../../e2e/inventory.ts';
+import { callIn } from '../../e2e/site-access.ts';
+import { Lab, type LabCluster } from '../../lab/lab.ts';
+import { LabPaths, ROOTS_DIRECTORY } from '../../lab/paths.ts';
+import type { Progress } from '../../lab/progress.ts';
+import { installLab } from '../../machine/packages.ts';
 import { runAndTell, type Following } from './follow-job.ts';
 import { ServiceInLab } from './service-in-lab.ts';
-import { dashboardAt, tryNext } from './try-next.ts';
-import { voteTable, type ClusterVote } from './vote-table.ts';
-import { allAreOk, watchVotes, type Clusters } from './votes.ts';
+import { guestsLine, installGuests } from './guests.ts';
+import { tryNext } from './try-next.ts';
+import { dashboardAt, type Demo } from '../setting.ts';
+import { voteTable } from '../vote-table.ts';
+import { untilAllAreOk, watchVotes, type Clusters } from '../votes.ts';
 
 /** Stands behind a router that lets nothing in, so its nodes call in. */
 const SITE = 'office';
+/** Runs the lab's imitation of Proxmox VE. */
+const WITH_GUESTS = 'duo';
 /** Onboarding the cluster of three requires accepting the risk of an odd node count. */
-const CLUSTERS = ['duo:2', 'quad:4', 'trio:3', `${SITE}:2:nat`];
+const CLUSTERS = [`${WITH_GUESTS}:2:pve`, 'quad:4', 'trio:3', `${SITE}:2:nat`];
 const OPTIONS: Readonly<Record<string, Record<string, unknown>>> = { trio: { acceptOddNodeRisk: true } };
-/** Each side of a vote is read again within this time. */
-const VOTES_MS = 60_000;
-
-export interface Demo {
-  readonly labName: string;
-  /** Exit after the first table. */
-  readonly once: boolean;
-  /** Progress, line by line. */
-  readonly say: Progress;
-  /** Results. */
-  readonly show: (text: string) => void;
-  readonly stop: AbortSignal;
-  /** Registers cleanup to run however the demo ends. */
-  readonly cleanup: AsyncDisposableStack;
-}
+const LAB = process.env['UMPIRE_LAB'] ?? 'demo';
 
 interface Stage {
   readonly lab: Lab;
@@ -49,6 +38,7 @@ interface Stage {
  */
 export const play = async (demo: Demo): Promise<void> => {
   await prepare(demo);
+  demo.cleanup.defer(() => demo.say(`"npm run lab -- uninstall" removes the root trees in ${ROOTS_DIRECTORY}`));
   const stage = await setStage(demo);
   try {
     await perform(demo, stage);
@@ -61,34 +51,33 @@ export const play = async (demo: Demo): Promise<void> => {
 
 const perform = async (demo: Demo, stage: Stage): Promise<void> => {
   if (!demo.once) demo.show(`\nWatch it in the dashboard: ${dashboardAt(stage.service.url, stage.token)}\n`);
+  demo.say(`starting guests on ${WITH_GUESTS}`);
+  await installGuests(stage.lab.cluster(WITH_GUESTS));
   const clusters = await onboardAll(demo, stage);
-  demo.show(`\n${voteTable(await untilAllAreOk(demo, stage, clusters))}\n`);
+  demo.show(`\n${voteTable(await untilAllAreOk(stage.client, clusters, demo.stop))}\n`);
+  demo.show(`${WITH_GUESTS}: ${await guestsLine(stage.client, clusters.get(WITH_GUESTS) ?? '')}\n`);
   if (demo.once) return;
   const { service, token } = stage;
-  const cluster = { name: 'duo', id: clusters.get('duo') ?? '' };
-  demo.show(tryNext({ lab: demo.labName, url: service.url, token, logFile: service.logFile, cluster, site: SITE }));
+  const cluster = { name: WITH_GUESTS, id: clusters.get(WITH_GUESTS) ?? '' };
+  demo.show(tryNext({ lab: LAB, url: service.url, token, logFile: service.logFile, cluster, site: SITE }));
   await keepShowing(demo, stage, clusters);
 };
 
-/** Checks the lab's name, and builds the hosts' root tree and the service if necessary. */
-const prepare = async ({ labName, say, stop }: Demo): Promise<void> => {
-  if (existsSync(new LabPaths(labName).run)) {
-    const down = `UMPIRE_LAB=${labName} npm run lab -- down`;
-    throw new Error(`a lab named ${labName} already exists, probably from another demo; remove it with: ${down}`);
+/** Checks the lab's name, and builds the hosts' root tree if necessary. */
+const prepare = async ({ say, stop }: Demo): Promise<void> => {
+  if (existsSync(new LabPaths(LAB).run)) {
+    const down = `UMPIRE_LAB=${LAB} npm run lab -- down`;
+    throw new Error(`a lab named ${LAB} already exists, probably from another demo; remove it with: ${down}`);
   }
   const obstacle = await installLab(say);
   stop.throwIfAborted();
   if (obstacle !== null) throw new Error(obstacle);
-  say('checking whether the service needs a build');
-  const exitCode = await buildWhenStale();
-  stop.throwIfAborted();
-  if (exitCode !== 0) throw new Error('the service does not build');
 };
 
 /** Brings up the hosts and the service between them. */
-const setStage = async ({ labName, say, stop, cleanup }: Demo): Promise<Stage> => {
+const setStage = async ({ say, stop, cleanup }: Demo): Promise<Stage> => {
   say(`booting an arbiter and the nodes of ${CLUSTERS.map((spec) => spec.split(':')[0]).join(', ')}`);
-  const lab = await Lab.up({ name: labName, clusters: CLUSTERS, arbiter: 'fresh', progress: say });
+  const lab = await Lab.up({ name: LAB, clusters: CLUSTERS, arbiter: 'fresh', progress: say });
   cleanup.defer(async () => {
     say('removing the hosts');
     await lab.down();
@@ -156,16 +145,6 @@ const tellPlan = async (
   const accepted = OPTIONS[name] === undefined ? '' : `, requested with ${JSON.stringify(OPTIONS[name])}`;
   say(`onboard ${name}: ${steps.length} steps planned${accepted}`);
   for (const { severity, message } of findings) if (severity !== 'info') say(`  ${severity}: ${message}`);
-};
-
-const untilAllAreOk = async ({ stop }: Demo, { client }: Stage, clusters: Clusters): Promise<ClusterVote[]> => {
-  const until = performance.now() + VOTES_MS;
-  for await (const votes of watchVotes(client, clusters, stop)) {
-    if (allAreOk(votes)) return votes;
-    if (performance.now() > until)
-      throw new Error(`not every vote is ok after ${VOTES_MS / 1000} s:\n${voteTable(votes)}`);
-  }
-  throw new Error('the votes are watched until something is thrown');
 };
 
 /** Shows the table again whenever anything in it has changed. */

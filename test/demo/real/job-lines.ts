@@ -1,4 +1,4 @@
-import type { JobView } from '../e2e/client.ts';
+import type { JobView } from '../../e2e/client.ts';
 
 export type StepView = JobView['steps'][number];
 

@@ -1,3 +1,5 @@
+import { dashboardAt } from '../setting.ts';
+
 export interface Surroundings {
   readonly lab: string;
   readonly url: string;
@@ -8,9 +10,6 @@ export interface Surroundings {
   /** The cluster that calls in. */
   readonly site: string;
 }
-
-/** Browsers never send the fragment, so the token reaches no log. */
-export const dashboardAt = (url: string, token: string): string => `${url}/#token=${token}`;
 
 /** Suggested next steps, each a line to copy into another terminal. */
 export const tryNext = ({ lab, url, token, logFile, cluster: { name, id }, site }: Surroundings): string => {
@@ -31,6 +30,7 @@ export const tryNext = ({ lab, url, token, logFile, cluster: { name, id }, site 
     `  the view from the node:  ${inLab} exec ${name}-2 -- corosync-quorumtool -s`,
     `  all hosts:               ${inLab} list`,
     `  the umpire command:      UMPIRE_URL=${url} UMPIRE_TOKEN=${token} dist/umpire.cjs status`,
+    `  the guests:              UMPIRE_URL=${url} UMPIRE_TOKEN=${token} dist/umpire.cjs guests ${name}`,
     `  the vote of ${`${name}:`.padEnd(13)}curl -s -H 'Authorization: Bearer ${token}' ${url}/v1/clusters/${id}/vote`,
     '',
     'Ctrl-C ends the demo and removes its hosts.',

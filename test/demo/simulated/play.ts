@@ -1,0 +1,70 @@
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { Client } from '../../e2e/client.ts';
+import { CLUSTERS } from '../../features/pictures/customers.ts';
+import { DAYS, daysAgo, playMonth } from '../../features/pictures/month.ts';
+import { SimulatedFleet, type Registered } from '../../features/pictures/simulated-fleet.ts';
+import { ask, ended } from '../../features/reports/reports-app.ts';
+import { dashboardAt, type Demo } from '../setting.ts';
+import { voteTable } from '../vote-table.ts';
+import { untilAllAreOk, type Clusters } from '../votes.ts';
+import type { Links } from './bar.ts';
+import { Front, type Address } from './front.ts';
+import { Power } from './power.ts';
+
+/** Every report names it. */
+const PROVIDER = 'Example IT Services (simulation)';
+
+/** @returns the path of its file */
+const makeSummary = async ({ app: { admin } }: SimulatedFleet, { customerId }: Registered): Promise<string> => {
+  const [from, to] = [DAYS - 1, 0].map((days) => new Date(daysAgo(days)).toISOString());
+  const path = await ask(admin, { kind: 'summary', format: 'pdf', customerId, from, to });
+  await ended(admin, path);
+  return `${path}/file?disposition=inline`;
+};
+
+const linksFor = (waiting: Registered, bakery: Registered, summary: string): Links => [
+  [`Onboard ${waiting.site.plan.customer}`, `/onboard?clusterId=${waiting.clusterId}`],
+  ['Rotate its certificates', `/clusters/${waiting.clusterId}/plan/rotate`],
+  [`Read ${bakery.site.plan.customer}’s summary`, summary],
+];
+
+const onboarded = async (client: Client): Promise<Clusters> => {
+  const { items } = await client.get<{ items: Record<'id' | 'name' | 'state', string>[] }>('/v1/clusters');
+  return new Map(items.filter(({ state }) => state === 'onboarded').map(({ name, id }) => [name, id]));
+};
+
+const tryNext = (url: string, token: string): string =>
+  [
+    `The dashboard, signed in:  ${dashboardAt(url, token)}`,
+    'Its yellow bar has things to try. For the command, in another terminal in this directory:',
+    `  export UMPIRE_URL=${url} UMPIRE_TOKEN=${token}`,
+    '  dist/umpire.cjs status',
+    `  dist/umpire.cjs onboard ${CLUSTERS.vet.name}`,
+    '',
+    'Ctrl-C ends the demo and removes its data.',
+  ].join('\n');
+
+/** Plays a month in a few seconds, and then lets Umpire run as usual until `stop` fires. */
+export const play = async (demo: Demo, address: Address | null): Promise<void> => {
+  const { say, show, stop, cleanup } = demo;
+  const front = cleanup.use(await Front.start(address));
+  const adminToken = randomBytes(24).toString('base64url');
+  const config = { adminToken, publicUrl: front.url, reportsIssuer: PROVIDER };
+  say('starting Umpire');
+  const fleet = cleanup.use(await SimulatedFleet.start(daysAgo(DAYS), config));
+  say('onboarding six Proxmox VE clusters, and playing their past month');
+  const { bakery } = await playMonth(fleet);
+  stop.throwIfAborted();
+  const waiting = await fleet.register(CLUSTERS.vet);
+  await fleet.runInRealTime();
+  const links = linksFor(waiting, bakery, await makeSummary(fleet, bakery));
+  front.behind = { url: fleet.app.url, links, power: new Power(fleet.sites) };
+
+  const { token } = await fleet.app.tokenFor({ scopes: ['admin'], name: 'visitor' });
+  const client = new Client(front.url, token);
+  show(`\n${voteTable(await untilAllAreOk(client, await onboarded(client), stop))}\n`);
+  if (demo.once) return;
+  show(tryNext(front.url, token));
+  if (!stop.aborted) await once(stop, 'abort');
+};
