@@ -7,6 +7,7 @@ import { enrol } from '../onboarding/enrol.ts';
 import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
 import { inviteCustomers, type ListFlags } from '../onboarding/invite-customers.ts';
 import { withReuseFlags } from '../onboarding/reusable-invitation.ts';
+import { addSummaryRecipients } from '../onboarding/summary-recipients.ts';
 import type { Wanted } from '../onboarding/survey.ts';
 import { warnOfSilence } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
@@ -44,21 +45,25 @@ const READ_COLUMNS = {
   arbiter: ({ arbiter }: Wanted) => arbiter,
 };
 
-const importSheet = async (session: Session, file: string, flags: ImportFlags): Promise<ExitCode> => {
+const OPTIONAL_COLUMNS = {
+  via: ({ via }: Wanted) => via,
+  'summary to': ({ summaryTo }: Wanted) => summaryTo?.join(', '),
+};
+
+const showUnderstood = ({ terminal }: Session, wanted: readonly Wanted[]): ExitCode => {
+  const used = Object.entries(OPTIONAL_COLUMNS).filter(([, valueOf]) => wanted.some(valueOf));
+  const columns = { ...READ_COLUMNS, ...Object.fromEntries(used) };
+  terminal.show({ json: { items: wanted }, rows: wanted, columns, text: table(wanted, columns) });
+  return EXIT.yes;
+};
+
+const onboardAll = async (
+  session: Session,
+  trust: Trust,
+  wanted: readonly Wanted[],
+  flags: ImportFlags,
+): Promise<ExitCode> => {
   const { terminal } = session;
-  const wanted = await readClusters(terminal, file, flags);
-  const columns = wanted.some(({ via }) => via) ? { ...READ_COLUMNS, via: ({ via }: Wanted) => via } : READ_COLUMNS;
-  if (flags.check)
-    return (
-      terminal.show({
-        json: { items: wanted },
-        rows: wanted,
-        columns,
-        text: table(wanted, columns),
-      }),
-      EXIT.yes
-    );
-  const trust = new Trust(session, flags);
   const reachable = wanted.filter(({ nodes }) => nodes.length > 0);
   const calling = wanted.filter(({ nodes }) => nodes.length === 0);
   const invitations = calling.length > 0 ? await inviteCustomers(session, trust, calling, flags) : [];
@@ -85,6 +90,15 @@ const importSheet = async (session: Session, file: string, flags: ImportFlags): 
   });
   if (!flags.plan) await warnOfSilence(session);
   return outcome;
+};
+
+const importSheet = async (session: Session, file: string, flags: ImportFlags): Promise<ExitCode> => {
+  const wanted = await readClusters(session.terminal, file, flags);
+  if (flags.check) return showUnderstood(session, wanted);
+  const trust = new Trust(session, flags);
+  const exitCode = await onboardAll(session, trust, wanted, flags);
+  if (!flags.plan) await addSummaryRecipients(session, trust, wanted);
+  return exitCode;
 };
 
 export const addImport = (program: Command): void => {

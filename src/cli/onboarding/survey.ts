@@ -24,6 +24,8 @@ export interface Wanted {
   /** At least one of its nodes, unless they are to connect through a tunnel. */
   readonly nodes: readonly HostLogin[];
   readonly hostKeys?: readonly string[];
+  /** Who gets the customer's monthly summary. */
+  readonly summaryTo?: readonly string[];
 }
 
 /** The same, with what the service would choose for it and the host keys that it sees. Nothing is changed yet. */

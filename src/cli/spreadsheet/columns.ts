@@ -24,7 +24,7 @@ export interface Headings {
 
 /** How far down the headings are looked for. */
 export const TITLE_ROWS = 50;
-const SEVERAL: readonly Field[] = ['address', 'hostKey'];
+const SEVERAL: readonly Field[] = ['address', 'hostKey', 'summaryTo'];
 const DOTTED = /[\p{L}\d][.:]+[\p{L}\d]/u;
 
 export const columnOption = (field: Field | 'ignore', { heading }: SheetColumn): string =>

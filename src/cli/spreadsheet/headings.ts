@@ -11,6 +11,7 @@ export const FIELDS = [
   'credential',
   'via',
   'hostKey',
+  'summaryTo',
 ] as const;
 export type Field = (typeof FIELDS)[number];
 
@@ -19,6 +20,7 @@ const ADDRESS =
   '(?:(?:ssh|management|mgmt)?(?:ipv?[46]?)?(?:address|adresse|addresses|adressen|adresses|addr)?(?:ip)?|(?:hostname|fqdn|dnsname)(?:(?:or|oder|ou)?ip(?:address|adresse)?)?|ip(?:address|adresse)?(?:or|oder|ou)?(?:hostname|fqdn|dnsname)|url)';
 const CUSTOMER =
   '(?:customer|client|company|kunde|kunden|firma|mandant|unternehmen|societe|entreprise|organi[sz]ation|tenant)';
+const REPORT = '(?:monthly|monats)?(?:summary|reports?|berichts?|rapports?|bilan)(?:mensuel)?';
 
 /** In English, German and French, without accents, spaces and punctuation. The first that fits counts. */
 const HEADINGS: readonly (readonly [Field, string])[] = [
@@ -42,6 +44,10 @@ const HEADINGS: readonly (readonly [Field, string])[] = [
   [
     'hostKey',
     `(?:ssh)?(?:hostkeys?|hostkeyfingerprints?|fingerprints?|fingerabdruck|empreintes?)(?:ssh)?(?:${NODE})?\\d*`,
+  ],
+  [
+    'summaryTo',
+    `(?:send)?${REPORT}(?:to|an|a|recipients?|empfanger|e?mail(?:address|adresse)?)|(?:destinataires?|empfanger)(?:du|des)?${REPORT}|monthlysummary|monatsbericht|(?:rapport|bilan)mensuel`,
   ],
   ['address', `(?=\\D)(?:first|erster|premier)?(?:${NODE}\\d*${ADDRESS}|${ADDRESS}(?:(?:du|des|of)?${NODE})?)\\d*`],
 ];

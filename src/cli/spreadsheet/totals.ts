@@ -1,4 +1,5 @@
 import { folded } from '../../kernel/folded.ts';
+import { wordsOf } from './headings.ts';
 
 /** What spreadsheets and people call the last row of a list. */
 const TOTAL = new RegExp(
@@ -13,4 +14,32 @@ const TOTAL = new RegExp(
   'u',
 );
 
-export const namesTotal = (text: string): boolean => TOTAL.test(folded(text));
+const ROWS =
+  '(?:records?|rows?|items?|entries|results?|customers?|clients?|clusters?|nodes?|kunden|knoten|zeilen|eintrage|datensatze|lignes?|enregistrements?|resultats?)';
+/** What may follow the word for a total. */
+const FILLER = new RegExp(`^(?:\\d+|${ROWS}|of|on|at|am|vom|der|le|de|des|general|generale?|geral|complessivo)$`);
+const PAGE = '(?:page|seite|pagina) \\d+(?:(?: (?:of|von|sur|de|di|van) | ?/ ?)\\d+)?';
+const FOOTER = new RegExp(`^\\W*(?:${PAGE}|\\d+ ${ROWS}(?: (?:found|gefunden|trouvee?s?|exported|in total))?)\\W*$`);
+const PERHAPS_FOOTER = new RegExp(
+  `^\\W*(?:${[
+    PAGE,
+    `(?:showing |displaying )?[\\d\\s,.-]+(?:(?:of|to|von|bis|sur|a) \\d+ )*${ROWS}`,
+    '\\d{1,4}[./-]\\d{1,2}[./-]\\d{1,4}',
+    '(?:printed|generated|created|last updated|gedruckt|erstellt|imprime|genere)(?::| (?:on|at|by|am|von|le|par|\\d+))',
+    'confidential|vertraulich|confidentiel|copyright|end of|number of|ende de[rs]|fin d[eu]',
+  ].join('|')})(?![\\p{L}\\d])|^©`,
+  'u',
+);
+
+/** Also "Total Fitness Ltd". */
+export const beginsLikeTotal = (text: string): boolean => TOTAL.test(folded(text));
+
+/** "Total", "Summe: 12" or "Exported on 2027-01-04". */
+export const saysOnlyTotal = (text: string): boolean =>
+  beginsLikeTotal(text) &&
+  wordsOf(folded(text).replace(TOTAL, '')).every((word) => FILLER.test(word) || TOTAL.test(word));
+
+/** "Page 1 of 2" or "2 records found". */
+export const isFooter = (text: string): boolean => FOOTER.test(folded(text));
+
+export const mayBeFooter = (text: string): boolean => PERHAPS_FOOTER.test(folded(text));

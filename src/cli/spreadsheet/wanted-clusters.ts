@@ -4,6 +4,7 @@ import { nameKey } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
 import { requireClearColumns } from './columns.ts';
 import { withoutDitto } from './ditto.ts';
+import { requireNoFrame } from './frame-rows.ts';
 import { requireMeant, whyLeftOut } from './left-out.ts';
 import type { Sheet } from './read-sheet.ts';
 import { Remarks, type Remark } from './remarks.ts';
@@ -58,7 +59,7 @@ export const wantedClusters = (sheet: Sheet, defaults: Defaults): Understood => 
   let above: SheetRow | undefined;
   for (const row of sheet.rows) {
     const remark: Remark = (text) => remarks.add(row.line, text);
-    const reason = whyLeftOut(row, sheet);
+    const reason = whyLeftOut(row, sheet, defaults.invite ?? false);
     if (reason) {
       remark(`left out (${reason}).`);
       above = undefined;
@@ -67,6 +68,7 @@ export const wantedClusters = (sheet: Sheet, defaults: Defaults): Understood => 
     try {
       above = withoutDitto(row, above, sheet.columns, remark);
       requireMeant(above, sheet);
+      requireNoFrame(above, sheet);
       wanted.push(wantedInRow(above, sheet, defaults, remark));
     } catch (thrown) {
       if (!(thrown instanceof Stop)) throw thrown;

@@ -1,3 +1,4 @@
+import { mailAddress } from '../../kernel/mail-text.ts';
 import { flawInName } from '../../kernel/one-line.ts';
 import { Stop, wrongUsage } from '../exit.ts';
 import { fingerprintsIn } from '../hosts/fingerprints.ts';
@@ -68,7 +69,7 @@ const textOf = (cell: Cell, column: SheetColumn, remark: Remark): string => {
     throw wrongUsage('It contains an invisible control character. Type the row again.');
   if (field !== 'address' && isGarbled(text))
     throw wrongUsage(`"${text}" is garbled by a wrong encoding. Correct it, and save the sheet as "CSV UTF-8".`);
-  if (field !== 'address' && field !== 'hostKey' && text.includes('\n'))
+  if (field !== 'address' && field !== 'hostKey' && field !== 'summaryTo' && text.includes('\n'))
     throw wrongUsage(`The ${field ?? ''} has more than one line.`);
   return NOTHING.test(text) ? '' : text;
 };
@@ -93,6 +94,16 @@ const hostKeysIn = ({ text }: Value): string[] => {
   const fingerprints = fingerprintsIn(text);
   if (text !== '' && fingerprints.length === 0) throw wrongUsage(`"${text}" is not a SHA256 fingerprint.`);
   return fingerprints;
+};
+
+/** Also as a mail program copies them: `Ann Baker <ann@bakery.example>; …`. */
+const mailAddressesIn = ({ text, column }: Value): string[] => {
+  const addresses = text.replace(/(?<=^|[,;\n])[^<>@;\n]*<([^<>]*)>/g, '$1').match(/[^\s,;]+/g) ?? [];
+  return addresses.map((written) => {
+    const address = mailAddress(written.replace(/^mailto:/i, ''));
+    if (address.ok) return address.value;
+    throw wrongUsage(`"${written}" is not an e-mail address. Correct it, or add ${columnOption('ignore', column)}.`);
+  });
 };
 
 /** @returns none for a customer whose nodes are to connect through a tunnel */
@@ -144,5 +155,6 @@ export const wantedInRow = ({ line, cells }: SheetRow, sheet: Sheet, defaults: D
     name: one('name'),
     nodes: nodesOf(all('address'), defaults, remark).map(withLogin),
     hostKeys: all('hostKey').flatMap(hostKeysIn),
+    summaryTo: all('summaryTo').flatMap(mailAddressesIn),
   };
 };

@@ -3,6 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { User, type Running } from '../../cli/user.ts';
+import { freePort } from '../../machine/free-port.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { ANNA, NODES, prepareRestriction, Restrictable } from '../changes/restrictable.ts';
@@ -38,6 +39,22 @@ it('umpire import --restricted names a cluster that has its vote and is not rest
     exitCode: 1,
     err: expect.stringMatching(/is not restricted\. Run: umpire restrict /),
   });
+});
+
+it('umpire import adds each recipient of a summary once, also when the commands still work', async () => {
+  const smtp = { host: '127.0.0.1', port: await freePort(), isTls: false, login: null, from: 'umpire@msp.example' };
+  app = await startUnregistered({ app: { config: { smtp } } });
+  using user = aUser();
+  const run = (rows: string) => user.run('import', user.file('list.csv', `Customer,Summary to\n${rows}`), '--yes');
+  expect(await run('Bakery,a@bakery.example\nDental,')).toMatchObject({
+    exitCode: 0,
+    err: expect.stringContaining('umpire schedules add summary --each-customer'),
+  });
+  expect((await run('Bakery,A@bakery.example\nDental,b@dental.example')).err).toContain('Added 1 recipient.');
+  expect((await shown(app.admin, '/v1/mail-recipients')).items).toMatchObject([
+    { address: 'b@dental.example', customerName: 'Dental', events: ['report.ready'] },
+    { address: 'a@bakery.example', customerName: 'Bakery', events: ['report.ready'] },
+  ]);
 });
 
 it('umpire invitations revoke takes the id of a customer that an invitation has added for all its invitations', async () => {
