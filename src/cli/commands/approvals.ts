@@ -6,17 +6,23 @@ import { folded } from '../../kernel/folded.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { pathOf } from '../find.ts';
-import { planDetails, planSummary } from '../jobs/plan-text.ts';
+import { planDetails, planSummary, wavesText } from '../jobs/plan-text.ts';
 import { canOfferWindow, neededWindow, needsIn, offerAwaitedWindow, planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { age, fullName } from '../terminal/text.ts';
+import { age, fullName, oneLine } from '../terminal/text.ts';
 
 const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
   subject ? nameWithSubject(subject, userName) : (tokenLabel(tokenName) ?? 'somebody');
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
 
-const awaiting = ({ umpire }: Session): Promise<Approval[]> => collect(umpire.approvals.all({ state: 'awaiting' }));
+export const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
+  collect(umpire.approvals.all({ state: 'awaiting' }));
+
+export const approvalLine = (approval: Approval): string =>
+  oneLine(
+    `${askerOf(approval)} waits for approval: ${approval.kind} ${fullName(subjectOf(approval))}. To decide: umpire approve ${approval.id}`,
+  );
 
 /** By its subject, `customer/subject` or its id. */
 const named = async (session: Session, text: string): Promise<Approval> => {
@@ -35,12 +41,25 @@ const named = async (session: Session, text: string): Promise<Approval> => {
   );
 };
 
-/** The plan of a campaign, or one that an older version stored, has another form. */
+const EFFECTS: Readonly<Record<Approval['kind'], string>> = {
+  offboard: 'The cluster loses its external vote.',
+  'retire-instance': 'The qnetd is stopped and removed.',
+  'trust-ca': 'The arbiter accepts the certificates of another CA.',
+  'distrust-ca': 'The arbiter no longer accepts the certificates of a CA.',
+  rotation: 'These clusters get new certificates.',
+  'ca-rollover': 'These clusters get certificates from a new CA.',
+  move: 'These clusters move to another arbiter.',
+  restriction: 'The restriction of Umpire’s key changes on these clusters.',
+  forget: 'Umpire deletes its records of it, and changes no host. That cannot be undone.',
+  'waive-approvals': 'From then on, changes for this customer no longer need a second person.',
+};
+
+/** Only a job has steps, and only a campaign has waves. */
 const planText = (approval: Approval): string => {
-  const plan = approval.plan as Plan;
-  return 'changes' in approval.plan
-    ? `${planSummary(fullName(subjectOf(approval)), plan)}\n\n${planDetails(plan)}`
-    : JSON.stringify(plan, null, 2);
+  const plan = approval.plan as Plan & Waves;
+  if ('changes' in approval.plan) return `${planSummary(fullName(subjectOf(approval)), plan)}\n\n${planDetails(plan)}`;
+  const details = 'waves' in approval.plan ? wavesText(plan) : findingsText(plan.findings ?? []);
+  return `${EFFECTS[approval.kind]}\n${details}`.trimEnd();
 };
 
 /** The requester's window may have ended. A campaign would wait for the next one, but a job would be refused for good. */

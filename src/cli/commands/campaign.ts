@@ -15,10 +15,11 @@ import { idOf } from '../find.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
 import { unchangedOf, unchangedText } from '../jobs/unchanged-members.ts';
 import { offerCampaignWindow } from '../permits/campaign-window.ts';
+import { wavesText } from '../jobs/plan-text.ts';
 import { planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { age, counted, fullName } from '../terminal/text.ts';
+import { age, counted } from '../terminal/text.ts';
 
 interface CampaignFlags extends JobFlags {
   readonly customer?: string;
@@ -115,10 +116,7 @@ export const runCampaign = async (
   const { umpire, terminal } = session;
   const dryRun = () => umpire.campaigns.create({ ...request, dryRun: true }) as Promise<Waves>;
   const plan = await planInWindow(session, dryRun, flags);
-  const waves = plan.waves
-    .map((wave, at) => `${at === 0 ? 'Canaries' : `Wave ${at + 1}`}: ${wave.clusters.map(fullName).join(', ')}`)
-    .concat(plan.findings ? findingsText(plan.findings) : [])
-    .join('\n');
+  const waves = wavesText(plan);
   const isRefused = plan.findings?.some(({ severity }) => severity === 'error') ?? false;
   if (flags.plan) {
     terminal.done(waves, plan);

@@ -24,6 +24,7 @@ import { standbyCopyLines } from '../terminal/standby-copy.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, type Columns } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
+import { approvalLine, awaiting } from './approvals.ts';
 import { keepShowing } from './keep-showing.ts';
 
 type Query = NonNullable<ClustersListData['query']>;
@@ -99,7 +100,7 @@ const waitingClusters = async ({ umpire }: Session): Promise<WaitingCluster[]> =
 
 const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const [summary, freeze, clusters, open, unready, onboardings, inMaintenance, waiting] = await Promise.all([
+  const [summary, freeze, clusters, open, unready, onboardings, inMaintenance, waiting, approvals] = await Promise.all([
     umpire.fleet.summary(),
     umpire.freeze.get(),
     collect(umpire.clusters.all({ state: 'not-ok', sort: 'trouble', limit: 500 })),
@@ -108,6 +109,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     umpire.onboardings.list({ limit: RECENT_ONBOARDINGS }),
     clustersInMaintenance(session),
     waitingClusters(session),
+    awaiting(session),
   ]);
   const incidents = open.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
   const lasting = new Map(
@@ -136,6 +138,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     ...others,
     ...outdated,
     ...[summary.oldTunnelAddress, summary.endOfLife].flatMap((finding) => (finding ? findingsText([finding]) : [])),
+    ...approvals.map(approvalLine),
     ...invitations.map(invitationText),
     ...silenceLines(summary),
     ...standbyCopyLines(summary.standbyCopy),
@@ -143,7 +146,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     ...(briefing ? ['', briefingText(briefing)] : []),
   ].join('\n');
   terminal.show({
-    json: { summary, freeze, clusters, incidents, invitations, waiting, briefing },
+    json: { summary, freeze, clusters, incidents, invitations, waiting, approvals, briefing },
     rows: clusters,
     columns,
     nameOf: pathOf,

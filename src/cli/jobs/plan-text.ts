@@ -1,7 +1,7 @@
-import type { Plan, PlannedStep, QuorumFigures } from '../../../client/umpire.ts';
+import type { Plan, PlannedStep, QuorumFigures, Waves } from '../../../client/umpire.ts';
 import { tally } from '../terminal/tally.ts';
 import { findingsText, table } from '../terminal/terminal.ts';
-import { counted } from '../terminal/text.ts';
+import { counted, fullName } from '../terminal/text.ts';
 
 const tallyOf = ({ expectedVotes: expected, quorum, nodeVotes, qdeviceVotes: qdevice }: QuorumFigures): string =>
   tally({ votes: { expected, quorum, qdevice, total: nodeVotes + qdevice } }, qdevice);
@@ -55,3 +55,9 @@ export const planDetails = ({ steps, changes }: Plan): string =>
   [steps.length > 0 && table(distinct(steps), STEP_COLUMNS), ...changes.map(({ diff }) => diff.trimEnd())]
     .filter(Boolean)
     .join('\n\n');
+
+export const wavesText = ({ waves, findings }: Waves): string =>
+  waves
+    .map((wave, at) => `${at === 0 ? 'Canaries' : `Wave ${at + 1}`}: ${wave.clusters.map(fullName).join(', ')}`)
+    .concat(findings ? findingsText(findings) : [])
+    .join('\n');

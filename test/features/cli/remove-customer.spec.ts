@@ -144,7 +144,8 @@ describe('umpire remove --customer', () => {
       expect(items).toMatchObject([{ kind }]);
       expect(asked.err).toContain(`umpire approve ${items[0].id}`);
       if (kind === 'offboard') expect(await stateOfCluster()).toBe('onboarded');
-      expect((await ben.run('approve', items[0].id, '--yes')).exitCode).toBe(0);
+      const approved = await ben.run('approve', items[0].id, '--yes');
+      expect(approved).toMatchObject({ exitCode: 0, err: expect.not.stringContaining('"customerId"') });
     }
     expect(await ask()).toMatchObject({ exitCode: 0, out: expect.stringContaining('erased its history') });
   });
