@@ -12,7 +12,9 @@ export const STYLE = `
   box-sizing: border-box; max-width: none; margin: 0; padding: 8px 16px; background: #ffe9a8; color: #000; font-size: 15px }
 #simulation p { flex-basis: 100%; margin: 0 }
 #simulation a { color: #000; text-decoration: underline }
-#simulation select { width: auto; max-width: 100% }
+#simulation span { display: flex; gap: 8px; min-width: 0 }
+#simulation select { width: auto; min-width: 0 }
+#simulation button { flex: none }
 body { padding-bottom: 84px }
 .menu { max-height: calc(100vh - 84px) }
 @media (max-width: 900px) { #simulation { position: static } body { padding-bottom: 0 } }
