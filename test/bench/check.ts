@@ -13,7 +13,7 @@ import { done, inLab } from './vote-times/watched-rounds.ts';
 
 /*
  * What `umpire check NAME` costs a monitoring system: its requests, and its processor time against that of an empty Node. It is started
- * as `umpire install` sets it up, and signs in by variables and by a stored context.
+ * as `umpire install` sets it up, and signs in by variables and by a stored context. `umpire status` is compared with `umpire --version`.
  */
 const COMMAND = join(import.meta.dirname, '../../dist/umpire.cjs');
 const CLUSTER = 'one';
@@ -45,13 +45,15 @@ const compare = async (serviceUrl: string, home: string): Promise<void> => {
   writeFileSync(join(home, 'umpire/config.json'), JSON.stringify(contexts));
 
   const check = [launcher, 'check', CLUSTER];
-  const rounds: Record<'empty' | 'variables' | 'context', number>[] = [];
+  const rounds: Record<'empty' | 'variables' | 'context' | 'version' | 'status', number>[] = [];
   // In turns, so that the load of the machine affects all alike.
   while (rounds.length < ROUNDS)
     rounds.push({
       empty: await processorMs([process.execPath, empty], {}),
       variables: await processorMs(check, { HOME: home, UMPIRE_URL: url, UMPIRE_TOKEN: TOKEN }),
       context: await processorMs([...check, '-t', '60'], { XDG_CONFIG_HOME: home }),
+      version: await processorMs([launcher, '--version'], { HOME: home }),
+      status: await processorMs([launcher, 'status'], { HOME: home, UMPIRE_URL: serviceUrl, UMPIRE_TOKEN: TOKEN }),
     });
 
   const median = (of: (round: (typeof rounds)[number]) => number): number =>
@@ -60,13 +62,15 @@ const compare = async (serviceUrl: string, home: string): Promise<void> => {
     emptyMs: median((round) => round.empty),
     withVariables: median((round) => round.variables / round.empty),
     withContext: median((round) => round.context / round.empty),
+    statusToVersion: median((round) => round.status / round.version),
     requests: paths.length / (2 * ROUNDS),
   };
   const text = `${JSON.stringify(result, null, 2)}\n`;
   process.stdout.write(text);
   mkdirSync('bench-results', { recursive: true });
   writeFileSync(RESULT, text);
-  if (Math.max(result.withVariables, result.withContext) > MOST_RATIO || result.requests > 1) process.exitCode = 1;
+  if (Math.max(result.withVariables, result.withContext, result.statusToVersion) > MOST_RATIO || result.requests > 1)
+    process.exitCode = 1;
 };
 
 const measure = async (): Promise<void> => {

@@ -14,13 +14,13 @@ import { layoutOf } from './fleet-load/world.ts';
 
 /*
  * The service under the reports and probes of a whole fleet, for some minutes: `npm run build && npm run bench -- fleet-load
- * [--clusters 10000] [--minutes 10] [--profile]`. The built service in a process of its own on SQLite, the fleet in
+ * [--clusters 3000] [--minutes 10] [--profile]`. The built service in a process of its own on SQLite, the fleet in
  * another: two nodes a cluster that report every 60 s over HTTP, qnetds of 200 clusters each that are probed every 10 s over SSH.
  * See docs/explanation/sizing.md.
  */
 const { values } = parseArgs({
   options: {
-    clusters: { type: 'string', default: '10000' },
+    clusters: { type: 'string', default: '3000' },
     minutes: { type: 'string', default: '10' },
     profile: { type: 'boolean', default: false },
   },

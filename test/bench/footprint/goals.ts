@@ -26,7 +26,8 @@ const TOLERANCE = 1.25;
 export const GOALS = { loginsPerNodeAndHour: 1, longestStatementMs: 50 };
 
 /** On SQLite, by the number of clusters. */
-const WRITTEN_MB_PER_DAY: Readonly<Record<number, number>> = { 30: 50, 300: 200 };
+const WRITTEN_MB_PER_DAY: Readonly<Record<number, number>> = { 300: 120 };
+const MEMORY_MB: Readonly<Record<number, number>> = { 300: 290 };
 const DATABASE_MB_AT_THREE_YEARS: Readonly<Record<number, number>> = { 300: 250 };
 
 const nameOf = ({ clusters, years }: Figures): string => `${clusters} clusters at ${years} years`;
@@ -45,6 +46,7 @@ const excessiveGrowth = (small: Figures, large: Figures): string[] =>
 
 const missedOnSqlite = ({ clusters, years, measures }: Figures): string[] => [
   ...above('MB written a day', measures.watchingMbPerDay + measures.dailyWorkMbPerDay, WRITTEN_MB_PER_DAY[clusters]),
+  ...above('memoryMb', measures.memoryMb, MEMORY_MB[clusters]),
   ...(years <= 3 ? above('databaseMb', measures.databaseMb, DATABASE_MB_AT_THREE_YEARS[clusters]) : []),
 ];
 
