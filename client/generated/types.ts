@@ -1026,6 +1026,10 @@ export type IssuedInvitation = {
      * To be run as root: one for each node, or a reusable one for all.
      */
     lines: Array<string>;
+    /**
+     * The same with only letters, digits, `-` and `_`; see /manual/how-to/many-sites#run-them-on-the-nodes.
+     */
+    oneWordLines: Array<string>;
 };
 
 export type Tunnel = {

@@ -175,9 +175,10 @@ export class Assess {
       : null;
     const failed = via !== null && reasons.some(isJumpHostFailure) ? [via] : [];
     const [jumpHost] = (await this.names.of(session, EVERYTHING, 'jumpHost', failed)).values();
-    const isTunnelOpen =
-      via !== null && reasons.includes('ssh_connection_refused') && (await this.store.isTunnel(session, via));
-    return { subject, name: name ?? address, jumpHost, isTunnelOpen, isRefused: refusedIds.has(id), login };
+    const isClosed = reasons.includes('ssh_connection_refused');
+    const hasTunnel = via !== null && (isClosed || login !== null) && (await this.store.isTunnel(session, via));
+    const access = { jumpHost, isTunnelOpen: hasTunnel && isClosed, login: login && { ...login, hasTunnel } };
+    return { subject, name: name ?? address, isRefused: refusedIds.has(id), ...access };
   }
 
   private async jobOn(cluster: ClusterWithNodes, instance: QnetdInstance | undefined): Promise<ClusterFacts['job']> {

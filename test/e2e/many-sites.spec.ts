@@ -20,6 +20,7 @@ const CUSTOMERS = ['Bakery', 'Dental', ...FURTHER, 'Garage'];
 describeManual('many-sites', 'server', (manual) => {
   let table: string;
   const commands = new Map<string, string>();
+  const words = new Map<string, string>();
   const nodesOf = (customer: string) => manual.lab.cluster(`s${CUSTOMERS.indexOf(customer) + 1}`).nodes;
 
   /** Ansible's `ssh` is replaced by a way into the host, because the sites let no connection in. */
@@ -60,10 +61,13 @@ describeManual('many-sites', 'server', (manual) => {
     expect(await reader.types('umpire import customers.csv')).toContain('Left out: 9 customers');
     expect(await reader.types('stat -c %a:%n commands*')).toMatch(/^600:commands\.csv\s*$/);
     table = await server.readFile(`/home/${READER}/commands.csv`);
-    const rows = parse<{ customer: string; reference: string; command: string }>(table, { columns: true });
+    const rows = parse<Record<'customer' | 'reference' | 'command' | 'one word', string>>(table, { columns: true });
     expect(rows[0]).toMatchObject({ customer: 'Bakery', reference: 'psa:4711' });
     for (const row of rows) commands.set(row.customer, row.command);
-    commands.set('Garage', /^ssh .*\S/m.exec(await reader.follows('many-sites', 'umpire invite'))?.[0] ?? '');
+    for (const row of rows) words.set(row.customer, row['one word']);
+    expect(await reader.follows('many-sites', 'umpire invite')).toMatch(/^install .* now\s*$/m);
+    const printed = await reader.types('umpire invite --customer Garage --reusable --one-word');
+    words.set('Garage', /^[\w-]{500,}/m.exec(printed)?.[0] ?? '');
   });
 
   it('runs them with Ansible, twice', { tags: 'ansible' }, async () => {
@@ -80,10 +84,10 @@ describeManual('many-sites', 'server', (manual) => {
 
   it('runs them with a tool that only runs a script, and approves all that are complete at once', async () => {
     const { reader, lab } = manual;
-    const script = reader.takes('many-sites', 'printf');
+    const script = reader.takes('many-sites', 'line=');
     const run = (customer: string, node: LabHost) =>
       node.run(`UMPIRE_COMMAND=$(cat); export UMPIRE_COMMAND; sh -c ${quoted(script)} </dev/null`, {
-        input: commands.get(customer) ?? '',
+        input: `${words.get(customer)}\r`,
       });
     const [early, late] = nodesOf('Garage') as [LabHost, LabHost];
     const others = CUSTOMERS.slice(0, -1).flatMap((customer) => nodesOf(customer).map((node) => run(customer, node)));
@@ -109,5 +113,21 @@ describeManual('many-sites', 'server', (manual) => {
     expect(new Set(sources).size).toBe(10);
     await expect.poll(() => reader.sees('umpire status'), PATIENTLY).toContain('All 10 clusters are ok.');
     expect(await reader.sees('umpire status')).not.toContain('Waiting');
+  });
+
+  it('fails on a node from which a tool has removed the key, and says how to add it again', async () => {
+    const { reader } = manual;
+    const [node] = nodesOf('Bakery') as [LabHost];
+    const runAgain = () => node.run('sh', { input: `${commands.get('Bakery')}\n`, allowFailure: true });
+    expect(await runAgain()).toMatchObject({ exitCode: 0 });
+    await node.run('sed -i --follow-symlinks "/ umpire-/d" ~/.ssh/authorized_keys');
+    expect(await runAgain()).toMatchObject({ exitCode: 78, stderr: expect.stringContaining('invite --cluster') });
+
+    await node.run('systemctl restart umpire-tunnel');
+    await expect.poll(() => reader.sees('umpire status'), PATIENTLY).toContain('umpire invite --cluster Bakery/office');
+    const printed = await reader.types('umpire invite --cluster Bakery/office --no-wait');
+    await node.run('sh', { input: `${/^install .*\S/m.exec(printed)?.[0]}\n` });
+    expect(await runAgain()).toMatchObject({ exitCode: 0 });
+    await expect.poll(() => reader.sees('umpire status'), PATIENTLY).toContain('All 10 clusters are ok.');
   });
 });

@@ -17,6 +17,7 @@ import { giveVote, withOnboardFlags } from './onboard.ts';
 
 interface InviteFlags extends LineFlags, ReuseFlags {
   readonly reusable?: boolean;
+  readonly oneWord?: boolean;
   readonly customer?: string;
   readonly cluster?: string;
   readonly arbiter?: string;
@@ -43,11 +44,8 @@ const inviteAll = async (session: Session, flags: InviteFlags): Promise<ExitCode
   const whose = customer ? { customerId: customer.id } : { customer: name };
   const invitation = await umpire.invitations.create({ ...whose, ...reusableRequest(flags, arbiterId), revokeEarlier });
   if (!customer && terminal.format !== 'names') terminal.say(`Added the customer ${name}.`);
-  showReusable(
-    session,
-    invitation,
-    earlier.some(({ reusable, state }) => reusable && state === 'open'),
-  );
+  const hasReplaced = earlier.some(({ reusable, state }) => reusable && state === 'open');
+  showReusable(session, invitation, { hasReplaced, oneWord: flags.oneWord });
   return EXIT.yes;
 };
 
@@ -126,6 +124,7 @@ const invite = async (session: Session, flags: InviteFlags): Promise<ExitCode> =
   const { customer, cluster } = flags;
   if (flags.reusable) return inviteAll(session, flags);
   if ((flags.hosts ?? flags.validFor) !== undefined) throw wrongUsage('--hosts and --valid-for need --reusable.');
+  if (flags.oneWord) throw wrongUsage('--one-word needs --reusable.');
   if (flags.cancel) return cancel(session, customer);
   if (cluster !== undefined) return inviteNode(session, customer ? `${customer}/${cluster}` : cluster, flags);
   // Nobody should be asked for a key only after the nodes have connected.
@@ -166,6 +165,7 @@ export const addInvite = (program: Command): void => {
         'adjustSbd',
       ]),
     )
+    .option('--one-word', 'print the reusable command without shell characters, for a variable of a management tool')
     .option('--arbiter <name>', "by default that of the customer's other clusters, or the only one")
     .option('--nodes <count>', 'how many commands to print at first; by default 2, or 1 with --cluster', aCount)
     .option('--proxy <url>', 'the HTTP proxy that the nodes have to connect through')

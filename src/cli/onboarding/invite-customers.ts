@@ -92,14 +92,15 @@ export const inviteCustomers = async (
   const invitations = [];
   const file = openSync(path, 'wx', 0o600);
   try {
-    appendFileSync(file, csvText([['customer', 'reference', 'expires', 'command']]));
+    appendFileSync(file, csvText([['customer', 'reference', 'expires', 'command', 'one word']]));
     for (const { rows, customer: known, arbiterId } of invitees) {
       const customer = await newRecords.customer(rows.find(({ reference }) => reference) ?? rows[0], known);
       const hosts = flags.hosts ?? (rows.length > USUAL_ROWS ? HOSTS_PER_ROW * rows.length : undefined);
       const request = { ...reusableRequest({ ...flags, hosts }, arbiterId), revokeEarlier: true };
       const invitation = await umpire.invitations.create({ customerId: customer.id, ...request });
       // Row by row, so that an interruption loses no command that works.
-      const row = [customer.name, referencesOf(customer).join(' '), invitation.expiresAt, ...invitation.lines];
+      const { expiresAt, lines, oneWordLines } = invitation;
+      const row = [customer.name, referencesOf(customer).join(' '), expiresAt, ...lines, ...oneWordLines];
       appendFileSync(file, csvText([row]));
       invitations.push(invitation);
     }

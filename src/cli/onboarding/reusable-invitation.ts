@@ -37,13 +37,18 @@ export const reusableRequest = ({ hosts, validFor, proxy }: ReuseFlags, arbiterI
 });
 
 /** The command goes to standard output, by itself. */
-export const showReusable = ({ terminal }: Session, invitation: IssuedInvitation, hasReplaced: boolean): void => {
-  const { customerName, nodes, expiresAt, lines } = invitation;
+export const showReusable = (
+  { terminal }: Session,
+  invitation: IssuedInvitation,
+  { hasReplaced, oneWord }: { readonly hasReplaced: boolean; readonly oneWord?: boolean },
+): void => {
+  const { customerName, nodes, expiresAt } = invitation;
   if (terminal.format === 'json') return terminal.json(invitation);
   const say = (text: string): void => void (terminal.format === 'names' || terminal.say(text));
   if (hasReplaced) say('The earlier reusable command no longer works. To keep it next time, add --new.');
   const limits = `It works for ${counted(nodes, 'host')} until ${localTime(expiresAt)}`;
   say(`${oneLine(`Run this as root on every node of ${customerName}. ${limits}, and gives Umpire root access.`)}\n`);
-  terminal.print(lines.join('\n'));
+  terminal.print((oneWord ? invitation.oneWordLines : invitation.lines).join('\n'));
+  if (oneWord) say('\nThe script that runs it is at /manual/how-to/many-sites#run-them-on-the-nodes');
   say('\nIt is shown only this once. When the nodes have connected: umpire onboard --waiting');
 };

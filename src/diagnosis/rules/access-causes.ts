@@ -20,7 +20,7 @@ import {
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
-import { missingTunnels, tunnelsWithoutSshd } from './tunnel-causes.ts';
+import { invitation, missingTunnels, tunnelsWithoutSshd } from './tunnel-causes.ts';
 
 /** Whether SSH gets through to no node. If the arbiter has lost only some, those are down, and the site is not at fault. */
 const isSilent = (facts: ClusterFacts): boolean =>
@@ -43,15 +43,16 @@ const failedJumpHosts = (facts: ClusterFacts, nodes: readonly KnownNode[]): Caus
 const refusedLogins = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {
   const login = nodes[0]?.login ?? null;
   const alike = namesOf(nodes.filter((node) => node.login?.publicKey === login?.publicKey));
-  return facts.kind === 'pve' && login?.user === 'root'
-    ? ofNodes(facts, 'pve_login_refused', nodes, {
-        key,
-        action: onHosts(namesOf(nodes), 'systemctl start pve-cluster'),
-      })
-    : ofNodes(facts, 'login_refused', nodes, {
-        key,
-        action: login && onHosts(alike, authorizeKey(login, facts.isRestricted)),
-      });
+  const isProxmox = facts.kind === 'pve' && login?.user === 'root';
+  const code = isProxmox ? 'pve_login_refused' : 'login_refused';
+  const addKey = login && onHosts(alike, authorizeKey(login, facts.isRestricted));
+  if (login?.hasTunnel) {
+    // An invitation would add the key without the gate.
+    const action = facts.isRestricted ? addKey : invitation(facts, nodes.length);
+    return ofNodes(facts, code, nodes, { key, action });
+  }
+  const action = isProxmox ? onHosts(namesOf(nodes), 'systemctl start pve-cluster') : addKey;
+  return ofNodes(facts, code, nodes, { key, action });
 };
 
 const closedGates = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {

@@ -5,6 +5,7 @@ import { KEYS, type Assessment, type CauseCode } from './cause.ts';
 export interface LoginFacts {
   readonly user: string;
   readonly publicKey: string;
+  readonly hasTunnel?: boolean;
 }
 
 /** Why a node with a tunnel is not reached. Neither says anything about the node itself. */

@@ -18,7 +18,7 @@ import {
   type KnownNode,
 } from './cluster-facts.ts';
 
-const invitation = (facts: ClusterFacts, nodes = 1): Action =>
+export const invitation = (facts: ClusterFacts, nodes = 1): Action =>
   umpireCommand(['invite', '--cluster', pathOf(facts), ...(nodes > 1 ? ['--nodes', String(nodes)] : [])]);
 
 /** Tunnels of earlier versions do not follow sshd, and none follows it to another address. */

@@ -7,18 +7,16 @@ import { DOWNLOAD } from '../../platform/tunnel/answer-proof.ts';
 import type { ListenerAnswer } from '../../platform/tunnel/listener/messages.ts';
 import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
 import type { InvitedHost } from '../../platform/tunnel/serve-listener.ts';
+import { REFUSED, TRY_AGAIN } from './failed-answers.ts';
 import { InvitationsStore } from './invitations.store.ts';
 import { RecordEnrolment, WITHDRAWN } from './record-enrolment.ts';
 import { isReusable, parseReport } from './rules/enrolment.ts';
 import { SetupScripts } from './setup-scripts.ts';
+import { TryLogin } from './try-login.ts';
 import type { InvitationLine } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 
 const WAIT_MS = 20_000;
-
-/** The exit codes of a reusable command, as in `scripts/enrol.sh`. */
-const TRY_AGAIN = 75;
-const REFUSED = 77;
 
 const refusal = (text: string): ListenerAnswer => ({ ok: false, text });
 const DISK_FULL = refusal("The disk of Umpire's server is full. Run the command again when it has room.");
@@ -35,6 +33,7 @@ export class EnrolHosts {
     private readonly invitations: InvitationsStore,
     private readonly scripts: SetupScripts,
     private readonly enrolment: RecordEnrolment,
+    private readonly login: TryLogin,
   ) {}
 
   /** Also for a token that is spent, revoked or has expired, so that its owner can be told. */
@@ -49,7 +48,7 @@ export class EnrolHosts {
   async answer(host: InvitedHost, command: string, server: Endpoint, live: LiveTunnels): Promise<ListenerAnswer> {
     let line: InvitationLine | null = null;
     const withCode = (answer: ListenerAnswer, exitCode: number): ListenerAnswer =>
-      line && isReusable(line) && !answer.ok ? { ...answer, exitCode } : answer;
+      line && isReusable(line) && !answer.ok ? { exitCode, ...answer } : answer;
     try {
       if (command === DOWNLOAD) return await this.download(host.token);
       line = await this.invitations.findLine(this.database.read, hashToken(host.token));
@@ -77,7 +76,11 @@ export class EnrolHosts {
     if (command === 'wait' && enrolled?.customerId === line.customerId) {
       live.endSetup(enrolled.id);
       await live.arrival(enrolled.id, AbortSignal.timeout(WAIT_MS));
-      return live.stateOf(enrolled.id) === 'absent' ? refusal('The tunnel has not come up.') : { ok: true, text: '' };
+      if (live.stateOf(enrolled.id) === 'absent') return refusal('The tunnel has not come up.');
+      const failure = await this.login.afterSetup(enrolled);
+      return failure
+        ? refusal(`The tunnel is open, but Umpire cannot log in (${failure.code}).`)
+        : { ok: true, text: '' };
     }
     if (command === 'check' || command === 'script') {
       const flaw = await this.enrolment.check(host, line);

@@ -12,8 +12,12 @@ const ENROL = loadScript(new URL('./scripts/enrol.sh', import.meta.url));
 const CONNECT = loadScript(new URL('./scripts/connect.sh', import.meta.url));
 const PROXY = loadScript(new URL('./scripts/proxy.sh', import.meta.url));
 
-/** Only root can write there, and it is gone after a reboot. */
+/** Only root can create a file there, and it is gone after a reboot. */
 const SCRIPT_FILE = '/run/umpire-setup.sh';
+/** For each address of the server, of which there are usually at most two. */
+const CONNECT_SECONDS = 14;
+/** The last word of a line. Nothing reads it, so a carriage return after it does no harm. */
+const UNUSED_WORD = 'now';
 
 const assignments = (values: Readonly<Record<string, string>>): string =>
   Object.entries(values)
@@ -49,18 +53,29 @@ export const idOfScript = (script: string): string => digestOf(script).slice(0, 
  * shell, and each has `echo` built in, so the secrets are in no list of arguments.
  */
 export const pastedLine = ({ server, key, token, proxy, script }: LineParts): Secret => {
+  const create = `install -m 600 /dev/null ${SCRIPT_FILE}`;
   const download = [
-    'ssh -nF none -i /etc/ssh/ssh_host_ed25519_key -o BatchMode=yes',
+    `ssh -nF none -i /etc/ssh/ssh_host_ed25519_key -o BatchMode=yes -o ConnectTimeout=${CONNECT_SECONDS}`,
     `-o "KnownHostsCommand=/bin/echo * ssh-ed25519 ${key.publicKey}"`,
     ...(proxy ? ['-o ProxyCommand="bash -c \\"\\$UMPIRE_PROXY\\""'] : []),
     `-p ${server.port} ${idOfScript(script)}@${server.host} ${DOWNLOAD} >${SCRIPT_FILE}`,
   ].join(' ');
   const check = `echo "${digestOf(script)}  ${SCRIPT_FILE}" | sha256sum -c --quiet`;
-  const run = `echo ${token.reveal()}.${key.secretOfLine(token.reveal()).reveal()} | sh ${SCRIPT_FILE}`;
-  const line = [download, check, run].join(' && ');
+  const code = `${token.reveal()}.${key.secretOfLine(token.reveal()).reveal()}`;
+  const run = `echo ${code} | sh ${SCRIPT_FILE} ${UNUSED_WORD}`;
+  const line = [create, download, check, run].join(' && ');
   if (!proxy) return new Secret(line);
   const program = Buffer.from(proxyProgram(proxy, server)).toString('base64');
-  return new Secret(`echo 'export SHELL=/bin/sh UMPIRE_PROXY="$(echo ${program}|base64 -d)"; ${line}' | sh`);
+  return new Secret(
+    `echo 'export SHELL=/bin/sh UMPIRE_PROXY="$(echo ${program}|base64 -d)"; ${line}' | sh -s ${UNUSED_WORD}`,
+  );
+};
+
+/** A line in base64url, for tools that forbid shell characters. Because of the brackets, no shell runs a part of it. */
+export const asOneWord = (line: Secret): Secret => {
+  // Other lengths would need "=" at the end.
+  const length = 3 * Math.ceil((line.reveal().length + 2) / 3);
+  return new Secret(Buffer.from(`(${line.reveal().padEnd(length - 2)})`).toString('base64url'));
 };
 
 /** A node's `known_hosts`, with which it trusts the tunnel server. */

@@ -8,6 +8,7 @@ import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
+import { asOneWord } from './enrolment-texts.ts';
 import { Invitations, type NewInvitation } from './invitations.ts';
 import {
   invitationPageSchema,
@@ -37,7 +38,8 @@ export class InvitationsController {
   @LocatedIn('/v1/invitations')
   async create(@TheCaller() caller: Caller, @Body({ schema: newInvitation }) body: NewInvitation) {
     const { lines, ...invitation } = await this.invitations.create(caller, body);
-    return { ...presentInvitation(invitation), lines: lines.map((line) => line.reveal()) };
+    const oneWordLines = lines.map((line) => asOneWord(line).reveal());
+    return { ...presentInvitation(invitation), lines: lines.map((line) => line.reveal()), oneWordLines };
   }
 
   @Get()

@@ -16,6 +16,7 @@ import { HostsStore } from '../hosts/hosts.store.ts';
 import type { SshCredential } from '../hosts/ssh-credential.entity.ts';
 import { SshCredentials } from '../hosts/ssh-credentials.ts';
 import { knownHosts } from './enrolment-texts.ts';
+import { lockedOut } from './failed-answers.ts';
 import { InvitationsStore } from './invitations.store.ts';
 import {
   flawOfKey,
@@ -28,6 +29,7 @@ import {
   spendsLine,
   type HostReport,
 } from './rules/enrolment.ts';
+import { TryLogin } from './try-login.ts';
 import { keysIn, TunnelKeys } from './tunnel-keys.ts';
 import { calling, type InvitationLine, type Tunnel } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
@@ -55,6 +57,7 @@ interface Call {
   /** The present address of the tunnel server. */
   readonly server: Endpoint;
   readonly live: LiveTunnels;
+  readonly isLockedOut?: boolean;
 }
 
 /** What is on record about a host that calls. */
@@ -76,6 +79,7 @@ export class RecordEnrolment {
     private readonly tunnels: TunnelsStore,
     private readonly invitations: InvitationsStore,
     private readonly keys: TunnelKeys,
+    private readonly login: TryLogin,
     private readonly hosts: HostsStore,
     private readonly credentials: SshCredentials,
     private readonly customers: CustomersStore,
@@ -96,15 +100,24 @@ export class RecordEnrolment {
   async run(call: Call, line: InvitationLine): Promise<ListenerAnswer> {
     const { enrolled, isSetUp, owners, flaw } = await this.lookUp(this.database.read, call, line);
     // A management tool runs the line again and again, also on nodes that Umpire reaches in another way, and after it has expired.
-    if (isSetUp && isApproved(enrolled)) return unchanged(`${call.report.hostname} is already set up.`);
-    if (isReusable(line) && !enrolled && owners.length > 0 && flawOfOwners(line, owners) === null)
-      return unchanged(...REGISTERED);
+    const isRegistered = isReusable(line) && !enrolled && owners.length > 0 && flawOfOwners(line, owners) === null;
+    const failure = isSetUp || isRegistered ? await this.login.asUsual(call.host.fingerprint, enrolled) : null;
+    if (isRegistered || (isSetUp && isApproved(enrolled))) {
+      // The key is not added again, because it may have been restricted, or removed on purpose.
+      if (failure) return lockedOut(call.report.hostname, failure);
+      return unchanged(...(isRegistered ? REGISTERED : [`${call.report.hostname} is already set up.`]));
+    }
     if (flaw !== null) return { ok: false, text: flaw };
+    const checked = { ...call, isLockedOut: failure !== null };
     const credential = await this.credentials.ofCustomer(AS_SERVICE, line.customerId, 'root');
-    return retryIfDuplicate(() => this.database.write((tx) => this.enrol(tx, call, line.tokenHash, credential)));
+    return retryIfDuplicate(() => this.database.write((tx) => this.enrol(tx, checked, line.tokenHash, credential)));
   }
 
-  private async lookUp(session: Session, { host, report, live }: Call, line: InvitationLine): Promise<Known> {
+  private async lookUp(
+    session: Session,
+    { host, report, live, isLockedOut }: Call,
+    line: InvitationLine,
+  ): Promise<Known> {
     const stored = await this.tunnels.withKey(session, host.fingerprint);
     const enrolled = stored && {
       ...stored,
@@ -120,7 +133,7 @@ export class RecordEnrolment {
       flawOfKey(line, enrolled, report, isConnected);
     const isCurrent =
       isApproved(enrolled) || (enrolled?.reading?.cluster !== null && enrolled?.sshPort === report.sshPort);
-    const works = isConnected && isSameHost(line, enrolled, report) && isCurrent;
+    const works = isConnected && !isLockedOut && isSameHost(line, enrolled, report) && isCurrent;
     return { enrolled, isSetUp: isReusable(line) && works, owners, flaw };
   }
 

@@ -13,6 +13,7 @@ import { RecordEnrolment } from './record-enrolment.ts';
 import { RevokeInvitations } from './revoke-invitations.ts';
 import { SetupScripts } from './setup-scripts.ts';
 import { SweepTunnels } from './sweep-tunnels.ts';
+import { TryLogin } from './try-login.ts';
 import { TunnelAccess } from './tunnel-access.ts';
 import { TunnelKeysStore } from './tunnel-keys.store.ts';
 import { TunnelKeys } from './tunnel-keys.ts';
@@ -31,6 +32,7 @@ import { Tunnels } from './tunnels.ts';
     OwnServer,
     SetupScripts,
     RecordEnrolment,
+    TryLogin,
     EnrolHosts,
     ProcessLogins,
     TunnelAccess,

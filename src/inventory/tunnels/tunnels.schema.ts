@@ -106,6 +106,9 @@ export const invitationPageSchema = pageOf(invitationSchema);
 export const issuedInvitationSchema = resource('IssuedInvitation', {
   ...invitation,
   lines: z.array(z.string()).describe('To be run as root: one for each node, or a reusable one for all.'),
+  oneWordLines: z
+    .array(z.string())
+    .describe('The same with only letters, digits, `-` and `_`; see /manual/how-to/many-sites#run-them-on-the-nodes.'),
 });
 
 export const presentTunnel = (tunnel: TunnelWithState) => ({

@@ -8,6 +8,7 @@ import { pageInScope, type Filter } from '../../platform/database/filters.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { plainRows } from '../../platform/database/plain-rows.ts';
 import { insertRows, updateRow } from '../../platform/database/rows.ts';
+import { Node } from '../clusters/cluster.entity.ts';
 import { Tunnel } from './tunnel.entity.ts';
 
 const ROUTES_OF_NODES = '(SELECT via FROM nodes WHERE via IS NOT NULL)';
@@ -39,6 +40,13 @@ export class TunnelsStore {
 
   async isInUse(session: Session, id: string): Promise<boolean> {
     return (await plainRows(session, 'SELECT id FROM nodes WHERE via = ? LIMIT 1', [id])).length > 0;
+  }
+
+  /** The registered node behind a host's tunnel; for a host without one, that with its key. */
+  async nodeOfHost(session: Session, fingerprint: string, tunnelId: string | undefined): Promise<Node | null> {
+    if (tunnelId) return rowWhere(session, Node, { via: tunnelId });
+    const where = 'WHERE host_key_id IN (SELECT id FROM host_keys WHERE fingerprint = ?)';
+    return (await entityRows(session, Node, where, [fingerprint]))[0] ?? null;
   }
 
   async isUsedByOthers(session: Session, id: string, clusterId: string): Promise<boolean> {

@@ -35,8 +35,8 @@ export type Page = (typeof PAGES_OF_SUITE)[ManualSuite][number];
 
 export const pathOfPage = (page: Page): string => (page === 'tutorial' ? 'docs/tutorial.md' : `docs/how-to/${page}.md`);
 
-/** A line that ends with a pipe, or sets a variable, belongs to the next one. */
-const END_OF_COMMAND = /(?<!\||^\w+=.*)\n/m;
+/** A line that ends with a pipe, or sets a variable, belongs to the next one. So do the lines of a `case`. */
+const END_OF_COMMAND = /(?<!\||^\w+=.*)\n(?! +\S+\) |esac)/m;
 
 const blocksIn = (path: string, language: string): string[] =>
   [...readFileSync(join(PROJECT, path), 'utf8').matchAll(/^```(\w+)\n([^]*?)^```$/gm)]

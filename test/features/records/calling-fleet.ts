@@ -12,7 +12,7 @@ import { Ssh2Connector } from '../../../src/platform/ssh/ssh2-connector.ts';
 import type { ConnectOptions, FinishedCommand, SshConnection, SshTarget } from '../../../src/platform/ssh/ssh.ts';
 import type { TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
-import { CallingNode } from '../inventory/tunnels/calling-node.ts';
+import { CallingNode, logInToCallingNode } from '../inventory/tunnels/calling-node.ts';
 import { freePort } from '../../machine/free-port.ts';
 
 export const SLOWLY = { timeout: 60_000, interval: 50 };
@@ -39,7 +39,8 @@ export class CallingFleet implements AsyncDisposable {
   }
 
   readonly logIn = async (target: SshTarget, options: ConnectOptions): Promise<SshConnection> => {
-    const node = this.#nodes.find(({ fingerprint }) => fingerprint === target.hostKey) ?? expect.fail('no such node');
+    const node = this.#nodes.find(({ fingerprint }) => fingerprint === target.hostKey);
+    if (!node) return logInToCallingNode(target);
     const login = await new Ssh2Connector(this.app.clock).connect({ ...target, user: node.sshd.target.user }, options);
     // As a plain command, because a script would need sudo if the tests do not run as root.
     login.script = (script, args, { payload = {}, ...how }) => {

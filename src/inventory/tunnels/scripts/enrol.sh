@@ -18,6 +18,11 @@ fail() {
   exit 1
 }
 
+# Writes its input to a file. A run that is killed, or meets a full disk, leaves the file as it was.
+store() { cat >"$1.new" && sync "$1.new" && mv -f "$1.new" "$1"; }
+
+not_set_up() { fail 'The tunnel could not be set up. Remove the cause, and run the command again.' $try_again; }
+
 sshd_setting() { printf '%s\n' "$sshd_settings" | sed -n "s/^$1 //p"; }
 
 # The tunnel ends at sshd's loopback address, or at its first address if it does not listen there.
@@ -70,8 +75,8 @@ CONFIG
 }
 
 write_client() {
-  printf '%s\n' "$known_hosts" >"$1/known_hosts" && ssh_config "$1" "$2" >"$1/ssh_config" &&
-    if [ -n "${UMPIRE_PROXY:-}" ]; then printf '%s\n' "$UMPIRE_PROXY" >"$1/proxy"; else rm -f "$1/proxy"; fi
+  printf '%s\n' "$known_hosts" | store "$1/known_hosts" && ssh_config "$1" "$2" | store "$1/ssh_config" &&
+    if [ -n "${UMPIRE_PROXY:-}" ]; then printf '%s\n' "$UMPIRE_PROXY" | store "$1/proxy"; else rm -f "$1/proxy"; fi
 }
 
 ask() { ssh -n -F "$work/ssh_config" umpire "$@"; }
@@ -112,7 +117,7 @@ $line"
 
 # The key stays, because the other nodes of a Proxmox VE cluster share the file, and need it for their own tunnels.
 write_removal() {
-  cat >"$etc/remove" <<REMOVAL
+  store "$etc/remove" <<REMOVAL
 $removal
 cat <<'TEXT'
 The tunnel is removed. Umpire's key stays in $file, and works only through a tunnel.
@@ -123,8 +128,8 @@ REMOVAL
 
 # Each node has a pause of its own, so that they do not all call at once after Umpire has restarted.
 write_unit() {
-  printf '%s' "$connect" >"$etc/connect" || return
-  cat >"/etc/systemd/system/$unit" <<UNIT && chmod 644 "/etc/systemd/system/$unit"
+  printf '%s' "$connect" | store "$etc/connect" || return
+  store "/etc/systemd/system/$unit" <<UNIT && chmod 644 "/etc/systemd/system/$unit"
 # Lets Umpire at $server log in to this host as root. To remove it: sh $etc/remove
 [Unit]
 Description=Tunnel through which Umpire manages this node's external vote
@@ -162,31 +167,33 @@ if [ -z "$token" ]; then
   esac || fail 'The code of the invitation is incomplete. Copy the whole command. Nothing was changed.' $refused
 fi
 umask 077
-work=$(mktemp -d) || exit
+work=$(mktemp -d) || not_set_up
 trap 'rm -rf "$work"' EXIT
-write_client "$work" "$token" || exit
+write_client "$work" "$token" || not_set_up
 # This comes first, so that a host that Umpire refuses gets no advice to change its sshd.
 ask check >/dev/null || exit
 find_sshd
 
+# An earlier version may have left a part of it.
+former_id=$(grep -sxm 1 '[0-9a-f-]\{36\}' "$etc/id") || former_id=none
 # The answer has the id of the tunnel, Umpire's public key, the server's present keys, lines for the person at the node, and the proof.
 # For a host that is set up already, it has the word "unchanged" in place of the first three.
 # shellcheck disable=SC2046 # one word for each key
-answer=$(ask enrol "$(uname -n)" "$(main_address)" "${sshd_at##*:}" "$(cat "$etc/id" 2>/dev/null || echo none)" $(fingerprints)) || exit
+answer=$(ask enrol "$(uname -n)" "$(main_address)" "${sshd_at##*:}" "$former_id" $(fingerprints)) || exit
 is_proven enrol "$answer" || fail 'The answer is not from Umpire. Nothing was changed.' $try_again
 case $answer in
 unchanged*) printf '%s\n' "$answer" | sed '1d; $d' && exit ;;
 esac
 known_hosts=$(printf '%s\n' "$answer" | grep '^umpire ssh-' || printf '%s\n' "$known_hosts")
-mkdir -p "$etc" && printf '%s\n' "$answer" | sed -n 1p >"$etc/id" || exit
+{ mkdir -p "$etc" && printf '%s\n' "$answer" | sed -n 1p | store "$etc/id"; } || not_set_up
 authorize "$(printf '%s\n' "$answer" | sed -n 2p)"
 {
-  write_removal && write_client "$etc" node && write_unit && sync "$etc"/* "/etc/systemd/system/$unit" &&
+  write_removal && write_client "$etc" node && write_unit && sync "$etc" /etc/systemd/system &&
     systemctl daemon-reload && systemctl enable --quiet "$unit" && systemctl restart "$unit"
-} || fail 'The tunnel could not be set up. Remove the cause, and run the command again.' $try_again
+} || not_set_up
 
 echo "Waiting for the tunnel to $server ..."
-ask wait >/dev/null || fail "See why with: journalctl -u $unit" $try_again
+ask wait >/dev/null || fail "See why with: journalctl -u $unit -u ssh" $try_again
 printf '%s\n' "$answer" | sed '1,2d; /^umpire ssh-/d; $d'
 if [ $is_restricted = no ]; then
   echo "Umpire at $server can now log in to it as root. To stop that: systemctl disable --now $unit"

@@ -2,7 +2,10 @@ import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import ssh2, { type ParsedKey } from 'ssh2';
 import { expect } from 'vitest';
+import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
+import type { SshConnection, SshTarget } from '../../../../src/platform/ssh/ssh.ts';
 import { makeKey, Sshd } from '../../../unit/platform/ssh/sshd.ts';
 
 export interface Outcome {
@@ -20,6 +23,18 @@ case $1 in restart | stop) [ ! -e ${root}/pid ] || { kill "$(cat ${root}/pid)" 2
 [ "$1" = restart ] || exit 0
 $(sed -n 's/^ExecStart=//p' ${root}/etc/systemd/system/umpire-tunnel.service) >${root}/journal 2>&1 </dev/null &
 echo $! >${root}/pid`;
+
+const running = new Set<CallingNode>();
+
+/** The tests may not run as root, so the login is a fake: it needs the key in a node's file, and runs nothing. */
+export const logInToCallingNode = async ({ address, hostKey, privateKey }: SshTarget): Promise<SshConnection> => {
+  const key = (ssh2.utils.parseKey(privateKey.reveal()) as ParsedKey).getPublicSSH().toString('base64');
+  if (![...running].some((node) => node.fingerprint === hostKey && node.read('authorized_keys').includes(key)))
+    throw new SshFailure('ssh_authentication_failed', address);
+  const lost = () => Promise.reject(new SshFailure('ssh_connection_lost', address));
+  const close = () => Promise.resolve();
+  return { host: address, isOpen: true, run: lost, script: lost, forward: lost, close, [Symbol.asyncDispose]: close };
+};
 
 /** A node with the real ssh and sshd on loopback. Its `/etc` is a temporary folder, and its systemd a few lines of shell. */
 export class CallingNode implements AsyncDisposable {
@@ -50,7 +65,9 @@ export class CallingNode implements AsyncDisposable {
     };
     for (const [name, text] of Object.entries(programs))
       writeFileSync(join(root, 'bin', name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-    return new CallingNode(root, sshd, fingerprint);
+    const node = new CallingNode(root, sshd, fingerprint);
+    running.add(node);
+    return node;
   }
 
   /** A filter that makes a script use this node's folder. */
@@ -66,15 +83,17 @@ export class CallingNode implements AsyncDisposable {
   }
 
   /** Runs a line, and does something while its script is about to run this program. */
-  async pasteWith(line: string, program: 'uname' | 'sync', meanwhile: () => Promise<unknown>): Promise<Outcome> {
-    const pause = `: >${this.root}/paused; while [ -e ${this.root}/paused ]; do sleep 0.05; done`;
+  async pasteWith(line: string, program: 'uname' | 'systemctl', meanwhile: () => Promise<unknown>): Promise<Outcome> {
+    const pause = `[ -e ${this.root}/resumed ] || : >${this.root}/paused; while [ -e ${this.root}/paused ]; do sleep 0.05; done`;
     const original = this.read(`bin/${program}`);
+    rmSync(this.path('resumed'), { force: true });
     writeFileSync(this.path(`bin/${program}`), original.replace('\n', `\n${pause}\n`));
     const outcome = this.paste(line);
     try {
       await expect.poll(() => existsSync(this.path('paused'))).toBe(true);
       await meanwhile();
     } finally {
+      writeFileSync(this.path('resumed'), '');
       rmSync(this.path('paused'), { force: true });
     }
     return outcome.finally(() => writeFileSync(this.path(`bin/${program}`), original));
@@ -105,6 +124,7 @@ export class CallingNode implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    running.delete(this);
     await this.run('systemctl stop');
     await this.sshd[Symbol.asyncDispose]();
     rmSync(this.root, { recursive: true, force: true });

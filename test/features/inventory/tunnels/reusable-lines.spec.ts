@@ -1,5 +1,5 @@
 /** @module-tag sshd */
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Invitation, IssuedInvitation, Tunnel } from '../../../../client/umpire.ts';
 import { TunnelKeys } from '../../../../src/inventory/tunnels/tunnel-keys.ts';
@@ -8,7 +8,7 @@ import { ServerKey } from '../../../../src/platform/tunnel/server-key.ts';
 import type { TestApp } from '../../app.ts';
 import { created } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
-import { CallingNode, tokenIn } from './calling-node.ts';
+import { CallingNode, logInToCallingNode, tokenIn } from './calling-node.ts';
 import { freePort } from '../../../machine/free-port.ts';
 
 const REFUSED = 77;
@@ -20,7 +20,10 @@ onEachDatabase('a reusable line', (start) => {
   beforeAll(async () => {
     port = await freePort();
     const address = { host: '127.0.0.1', port };
-    app = await start({ config: { tunnels: { address, key: 'first', server: { runs: 'here', ...address } } } });
+    app = await start({
+      login: logInToCallingNode,
+      config: { tunnels: { address, key: 'first', server: { runs: 'here', ...address } } },
+    });
   });
   afterAll(() => app.close());
 
@@ -54,6 +57,26 @@ onEachDatabase('a reusable line', (start) => {
     const left = ['run/umpire-setup.sh', 'authorized_keys', 'etc/umpire-tunnel/remove'].map((name) => first.read(name));
     expect(JSON.stringify([line, outcomes, left])).not.toMatch(new RegExp(`dental|${invitation.customerId}`, 'i'));
     expect(left.join() + app.logged()).not.toContain(tokenIn(line));
+  });
+
+  it('mends what an interrupted run has left, and a key that was removed from a host that waits', async () => {
+    await using node = await CallingNode.start('pve-1');
+    const { line } = await invite('Interrupted');
+    mkdirSync(node.path('etc/umpire-tunnel'));
+    for (const name of ['id', 'ssh_config', 'connect.new']) writeFileSync(node.path(`etc/umpire-tunnel/${name}`), '');
+    writeFileSync(node.path('authorized_keys'), 'restrict,from="127.0.0.1" ssh-ed25519 AAAAC3');
+    expect(await node.paste(line)).toEqual(ends(0, 'pve-1 has connected.'));
+
+    rmSync(node.path('authorized_keys'));
+    expect(await node.paste(line)).toEqual(ends(0, 'can now log in'));
+    expect(node.read('authorized_keys')).toContain(' umpire-');
+  });
+
+  it('fails if the tunnel is open, but Umpire cannot log in', async () => {
+    await using node = await CallingNode.start('pve-1');
+    const { line } = await invite('Locked');
+    const outcome = await node.pasteWith(line, 'systemctl', async () => rmSync(node.path('authorized_keys')));
+    expect(outcome).toEqual(ends(75, 'Umpire cannot log in (ssh_authentication_failed)'));
   });
 
   it('can be read before it runs, and is the same for all customers up to its code', async () => {

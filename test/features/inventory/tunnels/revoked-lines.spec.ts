@@ -11,7 +11,7 @@ import { TestIssuer } from '../../access/issuer.ts';
 import { ADMIN_TOKEN, TestClock, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
-import { CallingNode } from './calling-node.ts';
+import { CallingNode, logInToCallingNode } from './calling-node.ts';
 import { freePort } from '../../../machine/free-port.ts';
 
 const REVOKED = { exitCode: 1, output: 'This command has been revoked. Ask for a new invitation.\n' };
@@ -25,7 +25,7 @@ onEachDatabase('invitations', (start) => {
     const address = { host: '127.0.0.1', port: await freePort() };
     const tunnels = { address, key: 'first', server: { runs: 'here', ...address } } as const;
     const oidc = issuer.config([{ group: 'noc', scopes: ['operate'], customerId: null }]);
-    app = await start({ clock, config: { tunnels, oidc } });
+    app = await start({ login: logInToCallingNode, clock, config: { tunnels, oidc } });
   });
   afterEach(() => vi.restoreAllMocks());
   afterAll(async () => {
@@ -68,13 +68,13 @@ onEachDatabase('invitations', (start) => {
   it('a line that is running when it is revoked either installs nothing, or finishes and is listed', async () => {
     await using node = await CallingNode.start('pve-1');
     const customerId = await app.customer('Borealis');
-    const revokeAt = async (program: 'uname' | 'sync') => {
+    const revokeAt = async (program: 'uname' | 'systemctl') => {
       const { id, lines } = await invite(customerId);
       return node.pasteWith(lines[0]!, program, () => remove(`/v1/invitations/${id}`));
     };
     expect(await revokeAt('uname')).toEqual(REVOKED);
     expect(node.installed()).toEqual([]);
-    expect(await revokeAt('sync')).toEqual({ exitCode: 0, output: expect.stringContaining('has connected') });
+    expect(await revokeAt('systemctl')).toEqual({ exitCode: 0, output: expect.stringContaining('has connected') });
     expect(await listed(customerId)).toMatchObject([
       { state: 'revoked', tunnels: [{ state: 'connected' }] },
       { state: 'revoked', tunnels: [] },

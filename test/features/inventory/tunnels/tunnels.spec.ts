@@ -29,7 +29,7 @@ import { ADMIN_TOKEN, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { keepSuspended } from '../../records/calling-fleet.ts';
-import { CallingNode, tokenIn } from './calling-node.ts';
+import { CallingNode, logInToCallingNode, tokenIn } from './calling-node.ts';
 import { freePort } from '../../../machine/free-port.ts';
 
 const SLOWLY = { timeout: 60_000, interval: 50 };
@@ -42,7 +42,7 @@ onEachDatabase('nodes that call in', (start) => {
     const address = { host: '127.0.0.1', port: await freePort() };
     forProcesses = { host: '127.0.0.1', port: await freePort() };
     tunnels = { address, key: 'first', server: { runs: 'here', ...address, forProcesses } };
-    app = await start({ config: { tunnels } });
+    app = await start({ login: logInToCallingNode, config: { tunnels } });
   });
   afterAll(() => app.close());
 
@@ -111,7 +111,7 @@ onEachDatabase('nodes that call in', (start) => {
     const { customerId, tunnel } = await enrol(node, 'Again');
     const { id, lines } = await invite(customerId);
     const arrived = async (): Promise<Tunnel[]> => (await app.admin.get(`/v1/invitations/${id}`)).body.tunnels;
-    const outcome = await node.pasteWith(lines[0]!, 'sync', async () => {
+    const outcome = await node.pasteWith(lines[0]!, 'systemctl', async () => {
       expect(await arrived()).toMatchObject([{ id: tunnel.id, state: 'absent' }]);
       expect(await logIn(node, tunnel)).toBe('here\n');
     });
@@ -215,6 +215,7 @@ onEachDatabase('nodes that call in', (start) => {
     app.ssh.answer = (target) => Promise.reject(new SshFailure('ssh_unreachable', target.address));
     await app.admin.delete(`/v1/clusters/${clusterId}`).set('If-Match', '*').expect(204);
     expect(await sweep()).toEqual(['pve-2']);
+    app.ssh.answer = logInToCallingNode;
     await vi.waitFor(() => expect(used.read('journal')).toMatch(/closed by remote host|reset|Broken pipe/), SLOWLY);
     await used.run('systemctl restart');
     await vi.waitFor(() => expect(used.read('journal')).toContain('Permission denied'), SLOWLY);
@@ -246,7 +247,7 @@ onEachDatabase('nodes that call in', (start) => {
     const server = { runs: 'elsewhere' as const, ...forProcesses };
     const config = { databaseUrl, kekFile, tunnels: { ...tunnels, server } };
     const first = app;
-    app = await start({ dataDirectory: other, clock: app.clock, config });
+    app = await start({ login: logInToCallingNode, dataDirectory: other, clock: app.clock, config });
     try {
       expect(await tunnelsOf(customerId)).toMatchObject([{ state: 'connected' }]);
       expect(await logIn(node, tunnel)).toBe('here\n');
@@ -266,7 +267,12 @@ onEachDatabase('nodes that call in', (start) => {
     // PostgreSQL is only restarted: a restore needs an empty database.
     if (config.databaseUrl === null) await restoreBackup({ ...config, file, entities: ENTITIES }, clock.now());
     const restart = (changed: TunnelConfig | null): Promise<TestApp> =>
-      start({ dataDirectory: config.dataDirectory, clock, config: { ...config, tunnels: changed } });
+      start({
+        login: logInToCallingNode,
+        dataDirectory: config.dataDirectory,
+        clock,
+        config: { ...config, tunnels: changed },
+      });
     app = await restart(null);
     if (config.databaseUrl === null) await keepSuspended(app);
     expect((await app.admin.post('/v1/invitations').send({ customerId }).expect(409)).body.code).toBe('tunnels_off');

@@ -9,7 +9,7 @@ import { InvitationsStore } from '../../../../src/inventory/tunnels/invitations.
 import { makeKey } from '../../../unit/platform/ssh/sshd.ts';
 import { startApp, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
-import { CallingNode } from './calling-node.ts';
+import { CallingNode, logInToCallingNode } from './calling-node.ts';
 import { freePort } from '../../../machine/free-port.ts';
 
 let app: TestApp;
@@ -39,7 +39,10 @@ const addNode = async (key: string, customerId: string): Promise<string> => {
 
 beforeAll(async () => {
   const address = { host: '127.0.0.1', port: await freePort() };
-  app = await startApp({ config: { tunnels: { address, key: 'first', server: { runs: 'here', ...address } } } });
+  app = await startApp({
+    login: logInToCallingNode,
+    config: { tunnels: { address, key: 'first', server: { runs: 'here', ...address } } },
+  });
   acme = await app.customer('ACME');
   other = await app.customer('Secret');
   arbiterId = await addArbiter(FINGERPRINT);

@@ -1,0 +1,35 @@
+import { Injectable } from '@nestjs/common';
+import type { Finding } from '../../kernel/finding.ts';
+import { Database } from '../../platform/database/database.ts';
+import { hostFailure } from '../hosts/host-session.ts';
+import { ReachHosts, type HostRef } from '../hosts/reach-hosts.ts';
+import { asEnrolled } from './enrolled-host.ts';
+import type { Tunnel } from './tunnel.entity.ts';
+import { TunnelsStore } from './tunnels.store.ts';
+
+/** Logs in to a host that runs an invitation command, so that the command succeeds only if that works. Each result is why it does not. */
+@Injectable()
+export class TryLogin {
+  constructor(
+    private readonly database: Database,
+    private readonly tunnels: TunnelsStore,
+    private readonly reach: ReachHosts,
+  ) {}
+
+  /** With the key that the command has just added. */
+  afterSetup(tunnel: Tunnel): Promise<Finding | null> {
+    return this.attempt(asEnrolled(tunnel));
+  }
+
+  /** In the way in which Umpire reaches the host with this key. A jump host has no login of its own to try. */
+  async asUsual(fingerprint: string, tunnel: Tunnel | null): Promise<Finding | null> {
+    const node = await this.tunnels.nodeOfHost(this.database.read, fingerprint, tunnel?.id);
+    const host = node ?? (tunnel && asEnrolled(tunnel));
+    return host && this.attempt(host);
+  }
+
+  private async attempt(host: HostRef): Promise<Finding | null> {
+    await using connections = this.reach.connections([{ ...host, withNewLogin: true }]);
+    return await connections.to(host.id).then(() => null, hostFailure);
+  }
+}
