@@ -1,4 +1,4 @@
-import type { CauseCode } from '../../diagnosis/rules/cause.ts';
+import { causeIs } from '../../diagnosis/rules/cause.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { HOUR_MS, type Instant } from '../../kernel/time.ts';
 import type { MemberAlert } from './alert-cause.ts';
@@ -8,19 +8,6 @@ import type { Timer } from './sighting.ts';
 export const BREAKS_PERIOD_MS = HOUR_MS;
 /** As many as a line may have reconnections. */
 const MOST_BREAKS = 5;
-
-/** The rule `bad_line` counts the breaks of lines and devices, also those that are too short to be seen. */
-const COUNTED: readonly CauseCode[] = [
-  'node_down',
-  'node_shut_down',
-  'link_cut',
-  'corosync_stopped',
-  'corosync_hung',
-  'pve_cluster_stopped',
-  'arbiter_down',
-  'qnetd_stopped',
-  'qnetd_hung',
-];
 
 const recent = (breaks: readonly Break[], now: Instant): Break[] =>
   breaks.filter(({ endedAt }) => !hasElapsed(endedAt, BREAKS_PERIOD_MS, now));
@@ -38,7 +25,7 @@ export const withBreaks = (breaks: readonly Break[], ended: readonly Timer[], no
 export const hasFrequentBreaks = (incidents: readonly Reviewed[], now: Instant): boolean => {
   const places = incidents.flatMap(({ assessment, waiting }) => {
     const [cause] = (waiting?.longest?.assessment ?? assessment).causes;
-    if (!waiting || !cause || !COUNTED.includes(cause.code)) return [];
+    if (!waiting || !causeIs(cause?.code, 'countsAsBreak')) return [];
     return recent(waiting.breaks, now).map(({ host }) => host);
   });
   return [...Map.groupBy(places, (place) => place).values()].some(({ length }) => length > MOST_BREAKS);

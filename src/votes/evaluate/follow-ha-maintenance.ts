@@ -57,7 +57,7 @@ export class FollowHaMaintenance {
   ): Promise<void> {
     const { evaluation, known, unwatchedSince } = evaluated;
     const { cluster, vote, views, at } = evaluation;
-    if (windows.length === 0 && !views.nodes.some((view) => 'haMaintenance' in view)) return;
+    if (windows.length === 0 && !views.nodes.some((view) => 'quorum' in view && view.details?.haMaintenance)) return;
     const evidence = evidenceIn(withoutPushes(views));
     for (const window of windows)
       if (!evidence.nodes.some(({ name }) => name === window.haNode)) await this.follow(tx, window, GONE, at);

@@ -1,20 +1,14 @@
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { warning, type Finding } from '../../kernel/finding.ts';
-import type { DeviceWait } from '../../kernel/findings/device-wait.ts';
 import type { NodeId } from '../../kernel/names.ts';
 import type { Period } from '../../kernel/time.ts';
-import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
-import type { HaPause } from '../../corosync/facts/ha-pause.ts';
-import type { Obstacle } from '../../corosync/facts/obstacle.ts';
-import type { CleanDepartures } from '../../corosync/tools/departures.ts';
-import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
 import { listContradictsStatus } from '../../corosync/tools/qnetd-list.ts';
 import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
-import type { VersionExit } from '../../corosync/tools/version-exit.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
+import type { NodeDetails } from './node-details.ts';
 import { chooseReference } from './rings.ts';
 import { unrecordedQnetdOf, type UnrecordedQnetd } from './unrecorded-qnetd.ts';
 import {
@@ -39,7 +33,7 @@ export type ToolEvidence<T> =
   | { readonly kind: 'never' };
 
 /** A registered node with its fresh views. */
-export interface NodeEvidence {
+export interface NodeEvidence extends NodeDetails {
   /** The id in the database. */
   readonly id: string;
   readonly address: string;
@@ -55,19 +49,6 @@ export interface NodeEvidence {
   readonly hold: Hold | null;
   /** When `quorum` and `device` are proven to have been as they are; null without such proof. */
   readonly unchanged: Period | null;
-  /** Set if corosync has exited because the node missed a change of corosync.conf. */
-  readonly versionExit?: VersionExit;
-  readonly isPveClusterStopped?: boolean;
-  readonly obstacle?: Obstacle;
-  readonly wait?: DeviceWait;
-  readonly mayBeOutdated?: boolean;
-  readonly forcedVotes?: ForcedVotes;
-  readonly haPause?: HaPause;
-  readonly haMaintenance?: readonly string[];
-  readonly lastAttempt?: LastAttempt;
-  readonly departures?: CleanDepartures;
-  readonly isCorosyncNew?: boolean;
-  readonly isCorosyncStarting?: boolean;
   readonly wayIn?: string;
   /** Its registered address, and those that it last reported. */
   readonly addresses: readonly string[];
@@ -136,18 +117,8 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: Clust
       quorum: settleQuorum(reading),
       device: settle(reading.device),
       // The reports of an agent contain none of these, so the last reading still counts.
-      versionExit: ownReading?.versionExit,
-      lastAttempt: ownReading?.lastAttempt,
-      departures: ownReading?.departures,
-      isCorosyncNew: ownReading?.isCorosyncNew,
-      isCorosyncStarting: ownReading?.isCorosyncStarting,
-      isPveClusterStopped: ownReading?.isPveClusterStopped,
-      obstacle: ownReading?.obstacle,
-      wait: reading.device.kind === 'down' ? ownReading?.wait : undefined,
-      mayBeOutdated: ownReading?.mayBeOutdated,
-      forcedVotes: ownReading?.forcedVotes,
-      haPause: ownReading?.haPause,
-      haMaintenance: ownReading?.haMaintenance,
+      ...ownReading?.details,
+      wait: reading.device.kind === 'down' ? ownReading?.details?.wait : undefined,
       lacksItsDevice:
         inventory.device !== null &&
         reading.device.kind === 'down' &&

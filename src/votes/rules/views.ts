@@ -1,22 +1,16 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { ClusterName, NodeId } from '../../kernel/names.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
-import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
-import type { HaPause } from '../../corosync/facts/ha-pause.ts';
-import type { DeviceWait } from '../../kernel/findings/device-wait.ts';
-import type { Obstacle } from '../../corosync/facts/obstacle.ts';
 import type { Guest } from '../../corosync/facts/guests.ts';
-import type { CleanDepartures } from '../../corosync/tools/departures.ts';
-import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
 import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
-import type { VersionExit } from '../../corosync/tools/version-exit.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
 import type { FirewallTrace } from '../../inventory/clusters/rules/firewall-trace.ts';
 import type { ConnectingNode, PortFirewall } from './firewall/port-firewall.ts';
 import type { Device } from './arithmetic.ts';
+import type { NodeDetails } from './node-details.ts';
 
 export interface InventoryNode {
   /** The id in the database. Two nodes may share an address and differ only in the port. */
@@ -117,28 +111,7 @@ export type NodeView = Timed & {
         readonly deviceIsConfigured?: boolean;
         /** Missing if the device is not held, and in the reports of agents that are too old to tell. */
         readonly hold?: Hold;
-        /** Missing if the votes are as configured. */
-        readonly forcedVotes?: ForcedVotes;
-        /** Set if corosync has exited because the node missed a change of corosync.conf. */
-        readonly versionExit?: VersionExit;
-        readonly obstacle?: Obstacle;
-        readonly wait?: DeviceWait;
-        /** It has stopped waiting for nodes that may have newer data. */
-        readonly mayBeOutdated?: boolean;
-        /** Missing if it runs, and on nodes without Proxmox VE. */
-        readonly isPveClusterStopped?: boolean;
-        /** Missing while HA would recover every guest, and on nodes without Proxmox VE. */
-        readonly haPause?: HaPause;
-        /** The names of the nodes in HA's maintenance mode; missing if there is none. */
-        readonly haMaintenance?: readonly string[];
-        /** Only read if the device is not connected, or does not answer. */
-        readonly lastAttempt?: LastAttempt;
-        /** Only read while a node is absent. */
-        readonly departures?: CleanDepartures;
-        /** Its corosync has not run for 20 seconds. */
-        readonly isCorosyncNew?: boolean;
-        /** Its corosync is new, and has neither been stopped nor failed. */
-        readonly isCorosyncStarting?: boolean;
+        readonly details?: NodeDetails;
         /** The guests of the cluster through which the node reaches the arbiter; missing if none is known. */
         readonly routers?: readonly Guest[];
         /** Set if the node has lately printed more than is stored. */

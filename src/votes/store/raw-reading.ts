@@ -6,7 +6,8 @@ import { hasDeviceModel } from '../../corosync/tools/device-model.ts';
 import { uptimeIn } from '../../corosync/tools/journal.ts';
 import { qdeviceTool } from '../../corosync/tools/qdevice-tool.ts';
 import { qnetdListTool, qnetdStatusTool } from '../../corosync/tools/qnetd-tool.ts';
-import { quorumtool } from '../../corosync/tools/quorumtool.ts';
+import type { ToolReading } from '../../corosync/tools/tool.ts';
+import { quorumtool, type QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { withoutTimestamps } from '../../corosync/tools/timestamps.ts';
 import { versionExitIn } from '../../corosync/tools/version-exit.ts';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
@@ -19,6 +20,7 @@ import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { answer, section, type Sections } from '../../corosync/facts/sections.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { ArbiterViewContent } from '../rules/instance-state.ts';
+import type { NodeDetails } from '../rules/node-details.ts';
 import type { Excess, NodeView } from '../rules/views.ts';
 import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
@@ -96,6 +98,29 @@ export const withoutUptime = ({ boot, ...tools }: Readonly<Record<string, ToolOu
 const isCorosyncStarting = (sections: Sections): boolean =>
   sections.get('versionExit')?.exitCode === 1 || sections.has('justBooted');
 
+/** A detail that is not read does not compile. */
+type EveryDetail = { readonly [Name in keyof Required<NodeDetails>]: NodeDetails[Name] };
+
+const detailsIn = (sections: Sections, quorum: ToolReading<QuorumStatus>): EveryDetail => {
+  const versionExit = versionExitIn(section(sections, 'versionExit')) ?? undefined;
+  const haMaintenance = haMaintenanceIn(sections);
+  return {
+    forcedVotes: forcedVotesOf(sections, quorum) ?? undefined,
+    versionExit,
+    isPveClusterStopped: isPveClusterStopped(sections) || undefined,
+    obstacle: obstacleIn(sections) ?? undefined,
+    wait: deviceWaitIn(sections) ?? undefined,
+    mayBeOutdated: mayBeOutdated(sections) || undefined,
+    haPause: haPauseIn(sections) ?? undefined,
+    haMaintenance: haMaintenance.length > 0 ? haMaintenance : undefined,
+    lastAttempt: lastAttemptIn(section(sections, 'rejected'), section(sections, 'handshake')) ?? undefined,
+    departures: cleanDeparturesIn(section(sections, 'membershipLog')) ?? undefined,
+    // The script asks this only of a corosync that has not lasted.
+    isCorosyncNew: sections.has('versionExit') || undefined,
+    isCorosyncStarting: (!versionExit && isCorosyncStarting(sections)) || undefined,
+  };
+};
+
 /** @param subject the node's address, for findings */
 export const parseNodeReading = (raw: RawReading, subject: string): NodeViewContent => {
   if ('unreachable' in raw) return { unreachable: raw.unreachable };
@@ -103,34 +128,14 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
   const addresses = answer(sections, 'ownAddresses')?.split(/\s+/) ?? [];
   const isConfigured = hasDeviceModel(section(sections, 'deviceModel'));
   const hold = holdIn(section(sections, 'hold'));
-  const obstacle = obstacleIn(sections);
-  const wait = deviceWaitIn(sections);
-  const haPause = haPauseIn(sections);
-  const haMaintenance = haMaintenanceIn(sections);
-  const versionExit = versionExitIn(section(sections, 'versionExit'));
-  const lastAttempt = lastAttemptIn(section(sections, 'rejected'), section(sections, 'handshake'));
-  const departures = cleanDeparturesIn(section(sections, 'membershipLog'));
   const quorum = quorumtool.parse(section(sections, 'quorum'), subject);
-  const forcedVotes = forcedVotesOf(sections, quorum);
   const routers = routerGuestsOf(sections) ?? [];
   return {
     quorum,
     device: qdeviceTool.parse(section(sections, 'device'), subject),
     ...(isConfigured === null ? {} : { deviceIsConfigured: isConfigured }),
     ...(hold === null ? {} : { hold }),
-    ...(forcedVotes ? { forcedVotes } : {}),
-    ...(versionExit ? { versionExit } : {}),
-    ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
-    ...(obstacle ? { obstacle } : {}),
-    ...(wait ? { wait } : {}),
-    ...(mayBeOutdated(sections) ? { mayBeOutdated: true } : {}),
-    ...(haPause ? { haPause } : {}),
-    ...(haMaintenance.length > 0 ? { haMaintenance } : {}),
-    ...(lastAttempt ? { lastAttempt } : {}),
-    ...(departures ? { departures } : {}),
-    // The script asks this only of a corosync that has not lasted.
-    ...(sections.has('versionExit') ? { isCorosyncNew: true } : {}),
-    ...(!versionExit && isCorosyncStarting(sections) ? { isCorosyncStarting: true } : {}),
+    details: detailsIn(sections, quorum),
     ...(routers.length > 0 ? { routers } : {}),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.excess ? { excess: raw.excess } : {}),

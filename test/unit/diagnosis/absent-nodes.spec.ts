@@ -52,7 +52,7 @@ const inLaterRing = faults(
   withQuorum(1, (status) => ({ ...status, ringId: LATER })),
   withClients((clients) => clients.map((client) => (client.nodeId === 1 ? { ...client, ringId: LATER } : client))),
 );
-const sawShutdown = faults(inLaterRing, withNode(1, { departures: { ringId: LATER, nodeIds: [2] } }));
+const sawShutdown = faults(inLaterRing, withNode(1, { details: { departures: { ringId: LATER, nodeIds: [2] } } }));
 
 /** These nodes have not been read since the cluster was healthy. */
 const notReadAgain =
@@ -103,7 +103,7 @@ describe('a node that runs', () => {
   });
 
   it('is not called cut off while its corosync is starting', () => {
-    const starting = withNode(2, { isCorosyncNew: true });
+    const starting = withNode(2, { details: { isCorosyncNew: true } });
     expect(causesOf(starting(SPLIT))).toEqual(['views_differ']);
     expect(causesOf(faults(sawShutdown, starting)(SPLIT))).toEqual(['node_shut_down duo-2']);
   });
@@ -133,7 +133,7 @@ describe('a node that was last read while its corosync was starting', () => {
   const peerStopped = faults(readingOfNode(1, 'quorum', 'down'), readingOfNode(1, 'device', 'down'));
   const withEarlyView = (views: ClusterViews): ClusterViews => ({
     ...views,
-    nodes: [HEALTHY.nodes[0], { ...SPLIT.nodes[1], isCorosyncNew: true }] as NodeView[],
+    nodes: [HEALTHY.nodes[0], { ...SPLIT.nodes[1], details: { isCorosyncNew: true } }] as NodeView[],
   });
 
   it('does not prove a lost quorum when its peer stops, if qnetd has given it the vote', () => {

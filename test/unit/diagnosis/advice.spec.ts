@@ -113,8 +113,8 @@ const elsewhere = (net: Parameters<typeof w.withNet>[1]): w.Fault =>
 /** What happens to hosts, as opposed to views that no host could show. */
 const mishapsOf = (id: number): w.Fault[] => [
   stopped(id),
-  stopped(id, { obstacle: 'package_manager_running' }),
-  stopped(id, { obstacle: 'device_not_installed' }),
+  stopped(id, { details: { obstacle: 'package_manager_running' } }),
+  stopped(id, { details: { obstacle: 'device_not_installed' } }),
   stopped(id, { hold: 'lasting' }),
   w.faults(w.readingOfNode(id, 'quorum', 'down'), stopped(id)),
   w.unreachable(id),
@@ -122,7 +122,7 @@ const mishapsOf = (id: number): w.Fault[] => [
   w.withForcedVotes(id, 'alone'),
   w.withNet(id, { tlsActive: { active: false, certificateSent: false } }),
   w.withNet(id, { algorithm: 'lms' }),
-  w.faults(w.withNet(id, { state: 'connecting' }), onNode(id, { lastAttempt: 'handshake_failed' })),
+  w.faults(w.withNet(id, { state: 'connecting' }), onNode(id, { details: { lastAttempt: 'handshake_failed' } })),
 ];
 
 const situations = fc.integer({ min: 2, max: 4 }).chain((nodeCount) => {
@@ -257,12 +257,12 @@ describe('the advice', () => {
 
   it.each([
     ['device_stopped', null, stopped(2)],
-    ['device_stopped', 'packages_changing', stopped(2, { obstacle: 'package_manager_running' })],
-    ['device_stopped', 'device_not_installed', stopped(2, { obstacle: 'device_not_installed' })],
+    ['device_stopped', 'packages_changing', stopped(2, { details: { obstacle: 'package_manager_running' } })],
+    ['device_stopped', 'device_not_installed', stopped(2, { details: { obstacle: 'device_not_installed' } })],
     [
       'corosync_stopped',
       'packages_changing',
-      w.faults(w.readingOfNode(2, 'quorum', 'down'), stopped(2, { obstacle: 'package_manager_running' })),
+      w.faults(w.readingOfNode(2, 'quorum', 'down'), stopped(2, { details: { obstacle: 'package_manager_running' } })),
     ],
   ])('comes with the released cause %s, beside the reason %s', (cause, reason, fault) => {
     expect(diagnose(fault)).toMatchObject({ cause, reason });
@@ -271,7 +271,7 @@ describe('the advice', () => {
   describe('beside a node that is away (invariant 47)', () => {
     const ALONE: w.Condition = { nodeCount: 2, down: [2], arbiter: 'down' };
     const withArbiter: w.Fault = (views) => ({ ...views, arbiter: w.world({ nodeCount: 2, down: [1, 2] }).arbiter });
-    const waiting = (wait: DeviceWait) => diagnose(w.faults(withArbiter, stopped(1, { wait })), {}, ALONE);
+    const waiting = (wait: DeviceWait) => diagnose(w.faults(withArbiter, stopped(1, { details: { wait } })), {}, ALONE);
 
     it.each<[DeviceWait, RegExp, RegExp]>([
       [{ waitsFor: 'nodes', minutesLeft: 3 }, /is down.* waits up to 3 min more/, /^Switch the other nodes on/],
@@ -289,7 +289,7 @@ describe('the advice', () => {
     });
 
     it('says that a node which has stopped waiting may have outdated data', () => {
-      expect(diagnose(onNode(1, { mayBeOutdated: true }), {}, { nodeCount: 2, down: [2] })).toMatchObject({
+      expect(diagnose(onNode(1, { details: { mayBeOutdated: true } }), {}, { nodeCount: 2, down: [2] })).toMatchObject({
         cause: 'node_down',
         what: expect.stringMatching(/^10.77.1.2 is down.* the data on 10.77.1.1 may be outdated.$/),
       });

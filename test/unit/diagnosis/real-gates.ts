@@ -23,7 +23,7 @@ const withoutDevice = (config: string | null): string =>
 /** What a plan would find on a node that shows this, and is healthy otherwise. */
 const foundIn = (view: NodeView, healthy: NodeFacts): NodeFound['found'] => {
   if ('unreachable' in view) return { unreachable: view.unreachable };
-  const { quorum, device, forcedVotes, obstacle, hold } = view;
+  const { quorum, device, hold, details: { forcedVotes, obstacle } = {} } = view;
   return {
     facts: {
       ...healthy,

@@ -6,7 +6,7 @@ import { parseNodeReading, withoutUptime } from '../../../../src/votes/store/raw
 import { faults, NOW, readingOfNode, withClient, world } from '../../votes/rules/worlds.ts';
 
 const stateAndAlert = (views: ClusterViews, isCorosyncStarting: boolean): unknown[] => {
-  const nodes = views.nodes.map((view, at) => (at === 0 ? { ...view, isCorosyncStarting } : view));
+  const nodes = views.nodes.map((view, at) => (at === 0 ? { ...view, details: { isCorosyncStarting } } : view));
   const vote = voteState({ ...views, nodes });
   const figures = { arbiterVote: null, lossesWithArbiter: null, lossesWithoutArbiter: null };
   const symptoms = voteSymptoms({ ...vote, ...figures, clusterName: 'duo', since: NOW, judgedAt: NOW });
@@ -45,5 +45,5 @@ it.each([
   ['it has exited because its configuration is old', { versionExit: output(EXITED), boot: upFor(30) }, undefined],
 ])('whether corosync is starting if %s', (_why, tools, isStarting) => {
   const view = parseNodeReading({ tools: withoutUptime(tools) }, 'duo-1');
-  expect('quorum' in view && view.isCorosyncStarting).toBe(isStarting);
+  expect('quorum' in view && view.details?.isCorosyncStarting).toBe(isStarting);
 });

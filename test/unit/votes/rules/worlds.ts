@@ -1,5 +1,6 @@
 import type { ClusterName, NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
+import type { NodeDetails } from '../../../../src/votes/rules/node-details.ts';
 import type { ForcedVotes } from '../../../../src/corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../../../src/corosync/facts/ha-pause.ts';
 import type { Hold } from '../../../../src/corosync/tools/device-hold.ts';
@@ -266,8 +267,10 @@ export const unchangedFor =
 
 export const withHold = (id: number, hold: Hold): Fault => node(id, (view) => ({ ...view, hold }));
 
-export const withForcedVotes = (id: number, forcedVotes: ForcedVotes): Fault =>
-  node(id, (view) => ({ ...view, forcedVotes }));
+const withDetails = (id: number, details: NodeDetails): Fault =>
+  node(id, (view) => ('quorum' in view ? { ...view, details: { ...view.details, ...details } } : view));
+
+export const withForcedVotes = (id: number, forcedVotes: ForcedVotes): Fault => withDetails(id, { forcedVotes });
 /** Every node reaches the arbiter through a guest on this one. */
 export const withRouterOn =
   (id: number): Fault =>
@@ -280,9 +283,9 @@ export const withRouterOn =
     })),
   });
 
-export const withoutPveCluster = (id: number): Fault => node(id, (view) => ({ ...view, isPveClusterStopped: true }));
+export const withoutPveCluster = (id: number): Fault => withDetails(id, { isPveClusterStopped: true });
 
-export const withHaPause = (id: number, haPause: HaPause): Fault => node(id, (view) => ({ ...view, haPause }));
+export const withHaPause = (id: number, haPause: HaPause): Fault => withDetails(id, { haPause });
 
 export const withQuorum = (id: number, change: (status: QuorumStatus) => QuorumStatus): Fault =>
   node(id, (view) => ('quorum' in view ? { ...view, quorum: changed(view.quorum, change) } : view));
@@ -323,10 +326,7 @@ export const readingOfNode = (id: number, part: 'quorum' | 'device', kind: 'down
   );
 
 export const waitingForArbiter = (id: number): Fault =>
-  faults(
-    readingOfNode(id, 'device', 'down'),
-    node(id, (view) => ({ ...view, wait: { waitsFor: 'arbiter' } })),
-  );
+  faults(readingOfNode(id, 'device', 'down'), withDetails(id, { wait: { waitsFor: 'arbiter' } }));
 
 /** The device was removed from corosync.conf, and corosync was reloaded. */
 export const withoutDeviceSection = (id: number): Fault =>
