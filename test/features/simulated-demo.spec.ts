@@ -72,7 +72,7 @@ it('onboards the cluster that waits', async () => {
 it('rotates its certificates', async () => {
   await visitor.click('Rotate its certificates');
   await visitor.click('Replace the certificates: surgery');
-  await visitor.heading(/^done/);
+  await visitor.heading('done: Replace the certificates');
   await look('rotated');
 });
 

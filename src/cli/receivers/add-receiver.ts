@@ -57,7 +57,7 @@ const report = async (session: Session, outcome: Outcome): Promise<ExitCode> => 
       `Teams may switch off a workflow that gets no message for 90 days. To prevent that: ${command}`,
     );
   }
-  if (isNew && (await session.umpire.me.get()).publicUrl === null)
+  if (isNew && session.terminal.canAsk && (await session.umpire.me.get()).publicUrl === null)
     session.terminal.say('Messages will have no links. To add them: sudo umpire set UMPIRE_PUBLIC_URL=ADDRESS');
   await warnOfSilence(session);
   return exitCode;

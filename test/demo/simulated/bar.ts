@@ -13,7 +13,7 @@ export const STYLE = `
 #simulation p { flex-basis: 100%; margin: 0 }
 #simulation a { color: #000; text-decoration: underline }
 #simulation span { display: flex; gap: 8px; min-width: 0 }
-#simulation select { width: auto; min-width: 0 }
+#simulation select { width: auto; min-width: 0; background: #fff; color: #000 }
 #simulation button { flex: none }
 body { padding-bottom: 84px }
 .menu { max-height: calc(100vh - 84px) }
