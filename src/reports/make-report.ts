@@ -5,7 +5,7 @@ import { csvOf } from './rules/csv.ts';
 import type { ReportDocument } from './rules/document.ts';
 import { jsonOf } from './rules/json.ts';
 import { reportDocument } from './rules/report-document.ts';
-import { wordsIn } from './rules/words/words.ts';
+import { wordsForPrograms, wordsIn } from './rules/words/words.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -67,10 +67,11 @@ export class MakeReport {
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
     const session = this.database.read;
     const names = await readNames(this.store, session, scope);
-    const body = await this.sources.of(kind).gather({ session, names, scope, frame, words: wordsIn(language), pace });
+    const words = format === 'pdf' ? wordsIn(language) : wordsForPrograms(language);
+    const body = await this.sources.of(kind).gather({ session, names, scope, frame, words, pace });
     // Taken after the data was read, so that it covers every event in the report.
     const { text, size, rootHash } = await this.checkpoints.current();
-    const document = reportDocument({ ...frame, checkpoint: { text, size, rootHash } }, body);
+    const document = reportDocument({ ...frame, checkpoint: { text, size, rootHash } }, body, words);
     const bytes = await (format === 'pdf' ? drawInThread(document, signal) : encoded(WRITERS[format](document), pace));
     if (bytes.length > MAX_BYTES) throw new ReportFailure(tooLarge(`${MAX_BYTES / MEBIBYTE} MiB`));
     return { bytes, document };

@@ -8,6 +8,7 @@ import { AuditEventRow } from '../audit/audit-event.entity.ts';
 import { Certificate, wasDelivered } from '../certificates/certificate.entity.ts';
 import { Cluster, Node } from '../inventory/clusters/cluster.entity.ts';
 import { ConformanceRow } from '../conformance/conformance.entity.ts';
+import { Incident } from '../incidents/incident.entity.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import type { Period } from '../kernel/time.ts';
@@ -53,6 +54,20 @@ export class ReportSourcesStore {
     const query = jobHeads(question.session);
     if (kinds) query.andWhere('row.kind IN (:...kinds)', { kinds });
     return walkOwned(question, 'createdAt', question.frame.period, query);
+  }
+
+  /** Those that ended by themselves in the period, before anybody was told. */
+  countSilentIncidents({ session, scope, frame }: ReportQuestion): Promise<number> {
+    const query = session.manager
+      .createQueryBuilder(Incident, 'row')
+      .where('row.resolvedAt >= :from AND row.resolvedAt < :to', frame.period)
+      .andWhere("row.notified IS NULL AND row.resolution = 'healthy'");
+    if (scope.kind === 'customer')
+      query.andWhere(
+        '(row.customerId = :customerId OR row.id IN (SELECT incident_id FROM alerts WHERE customer_id = :customerId))',
+        { customerId: scope.customerId },
+      );
+    return query.getCount();
   }
 
   /** @param kinds `of tokens`: all actions of tokens */

@@ -30,7 +30,7 @@ const listDifferences = (was: readonly unknown[], is: readonly unknown[], at: st
   return was.flatMap((entry, index) => differences(entry, is[index], `${at}[${index}]`));
 };
 
-const differences = (was: unknown, is: unknown, at: string): string[] => {
+export const differences = (was: unknown, is: unknown, at: string): string[] => {
   if (Array.isArray(was) && Array.isArray(is)) return listDifferences(was, is, at);
   if (isFields(was) && isFields(is))
     return Object.keys(was).flatMap((key) => {

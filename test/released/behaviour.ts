@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { Umpire, type Diagnosis } from '../../client/umpire.ts';
 import { User } from '../cli/user.ts';
 import { QUICK_START } from '../machine/node.ts';
+import { commandsFor, LISTS } from './commands.ts';
 import { ADMIN_TOKEN, onLoopback, RECEIVER_URL, startOffline, type OfflineService } from './offline-service.ts';
 import { recordingOf, unpackData } from './release.ts';
 
@@ -36,38 +37,9 @@ const SECONDS_THAT_PASS = [55, 55, 55, 115, 595, 895].flatMap((seconds) => [seco
 /** An incident about one cluster has more fields, and no other needs a host to answer. */
 const UNTIL_CERTIFICATES_EXPIRE = [3 * 365 * 24 * 60 * MINUTE_MS, MINUTE_MS, 5_000];
 
-/** A list that a release does not have yet exits with 2, and is left out. */
-const LISTS =
-  `alerts, approvals, arbiters, audit, campaign list, certificates, clusters, colleagues, customers, guests, history,
-  invitations, jobs, jump-hosts, keys, maintenance list, notify list, schedules, status, tunnels, window`.split(/,\s+/);
-
 const EVENTS = (['alert', 'incident'] as const).flatMap((of) =>
   (['opened', 'updated', 'resolved'] as const).map((what) => `${of}.${what}` as const),
 );
-
-/** Ids, because they are one word and never ambiguous. */
-const commandsFor = async (umpire: Umpire): Promise<{ checks: string[]; others: string[] }> => {
-  const idsIn = ({ items }: { items: readonly { id: string }[] }): string[] => items.map(({ id }) => id);
-  const clusters = idsIn(await umpire.clusters.list());
-  const arbiters = idsIn(await umpire.arbiters.list());
-  return {
-    checks: [
-      'check',
-      ...idsIn(await umpire.customers.list()).map((id) => `check --customer ${id}`),
-      ...arbiters.map((id) => `check --arbiter ${id}`),
-    ],
-    others: [
-      ...LISTS.map((list) => `${list} --csv`),
-      ...clusters.flatMap((id) => [`check ${id}`, `vote ${id} --csv`, `conformance ${id} --csv`]),
-      // On Proxmox VE, it first asks the nodes for their guests.
-      ...idsIn(await umpire.clusters.list({ kind: 'corosync' })).map((id) => `what-if ${id} --down 1 --csv`),
-      ...arbiters.flatMap((id) => [`restart-safe ${id} --csv`, `proofs ${id} --csv`]),
-      'check nothing',
-      'vote nothing',
-      `offboard ${clusters[0]} --wrong`,
-    ],
-  };
-};
 
 const seriesIn = (metrics: string): string[] => metrics.match(/^\w+(\{.*\})?(?= )/gm) ?? [];
 

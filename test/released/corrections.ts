@@ -75,6 +75,11 @@ const CORRECTIONS: readonly Correction[] = [
     reason:
       'The device was last read seconds after it had stopped, so nothing showed that it had outlasted its grace period.',
   },
+  {
+    releases: ['v1.1.0'],
+    difference: /^\.reports\.exposure\.\S+\.clusters\b.* was "[^"]*10\.77\.1\.2[^"]*" and is "[^"]*duo-2[^"]*"$/,
+    reason: 'The advice named a node by its address, which many customers share.',
+  },
 ];
 
 const applies = ({ difference, onlyWith }: Correction, line: string, all: readonly string[]): boolean => {

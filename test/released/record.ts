@@ -2,11 +2,13 @@ import { join, resolve } from 'node:path';
 import { runnerImport } from 'vite';
 import { buildWhenStale, PROJECT } from '../machine/build.ts';
 import { observe } from './behaviour.ts';
+import { labelsOf } from './labels.ts';
+import { makeOutputs } from './outputs.ts';
 import { record } from './recorder.ts';
-import { saveBehaviour, saveCommandFiles } from './release.ts';
+import { RELEASES_WITH_BEHAVIOUR, saveBehaviour, saveCommandFiles, saveOutputs } from './release.ts';
 
 const USAGE = `usage: npm run release:record -- v1.2.3 DATA-DIRECTORY BACKUP FLEET-FILE
-       npm run release:record -- v1.2.3 BUILT-TREE     (only its behaviour, on the data that is recorded)
+       npm run release:record -- v1.2.3 BUILT-TREE     (only its behaviour and its files, on the data that is recorded)
 `;
 const MAIN = 'dist/src/main.js';
 
@@ -24,14 +26,30 @@ const recordToday = async (
   process.stdout.write(`Recorded ${count} answers in test/released/${release}.\n`);
 };
 
+const recordBehaviour = async (release: string, tree: string): Promise<void> => {
+  const behaviour = await observe(release, join(tree, MAIN));
+  saveBehaviour(release, behaviour);
+  process.stdout.write(
+    `Recorded ${Object.keys(behaviour.exitCodes).length} exit codes and ${behaviour.events.length} events.\n`,
+  );
+};
+
+const recordOutputs = async (release: string, tree: string): Promise<void> => {
+  type WordsModule = typeof import('../../src/reports/rules/words/words.ts');
+  const { module } = await runnerImport<WordsModule>(join(tree, 'src/reports/rules/words/words.ts'));
+  // Until 1.1.0, people and programs got the same words.
+  const labels = labelsOf(module.wordsForPrograms ?? module.wordsIn);
+  const { lists, reports } = await makeOutputs(release, join(tree, MAIN));
+  saveOutputs(release, { lists, reports, labels });
+  process.stdout.write(`Recorded ${Object.keys(lists).length} lists and ${Object.keys(reports).length} reports.\n`);
+};
+
 const [release = '', directory, backup, fleetFile] = process.argv.slice(2);
 if (!/^v\d+\.\d+\.\d+$/.test(release) || !directory || (backup && !fleetFile)) {
   process.stderr.write(USAGE);
   process.exit(64);
 }
 if (backup && fleetFile) await recordToday(release, directory, backup, fleetFile);
-const behaviour = await observe(release, resolve(backup ? PROJECT : directory, MAIN));
-saveBehaviour(release, behaviour);
-process.stdout.write(
-  `Recorded ${Object.keys(behaviour.exitCodes).length} exit codes and ${behaviour.events.length} events.\n`,
-);
+const tree = resolve(backup ? PROJECT : directory);
+if (!RELEASES_WITH_BEHAVIOUR.includes(release)) await recordBehaviour(release, tree);
+await recordOutputs(release, tree);

@@ -6,6 +6,7 @@ import type { Answers } from './answer-differences.ts';
 import type { ApiDocument } from './api-document.ts';
 import type { Behaviour } from './behaviour.ts';
 import type { Interfaces } from './interfaces.ts';
+import type { Outputs } from './outputs.ts';
 
 /** What a released version answered on a data directory that it had written. */
 export interface Recording {
@@ -13,6 +14,8 @@ export interface Recording {
   readonly time: number;
   readonly answers: Answers;
 }
+
+export type RecordedOutputs = Outputs & { readonly labels: Readonly<Record<string, unknown>> };
 
 const folderOf = (release: string): string => join(import.meta.dirname, release);
 
@@ -25,6 +28,8 @@ export const LATEST_RELEASE = RELEASES.toSorted(new Intl.Collator('en', { numeri
 export const RELEASES_WITH_COMMAND = RELEASES.filter((name) => existsSync(join(folderOf(name), 'interfaces.json.br')));
 
 export const RELEASES_WITH_BEHAVIOUR = RELEASES.filter((name) => existsSync(join(folderOf(name), 'behaviour.json.br')));
+
+export const RELEASES_WITH_OUTPUTS = RELEASES.filter((name) => existsSync(join(folderOf(name), 'outputs.json.br')));
 
 const read = (release: string, name: string): Buffer =>
   brotliDecompressSync(readFileSync(join(folderOf(release), `${name}.br`)));
@@ -46,6 +51,9 @@ export const interfacesOf = (release: string): Interfaces =>
 
 export const behaviourOf = (release: string): Behaviour =>
   JSON.parse(read(release, 'behaviour.json').toString()) as Behaviour;
+
+export const outputsOf = (release: string): RecordedOutputs =>
+  JSON.parse(read(release, 'outputs.json').toString()) as RecordedOutputs;
 
 export const backupOf = (release: string): Buffer => read(release, 'backup.sqlite');
 
@@ -73,6 +81,9 @@ export const saveAnswers = (release: string, api: ApiDocument, recording: Record
 
 export const saveBehaviour = (release: string, behaviour: Behaviour): void =>
   write(release, 'behaviour.json', JSON.stringify(behaviour));
+
+export const saveOutputs = (release: string, outputs: RecordedOutputs): void =>
+  write(release, 'outputs.json', JSON.stringify(outputs));
 
 export const saveCommandFiles = (release: string, interfaces: Interfaces, backup: string, fleetFile: string): void => {
   write(release, 'interfaces.json', JSON.stringify(interfaces));

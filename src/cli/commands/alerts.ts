@@ -5,7 +5,7 @@ import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
 import { find, findCluster, findToShow, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
-import { handlingOf, subjectText } from '../terminal/incidents.ts';
+import { handlingOf, storedHandlingOf, subjectText } from '../terminal/incidents.ts';
 import { noteWith, type NoteParts } from '../terminal/note.ts';
 import { age, counted, duration, fullName } from '../terminal/text.ts';
 
@@ -22,10 +22,11 @@ const list = async (session: Session, name: string | undefined) => {
       severity: ({ severity }) => severity,
       name: ({ clusterName, arbiterName }) => clusterName ?? arbiterName,
       customer: ({ customerName }) => customerName,
-      since: ({ since }) => (session.terminal.format === 'csv' ? since : age(since)),
-      taken: handlingOf,
+      since: ({ since }) => since,
+      taken: storedHandlingOf,
       what: ({ summary, clearedAt }) => (clearedAt === null ? summary : `Resolved: ${summary}`),
     },
+    forPeople: { since: ({ since }) => age(since), taken: handlingOf },
     isCustomerFirst: true,
     none: 'No alert is open.',
   });

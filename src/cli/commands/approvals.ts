@@ -12,8 +12,9 @@ import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, fullName, oneLine } from '../terminal/text.ts';
 
-const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
-  subject ? nameWithSubject(subject, userName) : (tokenLabel(tokenName) ?? 'somebody');
+const storedAskerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
+  subject ? nameWithSubject(subject, userName) : (tokenName ?? 'somebody');
+const askerOf = (approval: Approval): string => tokenLabel(storedAskerOf(approval));
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
 
 export const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
@@ -89,9 +90,10 @@ export const addApprovals = (program: Command): void => {
             kind: ({ kind }) => kind,
             name: ({ subject }) => subject,
             customer: ({ customerName }) => customerName,
-            by: askerOf,
+            by: storedAskerOf,
             age: ({ askedAt }) => age(askedAt),
           },
+          forPeople: { by: askerOf },
           none: 'Nothing waits for approval.',
         });
       }),

@@ -1,24 +1,19 @@
 import type { Command } from 'commander';
 import type { Activity, Actor, AuditEvent, AuditListData } from '../../../client/umpire.ts';
-import { tokenLabel } from '../../kernel/bearer.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
+import { actorName, storedActorName } from '../terminal/actors.ts';
 import { oneLine } from '../terminal/text.ts';
 import { addAuditVerify } from './audit-verify.ts';
 
-export const actorName = (actor: Actor): string =>
-  actor.kind === 'token'
-    ? (actor.userName ?? actor.subject ?? tokenLabel(actor.tokenName) ?? 'another token')
-    : actor.kind === 'job'
-      ? 'a job'
-      : 'Umpire';
-
-const fullNameOf = (actor: Actor): string =>
-  actor.kind === 'token' && actor.subject ? nameWithSubject(actor.subject, actor.userName) : actorName(actor);
+const whoBy =
+  (nameOf: (actor: Actor) => string) =>
+  ({ actor }: AuditEvent): string =>
+    actor.kind === 'token' && actor.subject ? nameWithSubject(actor.subject, actor.userName) : nameOf(actor);
 
 /** Ids and digests mean nothing to a reader. */
 const detailsOf = ({ data }: AuditEvent): string =>
@@ -29,7 +24,7 @@ const detailsOf = ({ data }: AuditEvent): string =>
 
 const COLUMNS = {
   time: ({ at }: AuditEvent) => `${at.slice(0, 19)}Z`,
-  who: ({ actor }: AuditEvent) => fullNameOf(actor),
+  who: whoBy(storedActorName),
   what: ({ kind }: AuditEvent) => kind,
   customer: ({ customerName }: AuditEvent) => customerName,
   details: detailsOf,
@@ -54,14 +49,14 @@ const readableDetailsOf = ({ kind, data }: AuditEvent): string =>
 
 const TEXT_COLUMNS = {
   time: COLUMNS.time,
-  who: COLUMNS.who,
+  who: whoBy(actorName),
   what: COLUMNS.what,
   where: ({ clusterName, arbiterName }: Activity) => clusterName ?? arbiterName,
   customer: COLUMNS.customer,
   details: readableDetailsOf,
 };
 
-const FOLLOWED_COLUMNS = { ...COLUMNS, details: readableDetailsOf };
+const FOLLOWED_COLUMNS = { ...COLUMNS, who: TEXT_COLUMNS.who, details: readableDetailsOf };
 
 interface AuditFlags extends Pick<NonNullable<AuditListData['query']>, 'kind'> {
   readonly customer?: string;

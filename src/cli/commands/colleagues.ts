@@ -21,8 +21,9 @@ const list = async ({ umpire, terminal }: Session): Promise<void> => {
       name: ({ name }) => name,
       may: ({ scopes }) => scopes.join(', '),
       customer: ({ customerName }) => customerName ?? 'all',
-      'last seen': ({ lastUsedAt: at }) => (terminal.format === 'csv' ? at : at === null ? 'never' : `${age(at)} ago`),
+      'last seen': ({ lastUsedAt }) => lastUsedAt,
     },
+    forPeople: { 'last seen': ({ lastUsedAt }) => (lastUsedAt === null ? 'never' : `${age(lastUsedAt)} ago`) },
     none: 'There are no colleagues yet. Add one: umpire colleagues add NAME',
   });
 };

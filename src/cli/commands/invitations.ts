@@ -23,13 +23,18 @@ const list = async (session: Session, customer: string | undefined): Promise<voi
     rows: items,
     columns: {
       customer: ({ customerName }) => customerName,
-      state: ({ state, suspended }) => (suspended && !isCsv ? 'suspended' : state),
+      state: ({ state }) => state,
       [isCsv ? 'unused lines' : 'unused commands']: ({ unusedLines }) => unusedLines,
-      expires: (invitation) => (isCsv ? invitation.expiresAt : timeLeft(invitation)),
-      'made by': ({ tokenName }) => (isCsv ? tokenName : tokenLabel(tokenName)),
+      expires: ({ expiresAt }) => expiresAt,
+      'made by': ({ tokenName }) => tokenName,
       [isCsv ? 'called in' : 'connected']: (invitation) => hostsOf(invitation).join(', '),
       id: ({ id }) => id,
       reusable: ({ reusable }) => (reusable ? 'yes' : ''),
+    },
+    forPeople: {
+      state: ({ state, suspended }) => (suspended ? 'suspended' : state),
+      expires: timeLeft,
+      'made by': ({ tokenName }) => tokenLabel(tokenName),
     },
     none: 'There was no invitation in the last week.',
   });

@@ -9,7 +9,7 @@ import { jobName } from '../jobs/job-name.ts';
 import { awaitJob, exitCodeOfJob, followJob, jobOf, outcomeOf, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { age, indented } from '../terminal/text.ts';
-import { actorName } from './audit.ts';
+import { actorName, storedActorName } from '../terminal/actors.ts';
 
 const list = async (
   session: Session,
@@ -23,12 +23,17 @@ const list = async (
     rows: page.items,
     columns: {
       state: (job) => job.state,
-      kind: (job) => (session.terminal.format === 'csv' ? job.kind : jobName(job)),
+      kind: ({ kind }) => kind,
       name: ({ clusterId, clusterName, arbiterName }) => (clusterId ? clusterName : arbiterName),
       customer: ({ customerName }) => customerName,
-      started: ({ createdAt }) => (session.terminal.format === 'csv' ? createdAt : `${age(createdAt)} ago`),
-      by: ({ askedBy }) => askedBy && actorName(askedBy),
+      started: ({ createdAt }) => createdAt,
+      by: ({ askedBy }) => askedBy && storedActorName(askedBy),
       why: ({ finding }) => finding?.message,
+    },
+    forPeople: {
+      kind: jobName,
+      started: ({ createdAt }) => `${age(createdAt)} ago`,
+      by: ({ askedBy }) => askedBy && actorName(askedBy),
     },
   });
 };

@@ -36,10 +36,11 @@ const list = async (session: Session, name: string, { limit }: { limit: number }
       outcome: ({ outcome }) => outcome,
       host: ({ kind }) => (kind === 'sync-standby' ? 'standby' : 'arbiter'),
       port: ({ instanceId }) => qnetds.get(instanceId)?.port,
-      started: ({ at }) => (terminal.format === 'csv' ? at : `${age(at)} ago`),
+      started: ({ at }) => at,
       cause: ({ cause }) => cause,
       customer: ({ instanceId }) => qnetds.get(instanceId)?.customerName,
     },
+    forPeople: { started: ({ at }) => `${age(at)} ago` },
   });
 };
 

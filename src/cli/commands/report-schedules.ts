@@ -34,8 +34,9 @@ const list = async (session: Session): Promise<void> => {
       covers: ({ covers }) => covers,
       format: ({ format }) => format,
       language: ({ language }) => language,
-      next: ({ nextAt }) => nextAt && (session.terminal.format === 'csv' ? nextAt : localTime(nextAt)),
+      next: ({ nextAt }) => nextAt,
     },
+    forPeople: { next: ({ nextAt }) => nextAt && localTime(nextAt) },
     none: 'No report is scheduled. Add one with: umpire schedules add summary --each-customer',
   });
 };

@@ -19,7 +19,7 @@ import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import { briefingText } from '../terminal/briefing.ts';
 import { guestsDownText } from '../terminal/guests.ts';
-import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
+import { incidentText, storedHandlingOf, troubleText } from '../terminal/incidents.ts';
 import { standbyCopyLines } from '../terminal/standby-copy.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, type Columns } from '../terminal/terminal.ts';
@@ -29,15 +29,17 @@ import { keepShowing } from './keep-showing.ts';
 
 type Query = NonNullable<ClustersListData['query']>;
 
-const columnsFor = ({ terminal }: Session): Columns<ClusterWithVote> => {
-  const isCsv = terminal.format === 'csv';
-  return {
-    state: ({ vote }) => (!vote ? 'registered' : isCsv ? vote.state : stateLabel(vote.state)),
-    name: ({ name }) => name,
-    customer: ({ customerName }) => customerName,
-    vote: ({ vote, device }) => vote && tally(vote, device?.votes ?? 0),
-    since: ({ vote }) => (isCsv ? vote?.since : age(vote?.since)),
-  };
+const COLUMNS: Columns<ClusterWithVote> = {
+  state: ({ vote }) => vote?.state ?? 'registered',
+  name: ({ name }) => name,
+  customer: ({ customerName }) => customerName,
+  vote: ({ vote, device }) => vote && tally(vote, device?.votes ?? 0),
+  since: ({ vote }) => vote?.since,
+};
+
+const FOR_PEOPLE: Columns<ClusterWithVote> = {
+  state: ({ vote }) => (vote ? stateLabel(vote.state) : 'registered'),
+  since: ({ vote }) => age(vote?.since),
 };
 
 const isAnnounced = ({ vote }: ClusterWithVote): boolean => vote?.isAnnounced === true;
@@ -122,8 +124,8 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     .map(([, alike]) => troubleText(alike, inMaintenance));
   const others = otherTrouble(summary, freeze, new Set([...lasting.keys(), ...byKey.keys()]));
   const columns = {
-    ...columnsFor(session),
-    taken: (cluster: ClusterWithVote) => handlingOf(lasting.get(keyOf(cluster)) ?? NOT_HANDLED),
+    ...COLUMNS,
+    taken: (cluster: ClusterWithVote) => storedHandlingOf(lasting.get(keyOf(cluster)) ?? NOT_HANDLED),
     why: ({ vote }: ClusterWithVote) => vote?.diagnosis?.what,
   };
   const blocks = [...unready, headline(clusters, summary, open), ...incidents.map(incidentText), ...withoutIncident];
@@ -205,12 +207,13 @@ export const addStatus = (program: Command): void => {
           const items = await collect(
             session.umpire.clusters.all({ q: words.join(' '), state, sort, customerId, arbiterId, limit: 500 }),
           );
-          const columns = { ...columnsFor(session), arbiter: ({ arbiterName }: ClusterWithVote) => arbiterName };
+          const columns = { ...COLUMNS, arbiter: ({ arbiterName }: ClusterWithVote) => arbiterName };
           session.terminal.show({
             json: { items, total: items.length },
             rows: items,
             columns,
             nameOf: pathOf,
+            forPeople: FOR_PEOPLE,
             isCustomerFirst: true,
             none: 'No cluster matches.',
           });

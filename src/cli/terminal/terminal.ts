@@ -14,7 +14,10 @@ export interface Result<Row> {
   /** For `--json`: the answer of the API. */
   readonly json: unknown;
   readonly rows: readonly Row[];
+  /** Their headings and values are released, because `--csv` prints them. */
   readonly columns: Columns<Row>;
+  /** Replaces some of them in the table. */
+  readonly forPeople?: Columns<Row>;
   /** For `--quiet`. By default the column `name`. */
   readonly nameOf?: (row: Row) => string;
   /** For people, the column `customer` comes first. CSV keeps its released order. */
@@ -58,7 +61,7 @@ export class Terminal {
     process.stdout.write(`${coloured(printable(this.withLinks(text)), process.stdout)}\n`);
   }
 
-  show<Row>({ json, rows, columns, nameOf, isCustomerFirst, text, none }: Result<Row>): void {
+  show<Row>({ json, rows, columns, forPeople, nameOf, isCustomerFirst, text, none }: Result<Row>): void {
     if (this.format === 'json') return this.json(json);
     if (this.format === 'csv') {
       const cells = rows.map((row) => Object.values(columns).map((cell) => cell(row)));
@@ -67,8 +70,9 @@ export class Terminal {
     const name = nameOf ?? columns['name'] ?? Object.values(columns)[0];
     if (this.format === 'names') return rows.forEach((row) => this.print(oneLine(String(name?.(row) ?? ''))));
     if (text === undefined && rows.length === 0) return this.say(none ?? 'There are none.');
-    const { customer, ...others } = columns;
-    const ordered = isCustomerFirst && customer ? { customer, ...others } : columns;
+    const shown = { ...columns, ...forPeople };
+    const { customer, ...others } = shown;
+    const ordered = isCustomerFirst && customer ? { customer, ...others } : shown;
     this.print(text ?? table(rows, ordered, process.stdout.columns));
   }
 

@@ -1,6 +1,6 @@
 import { entryText, firstSentenceOf, type TimelineWords, type Translate } from '../../../client/history-text.ts';
 import type { Incident, Timeline, TimelineEntry } from '../../../client/umpire.ts';
-import { actorName } from '../commands/audit.ts';
+import { actorName } from './actors.ts';
 import { pathOf } from '../find.ts';
 import { jobName } from '../jobs/job-name.ts';
 import { recoveriesText } from './guests.ts';

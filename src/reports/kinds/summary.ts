@@ -3,6 +3,7 @@ import type { ReportQuestion, ReportSource } from '../report-source.ts';
 import type { Body } from '../rules/document.ts';
 import { isOnlyGuestsIssue } from '../rules/kinds/guests.ts';
 import { MOST_TASKS } from '../rules/kinds/summary-tasks.ts';
+import { ReportSourcesStore } from '../report-sources.store.ts';
 import { summaryBody } from '../rules/kinds/summary.ts';
 import { Stories } from '../rules/stories.ts';
 import { AvailabilitySource } from './availability.ts';
@@ -13,6 +14,7 @@ export class SummarySource implements ReportSource {
   constructor(
     private readonly availability: AvailabilitySource,
     private readonly exposure: ExposureSource,
+    private readonly sources: ReportSourcesStore,
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
@@ -26,6 +28,7 @@ export class SummarySource implements ReportSource {
       question,
     );
     const down = await this.exposure.readDown(guests, question);
-    return summaryBody({ past, stories, exposed, guests, unprotected, down }, frame, words);
+    const shortBreaks = await this.sources.countSilentIncidents(question);
+    return summaryBody({ past, stories, shortBreaks, exposed, guests, unprotected, down }, frame, words);
   }
 }

@@ -2,7 +2,7 @@ import { withoutFormulas } from '../../audit/rules/export/formula.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
 import type { Cell, CellKind, Figure, ReportDocument, Row, Table } from './document.ts';
 import { roundedDown } from './formats.ts';
-import { wordsIn } from './words/words.ts';
+import { wordsForPrograms } from './words/words.ts';
 
 /** Without it, Excel does not recognise UTF-8. */
 const BYTE_ORDER_MARK = '\ufeff';
@@ -69,25 +69,10 @@ export function* csvOf(report: ReportDocument): Generator<string> {
 const fieldsOf = (row: Row, { columns }: Table): string[] =>
   columns.map((column, index) => csvCell(row[index] ?? null, column));
 
-/** Programs find values in a CSV file by their titles, so these keep the wording with which they were released. */
-const RELEASED_TITLES = new Map([
-  ['Interruptions', 'Incidents'],
-  ['Longest interruption', 'Longest incident'],
-  ['Unterbrechungen', 'Störungen'],
-  ['Längste Unterbrechung', 'Längste Störung'],
-  ['Plus longue interruption', 'Plus long incident'],
-  ['Tâches', 'Travaux'],
-  ['Tâches demandées', 'Travaux demandés'],
-  ['Plus longue tâche', 'Plus long travail'],
-  ['Réussies', 'Réussis'],
-  ['Non abouties', 'Non aboutis'],
-]);
-
-const titleOf = ({ kind }: Pick<Figure, 'kind'>, shown: string): string =>
-  csvText(`${RELEASED_TITLES.get(shown) ?? shown}${unitOf(kind)}`);
+const titleOf = ({ kind }: Pick<Figure, 'kind'>, title: string): string => csvText(`${title}${unitOf(kind)}`);
 
 const headOf = ({ title, customer, period, madeAt, id, issuer, language }: ReportDocument): string[][] => {
-  const words = wordsIn(language);
+  const words = wordsForPrograms(language);
   return [
     [csvText(words.report), csvText(title)],
     [csvText(words.customer), csvText(customer?.name ?? words.everything)],

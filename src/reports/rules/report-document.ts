@@ -1,13 +1,12 @@
 import type { Body, Column, ReportDocument, ReportFrame, Table } from './document.ts';
 import { mappingsOf, SOURCES } from './framework-map.ts';
-import { wordsIn, type Words } from './words/words.ts';
+import type { Words } from './words/words.ts';
 import { frameworkText } from './words/frameworks.ts';
 
 /** Limits the memory that a report takes. */
 export const MAX_ROWS = 100_000;
 
-export const reportDocument = (frame: ReportFrame, body: Body): ReportDocument => {
-  const words = wordsIn(frame.language);
+export const reportDocument = (frame: ReportFrame, body: Body, words: Words): ReportDocument => {
   const { title, about } = words.kinds[frame.kind];
   const mappings = mappingsOf(frame.kind, frame.frameworks).length === 0 ? [] : [mappingTable(frame, words)];
   return { ...frame, ...body, title, about, tables: [...body.tables, ...mappings] };

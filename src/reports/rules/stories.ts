@@ -1,4 +1,3 @@
-import { GRACE_PERIOD_MS } from '../../incidents/rules/grace-period.ts';
 import { reasonsOf, type ClusterEvent, type EventKind } from '../../votes/rules/events/event.ts';
 import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
 import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
@@ -54,15 +53,6 @@ const rankOf = (story: Story): number => {
   return serious.reduce((rank, event) => Math.max(rank, rankOfEvent(event)), story.lengthMs - story.maintenanceMs);
 };
 
-/** It ended within the time for which Umpire waits before it sends a message. */
-const isShortBreak = (story: Story): boolean => {
-  if (story.to === null || has(story, 'no_quorum') || has(story, 'split_brain')) return false;
-  const causes = story.events.filter(({ kind }) => kind === 'node_down').map(({ cause }) => cause);
-  const isCrash = causes.some((cause) => cause !== 'shut_down' && cause !== 'corosync_stopped');
-  const gracePeriod = isCrash ? 'crash' : causes.includes('shut_down') ? 'shutdown' : 'interruption';
-  return story.to - story.from <= GRACE_PERIOD_MS[gracePeriod];
-};
-
 const uncertainMs = ({ from, fromLatest }: ClusterEvent, period: Period): number =>
   Math.max(0, Math.min(fromLatest ?? from, period.to) - Math.max(from, period.from));
 
@@ -76,7 +66,8 @@ export class Stories {
   splits = 0;
   /** Each day or week with the tone of its worst moment. Its bounds are local times. */
   readonly days: (Period & { tone: Tone })[];
-  shortBreaks = 0;
+  /** Those in which nothing is known to have been wrong. */
+  unknownCount = 0;
   /** Null if there was no stop. */
   areStopsAnnounced: boolean | null = null;
   /** The time between the bounds of the starts of stops. */
@@ -99,10 +90,10 @@ export class Stories {
     const kind = kindOf(story);
     this.totals.set(kind, withStory(this.totals.get(kind) ?? NO_TOTAL, story, 1));
     this.worst.add(story);
-    if (isShortBreak(story)) this.shortBreaks += 1;
     if (kind === 'split') this.splits += 1;
     if (has(story, 'no_quorum')) this.areStopsAnnounced = (this.areStopsAnnounced ?? true) && story.inMaintenance;
     const isUnknown = story.presence === 'unknown';
+    if (isUnknown) this.unknownCount += 1;
     if (kind !== 'maintenance') this.mark(story, isUnknown ? 'nothing' : 'middling');
     for (const event of story.events) {
       if (event.kind === 'no_quorum' || event.kind === 'split_brain')

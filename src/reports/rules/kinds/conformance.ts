@@ -4,8 +4,7 @@ import type { ConformanceState, StoredCheck } from '../../../conformance/rules/j
 import { isWithin, type Instant, type Period } from '../../../kernel/time.ts';
 import type { Body, Figure, ReportFrame, Table } from '../document.ts';
 import { customerField, figuresOf, sortedByName, tableOf } from '../tables.ts';
-import { CHECK_NAMES } from '../../../diagnosis/rules/words/checks.ts';
-import type { Words as CommonWords } from '../words/words.ts';
+import type { Words } from '../words/words.ts';
 
 export interface CheckInReport extends Pick<StoredCheck, 'code' | 'since' | 'mend'> {
   readonly result: CheckOutcome;
@@ -41,31 +40,23 @@ export interface ConformanceData {
 }
 
 type Frame = Pick<ReportFrame, 'customer' | 'period' | 'language'>;
-type Words = CommonWords & { readonly checks: Readonly<Record<string, string>> };
 
 /** Longer instructions do not fit on a page; the API has all of them. */
 const MAX_FIX_LENGTH = 400;
 
-export const conformanceBody = (
-  { subjects, deviations }: ConformanceData,
-  frame: Frame,
-  commonWords: CommonWords,
-): Body => {
-  const words = { ...commonWords, checks: CHECK_NAMES[frame.language] };
-  return {
-    summary: summaryOf({ subjects, deviations }, frame.period, words),
-    chart: null,
-    tables: [
-      subjectsTable(subjects, frame, words),
-      notMetTable(subjects, frame, words),
-      rulesTable(subjects, words),
-      deviationsTable(deviations, frame, words),
-      // For all customers there would be hundreds of thousands; the table of rules counts them.
-      ...(frame.customer === null ? [] : [checksTable(subjects, words)]),
-    ],
-    notes: words.conformance.notes,
-  };
-};
+export const conformanceBody = ({ subjects, deviations }: ConformanceData, frame: Frame, words: Words): Body => ({
+  summary: summaryOf({ subjects, deviations }, frame.period, words),
+  chart: null,
+  tables: [
+    subjectsTable(subjects, frame, words),
+    notMetTable(subjects, frame, words),
+    rulesTable(subjects, words),
+    deviationsTable(deviations, frame, words),
+    // For all customers there would be hundreds of thousands; the table of rules counts them.
+    ...(frame.customer === null ? [] : [checksTable(subjects, words)]),
+  ],
+  notes: words.conformance.notes,
+});
 
 const summaryOf = ({ subjects, deviations }: ConformanceData, period: Period, words: Words): Figure[] => {
   const figure = figuresOf(words.conformance.figures);

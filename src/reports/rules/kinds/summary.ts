@@ -20,21 +20,15 @@ import { ranShareOf, runningOf } from './running.ts';
 import { tasksOf, type Needs } from './summary-tasks.ts';
 
 /** Taken from the availability report, so that the two always agree. */
-const FIGURES = [
-  'ranShare',
-  'stopped',
-  'unchecked',
-  'clusters',
-  'presentShare',
-  'shareOutsideMaintenance',
-  'incidents',
-];
+const FIGURES = ['ranShare', 'stopped', 'unchecked', 'clusters', 'presentShare', 'shareOutsideMaintenance'];
 /** With more unknown time than this, the headline is not shown as good news. */
 const WELL_KNOWN_SHARE = 0.99;
 
 export interface SummaryData extends Needs {
   readonly past: AvailabilityData;
   readonly stories: Stories;
+  /** How many incidents ended by themselves before anybody was told. */
+  readonly shortBreaks: number;
 }
 
 type Frame = Pick<ReportFrame, 'customer' | 'issuer' | 'language' | 'period' | 'timeZone'>;
@@ -57,7 +51,9 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
   return {
     summary: [
       ...summary.filter(({ key }) => FIGURES.includes(key)),
-      figuresOf(says.figures)('shortBreaks', stories.shortBreaks),
+      figuresOf(words.availability.figures)('incidents', stories.count - stories.unknownCount),
+      figuresOf(says.figures)('interruptions', stories.count),
+      figuresOf(says.figures)('shortBreaks', data.shortBreaks),
       figuresOf(says.figures)('exposed', exposed.length),
       ...guestFigures(guests, words),
       figuresOf(says.figures)('guestsDown', down.flatMap((one) => one.guests).length),

@@ -21,7 +21,12 @@ export const DE_SUMMARY = {
   stopped: 'Ein Cluster steht zurzeit still.',
   unknown: 'Wir können Ihren Schutz im Moment nicht bestätigen.',
   noClusters: 'Im Moment ist kein Cluster geschützt.',
-  figures: { shortBreaks: 'Ohne Alarm beendet', exposed: 'Heute zu bearbeiten', guestsDown: 'Ausgefallene Systeme' },
+  figures: {
+    interruptions: 'Unterbrechungen, auch ungeprüfte',
+    shortBreaks: 'Ohne Alarm beendet',
+    exposed: 'Heute zu bearbeiten',
+    guestsDown: 'Ausgefallene Systeme',
+  },
   shownFigures: {
     ranShare: 'Nachweislich gelaufen',
     shareOutsideMaintenance: 'Stimme voll wirksam',

@@ -78,7 +78,7 @@ export const DE = {
     presentShare: 'Verfügbarkeit',
     shareOutsideMaintenance: 'Ohne Wartung',
     maintenance: 'Wartung',
-    incidents: 'Unterbrechungen',
+    incidents: 'Störungen',
     from: 'Von',
     to: 'Bis',
     length: 'Dauer',
@@ -211,7 +211,7 @@ export const DE = {
     noSessions: 'Kein Auftrag hat sich an einem Host angemeldet.',
     theMsp: 'Dienstleister',
     theService: 'Umpire selbst',
-    firstAdminToken: 'erstes Admin-Token',
+    firstAdminToken: 'boot',
     deletedToken: (name: string) => `${name} (gelöscht)`,
     figures: {
       tokens: 'Token und Personen',

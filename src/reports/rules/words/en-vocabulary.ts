@@ -1,9 +1,11 @@
+import { CHECK_NAMES } from '../../../diagnosis/rules/words/checks.ts';
 import { EN_CAUSES } from './en-causes.ts';
 
 /** English for stable codes. */
 export const EN_VOCABULARY = {
   subjectKinds: { cluster: 'cluster', arbiter: 'arbiter' },
   conformanceStates: { conformant: 'conformant', 'not-conformant': 'not conformant', unknown: 'unknown' },
+  checks: CHECK_NAMES.en,
   checkResults: { due: 'due', met: 'met', failed: 'failed', unknown: 'not checked' },
   presence: { present: 'present', degraded: 'degraded', absent: 'absent', unknown: 'unknown' },
   jobStates: {
@@ -29,7 +31,7 @@ export const EN_VOCABULARY = {
     'distrust-ca': 'Distrust old CA',
     'prove-arbiter': 'Test a qnetd with a stand-in cluster',
     'sync-standby': 'Update and test the standby',
-    reconcile: 'Reconcile',
+    reconcile: 'Adapt to a changed cluster',
     move: 'Move to another qnetd',
     firewall: 'Configure qnetd firewall',
     redirect: 'Redirect a port to qnetd',
@@ -104,8 +106,8 @@ export const EN_VOCABULARY = {
     'maintenance.planned': 'Maintenance planned',
     'maintenance.ended': 'Maintenance ended',
     'maintenance.cancelled': 'Maintenance cancelled',
-    'freeze.set': 'Change freeze started',
-    'freeze.released': 'Change freeze ended',
+    'freeze.set': 'All work frozen',
+    'freeze.released': 'Freeze released',
     'webhook.created': 'Webhook created',
     'webhook.changed': 'Webhook changed',
     'webhook.deleted': 'Webhook deleted',

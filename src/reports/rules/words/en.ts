@@ -75,7 +75,7 @@ export const EN = {
     presentShare: 'Availability',
     shareOutsideMaintenance: 'Without maintenance',
     maintenance: 'Maintenance',
-    incidents: 'Interruptions',
+    incidents: 'Incidents',
     from: 'From',
     to: 'To',
     length: 'Length',
@@ -208,7 +208,7 @@ export const EN = {
     noSessions: 'No job logged in to a host.',
     theMsp: 'the MSP',
     theService: 'Umpire itself',
-    firstAdminToken: 'first admin token',
+    firstAdminToken: 'boot',
     deletedToken: (name: string) => `${name} (deleted)`,
     figures: {
       tokens: 'Tokens and people',

@@ -22,7 +22,12 @@ export const FR_SUMMARY = {
   stopped: 'Un cluster est actuellement à l’arrêt.',
   unknown: 'Nous ne pouvons pas confirmer votre protection pour le moment.',
   noClusters: 'Aucun cluster n’est protégé pour le moment.',
-  figures: { shortBreaks: 'Résolus sans alarme', exposed: 'À traiter aujourd’hui', guestsDown: 'Systèmes à l’arrêt' },
+  figures: {
+    interruptions: 'Interruptions, même non contrôlées',
+    shortBreaks: 'Résolus sans alarme',
+    exposed: 'À traiter aujourd’hui',
+    guestsDown: 'Systèmes à l’arrêt',
+  },
   shownFigures: {
     ranShare: 'Fonctionnement confirmé',
     shareOutsideMaintenance: 'Voix bien en place',

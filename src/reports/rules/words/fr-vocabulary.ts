@@ -1,9 +1,21 @@
+import { CHECK_NAMES } from '../../../diagnosis/rules/words/checks.ts';
 import { FR_CAUSES } from './fr-causes.ts';
 
 /** French for stable codes. */
 export const FR_VOCABULARY = {
   subjectKinds: { cluster: 'cluster', arbiter: 'arbitre' },
   conformanceStates: { conformant: 'conforme', 'not-conformant': 'non conforme', unknown: 'inconnu' },
+  checks: {
+    ...CHECK_NAMES.fr,
+    // As they were released.
+    tls_in_config: 'corosync.conf fait exiger TLS par le device',
+    device_points_at_instance: 'Le device vise le qnetd du cluster',
+    device_starts_at_boot: 'Le device se lancerait après un redémarrage',
+    device_restarts: 'Le device se relancerait après une mise à niveau ou un redémarrage de corosync',
+    vote_without_dns: 'Le nœud obtiendrait son vote sans serveur de noms',
+    device_as_counted: 'L’algorithme et les votes du device sont ceux de ce nombre de nœuds',
+    sbd_outlasts_device: 'Le délai du watchdog de sbd n’est pas plus court que le sync_timeout du device',
+  },
   checkResults: { due: 'à faire', met: 'satisfait', failed: 'en échec', unknown: 'non contrôlé' },
   presence: { present: 'présent', degraded: 'dégradé', absent: 'absent', unknown: 'inconnu' },
   jobStates: {
@@ -11,13 +23,13 @@ export const FR_VOCABULARY = {
     running: 'en cours',
     done: 'réussi',
     undone: 'annulé et rétabli',
-    frozen: 'gelé',
+    frozen: 'bloqué',
     cancelled: 'abandonné',
   },
   jobKinds: {
     'prepare-arbiter': 'Préparer l’arbitre',
-    onboard: 'Intégrer',
-    offboard: 'Retirer la voix',
+    onboard: 'Mettre en service',
+    offboard: 'Retirer du service',
     rotate: 'Renouveler les certificats',
     verify: 'Vérifier',
     'install-agent': 'Installer l’agent',
@@ -29,7 +41,7 @@ export const FR_VOCABULARY = {
     'distrust-ca': 'Écarter l’ancienne AC',
     'prove-arbiter': 'Tester un qnetd avec un cluster fictif',
     'sync-standby': 'Mettre à jour et tester l’hôte de secours',
-    reconcile: 'Réconcilier',
+    reconcile: 'Adapter à un cluster modifié',
     move: 'Déplacer vers un autre qnetd',
     firewall: 'Configurer le pare-feu d’un qnetd',
     redirect: 'Rediriger un port vers un qnetd',
@@ -99,13 +111,13 @@ export const FR_VOCABULARY = {
     'cluster.registered': 'Cluster enregistré',
     'cluster.changed': 'Cluster modifié',
     'cluster.deleted': 'Cluster supprimé',
-    'cluster.onboarded': 'Cluster intégré',
-    'cluster.offboarded': 'Voix retirée au cluster',
+    'cluster.onboarded': 'Cluster mis en service',
+    'cluster.offboarded': 'Cluster retiré du service',
     'maintenance.planned': 'Maintenance planifiée',
     'maintenance.ended': 'Maintenance terminée',
     'maintenance.cancelled': 'Maintenance annulée',
-    'freeze.set': 'Gel des changements déclaré',
-    'freeze.released': 'Gel des changements levé',
+    'freeze.set': 'Tous les travaux gelés',
+    'freeze.released': 'Gel levé',
     'webhook.created': 'Webhook créé',
     'webhook.changed': 'Webhook modifié',
     'webhook.deleted': 'Webhook supprimé',

@@ -182,6 +182,7 @@ export const summaryOf = (month: Month, language: ReportLanguage = 'en'): Report
     guests: month.guests ?? [],
     unprotected: month.unprotected ?? [],
     down: month.down ?? [],
+    shortBreaks: 0,
   };
   return report('summary', language, frame, (_, whole) => summaryBody(data, whole, wordsIn(language)));
 };

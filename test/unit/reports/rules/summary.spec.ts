@@ -146,7 +146,7 @@ describe('what happened', () => {
         expect.stringContaining('pve-2 failed'),
         '30 more: The arbiter’s vote was missing on at least one server, for 6 minutes in all. The cluster kept running.',
       ],
-      figures: { incidents: 31, shortBreaks: 30 },
+      figures: { incidents: 31, interruptions: 31 },
     });
   });
 

@@ -243,7 +243,11 @@ const bodyOf = (kind: ReportKind, frame: ReportFrame): Body => {
     case 'exposure':
       return exposureBody({ clusters: exposed(), ...guestExposure() }, frame, words);
     case 'summary':
-      return summaryBody({ ...twelveClusters(), exposed: exposed(), ...guestExposure(), down: [] }, frame, words);
+      return summaryBody(
+        { ...twelveClusters(), exposed: exposed(), ...guestExposure(), down: [], shortBreaks: 0 },
+        frame,
+        words,
+      );
     case 'certificates':
       return certificatesBody(certificates(), frame, words);
     case 'rotations': {
@@ -311,7 +315,7 @@ export const report = (
     checkpoint: CHECKPOINT,
     ...frame,
   };
-  return reportDocument(whole, body(kind, whole));
+  return reportDocument(whole, body(kind, whole), wordsIn(language));
 };
 
 export const reports = (): ReportDocument[] =>

@@ -11,7 +11,7 @@ import {
 import { jsonOf } from '../../../../src/reports/rules/json.ts';
 import { reportPeriod } from '../../../../src/reports/rules/periods.ts';
 import { REPORT_KINDS } from '../../../../src/reports/rules/report-kind.ts';
-import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
+import { wordsForPrograms, wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import { DAY_MS, iso, plus } from '../../../../src/kernel/time.ts';
 import { DECEMBER, NOVEMBER, PERIOD, report, reports } from './world.ts';
 
@@ -102,17 +102,12 @@ describe('a share in CSV', () => {
 });
 
 it.each([
-  ['en', 'Interruptions', 'Incidents', 'Longest incident'],
-  ['de', 'Unterbrechungen', 'Störungen', 'Längste Störung'],
-  ['fr', 'Interruptions', 'Incidents', 'Plus long incident'],
-] as const)('people read %s "%s", and CSV keeps its released titles', (language, shown, released, longest) => {
-  const one = report('availability', language);
-  expect(one.summary.find(({ key }) => key === 'incidents')?.label).toBe(shown);
-  const lines = text(csvOf(one)).split('\r\n');
-  expect(lines.find((line) => line.startsWith('clusters,'))?.split(',')[10]).toBe(released);
-  for (const start of [`summary,${released},`, `summary,${longest} (s),`])
-    expect(lines.filter((line) => line.startsWith(start))).toHaveLength(1);
-  expect(text(csvOf(report('summary', language)))).toContain(`summary,${released},`);
+  ['en', 'Interruptions', 'Incidents'],
+  ['de', 'Unterbrechungen', 'Störungen'],
+  ['fr', 'Interruptions', 'Incidents'],
+] as const)('people read %s "%s", and programs "%s"', (language, shown, released) => {
+  expect(report('availability', language).summary.find(({ key }) => key === 'incidents')?.label).toBe(shown);
+  expect(wordsForPrograms(language).availability.figures.incidents).toBe(released);
 });
 
 describe('JSON', () => {
