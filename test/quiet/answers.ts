@@ -31,9 +31,13 @@ export interface ListedEvent extends Omit<AnsweredEvent, 'nodeName' | 'reasons' 
 }
 
 interface Report<Tables> {
-  readonly summary: { readonly incidents: number };
+  readonly summary: { readonly incidents: number; readonly interruptions?: number };
   readonly tables: Partial<Tables>;
 }
+
+/** Also the unchecked ones, which the summary's `incidents` leaves out. */
+export const interruptionCountIn = ({ summary }: Pick<Report<object>, 'summary'>): number =>
+  summary.interruptions ?? summary.incidents;
 
 export interface Answers {
   readonly from: number;

@@ -79,8 +79,9 @@ onEachDatabasePreferringPostgres('the events of a cluster in its reports', (star
         { presence: 'unknown', events: [{ kind: 'unchecked' }] },
       ],
     });
+    expect([report.summary, summary.summary]).toMatchObject([{ incidents: 4 }, { incidents: 3, interruptions: 4 }]);
     for (const file of [report, summary]) {
-      expect(file.summary).toMatchObject({ incidents: 4, stoppedSeconds: stopped, uncheckedSeconds: 100 });
+      expect(file.summary).toMatchObject({ stoppedSeconds: stopped, uncheckedSeconds: 100 });
       expect(file.summary['ranShare']).toBe(api.clusterSeconds.ran / (10 * 86_400));
       expect(file.caveat).toBeUndefined();
       expect(file.tables['events']).toMatchObject([

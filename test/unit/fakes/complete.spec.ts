@@ -76,6 +76,8 @@ describe('the shared cases', () => {
     );
     expect(injections).not.toEqual([]);
     const isCovered = ({ test, code }: (typeof injections)[number]): boolean =>
+      // With this, the demo says that it has no fake of a script.
+      code === 'not_simulated' ||
       CHANGES.some(
         ({ script, refuses }) => refuses === code && (OF_ANY_SCRIPT.has(code) || test.includes(`'${script.name}'`)),
       );

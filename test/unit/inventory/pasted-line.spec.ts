@@ -29,7 +29,7 @@ const fakeNode = () => {
         .replaceAll('/run/', `${folder.path}/`),
     run: (shell: string, command: string, UMPIRE_COMMAND = '') =>
       spawnSync(shell, ['-c', command], { env: { ...env, UMPIRE_COMMAND }, encoding: 'utf8' }),
-    [Symbol.dispose]: folder.remove,
+    [Symbol.dispose]: () => folder.remove(),
   };
 };
 

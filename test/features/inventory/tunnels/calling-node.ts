@@ -27,13 +27,14 @@ echo $! >${root}/pid`;
 const running = new Set<CallingNode>();
 
 /** The tests may not run as root, so the login is a fake: it needs the key in a node's file, and runs nothing. */
-export const logInToCallingNode = async ({ address, hostKey, privateKey }: SshTarget): Promise<SshConnection> => {
+export const logInToCallingNode = ({ address, hostKey, privateKey }: SshTarget): Promise<SshConnection> => {
   const key = (ssh2.utils.parseKey(privateKey.reveal()) as ParsedKey).getPublicSSH().toString('base64');
   if (![...running].some((node) => node.fingerprint === hostKey && node.read('authorized_keys').includes(key)))
-    throw new SshFailure('ssh_authentication_failed', address);
+    return Promise.reject(new SshFailure('ssh_authentication_failed', address));
   const lost = () => Promise.reject(new SshFailure('ssh_connection_lost', address));
   const close = () => Promise.resolve();
-  return { host: address, isOpen: true, run: lost, script: lost, forward: lost, close, [Symbol.asyncDispose]: close };
+  const commands = { run: lost, script: lost, forward: lost };
+  return Promise.resolve({ host: address, isOpen: true, ...commands, close, [Symbol.asyncDispose]: close });
 };
 
 /** A node with the real ssh and sshd on loopback. Its `/etc` is a temporary folder, and its systemd a few lines of shell. */

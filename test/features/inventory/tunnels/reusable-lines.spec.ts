@@ -1,5 +1,6 @@
 /** @module-tag sshd */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Invitation, IssuedInvitation, Tunnel } from '../../../../client/umpire.ts';
 import { TunnelKeys } from '../../../../src/inventory/tunnels/tunnel-keys.ts';
@@ -75,7 +76,7 @@ onEachDatabase('a reusable line', (start) => {
   it('fails if the tunnel is open, but Umpire cannot log in', async () => {
     await using node = await CallingNode.start('pve-1');
     const { line } = await invite('Locked');
-    const outcome = await node.pasteWith(line, 'systemctl', async () => rmSync(node.path('authorized_keys')));
+    const outcome = await node.pasteWith(line, 'systemctl', () => rm(node.path('authorized_keys')));
     expect(outcome).toEqual(ends(75, 'Umpire cannot log in (ssh_authentication_failed)'));
   });
 

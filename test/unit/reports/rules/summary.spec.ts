@@ -74,7 +74,7 @@ describe('whether the cluster ran', () => {
     expect(read(bakery([lasting('unchecked', on(5, 0), 3 * DAY_MS)]))).toMatchObject({
       tone: 'nothing',
       headline: expect.stringMatching(/^We saw no stop, but could not check for 3 days\./),
-      figures: { ranShare: 0.9, stopped: 0, unchecked: 3 * DAY_MS, incidents: 1 },
+      figures: { ranShare: 0.9, stopped: 0, unchecked: 3 * DAY_MS, incidents: 0, interruptions: 1 },
       happened: ['5 Nov, 01:00: For 3 days, we do not know whether the cluster ran.'],
       vote: ['We recorded no case in which it kept a cluster running.'],
     });
@@ -160,7 +160,7 @@ describe('what happened', () => {
     const { figures } = read(month);
     const monthMs = past.clusters.length * 30 * DAY_MS;
     expect(figures).toMatchObject({
-      incidents: sum('count'),
+      interruptions: sum('count'),
       stopped: sum('stoppedMs'),
       unchecked: sum('uncheckedMs'),
     });
@@ -173,7 +173,7 @@ describe('what happened', () => {
     const { happened, figures } = read(MONTHS.crowded);
     const counts = happened.map((line) => Number(/^(\d+) more/.exec(line)?.[1] ?? 1));
     expect(counts).toEqual([1, 1, 10, 12, 12, 12, 12]);
-    expect(figures['incidents']).toBe(60);
+    expect(figures['interruptions']).toBe(60);
   });
 
   it('gives dates in the reader’s time zone, in the text and in the row of days', () => {
