@@ -33,10 +33,13 @@ give_up() {
 }
 
 # Its libraries contain the path at which they will look for their configuration.
-from_conda_forge() {
+# The downloads are deleted, so that nothing stays in the user's home.
+from_conda_forge() (
+  trap 'rm -rf "$own.downloads"' EXIT
+  export CONDA_PKGS_DIRS="$own.downloads" CONDA_REGISTER_ENVS=false MAMBA_REGISTER_ENVS=false
   "$1" create --yes --quiet --prefix "$own" ${final:+--relocate-prefix "$final"} --override-channels --channel conda-forge \
     "nodejs>=$MAJOR.$MINOR,<$((MAJOR + 1))" >&2 && is_supported "$own/bin/node"
-}
+)
 
 # A fresh Debian has no curl, and Node 20 ignores https_proxy.
 download() {

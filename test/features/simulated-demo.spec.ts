@@ -64,14 +64,15 @@ it('says first that its hosts are simulated, and how to get real ones', async ()
 
 it('onboards the cluster that waits', async () => {
   await visitor.click('Onboard Oakfield Vets');
+  await visitor.sees('survives 0 losses');
   await visitor.click('Onboard: surgery');
   await visitor.heading('done: surgery survives 1 loss');
   await look('onboarded');
 });
 
-it('rotates its certificates', async () => {
-  await visitor.click('Rotate its certificates');
-  await visitor.click('Replace the certificates: surgery');
+it('rotates certificates', async () => {
+  await visitor.click('Rotate Hansen Bakery’s certificates');
+  await visitor.click('Replace the certificates: bakery');
   await visitor.heading('done: Replace the certificates');
   await look('rotated');
 });
@@ -89,7 +90,7 @@ it('shows the incident and the guests of a node that has lost power, until it is
 });
 
 it('has a summary that is marked as simulated', async () => {
-  const path = await visitor.page.getByRole('link', { name: 'Read Hansen Bakery’s summary' }).getAttribute('href');
+  const path = await visitor.page.getByRole('link', { name: 'Read its summary' }).getAttribute('href');
   const input = await (await visitor.page.request.get(path!)).body();
   const text = execFileSync('pdftotext', ['-', '-'], { input, encoding: 'utf8' });
   expect(text).toContain('(simulation)');

@@ -47,7 +47,8 @@ const countsRowsAbove = (row: SheetRow, sheet: Sheet): boolean =>
 const hasOwnNumber = (row: SheetRow, sheet: Sheet): boolean => {
   const numberIn = (one: SheetRow): number => Number(cellsOf('reference', one, sheet)[0]?.text ?? 0);
   const isNamed = cellsOf('customer', row, sheet).length > 0 && !isFooter(firstTextOf(row));
-  if (!isNamed || numberIn(row) === 0) return false;
+  const isDated = [textsOf(row).join(' '), cellsOf('reference', row, sheet)[0]?.text ?? ''].every(mayBeFooter);
+  if (!isNamed || isDated || numberIn(row) === 0) return false;
   if (!saysOnlyTotal(firstTextOf(row))) return true;
   const above = rowsAbove(row, sheet);
   return !(numberIn(row) <= above.length || numberIn(row) === above.reduce((sum, one) => sum + numberIn(one), 0));
@@ -98,10 +99,10 @@ export const requireNoFrame = (row: SheetRow, sheet: Sheet): void => {
   if (score(meanings) > 1 || (hasNoAddress(row, sheet) && meaningOf(customer)?.field === 'customer'))
     throw wrongUsage('It has the headings of another table. Give each table a file or a worksheet of its own.');
   if (customer === '' || !hasNoAddress(row, sheet) || hasOwnNumber(row, sheet)) return;
-  const isOddAnywhere = saysOnlyTotal(customer) || mayBeFooter(customer);
+  const isOddAnywhere = saysOnlyTotal(customer) || [customer, textsOf(row).join(' ')].some(mayBeFooter);
   if (!isOddAnywhere && !isOddAtEnd(row, sheet)) return;
-  const cure = isOddAnywhere ? 'add it with "umpire invite"' : 'move it up';
+  const cure = isOddAnywhere ? 'add it with "umpire invite"' : 'give it a Customer ID, or move it up';
   throw wrongUsage(
-    `"${customer}" may be a total or a footer. To leave a row out, begin it with "# ". If it is a customer, give it a Customer ID, or ${cure}.`,
+    `"${customer}" may be a total, a footer or a heading. To leave a row out, begin it with "# ". If it is a customer, ${cure}.`,
   );
 };

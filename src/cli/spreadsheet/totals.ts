@@ -27,7 +27,7 @@ const PERHAPS_FOOTER = new RegExp(
     '\\d{1,4}[./-]\\d{1,2}[./-]\\d{1,4}',
     '(?:printed|generated|created|last updated|gedruckt|erstellt|imprime|genere)(?::| (?:on|at|by|am|von|le|par|\\d+))',
     'confidential|vertraulich|confidentiel|copyright|end of|number of|ende de[rs]|fin d[eu]',
-  ].join('|')})(?![\\p{L}\\d])|^©`,
+  ].join('|')})(?![\\p{L}\\d])|^©|:$`,
   'u',
 );
 

@@ -25,8 +25,8 @@ const makeSummary = async ({ app: { admin } }: SimulatedFleet, { customerId }: R
 
 const linksFor = (waiting: Registered, bakery: Registered, summary: string): Links => [
   [`Onboard ${waiting.site.plan.customer}`, `/onboard?clusterId=${waiting.clusterId}`],
-  ['Rotate its certificates', `/clusters/${waiting.clusterId}/plan/rotate`],
-  [`Read ${bakery.site.plan.customer}’s summary`, summary],
+  [`Rotate ${bakery.site.plan.customer}’s certificates`, `/clusters/${bakery.clusterId}/plan/rotate`],
+  ['Read its summary', summary],
 ];
 
 const onboarded = async (client: Client): Promise<Clusters> => {

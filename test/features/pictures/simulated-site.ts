@@ -43,7 +43,7 @@ export class SimulatedSite implements Disposable {
     this.#journals = { 1: new NodeJournal(clock), 2: new NodeJournal(clock) };
     this.hosts = new FakeHosts(NODES.length, clock);
     for (const node of this.hosts.cluster.nodes)
-      node.config = this.#renamed(node.config).replace(
+      node.config = this.#renamed(node.config.replace('  two_node: 1\n', '')).replace(
         /nodeid: (\d)\n/g,
         (line, id) => `${line}    name: ${this.nameOf(id)}\n`,
       );

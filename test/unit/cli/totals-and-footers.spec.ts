@@ -37,6 +37,8 @@ describe('a row that may be about the list itself', () => {
     [NAMES, 'Printed on 4 January 2027'],
     [NAMES, '04.01.2027'],
     [NAMES, 'Showing 1-2 of 2 results'],
+    [NAMES, 'Former customers:\nZoo'],
+    [NUMBERED, 'Printed on,05/01/2027'],
     [NUMBERED, 'Total,9423'],
     [NUMBERED, 'For internal use only'],
     [ADDRESSES, 'Total Fitness Ltd,'],
