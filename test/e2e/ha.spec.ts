@@ -93,7 +93,8 @@ describeWorld('Proxmox VE with a guest on each node', {}, (world) => {
     const job = await loseNodeInMove({ to: 'own' });
     lastJobId = job.id;
     await expect.poll(() => guestsOn(survivor()), PATIENCE).toEqual(BOTH);
-    expect(watch.longestWithoutQuorumMs).toBeLessThan(LONGEST_WITHOUT_QUORUM_MS);
+    const { stdout: log } = await survivor().run('journalctl -o short-precise -u corosync -u corosync-qdevice -n 60');
+    expect(watch.longestWithoutQuorumMs, log).toBeLessThan(LONGEST_WITHOUT_QUORUM_MS);
     expectAdvice(job.findings, { ha_stays_armed: /If Umpire dies/ });
   });
 
