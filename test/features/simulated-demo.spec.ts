@@ -64,7 +64,7 @@ it('says first that its hosts are simulated, and how to get real ones', async ()
 
 it('onboards the cluster that waits', async () => {
   await visitor.click('Onboard Oakfield Vets');
-  await visitor.sees('survives 0 losses');
+  await visitor.sees('survives no loss');
   await visitor.click('Onboard: surgery');
   await visitor.heading('done: surgery survives 1 loss');
   await look('onboarded');

@@ -16,7 +16,7 @@ export const CI_SEEDS: readonly number[] = [
 /** Twenty more, which no fix has used. */
 export const RELEASE_SEEDS: readonly number[] = [
   ...CI_SEEDS,
-  ...Array.from({ length: 20 }, (_, index) => 3_000 + index),
+  ...Array.from({ length: 20 }, (_, index) => 9_200 + index),
 ];
 
 export const SINGLY_SEEDS: readonly number[] = [1];
