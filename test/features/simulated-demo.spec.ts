@@ -38,6 +38,8 @@ beforeAll(async () => {
   });
   browser = await launchBrowser();
   visitor = await Visitor.of(browser, new URL(await link).origin);
+  // After a failure, the guests are read about once a minute.
+  visitor.page.setDefaultTimeout(180_000);
   await visitor.page.goto(await link);
 });
 afterAll(async () => {
@@ -79,9 +81,10 @@ it('rotates certificates', async () => {
 
 it('shows the incident and the guests of a node that has lost power, until it is back', async () => {
   await flip('Hansen Bakery / bakery: Cut the power of pve2');
-  await visitor.sees('pve2 is down');
+  const incident = visitor.page.getByRole('link', { name: 'bakery: pve2 is down' });
+  await incident.waitFor();
   await look('node-down');
-  await visitor.page.locator('a[href^="/incidents/"]').first().click();
+  await incident.click();
   await visitor.sees('VM 103 (tills)');
   await visitor.sees('runs again on pve1');
   await look('incident');

@@ -2,8 +2,10 @@ import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtOnce } from './built-once.ts';
 
-export const COMMITS = { '1.0.0': '607f04f0', '1.1.0': '5db87614' } as const;
+/** The last one was published without a version of its own, and calls itself 1.1.0. */
+export const COMMITS = { '1.0.0': '607f04f0', '1.1.0': '5db87614', 'after-1.1.0': '22b5fcb4' } as const;
 export type ReleasedVersion = keyof typeof COMMITS;
+export type PackagedVersion = Exclude<ReleasedVersion, '1.0.0'>;
 
 const inCloneOf = (commit: string, command: string): string => `
   clone=$(mktemp -d)
@@ -21,7 +23,7 @@ export const releasedTree = (version: ReleasedVersion): Promise<string> =>
   builtOnce(`released-${version}`, COMMITS[version], inCloneOf(COMMITS[version], COPY_RELEASE));
 
 /** Builds the Debian package of a released version from its commit. @returns the file */
-export const releasedPackage = async (version: Exclude<ReleasedVersion, '1.0.0'>): Promise<string> => {
+export const releasedPackage = async (version: PackagedVersion): Promise<string> => {
   const commit = COMMITS[version];
   const directory = await builtOnce(`released-package-${version}`, commit, inCloneOf(commit, BUILD_PACKAGE));
   return globSync(join(directory, '*.deb'))[0] ?? '';

@@ -1,8 +1,8 @@
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import { NODES, type NodeNumber, type SimulatedSite } from '../../features/pictures/simulated-site.ts';
 
-/** Proxmox VE takes two to three minutes. */
-const HA_MS = 20 * SECOND_MS;
+/** Proxmox VE takes two to three minutes. This is before Umpire's first reading, so the visitor need not wait for the second. */
+const HA_MS = 2 * SECOND_MS;
 
 export interface PowerSwitch {
   /** Stays the same for as long as the label does. */

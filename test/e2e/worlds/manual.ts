@@ -8,6 +8,7 @@ const ACME_PVE = 'pve=acme-pve:2:pve';
 
 const UNITS = { clusters: ['duo:2'], otherHosts: ['standby', 'shared', 'container'], minutes: 6 };
 
+const UPGRADE = { clusters: [ACME_PVE, 'dental=dental-pve:2:nat'], arbiter: 'fresh', minutes: 9 } as const;
 const APT = { clusters: ['duo:2'], prepare: () => releasedTree('1.1.0').then(debianPackage), minutes: 9 };
 
 const TWO_SERVERS = {
@@ -86,10 +87,6 @@ export const MANUAL: Worlds = {
         .then(debianPackage),
     minutes: 12,
   },
-  'upgrade-from-1.1': {
-    clusters: [ACME_PVE, 'dental=dental-pve:2:nat'],
-    arbiter: 'fresh',
-    prepare: () => releasedPackage('1.1.0').then(debianPackage),
-    minutes: 9,
-  },
+  'upgrade-from-1.1': { ...UPGRADE, prepare: () => releasedPackage('1.1.0').then(debianPackage) },
+  'upgrade-from-after-1.1': { ...UPGRADE, prepare: () => releasedPackage('after-1.1.0').then(debianPackage) },
 };

@@ -11,8 +11,8 @@ import { COMMITS } from '../../../package/released-tree.ts';
 import { nodeSeen, ofNode, output } from '../../conformance/rules/seen.ts';
 import { Sandbox } from './sandbox/sandbox.ts';
 
-/** The commits that were published with support files. One of them has no version of its own. */
-const RELEASES = [...Object.entries(COMMITS).filter(([version]) => version !== '1.0.0'), ['after 1.1.0', '22b5fcb4']];
+/** The commits that were published with support files. */
+const RELEASES = Object.entries(COMMITS).filter(([version]) => version !== '1.0.0');
 
 const UNITS = '/etc/systemd/system';
 const VPN_DROP_INS = ['wg-quick', 'openvpn', 'openvpn-client', 'openvpn-server', 'netbird'].map(

@@ -1,0 +1,3 @@
+import { describeUpgradeFrom } from './apt/upgraded-by-apt.ts';
+
+describeUpgradeFrom('after-1.1.0');
