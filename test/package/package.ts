@@ -5,9 +5,11 @@ import { promisify } from 'node:util';
 import type { Component } from '../../scripts/sbom.ts';
 import { PROJECT } from '../machine/build.ts';
 
-/** The environment without what npm passes to its scripts, which would carry this project's settings along. */
+/** The environment without what npm passes to its scripts, which would carry this project's settings along. A registry may need the CA. */
 export const OUTSIDE_NPM: NodeJS.ProcessEnv = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) => !/^npm_(?!config_(registry|cache))|^NODE_/.test(name)),
+  Object.entries(process.env).filter(
+    ([name]) => !/^npm_(?!config_(registry|cache))|^NODE_(?!EXTRA_CA_CERTS)/.test(name),
+  ),
 );
 
 /** Copies a built package as `umpire install` does. */

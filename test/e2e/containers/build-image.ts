@@ -30,7 +30,7 @@ const npm = async (...args: string[]): Promise<string> =>
   (
     await command(['npm', ...args], {
       ...SLOW,
-      env: { ...OUTSIDE_NPM, NODE_EXTRA_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] },
+      env: OUTSIDE_NPM,
     })
   ).stdout.trim();
 
