@@ -65,7 +65,8 @@ describeInOwnLab('sites', { clusters: ['shop:1:443', 'bank:2:bastion'] }, (lab) 
   it('are seen at their outside address, which can change', async () => {
     expect(await lab().site('bank').changeAddress()).toBe('10.77.2.2');
     expect(await reaches('bank-1', ARBITER_ADDRESS, 22)).toBe(true);
-    const log = async (): Promise<string> => (await lab().arbiter.run('journalctl -u ssh -o cat')).stdout;
+    // journald does not know the unit of a process that has already ended.
+    const log = async (): Promise<string> => (await lab().arbiter.run('journalctl -t sshd -o cat')).stdout;
     await expect.poll(log, { timeout: 30_000 }).toContain('10.77.2.2');
   });
 
