@@ -70,9 +70,11 @@ const continues = (event: Event, timer: Timer): boolean =>
   (['unread', 'unconnected'] as const).some((trait) => causeIs(event.code, trait) && causeIs(timer.code, trait)) ||
   (timer.kind === event.kind && (event.code === 'tunnel_absent' || causeIs(timer.code, 'unexplained')));
 
-/** The device may have been connected in between, so what has stopped it now is another fault. */
+/** The device may have been connected in between, or the host has booted, so this is another fault. */
 const isUnrelated = (event: Event, { code, pausedAt }: Timer): boolean =>
-  pausedAt !== undefined && causeIs(code, 'unconnected') && !causeIs(event.code, 'unconnected');
+  pausedAt !== undefined &&
+  ((causeIs(code, 'unconnected') && !causeIs(event.code, 'unconnected')) ||
+    (causeIs(event.code, 'beginsAtBoot') && !causeIs(code, 'beginsAtBoot')));
 
 const timerFor = (event: Event, before: readonly Timer[], { start, others = [], isKnown }: Moment): Timer => {
   const own = before.find((timer) => topicOf(timer) === topicOf(event) && !isUnrelated(event, timer));

@@ -28,3 +28,8 @@ it('the time in which a host could not be read does not count for what is wrong 
   expect(dark).toMatchObject([{ since: at(0) }]);
   expect(after('device_disconnected', 70, dark)).toMatchObject([{ since: at(50) }]);
 });
+
+it('the wait after a boot does not continue a fault that was hidden while the node was down', () => {
+  const hidden: Timer = { kind: 'interruption', host: 'one', code: 'tunnel_absent', since: at(0), pausedAt: at(90) };
+  expect(after('waits_for_nodes', 300, [hidden])).toMatchObject([{ since: at(300) }]);
+});

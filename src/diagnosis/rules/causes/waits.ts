@@ -16,7 +16,7 @@ const END_WAIT = {
 export const WAITS = {
   waits_for_nodes: {
     gracePeriod: 'interruption',
-    traits: ['endsWhenConnected'],
+    traits: ['beginsAtBoot', 'endsWhenConnected'],
     en: ({ hosts, isPlural, detail }) => ({
       what: `${hosts} ${isPlural ? 'have booted, and wait' : 'has booted, and waits'} up to ${detail} min more for the other nodes, which may have newer data.`,
       next: `Switch the other nodes on, and check the network between the nodes. ${END_WAIT.en(hosts)}`,
@@ -32,7 +32,7 @@ export const WAITS = {
   },
   waits_for_arbiter: {
     gracePeriod: 'interruption',
-    traits: ['endsWhenConnected'],
+    traits: ['beginsAtBoot', 'endsWhenConnected'],
     en: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'have booted, and wait' : 'has booted, and waits'} until the arbiter has answered for 30 seconds, in case another node runs alone.`,
       next: `If that takes longer, check the connection from the site to the arbiter. ${END_WAIT.en(hosts)}`,
@@ -48,7 +48,7 @@ export const WAITS = {
   },
   waits_for_lone_node: {
     gracePeriod: 'interruption',
-    traits: ['endsWhenConnected'],
+    traits: ['beginsAtBoot', 'endsWhenConnected'],
     en: ({ hosts }) => ({
       what: `The quorum device stays off on ${hosts} until the nodes have joined.`,
       next: `Repair the network between the nodes. ${END_WAIT.en(hosts)}`,
