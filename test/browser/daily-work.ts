@@ -18,7 +18,7 @@ export const startDeviceByButton = async (admin: Visitor, clusterPage: string): 
   await admin.sees('Its vote is not ok, so a reboot can stop the cluster.');
   await admin.click('Close');
   await admin.page.locator('.advice .button').click();
-  await admin.page.locator('form .primary').click();
+  await admin.click('Start the device: hansen-pve');
   await admin.heading('done');
   await admin.open(clusterPage);
   await admin.heading('survives 1 loss');
