@@ -1,6 +1,6 @@
 /* The sentences about the past, for the command and the dashboard. Their translations are in web/words. */
 
-import type { Actor, ClusterEvent, Finding, TimelineEntry } from './generated/types.ts';
+import type { Actor, ClusterEvent, Finding, Incident, TimelineEntry } from './generated/types.ts';
 
 /** Translates a text, and fills in its `{values}`. */
 export type Translate = (english: string, values?: Readonly<Record<string, string>>) => string;
@@ -29,6 +29,10 @@ export const eventText = (event: ClusterEvent, t: Translate): string => {
   const saved = event.savedByVote ? ` ${t('The arbiter’s vote kept the cluster running.')}` : '';
   return `${nodeDownText(event, t)}${saved}`;
 };
+
+/** If the incident gives the same reason as the event, or the event gives none, its sentence says more: it names the host. */
+export const isExplainedBy = ({ kind, reasons }: ClusterEvent, { diagnosis }: Incident): boolean =>
+  kind === 'no_vote' && reasons.every((reason) => reason === diagnosis.cause);
 
 const eventEndText = (event: ClusterEvent, t: Translate): string => {
   if (event.kind === 'no_quorum') return t('The cluster had quorum again.');

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { eventText } from '../../../client/history-text.ts';
+import { eventText, isExplainedBy } from '../../../client/history-text.ts';
 import { endOf, readEvents, readHistory, startOf, type HistoryRow, type Subject } from '../../../client/history.ts';
 import { UmpireError, type Incident, type Timeline } from '../../../client/umpire.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
@@ -38,13 +38,11 @@ const messageOf = ({ incident }: HistoryRow): string => {
   return incident?.state === 'open' ? 'not yet' : 'none';
 };
 
-/** If an event does not say why the vote was missing, its incident may. */
 const whatOf = ({ event, incident }: HistoryRow): string => {
   if (!event) return incident.diagnosis.what;
-  const text = eventText(event, inEnglish);
-  return event.kind === 'no_vote' && event.reasons.length === 0 && incident
-    ? `${text} ${incident.diagnosis.what}`
-    : text;
+  return incident && isExplainedBy(event, incident)
+    ? `${eventText({ ...event, reasons: [] }, inEnglish)} ${incident.diagnosis.what}`
+    : eventText(event, inEnglish);
 };
 
 /** In CSV, later columns follow the released ones. */

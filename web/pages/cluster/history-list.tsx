@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { eventText } from '../../../client/history-text.ts';
+import { eventText, isExplainedBy } from '../../../client/history-text.ts';
 import { endOf, startOf, type HistoryRow } from '../../../client/history.ts';
 import { sentencesOf } from '../../parts/diagnosis.tsx';
 import { When } from '../../parts/section.tsx';
@@ -27,15 +27,15 @@ const lengthOf = (row: HistoryRow) => {
 
 const Summary = ({ of: row }: { of: HistoryRow }) => {
   const { event, incident } = row;
-  const what = event ? eventText(event, t) : sentencesOf(incident.diagnosis).what;
+  const isExplained = event && incident && isExplainedBy(event, incident);
+  const what = event
+    ? eventText(isExplained ? { ...event, reasons: [] } : event, t)
+    : sentencesOf(incident.diagnosis).what;
   const messages = incident ? (silenceOf(incident) ?? t('a message was sent')) : t('no message was sent');
   return (
     <>
       {incident ? <a href={`/incidents/${incident.id}`}>{what}</a> : what}
-      {event?.kind === 'no_vote' &&
-        event.reasons.length === 0 &&
-        incident &&
-        ` ${sentencesOf(incident.diagnosis).what}`}
+      {isExplained && ` ${sentencesOf(incident.diagnosis).what}`}
       <small>
         <When at={startOf(row)} as={dayAndSecond} />
         {event?.fromLatest && ` – ${exactClock(event.fromLatest)}`}
