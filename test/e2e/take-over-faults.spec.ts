@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFailed } from 'vitest';
 import { UNSAFE } from '../lab/unsafe.ts';
 import { inSlice } from '../runner/slice.ts';
 import { hasVote, neverAtBoth, runningQnetds, untilVoted } from './arbiter-life.ts';
@@ -146,7 +146,11 @@ describeManual('take-over-faults', 'arbiter', (manual) => {
     await manual.reader.types('umpire freeze a test');
     await servers.first.cut();
     await servers.pointNameAt(servers.second);
-    await servers.second.run(TAKE_OVER, { allowFailure: true, timeoutMs: LONG.timeout });
+    const { stderr } = await servers.second.run(TAKE_OVER, { allowFailure: true, timeoutMs: LONG.timeout });
+    expect(stderr).toContain('1 of 1 qnetds are running.');
+    onTestFailed(async () => {
+      for (const host of [servers.first, servers.second]) console.error((await host.run('journalctl -b')).stdout);
+    });
     const pids = (await servers.second.run('pgrep -x corosync-qnetd')).stdout;
     await servers.first.plug();
     await expect.poll(() => stateOfUmpire(servers.first), LONG).toBe('inactive');
