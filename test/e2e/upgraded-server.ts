@@ -12,6 +12,8 @@ import { STRICTNESS } from './world.ts';
 
 const SLOW = { timeoutMs: 400_000 };
 const CLUSTERS = ['pve', 'dental'];
+/** Until 1.1.0, the command had SSH's settings in it. Later ones fetch a script. */
+const INVITATION_COMMAND = /^.*(User \w+|umpire-setup\.sh).*$/gm;
 export const SOON = { timeout: 180_000, interval: 3_000 };
 export const NAMES = ['acme-pve', 'dental-pve'];
 export const CONFORMANT = { exitCode: 0, state: 'conformant', others: [] };
@@ -86,7 +88,7 @@ export class UpgradedServer {
       input: `${settings.join('\n')}\n`,
     });
     await umpire(`onboard --customer ACME root@${lab.host('pve-1').address} --host-keys /root/keys --yes`);
-    const commands = (await umpire('invite --customer Dental --no-wait')).match(/^.*User \w+.*$/gm) ?? [];
+    const commands = (await umpire('invite --customer Dental --no-wait')).match(INVITATION_COMMAND) ?? [];
     for (const [index, node] of lab.cluster('dental').nodes.entries())
       await node.run(['bash', '-c', commands[index] ?? 'false']);
     await umpire('invite --customer Dental --yes');
