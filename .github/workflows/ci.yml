@@ -40,3 +40,17 @@ jobs:
         with:
           name: test-results
           path: test-results
+
+  simulation:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container: node:20-bookworm
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Give the files to root, or git refuses them
+        run: chown -R root:root . "$HOME"
+      - run: npm ci --no-audit --no-fund
+      - name: Play each seed that has found a fault, and those of the release
+        run: npm run test:all -- --load 100 simulation

@@ -1,5 +1,5 @@
 /** Each has found a fault, and was seen to be clean since. */
-export const CI_SEEDS: readonly number[] = [
+const FAULT_SEEDS: readonly number[] = [
   1, 2, 3, 4, 5, 6, 13, 17, 18, 20, 21, 26, 27, 28, 29, 31, 32, 33, 36, 38, 39, 42, 44, 50, 54, 58, 59, 60, 62, 63, 66,
   67, 68, 78, 81, 83, 89, 91, 95, 96, 98, 108, 110, 114, 115, 116, 117, 119, 127, 128, 130, 138, 139, 140, 141, 142,
   147, 149, 153, 154, 166, 173, 180, 181, 186, 192, 195, 196, 199, 212, 222, 230, 242, 246, 251, 263, 270, 280, 287,
@@ -13,9 +13,12 @@ export const CI_SEEDS: readonly number[] = [
   5760, 5851, 5940, 6021, 6045, 6103, 6129, 6213, 6216, 6237, 6256, 6271, 6288, 9203,
 ];
 
-/** Twenty more, which no fix has used. */
+/** The latest of them. All take up to an hour of processor time, so the workflow has a job of its own for them. */
+export const CI_SEEDS: readonly number[] = FAULT_SEEDS.slice(-32);
+
+/** With twenty more, which no fix has used. */
 export const RELEASE_SEEDS: readonly number[] = [
-  ...CI_SEEDS,
+  ...FAULT_SEEDS,
   ...Array.from({ length: 20 }, (_, index) => 9_204 + index),
 ];
 
