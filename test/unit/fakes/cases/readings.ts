@@ -36,12 +36,11 @@ const ofArbiter = (sections: Sections) => {
 };
 
 /** A fake does not say whether the running configuration has a device, nor when corosync has started. */
-const parseReading = (sections: Sections) => ({
-  ...parseNodeReading({ tools: Object.fromEntries(sections) }, 'node'),
-  deviceIsConfigured: null,
-  isCorosyncNew: null,
-  isCorosyncStarting: null,
-});
+const parseReading = (sections: Sections) => {
+  const reading = parseNodeReading({ tools: Object.fromEntries(sections) }, 'node');
+  const details = { ...reading.details, isCorosyncNew: null, isCorosyncStarting: null };
+  return { ...reading, deviceIsConfigured: null, details };
+};
 
 const answers =
   (...names: readonly string[]) =>
@@ -77,7 +76,7 @@ export const READINGS: readonly ReadingCase[] = [
       'after its peer has crashed': { given: DEGRADED, facts: { quorum: { value: { nodeCount: 1 } } } },
       'after its peer was shut down': {
         given: [...DEGRADED, ({ cluster }) => cluster.shutDown.add(2)],
-        facts: { departures: { nodeIds: [2] } },
+        facts: { details: { departures: { nodeIds: [2] } } },
       },
     },
   ),
