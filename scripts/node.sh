@@ -33,9 +33,9 @@ give_up() {
 }
 
 # Its libraries contain the path at which they will look for their configuration.
-# The downloads are deleted, so that nothing stays in the user's home.
+# The downloads stay out of the user's home. They are kept only for the Debian package, which takes the licences from them.
 from_conda_forge() (
-  trap 'rm -rf "$own.downloads"' EXIT
+  [ -n "$final" ] || trap 'rm -rf "$own.downloads"' EXIT
   export CONDA_PKGS_DIRS="$own.downloads" CONDA_REGISTER_ENVS=false MAMBA_REGISTER_ENVS=false
   "$1" create --yes --quiet --prefix "$own" ${final:+--relocate-prefix "$final"} --override-channels --channel conda-forge \
     "nodejs>=$MAJOR.$MINOR,<$((MAJOR + 1))" >&2 && is_supported "$own/bin/node"
