@@ -38,7 +38,7 @@ const ofArbiter = (sections: Sections) => {
 /** A fake does not say whether the running configuration has a device, nor when corosync has started. */
 const parseReading = (sections: Sections) => {
   const reading = parseNodeReading({ tools: Object.fromEntries(sections) }, 'node');
-  const details = { ...reading.details, isCorosyncNew: null, isCorosyncStarting: null };
+  const details = { ...('details' in reading && reading.details), isCorosyncNew: null, isCorosyncStarting: null };
   return { ...reading, deviceIsConfigured: null, details };
 };
 
