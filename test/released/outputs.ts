@@ -2,7 +2,8 @@ import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parse } from 'csv-parse/sync';
-import { Umpire, type NewReport } from '../../client/umpire.ts';
+import { Umpire } from '../../client/umpire.ts';
+import { REPORT_KINDS } from '../../src/reports/rules/report-kind.ts';
 import { User } from '../cli/user.ts';
 import { QUICK_START } from '../machine/node.ts';
 import { commandsFor } from './commands.ts';
@@ -19,16 +20,6 @@ export interface Outputs {
   readonly reports: Readonly<Record<string, Fields>>;
 }
 
-const KINDS: readonly NewReport['kind'][] = [
-  'certificates',
-  'rotations',
-  'access',
-  'availability',
-  'conformance',
-  'changes',
-  'exposure',
-  'summary',
-];
 const PERIOD_MS = 3 * 86_400_000;
 
 const listsOf = async (options: OfflineOptions): Promise<Outputs['lists']> => {
@@ -72,7 +63,7 @@ const reportsOf = async (options: OfflineOptions): Promise<Outputs['reports']> =
   const umpire = new Umpire({ url: port.url, token: ADMIN_TOKEN });
   const [from = '', to = ''] = [options.time - PERIOD_MS, options.time].map((at) => new Date(at).toISOString());
   const reports: Record<string, Fields> = {};
-  for (const kind of KINDS)
+  for (const kind of REPORT_KINDS)
     for (const language of ['en', 'de', 'fr'] as const)
       for (const format of ['json', 'csv'] as const) {
         const { id } = await umpire.reports.create({ kind, language, format, from, to });

@@ -5,7 +5,7 @@ import { observe } from './behaviour.ts';
 import { labelsOf } from './labels.ts';
 import { makeOutputs } from './outputs.ts';
 import { record } from './recorder.ts';
-import { RELEASES_WITH_BEHAVIOUR, saveBehaviour, saveCommandFiles, saveOutputs } from './release.ts';
+import { saveBehaviour, saveCommandFiles, saveOutputs } from './release.ts';
 
 const USAGE = `usage: npm run release:record -- v1.2.3 DATA-DIRECTORY BACKUP FLEET-FILE
        npm run release:record -- v1.2.3 BUILT-TREE     (only its behaviour and its files, on the data that is recorded)
@@ -51,5 +51,5 @@ if (!/^v\d+\.\d+\.\d+$/.test(release) || !directory || (backup && !fleetFile)) {
 }
 if (backup && fleetFile) await recordToday(release, directory, backup, fleetFile);
 const tree = resolve(backup ? PROJECT : directory);
-if (!RELEASES_WITH_BEHAVIOUR.includes(release)) await recordBehaviour(release, tree);
+await recordBehaviour(release, tree);
 await recordOutputs(release, tree);
