@@ -22,7 +22,7 @@ export const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
 
 export const approvalLine = (approval: Approval): string =>
   oneLine(
-    `${askerOf(approval)} waits for approval: ${approval.kind} ${fullName(subjectOf(approval))}. To decide: umpire approve ${approval.id}`,
+    `${askerOf(approval)} is waiting for approval: ${approval.kind} ${fullName(subjectOf(approval))}. To decide: umpire approve ${approval.id}`,
   );
 
 /** By its subject, `customer/subject` or its id. */

@@ -7,7 +7,7 @@ import { asEnrolled } from './enrolled-host.ts';
 import type { Tunnel } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 
-/** Logs in to a host that runs an invitation command, so that the command succeeds only if that works. Each result is why it does not. */
+/** Logs in to a host that runs an invitation command, which succeeds only if that works. Each method returns why it failed, or null. */
 @Injectable()
 export class TryLogin {
   constructor(
@@ -21,7 +21,7 @@ export class TryLogin {
     return this.attempt(asEnrolled(tunnel));
   }
 
-  /** In the way in which Umpire reaches the host with this key. A jump host has no login of its own to try. */
+  /** Over the route that Umpire normally uses. A host that is neither a node nor behind a tunnel is not tried. */
   async asUsual(fingerprint: string, tunnel: Tunnel | null): Promise<Finding | null> {
     const node = await this.tunnels.nodeOfHost(this.database.read, fingerprint, tunnel?.id);
     const host = node ?? (tunnel && asEnrolled(tunnel));

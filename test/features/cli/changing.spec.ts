@@ -123,7 +123,7 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     expect((await ben.run('approvals')).out).toMatch(/^offboard .* of a test/m);
     expect((await ben.run('reject', DUO, 'not', 'today')).exitCode).toBe(0);
     await anna.run('offboard', DUO, '--yes');
-    expect((await ben.run('status')).out).toMatch(/waits for approval: offboard .*To decide: umpire approve \S+/);
+    expect((await ben.run('status')).out).toMatch(/is waiting for approval: offboard .*To decide: umpire approve \S+/);
     expect((await anna.run('approve', DUO, '--yes')).exitCode).toBe(1);
     expect(await ben.run('approve', DUO, '--yes')).toMatchObject({
       exitCode: 0,
