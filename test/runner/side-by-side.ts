@@ -1,3 +1,6 @@
+/** A size may change while a task waits. */
+const RETRY_MS = 10_000;
+
 /**
  * Runs tasks side by side, in order as far as they fit. Smaller ones may overtake one that does not fit yet, and
  * one that would never fit runs alone.
@@ -17,9 +20,12 @@ export const sideBySide = <Task, Result>(
   const taken = (): number => [...running].reduce((sum, task) => sum + sizeOf(task), 0);
   const fits = (task: Task): boolean => running.size === 0 || taken() + sizeOf(task) <= capacity;
   return new Promise((resolve) => {
+    const retries = setInterval(() => startWhatFits(), RETRY_MS);
     const startWhatFits = (): void => {
       for (let next = waiting.find(fits); next !== undefined; next = waiting.find(fits)) start(next);
-      if (running.size === 0) resolve(tasks.map((task) => results.get(task) as Result));
+      if (running.size > 0) return;
+      clearInterval(retries);
+      resolve(tasks.map((task) => results.get(task) as Result));
     };
     const start = (task: Task): void => {
       waiting.splice(waiting.indexOf(task), 1);
