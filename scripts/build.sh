@@ -42,6 +42,8 @@ touch dist/.built
 # npm now packs its temporary clone and unpacks it again, so the fewer files the better.
 if $from_git; then
   run dist/scripts/copy-release.js . .release
+  # A release does not need this script, but npm runs it.
+  cp node_modules/ssh2/install.js .release/node_modules/ssh2/
   rm -rf node_modules
   mv .release/node_modules .
 fi
