@@ -5,6 +5,8 @@ const LOGS = '/run/started-programs';
 const SHELL = '/usr/local/bin/sh';
 /** A round of waiting for the killed device, or for corosync's token. How many there are depends on the machine. */
 const WAITING = /(systemctl|timeout corosync-cmapctl date) sleep /g;
+/** systemd restarts a killed device after 100 ms. If the order to stop it comes later, the hold refuses that one start. */
+const REFUSED_START = /(?<= sh )(test )?sh (stat )?(grep )?(?=test test sh )/;
 /** With these variables, the dynamic linker names each program that it starts (ld.so(8)). */
 const logTo = (name: string): string => `LD_DEBUG=files LD_DEBUG_OUTPUT=${LOGS}/${name}`;
 
@@ -43,6 +45,6 @@ export const programsWhileHeld = async (
     const { stdout } = await host.run(`cd ${LOGS} && grep 'transferring control: ' $(ls -v)`);
     const started = [...stdout.matchAll(/^(\w+)\.\d+:.*[ /](\S+)$/gm)];
     const programs = started.flatMap(([, log = '', program = '']) => (logs.has(log) ? program : []));
-    return programs.join(' ').replaceAll(WAITING, '').split(' ');
+    return programs.join(' ').replaceAll(WAITING, '').replace(REFUSED_START, '').split(' ');
   });
 };

@@ -109,7 +109,7 @@ describeWorld('On slow hosts, a job is done or undone, and costs no quorum (inva
       const restart = job.steps.find(({ name }) => name === 'replace-server-certificate');
       for (const { name } of nodes()) {
         const gaps = record.withoutDeviceVote(name);
-        expect(gaps.length, name).toBeLessThanOrEqual(1);
+        expect(gaps.length, `${name}: ${JSON.stringify(gaps)}\n${stepsOf(job)}`).toBeLessThanOrEqual(1);
         for (const { end } of gaps) expect(end, name).toBeLessThan(Date.parse(restart?.endedAt ?? ''));
       }
     });

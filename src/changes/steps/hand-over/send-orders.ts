@@ -35,8 +35,9 @@ interface Attempt {
 /** A killed device's vote lasts 5 s, so this leaves time to release the others if a node is slow or has died. */
 const QUICK: Attempt = { holdMs: 3_000, onlyIfQuick: true };
 const QUICK_ATTEMPTS: readonly Attempt[] = [QUICK, QUICK, QUICK, QUICK];
-/** The vote may expire during these. */
-const SLOW_ATTEMPTS: readonly Attempt[] = [6_000, 12_000].map((holdMs) => ({ holdMs, onlyIfQuick: false }));
+/** The vote may expire during a slow attempt. A shorter wait would cause a second attempt, and a second gap. */
+const SLOW: Attempt = { holdMs: 12_000, onlyIfQuick: false };
+const SLOW_ATTEMPTS: readonly Attempt[] = [SLOW, SLOW];
 /** A device that was just released has to renew its vote before it is killed again. The load may pass meanwhile, too. */
 const PAUSE_MS = 5_000;
 /** The first claim only finds out the nodes' numbers if there was a hand-over before. */
