@@ -209,7 +209,7 @@ describeWorld('A site that somebody else changes', OPTIONS, (world) => {
       await untilWell(operator);
     });
 
-    it('gets no advice to start the device while dpkg upgrades it', IN_TURN, async () => {
+    it('gets no advice to start the device while dpkg upgrades it', IN_TURN, async ({ onTestFailed }) => {
       const operator = operatorOf('pve');
       const { host } = operator.cluster.last;
       const file = await nextVersionOf(host, 'corosync-qdevice');
@@ -219,6 +219,7 @@ describeWorld('A site that somebody else changes', OPTIONS, (world) => {
       await host.writeFile('/root/upgrade', `dpkg ${pause} --unpack ${file} && dpkg --configure -a`);
       await host.run('touch /run/slow-upgrade');
       const upgrade = host.run(`DPKG_FRONTEND_LOCKED=1 ${hold} 'sh /root/upgrade'`, { timeoutMs: 300_000 });
+      onTestFailed(async () => console.error((await host.run('journalctl -o short-precise -n 80')).stdout));
       try {
         await incidentOf(operator, { reason: 'packages_changing', culprits: [host.name], action: null });
         const { findings } = await world().client.vote(operator.id);

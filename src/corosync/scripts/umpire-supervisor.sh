@@ -15,12 +15,17 @@ has_job() { [ -n "$(systemctl show -p Job --value "$1")" ]; }
 
 is_switched_off() { case $(systemctl is-enabled "$unit" 2>/dev/null) in disabled | masked* | not-found) ;; *) return 1 ;; esac }
 
-# Debian's package stops the device before an upgrade, and does not start it again.
-is_upgrading() {
+is_unconfigured() {
   # shellcheck disable=SC2016 # the braces are dpkg-query's, not the shell's
   case $(dpkg-query -W -f '${db:Status-Status}' corosync-qdevice 2>/dev/null) in half-* | unpacked) ;; *) return 1 ;; esac
+}
+
+# Debian's package stops the device before an upgrade, and does not start it again.
+is_upgrading() {
   # An upgrade that has failed leaves the same state, but no lock.
-  grep -q "WRITE .*:$(stat -c %i /var/lib/dpkg/lock-frontend) " /proc/locks
+  grep -qs "WRITE .*:$(stat -c %i /var/lib/dpkg/lock-frontend 2>/dev/null) " /proc/locks || return 1
+  # If dpkg merges its journal into the status file during a query, that shows the state from before the upgrade.
+  is_unconfigured || is_unconfigured
 }
 
 start_unit() {

@@ -36,14 +36,18 @@ describe('the last node (invariant 39)', () => {
 
 describe('a stopped device', () => {
   /** Stops the device while dpkg has its package in this state, and lets the supervisor make one round afterwards. */
-  const runsAgain = async (status: string): Promise<boolean> => {
+  const runsAgain = async (status: string, firstAnswer = status): Promise<boolean> => {
     using host = node(0);
     await host.shell('umpire-supervisor after-install');
     host.write('/var/lib/dpkg/lock-frontend');
     await host.shell(
       'echo "1: POSIX ADVISORY WRITE 7 fe:00:$(stat -c %i /var/lib/dpkg/lock-frontend) 0 EOF" >/proc/locks',
     );
-    host.prints('dpkg-query', '*', status);
+    host.on(
+      'dpkg-query',
+      '*',
+      `if [ -e ${STATE}/asked ]; then echo ${status}; else echo ${firstAnswer}; : >${STATE}/asked; fi; exit`,
+    );
     await host.shell('umpire-supervisor after-stop');
     host.prints('dpkg-query', '*', 'installed');
     host.fails('sleep');
@@ -53,6 +57,10 @@ describe('a stopped device', () => {
 
   it('starts again if an upgrade has stopped it, but not if a person has', async () => {
     expect([await runsAgain('half-configured'), await runsAgain('installed')]).toEqual([true, false]);
+  });
+
+  it('is known to be in an upgrade, although dpkg-query once shows the state from before it', async () => {
+    expect(await runsAgain('unpacked', 'installed')).toBe(true);
   });
 });
 
