@@ -38,9 +38,16 @@ const causesByKey = (assessment: Assessment): Map<string, Assessment> => {
 export const hasQuorumAlert = ({ alerts }: Watched, isLasting = false): boolean =>
   alerts.some(({ rule, clearedAt }) => isQuorumRule(rule) && (!isLasting || clearedAt === null));
 
+/** Nodes that answer as other nodes show neither that a lost quorum is back, nor that its cause lasts. */
+const assessmentOf = (watched: Watched, { assessments }: Facts): Assessment | undefined => {
+  const assessment = assessments.get(watched.id);
+  const replacesLoss = assessment?.meaning === 'not_as_recorded' && hasQuorumAlert(watched, true);
+  return replacesLoss ? { ...assessment, key: KEYS.quorum(watched.id) } : assessment;
+};
+
 /** By their keys: the causes in its assessment, and the alerts that are causes by themselves or that nothing explains. */
 const shownBy = (watched: Watched, facts: Facts): Map<string, Assessment> => {
-  const assessment = facts.assessments.get(watched.id);
+  const assessment = assessmentOf(watched, facts);
   const shown = assessment ? causesByKey(assessment) : new Map<string, Assessment>();
   // What one cluster has left of its quorum is not true of the arbiter's other clusters.
   const [arbiterKey, arbiter] = [KEYS.arbiter(watched.arbiterId ?? ''), facts.assessments.get(watched.arbiterId ?? '')];

@@ -163,6 +163,18 @@ describe('a fault that outlasts the cause of its incident', () => {
     });
   });
 
+  it('is a change of the cluster, once the stopped nodes answer as other nodes', async () => {
+    await lasts({ state: 'lost', presence: 'absent', findings: onBoth('duo', 'corosync_down') }, 20);
+    await lasts({ state: 'unknown', presence: 'unknown', findings: onBoth('duo', 'node_is_another') }, 200);
+    expect(await incidents()).toMatchObject([{ clearedAt: null, diagnosis: { cause: 'cluster_changed' } }]);
+    expect(kinds()).toEqual(['[critical]', '[critical] Update']);
+    expect(messages().at(-1)?.text).toContain('umpire reconcile');
+    expect(messages().at(-1)?.text).not.toMatch(/has stopped|is not running|has its quorum again/);
+    await lasts({}, 200);
+    expect(await incidents()).toEqual([]);
+    expect(kinds().slice(2)).toEqual(['Resolved']);
+  });
+
   it('ends with its cluster, when that is removed', async () => {
     await lasts(DEVICES_STOPPED, 10);
     await app.database.write((tx) => tx.manager.update(Cluster, { id: app.clusterId }, { state: 'registered' }));
