@@ -41,7 +41,8 @@ const NOT_ABOUT_VOTES = ALERT_RULE_NAMES.filter((rule) => ruleIs(rule, 'ownCause
 @Injectable()
 export class TimelineStore {
   events(session: Session, query: TimelineQuery): Promise<ClusterEvent[]> {
-    const tail = `WHERE ${OF_ITS_CLUSTERS} AND from_at <= ? AND (to_at IS NULL OR to_at >= ?)
+    // The plus stops SQLite from using the index on `from_at`, which would read all earlier events of the fleet.
+    const tail = `WHERE ${OF_ITS_CLUSTERS} AND +from_at <= ? AND (to_at IS NULL OR to_at >= ?)
       ORDER BY kind <> 'no_quorum', kind <> 'node_down', from_at, id LIMIT ?`;
     return entityRows(session, ClusterEventRow, tail, [...itsClusters(query), query.to, query.from, query.limit]);
   }
