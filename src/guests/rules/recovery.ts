@@ -62,6 +62,11 @@ const guestsOn = (node: string, before: Knowledge, now: Setup): GuestRecovery[] 
     .map((guest) => asDown({ ...guest, isLocked: locked.has(guest.id) }, predictions.get(guest.id)));
 };
 
+const asStartedAt = (guest: GuestRecovery, startedAt: Instant, event: ClusterEvent): GuestRecovery =>
+  startedAt > event.from + PRECISION_MS
+    ? { ...guest, startedAt, state: 'restarted', restartedAt: startedAt }
+    : { ...guest, startedAt, state: 'kept_running', restartedAt: null };
+
 /** Each node is believed only about the guests that run on itself. */
 const asSeenNow = (guest: GuestRecovery, event: ClusterEvent, reports: readonly NodeReport[]): GuestRecovery => {
   const starts = reports.flatMap(({ node, startedAt }) => {
@@ -69,16 +74,15 @@ const asSeenNow = (guest: GuestRecovery, event: ClusterEvent, reports: readonly 
     return at === undefined ? [] : [{ node: node.name, at }];
   });
   const [start] = starts.toSorted((a, b) => b.at - a.at);
-  if (!start) return { ...guest, state: 'down', node: null };
-  const running = { ...guest, node: start.node, action: null };
-  return start.at > event.from + PRECISION_MS
-    ? { ...running, state: 'restarted', restartedAt: start.at }
-    : { ...running, state: 'kept_running' };
+  return start
+    ? asStartedAt({ ...guest, node: start.node, action: null }, start.at, event)
+    : { ...guest, state: 'down', node: null };
 };
 
 /** A guest that has been seen running may be stopped on purpose afterwards. Only one on a node that is still out can yet be fenced. */
 const followed = (guest: GuestRecovery, event: ClusterEvent, reports: readonly NodeReport[]): GuestRecovery => {
-  if (guest.state === 'restarted' || (guest.state === 'kept_running' && guest.node !== event.nodeName)) return guest;
+  if (guest.state === 'restarted' || (guest.state === 'kept_running' && guest.node !== event.nodeName))
+    return guest.startedAt ? asStartedAt(guest, guest.startedAt, event) : guest;
   const next = asSeenNow(guest, event, reports);
   return guest.state === 'kept_running' && next.state === 'down' && event.to !== null ? guest : next;
 };

@@ -183,6 +183,28 @@ onEachDatabase('messages about guests', (start) => {
       expect(await states()).toEqual(['100 kept_running', '101 down', '102 down']);
     });
 
+    it('follow a correction of the time of the failure, even if they have been stopped since', async () => {
+      const correct = async (from: Instant): Promise<string[]> => {
+        await app.database.write((tx) => tx.manager.update(ClusterEventRow, { kind: 'node_down' }, { from }));
+        await app.pass(1);
+        return states();
+      };
+      await app.pass(1);
+      const failedAt = app.clock.now();
+      app.power(false);
+      recover(100);
+      await app.pass(5);
+      const noticedAt = app.clock.now();
+      await app.pass(1);
+      expect(await states()).toEqual(['100 kept_running', '101 down']);
+
+      recover(100, { startedAt: null });
+      expect(await correct(failedAt)).toEqual(['100 restarted', '101 down']);
+      expect((await app.outage()).guests?.[0]?.restartedAt).toBe(iso(plus(failedAt, MINUTE_MS / 2)));
+      expect(await correct(noticedAt)).toEqual(['100 kept_running', '101 down']);
+      expect((await app.outage()).guests?.[0]?.restartedAt).toBeNull();
+    });
+
     it.each([
       ['is frozen', () => app.site.guest(100, SHARED, { haState: 'freeze' })],
       ['was stopped on purpose', () => app.site.guest(100, SHARED, { ha: '\tstate disabled' })],

@@ -13,6 +13,8 @@ export interface GuestRecovery {
   /** Where it was seen running. */
   readonly node: string | null;
   readonly restartedAt: Instant | null;
+  /** The start that was seen. The journals may yet show that the node failed before or after it. */
+  readonly startedAt?: Instant;
   /** Of the replica that it was to start from, as last read. */
   readonly copyAt: Instant | null;
   /** HA has put it into the state `error`, which only a person ends. */

@@ -53,7 +53,7 @@ export const guestRecoverySchema = resource('GuestRecovery', {
 });
 
 export const presentRecoveries = (guests: readonly GuestRecovery[] | null | undefined) =>
-  guests?.map((guest) => withIsoTimes(guest, 'restartedAt', 'copyAt')) ?? null;
+  guests?.map(({ startedAt: _startedAt, ...guest }) => withIsoTimes(guest, 'restartedAt', 'copyAt')) ?? null;
 
 export const clusterEventSchema = resource('ClusterEvent', {
   id: uuid,
