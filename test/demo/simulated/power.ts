@@ -1,8 +1,11 @@
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import { NODES, type NodeNumber, type SimulatedSite } from '../../features/pictures/simulated-site.ts';
 
-/** Proxmox VE takes two to three minutes. This is before Umpire's first reading, so the visitor need not wait for the second. */
-const HA_MS = 2 * SECOND_MS;
+/**
+ * Proxmox VE takes two to three minutes. This is usually before Umpire's first reading, so the visitor need not wait for the second.
+ * A start within two seconds of the failure would count as a migration, and the nodes round it to whole seconds.
+ */
+const HA_MS = 5 * SECOND_MS;
 
 export interface PowerSwitch {
   /** Stays the same for as long as the label does. */

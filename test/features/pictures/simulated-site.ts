@@ -124,7 +124,7 @@ export class SimulatedSite implements Disposable {
 
   returnGuests(): void {
     for (const [at, { node }] of this.plan.guests.entries())
-      this.files.move(100 + at, this.nameOf(node), { startedAt: this.#seconds - 60, haState: 'started' });
+      this.files.move(100 + at, this.nameOf(node), { startedAt: this.#seconds, haState: 'started' });
   }
 
   loseInternet(): void {
