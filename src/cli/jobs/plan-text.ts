@@ -17,27 +17,29 @@ export const effectOf = ({ quorum }: Pick<Plan, 'quorum'>): string => {
 
 const hostOf = ({ subject, subjectName }: PlannedStep): string => subjectName ?? subject;
 
+/** Consecutive steps of the same name share a row. */
+const rowsOf = (steps: readonly PlannedStep[]): PlannedStep[] =>
+  steps.flatMap((step, at) => {
+    if (steps[at - 1]?.name === step.name) return [];
+    const end = steps.findIndex(({ name }, later) => later > at && name !== step.name);
+    const hosts = steps.slice(at, end < 0 ? undefined : end).map(hostOf);
+    return { ...step, subjectName: [...new Set(hosts)].join(', ') };
+  });
+
 /** A step that runs on several hosts counts once. */
-const distinct = (steps: readonly PlannedStep[]): PlannedStep[] =>
-  steps
-    .filter(({ name }, at) => steps[at - 1]?.name !== name)
-    .map((step) => ({
-      ...step,
-      subjectName: [...new Set(steps.filter(({ name }) => name === step.name).map(hostOf))].join(', '),
-    }));
+const workOf = (steps: readonly PlannedStep[]): string => {
+  const lasting = steps.find((step) => step.lasting);
+  const undo = lasting ? `; there is no way back once "${lasting.title}" begins` : ', undone if one fails';
+  const count = new Set(steps.map(({ name }) => name)).size;
+  return count === 0 ? 'Nothing to do.' : `${counted(count, 'step')}${undo}.`;
+};
 
 /** The plan in one line, and what should make somebody hesitate. */
 export const planSummary = (name: string, plan: Plan): string => {
-  const steps = distinct(plan.steps);
-  const lasting = steps.find((step) => step.lasting);
-  const undo = lasting ? `; there is no way back once "${lasting.title}" begins` : ', undone if one fails';
-  const work = !plan.allowed
-    ? 'Refused.'
-    : steps.length === 0
-      ? 'Nothing to do.'
-      : `${counted(steps.length, 'step')}${undo}.`;
+  // The figures assume that all nodes run, which a refused plan may just have found to be false.
+  const outcome = plan.allowed ? [effectOf(plan), workOf(plan.steps)] : ['Refused.'];
   const findings = findingsText(plan.findings.filter(({ severity }) => severity !== 'info'));
-  return [[`${name}:`, effectOf(plan), work].filter(Boolean).join(' '), findings].filter(Boolean).join('\n');
+  return [[`${name}:`, ...outcome].filter(Boolean).join(' '), findings].filter(Boolean).join('\n');
 };
 
 export const STEP_COLUMNS = {
@@ -52,7 +54,7 @@ export const bootWaitOf = ({ findings }: Plan): string | undefined =>
 
 /** Each step with its undo, and the change of corosync.conf. */
 export const planDetails = ({ steps, changes }: Plan): string =>
-  [steps.length > 0 && table(distinct(steps), STEP_COLUMNS), ...changes.map(({ diff }) => diff.trimEnd())]
+  [steps.length > 0 && table(rowsOf(steps), STEP_COLUMNS), ...changes.map(({ diff }) => diff.trimEnd())]
     .filter(Boolean)
     .join('\n\n');
 

@@ -186,7 +186,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
           )}
         </div>
         <div>
-          {plan && <Effects of={plan} order="first" />}
+          {plan && (plan.allowed || risks.length > 0) && <Effects of={plan} order="first" />}
           {fields.length > 0 && (
             <details class="sheet section">
               <summary>{t('Options')}</summary>
