@@ -43,6 +43,7 @@ describeWorld(
       expect(onboarded.state, stepsOf(onboarded)).toBe('done');
       expect(await nodes[0]?.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${NAME}`);
 
+      for (const node of nodes) expect(await node.readFile(STORED)).toBe(`${lab.arbiter.address} ${NAME}\n`);
       await lab.arbiter.powerOff();
       await pointNameAt(lab.spareArbiter);
       const before = await treesOf(nodes);
@@ -56,7 +57,8 @@ describeWorld(
       expect(await clientsOf(lab.spareArbiter, SHARED)).toHaveLength(2);
       await expect.poll(() => Promise.all(nodes.map(refusedBy)), { timeout: 150_000 }).toEqual([1, 1]);
       const changed = differences(before, await treesOf(nodes)).filter((line) => !/\/(cert9|key4)\.db/.test(line));
-      expect(changed.map((line) => line.split(': ')[1])).toEqual([STORED, STORED]);
+      // A node stores the new address by itself, perhaps before its files were first read.
+      expect(changed.filter((line) => line.split(': ')[1] !== STORED)).toEqual([]);
       for (const node of nodes) expect(await node.readFile(STORED)).toBe(`${lab.spareArbiter.address} ${NAME}\n`);
     });
 

@@ -16,6 +16,12 @@ describeWorld('A site with a reusable command', { env: TUNNELS_ON, isolation: 'p
   const run = (host: LabHost) => host.run(['sh'], { input: command });
   const list = async (): Promise<string> => (await user.run('onboard', '--waiting', '--plan')).out;
 
+  const setTunnels = async (verb: string, state: string): Promise<void> => {
+    for (const host of acme.hosts) await host.run(`systemctl ${verb} umpire-tunnel`);
+    const tunnels = async () => (await world().client.get<{ items: unknown[] }>('/v1/tunnels')).items;
+    await expect.poll(tunnels, PATIENTLY).toMatchObject([{ state }, { state }]);
+  };
+
   beforeAll(async () => {
     const { lab, client } = world();
     user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN });
@@ -56,7 +62,9 @@ describeWorld('A site with a reusable command', { env: TUNNELS_ON, isolation: 'p
     await expect.poll(list, PATIENTLY).toMatch(/ ready$/m);
     await acme.first.run(`sed -i --follow-symlinks '/ umpire-/d' /root/.ssh/authorized_keys`);
     // The logins that are open would outlive the key.
-    for (const host of acme.hosts) await host.run('systemctl restart umpire-tunnel');
+    await setTunnels('stop', 'absent');
+    // While one is still absent, the command would read the nodes instead of trying to onboard them.
+    await setTunnels('start', 'connected');
     const attempt = async () => Object.values(await user.run('onboard', '--waiting', '--yes')).join();
     await expect.poll(attempt, PATIENTLY).toContain('ssh_authentication_failed');
     await expect.poll(list, PATIENTLY).toMatch(/blocked[^]*waiting_host_refuses_key/);

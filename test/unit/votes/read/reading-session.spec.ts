@@ -20,7 +20,7 @@ const STAMP: Script = {
   sha256: 'none',
 };
 
-describe('a connection that stays open for readings', () => {
+describe('a connection that stays open for readings', { tags: 'root' }, () => {
   it.each([
     ['accepts every connection', 0],
     ['has limited the rate of connections, so that its logins are used again', 3],
