@@ -22,7 +22,8 @@ export const REPORTS = {
     remedy: "A customer's token can schedule a report at most once a day. Give one minute and one hour in `cron`.",
   },
   period_in_future: {
-    message: (_subject: string, { now }: { now: string }) => `\`to\` must not be later than now (${now}).`,
+    message: (_subject: string, { now }: { now: string }) =>
+      `The period of a report must not end later than now (${now}).`,
     status: 400,
     remedy: 'A report covers the past. Choose an end that is now or earlier.',
   },
