@@ -34,8 +34,11 @@ const MINUTE_MS = 60_000;
  */
 const SECONDS_THAT_PASS = [55, 55, 55, 115, 595, 895].flatMap((seconds) => [seconds, 5]);
 
-/** An incident about one cluster has more fields, and no other needs a host to answer. */
-const UNTIL_CERTIFICATES_EXPIRE = [3 * 365 * 24 * 60 * MINUTE_MS, MINUTE_MS, 5_000];
+/**
+ * An incident about one cluster has more fields, and no other needs a host to answer. Its message waits behind those of all the alerts,
+ * which take several steps to be delivered.
+ */
+const UNTIL_CERTIFICATES_EXPIRE = [3 * 365 * 24 * 60, 1, 1, 10, 1, 1, 1].map((minutes) => minutes * MINUTE_MS);
 
 const EVENTS = (['alert', 'incident'] as const).flatMap((of) =>
   (['opened', 'updated', 'resolved'] as const).map((what) => `${of}.${what}` as const),
