@@ -44,7 +44,8 @@ const outdatedMembers = ({ nodes }: Evidence, { members }: QuorumStatus): string
 
 /** If no node can be read, qnetd still knows the members of the partition that has its vote. */
 const isMemberAtArbiter: NodeRule = (evidence, node) => {
-  const voted = ownCluster(evidence)?.clients.find((client) => effectiveVote(client) === 'ack');
+  const clients = ownCluster(evidence)?.clients.toSorted((a, b) => a.nodeId - b.nodeId);
+  const voted = clients?.find((client) => effectiveVote(client) === 'ack');
   const members = voted?.membership;
   if (!voted || !members || members.some((id) => id === node.nodeId) || node.quorum.kind === 'foreign') return null;
   const seen = { seenBy: voted.nodeId, members: members.toSorted((a, b) => a - b), address: node.address };

@@ -15,6 +15,7 @@ import {
   LIMITS,
   NOW,
   withClient,
+  withClients,
   withCluster,
   withClusters,
   withDevice,
@@ -275,6 +276,12 @@ describe('values derived from the views', () => {
       nodelists: ['arbiter for node 1: 1, 3'],
       registeredIds: [1, 2],
     });
+  });
+
+  it('without any node, the witness of an absence does not depend on which client connected first', () => {
+    const reversed = withClients((clients) => clients.toReversed());
+    const blind = faults(withoutView(1), withoutView(2), withoutView(3), reversed)(world({ nodeCount: 3, down: [3] }));
+    expect(found(voteState(blind), 'node_offline').params).toMatchObject({ seenBy: 1, members: [1, 2] });
   });
 
   it('figures come from the quorate node with the lowest id among equals', () => {
