@@ -13,6 +13,8 @@ const GATED = 'restrict,command="/usr/local/sbin/umpire-gate"';
 const CHECKS = ['key_opens_no_shell', 'gate_as_recorded', 'sshd_respects_gate'];
 const PAGE = await readFile(new URL('../../docs/for-customers.md', import.meta.url), 'utf8');
 const SSHD_CONFIG = '/etc/ssh/sshd_config';
+/** In a window, the gate runs the whole command, so root calls sudo once more. */
+const SUDO_BY_THE_LOGIN = /umpire-gate|session opened .* by \S*\(uid=[1-9]/;
 const PATIENCE = { timeout: 120_000, interval: 1_000 };
 const THOROUGH = { tags: 'thorough' };
 
@@ -141,10 +143,13 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
     const [quiet, usual] = duo as [LabHost, LabHost];
     await quiet.writeFile('/etc/sudoers.d/quiet-gate', `${/`(Defaults!.*?)`/.exec(PAGE)?.[1]}\n`, 0o440);
     await expectWatchedThroughGate(duo);
-    const bySudo = 'journalctl -q -t sudo --cursor-file /run/sudo-log | grep -c "umpire-gate\\|session opened"';
+    const bySudo = 'journalctl --sync && journalctl -q -o cat -t sudo --cursor-file /run/sudo-log';
     await printed(duo, bySudo);
+    await results('duo');
     await expectWatchedThroughGate([...nodes, usual]);
-    expect(await printed(duo, bySudo)).toEqual(['0', expect.stringMatching(/^[1-9]/)]);
+    const [ofQuiet, ofUsual] = await printed(duo, bySudo);
+    expect(ofQuiet).not.toMatch(SUDO_BY_THE_LOGIN);
+    expect(ofUsual).toMatch(SUDO_BY_THE_LOGIN);
     for (const journal of await printed(nodes, 'journalctl -q -o cat -t umpire-gate')) {
       expect(journal.match(/^ran look-node\.sh /gm)).toHaveLength(1);
       // A new hour may have begun.
