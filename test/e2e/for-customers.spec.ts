@@ -7,6 +7,7 @@ import { removeByStockFlow } from '../lab/stock-flow.ts';
 import { treeDiff, type FileTree } from '../lab/tree.ts';
 import { Signer } from '../unit/corosync/gate/signer.ts';
 import { hasVote, untilVoted } from './arbiter-life.ts';
+import { untilLastMembersNoted } from './node-moments.ts';
 import { TOKEN } from './service.ts';
 import { TUNNELS_ON } from './site-access.ts';
 import { PATIENTLY, SiteCustomer } from './site-customer.ts';
@@ -149,15 +150,20 @@ describeWorld('The page for customers', { env }, (world) => {
 
   it('deletes no file while the cluster has its device, and leaves the last node its vote', async () => {
     const [last, other] = acme as [LabHost, LabHost];
-    const before = await last.treeHash();
-    await follow('rm -rf', [last]);
+    const changesBy = async (command: string, mayFail = false): Promise<string[]> => {
+      const before = await last.tree();
+      await follow(command, [last], mayFail);
+      return treeDiff(before, await last.tree());
+    };
+    expect(await changesBy('rm -rf')).toEqual([]);
     await other.run('sync');
     await other.powerOff();
     await expect
       .poll(async () => (await last.run('corosync-quorumtool -s', { allowFailure: true })).stdout, PATIENTLY)
       .toMatch(/Nodes: +1\n[^]*Quorate: +Yes/);
-    await follow('disable --now corosync-qdevice', [last], true);
-    expect([await hasVote(last), await last.treeHash()]).toEqual([true, before]);
+    await untilLastMembersNoted(last);
+    expect(await changesBy('disable --now corosync-qdevice', true)).toEqual([]);
+    expect(await hasVote(last)).toBe(true);
     await other.powerOn();
     await untilVoted(acme);
   });

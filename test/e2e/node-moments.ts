@@ -20,6 +20,10 @@ const TEXT = 'sub text { open my $file, "<", shift; local $/; <$file> }';
 export const untilTrueOn = (node: LabHost, expression: string): Promise<unknown> =>
   node.run(['perl', '-e', `${TEXT} select undef, undef, undef, 0.02 until ${expression}`], { timeoutMs: 300_000 });
 
+/** A survivor notes by itself that it has the newest data, which changes its files. */
+export const untilLastMembersNoted = (node: LabHost): Promise<unknown> =>
+  untilTrueOn(node, "-s '/var/lib/umpire-supervisor/last-members'");
+
 /** @returns what waits until each of the nodes has reached one of the moments */
 export const watchFor = async (
   nodes: readonly LabHost[],

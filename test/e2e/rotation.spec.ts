@@ -7,7 +7,7 @@ import { ACCEPTED } from './bad-worlds.ts';
 import type { Client, JobView } from './client.ts';
 import { DEGRADED_DEVICES } from './degraded-worlds.ts';
 import { untilItSees } from './hand-edits.ts';
-import { untilTrueOn } from './node-moments.ts';
+import { untilLastMembersNoted } from './node-moments.ts';
 import { differences, refused, treesOf, type Answered } from './refusal.ts';
 import { handshakeOf } from './shown-certificates.ts';
 import { describeWorld, differencesSince, stepsOf, treesAt, watched, type World } from './world.ts';
@@ -267,8 +267,7 @@ describeWorld('Rotation', { main: DYING_MAIN }, (world) => {
     const isAlone = async () => (await listedOf(world(), 'duo')).match(/Node ID/g)?.length === 1;
     await until('qnetd has one client of duo', isAlone, { withinMs: 60_000 });
     await untilVoted([lab.host('duo-1')]);
-    // The survivor notes by itself that it has the newest data.
-    await untilTrueOn(lab.host('duo-1'), "-s '/var/lib/umpire-supervisor/last-members'");
+    await untilLastMembersNoted(lab.host('duo-1'));
     const hosts = [lab.arbiter, lab.host('duo-1')];
     const before = await treesOf(hosts);
     const ofCluster = await client.ask('POST', '/v1/jobs', { kind: 'rotate', clusterId: ids['duo'] });
