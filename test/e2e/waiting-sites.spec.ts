@@ -16,12 +16,6 @@ describeWorld('A site with a reusable command', { env: TUNNELS_ON, isolation: 'p
   const run = (host: LabHost) => host.run(['sh'], { input: command });
   const list = async (): Promise<string> => (await user.run('onboard', '--waiting', '--plan')).out;
 
-  const setTunnels = async (verb: string, state: string): Promise<void> => {
-    for (const host of acme.hosts) await host.run(`systemctl ${verb} umpire-tunnel`);
-    const tunnels = async () => (await world().client.get<{ items: unknown[] }>('/v1/tunnels')).items;
-    await expect.poll(tunnels, PATIENTLY).toMatchObject([{ state }, { state }]);
-  };
-
   beforeAll(async () => {
     const { lab, client } = world();
     user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN });
@@ -59,19 +53,23 @@ describeWorld('A site with a reusable command', { env: TUNNELS_ON, isolation: 'p
     // Each node has to find the sshd of the other.
     await acme.last.host.run(`echo 'Port 2200' >/etc/ssh/sshd_config.d/port.conf && systemctl restart ssh`);
     await run(acme.last.host);
-    await expect.poll(list, PATIENTLY).toMatch(/ ready$/m);
+    // The command would read the nodes too. Umpire's own reading could then still be running, and find the refusal first.
+    const waiting = () => world().client.get('/v1/waiting-clusters');
+    await expect.poll(waiting, PATIENTLY).toMatchObject({ items: [{ state: 'ready' }] });
+    expect(await list()).toMatch(/ ready$/m);
     await acme.first.run(`sed -i --follow-symlinks '/ umpire-/d' /root/.ssh/authorized_keys`);
     // The logins that are open would outlive the key.
-    await setTunnels('stop', 'absent');
-    // While one is still absent, the command would read the nodes instead of trying to onboard them.
-    await setTunnels('start', 'connected');
-    const attempt = async () => Object.values(await user.run('onboard', '--waiting', '--yes')).join();
-    await expect.poll(attempt, PATIENTLY).toContain('ssh_authentication_failed');
+    for (const host of acme.hosts) await host.run(`while pkill -f '^sshd: root'; do sleep 0.2; done`);
+    const { out, err } = await user.run('onboard', '--waiting', '--yes');
+    expect(out + err).toContain('ssh_authentication_failed');
     await expect.poll(list, PATIENTLY).toMatch(/blocked[^]*waiting_host_refuses_key/);
     await admin.open('/');
     await admin.sees('is blocked');
     expect(await admin.inspect('waiting')).toEqual([]);
-    for (const host of acme.hosts) expect((await run(host)).stdout).toContain('can now log in');
+    expect((await run(acme.first)).stdout).toContain('can now log in');
+    // The nodes share the file of keys, so Umpire finds by itself that the other one accepts it too.
+    await expect.poll(list, PATIENTLY).not.toContain('waiting_host_refuses_key');
+    expect((await run(acme.last.host)).stdout).toContain('Nothing was changed');
   });
 
   it('is approved in the dashboard', async () => {
