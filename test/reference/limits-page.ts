@@ -56,6 +56,10 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'lines of a CSV file': count('csv.ts', 'MAX_LINES'),
     'reading a file': `${count('read-clusters.ts', 'MAX_SECONDS')} s of processor time, ${count('read-clusters.ts', 'MAX_MIB')} MiB of memory`,
   },
+  'Fleet files': {
+    'a file': `${count('read-yaml.ts', 'MAX_MIB')} MiB`,
+    'what its aliases repeat': `${count('read-yaml.ts', 'MAX_REPEATED_MIB')} MiB`,
+  },
   Requests: {
     'a body': `${size('http/body.ts', 'MAX_BODY_BYTES')}, ${count('http/body.ts', 'MAX_DEPTH')} levels`,
     'reports of an agent in a minute': count('rate-limits.ts', 'REPORTS_PER_MINUTE'),

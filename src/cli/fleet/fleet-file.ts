@@ -1,11 +1,10 @@
-import { isNode, isScalar, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { z } from 'zod';
 import { closestTo } from '../../kernel/closest.ts';
 import { usualAddress } from '../../kernel/names.ts';
 import { flawInName } from '../../kernel/one-line.ts';
-import { wrongUsage } from '../exit.ts';
 import { nameKey, referenceIn } from '../onboarding/records.ts';
 import { parseJson } from '../../kernel/json.ts';
+import { readYaml, refusalOf, type YamlFile } from './read-yaml.ts';
 
 /* Every value is read as text first, so that YAML cannot turn the reference 0123 into a number, or a customer "NO" into false. */
 
@@ -118,7 +117,8 @@ const fleet = entry({
   webhooks: unique(
     entry({
       name: label,
-      url: z.string().trim(),
+      url: z.string().trim().optional(),
+      urlFile: text.optional(),
       format: text.toLowerCase().optional(),
       credentialFile: text.optional(),
       options: entry({
@@ -131,85 +131,21 @@ const fleet = entry({
       events: list(text).optional(),
       enabled: flag.optional(),
       monthlyTest: flag.optional(),
-    }),
+    }).refine(({ url, urlFile }) => url === undefined || urlFile === undefined, 'has both url and urlFile'),
   ),
 });
 
-export type Fleet = z.output<typeof fleet> & {
-  /** For messages: `lineOf('customers', 2)`. */
-  readonly lineOf: (...path: readonly PropertyKey[]) => number;
-};
+export type Fleet = z.output<typeof fleet> & Pick<YamlFile, 'lineOf'>;
 export type FleetHost = z.output<typeof node>;
 export type FleetCluster = z.output<typeof cluster>;
 
-const MAX_CHARACTERS = 20 * 1024 * 1024;
-
-const offsetOf = (document: Document, path: readonly PropertyKey[]): number => {
-  const found: unknown = document.getIn(path, true);
-  return isNode(found) ? (found.range?.[0] ?? 0) : path.length > 0 ? offsetOf(document, path.slice(0, -1)) : 0;
-};
-
-/** In `reason: Ticket #4711`, YAML takes the number for a comment. */
-const numbersInComments = (document: Document): [offset: number, problem: string][] => {
-  const found: [number, string][] = [];
-  visit(document, {
-    Pair: (_, { key, value }) => {
-      const isText = isScalar(key) && (key.value === 'name' || key.value === 'reason');
-      if (isText && isScalar(value) && value.type === 'PLAIN' && /^\S*\d/.test(value.comment ?? ''))
-        found.push([
-          value.range?.[0] ?? 0,
-          'YAML ignores the # and what follows. Put the text in quotes, or a space after the #.',
-        ]);
-    },
-  });
-  return found;
-};
-
-/** Undoes what copying from a web page or a chat adds: a code fence, and no-break spaces where YAML needs plain ones. */
-const asTyped = (source: string): string =>
-  source
-    .replace(/\r\n?/g, '\n')
-    .replace(/^```\w*$/gm, '')
-    .replace(/^[\u00A0 -]*(?:\w+:[\u00A0 ]*)?/gm, (start) => start.replaceAll('\u00A0', ' '));
-
-/** @throws Stop with every problem and its line. No line is quoted, because the URL of a webhook can be secret. */
+/** @throws Stop with every problem and its line */
 export const readFleet = (source: string): Fleet => {
-  if (source.length > MAX_CHARACTERS) throw wrongUsage('The file is larger than 20 MiB. Split it.');
-  const yaml = asTyped(source);
-  const lines = new LineCounter();
-  const document = parseDocument(yaml, {
-    schema: 'failsafe',
-    merge: true,
-    stringKeys: true,
-    lineCounter: lines,
-    prettyErrors: false,
-  });
-  const refuse = (problems: readonly (readonly [number, string])[]) =>
-    wrongUsage(
-      problems
-        .slice(0, 20)
-        .map(([offset, what]) => `line ${lines.linePos(offset).line}: ${what}`)
-        .join('\n'),
-    );
-  // The parser's own words for a tab do not mention it.
-  const tab = document.errors.length > 0 ? yaml.search(/^ *\t/m) : -1;
-  if (tab >= 0) throw refuse([[tab, 'is indented with a tab. YAML allows only spaces there.']]);
-  if (document.errors.length > 0) throw refuse(document.errors.map(({ pos, message }) => [pos[0], message]));
-  if (document.contents === null) throw wrongUsage('The file is empty. "umpire export" shows the format.');
-  const cutOff = numbersInComments(document);
-  if (cutOff.length > 0) throw refuse(cutOff);
-  let value: unknown;
-  try {
-    value = document.toJS({ maxAliasCount: 100_000 });
-  } catch (thrown) {
-    throw wrongUsage((thrown as Error).message);
-  }
+  const { value, lineOf } = readYaml(source);
   const read = fleet.safeParse(value, { error: ({ input }) => (input === undefined ? 'is missing' : undefined) });
-  if (read.success) return { ...read.data, lineOf: (...path) => lines.linePos(offsetOf(document, path)).line };
-  throw refuse(
-    read.error.issues.map(({ path, message }) => [
-      offsetOf(document, path),
-      `${path.join('.') || 'the file'} ${message}`,
-    ]),
-  );
+  if (read.success) return { ...read.data, lineOf };
+  throw refusalOf(read.error.issues, ({ path, message }) => [
+    lineOf(...path),
+    `${path.join('.') || 'the file'} ${message}`,
+  ]);
 };
