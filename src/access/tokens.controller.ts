@@ -47,7 +47,7 @@ export class TokensController {
   @Requires('admin')
   @Answers(200, 'The tokens, newest first.', tokenPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: tokenQuery }) query: z.output<typeof tokenQuery>) {
-    const page = await this.store.page(this.database.read, caller.scope, query.customerId, pageRequest(query));
+    const page = await this.store.page(this.database.read, caller.scope, query, pageRequest(query));
     return presentPage(mapPage(page, presentToken));
   }
 

@@ -63,7 +63,14 @@ export const issuedTokenSchema = tokenSchema
     token: z.string().describe('Send it as `Authorization: Bearer …`. It is shown only this once.'),
   })
   .meta({ id: 'IssuedToken' });
-export const tokenQuery = pageQuery.extend({ customerId: uuid.optional() });
+export const tokenQuery = pageQuery.extend({
+  customerId: uuid.optional(),
+  seenBy: uuid
+    .optional()
+    .describe(
+      'The id of a token, or the `tokenId` of a blocked user. Only the tokens that it created or rotated, directly or through others.',
+    ),
+});
 export const tokenPageSchema = pageOf(tokenSchema);
 
 /** Leaves out the hashes. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, MoreThan } from 'typeorm';
+import { IsNull, MoreThan, Raw } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/entity-rows.ts';
@@ -10,6 +10,11 @@ import { covers, type Scope } from '../kernel/scope.ts';
 import { IdempotentAnswer } from './idempotency.entity.ts';
 import { RevokedToken, Token } from './token.entity.ts';
 
+interface TokenFilter {
+  readonly customerId?: string;
+  readonly seenBy?: string;
+}
+
 @Injectable()
 export class TokensStore {
   async find(session: Session, scope: Scope, id: string): Promise<Token | null> {
@@ -17,8 +22,15 @@ export class TokensStore {
     return token && covers(scope, token.customerId) ? token : null;
   }
 
-  page(session: Session, scope: Scope, customerId: string | undefined, request: PageRequest): Promise<Page<Token>> {
-    return pageInScope(session, Token, scope, { customerId }, request);
+  page(
+    session: Session,
+    scope: Scope,
+    { customerId, seenBy }: TokenFilter,
+    request: PageRequest,
+  ): Promise<Page<Token>> {
+    const lineage =
+      seenBy === undefined ? undefined : Raw((column) => `${column} LIKE :seenBy`, { seenBy: `%"${seenBy}"%` });
+    return pageInScope(session, Token, scope, { customerId, lineage }, request);
   }
 
   /** By its current or previous secret. Takes no scope, because the scope follows from the token. */

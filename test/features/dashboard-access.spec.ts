@@ -198,3 +198,25 @@ describe('the keys of the tunnel server in the dashboard', { tags: ['sshd'] }, (
     await admin.sees(fingerprint);
   });
 });
+
+it('revokes with a colleague the tokens that they created, but not those that a program created', async () => {
+  const app = await startApp({ clock: presentClock() });
+  onTestFinished(() => app.close());
+  const add = async (by: string, name: string, colleague = false): Promise<string> =>
+    (
+      await app
+        .as(by)
+        .post('/v1/tokens')
+        .send({ name, scopes: ['admin'], colleague })
+        .expect(201)
+    ).body.token;
+  await add(await add(ADMIN_TOKEN, 'Bob', true), 'spare');
+  await add(await add(ADMIN_TOKEN, 'playbook'), 'monitoring');
+  const { page } = await visit(app, '/settings/access');
+  for (const name of ['Bob', 'playbook']) {
+    await page.getByRole('row').filter({ hasText: name }).getByRole('button', { name: 'Delete' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+    await page.getByRole('row').filter({ hasText: name }).waitFor({ state: 'detached' });
+  }
+  expect((await app.admin.get('/v1/tokens')).body.items).toMatchObject([{ name: 'monitoring' }, { name: 'boot' }]);
+});

@@ -58,27 +58,34 @@ const findColleague = (tokens: readonly Token[], name: string): Token => {
   throw new Stop(EXIT.usage, 'not_found', `No colleague is called "${name}". There are: ${names}.`);
 };
 
-/** The other tokens whose secret somebody has seen. */
-const knownTo = async ({ umpire }: Session, { id }: Token, tokens: readonly Token[]): Promise<Token[]> => {
-  const kinds = ['token.created', 'token.rotated'] as const;
-  const events = await Promise.all(kinds.map((kind) => collect(umpire.audit.all({ kind, tokenId: id }))));
-  const seen = new Set(events.flat().map(({ data }) => data['tokenId']));
-  return tokens.filter((token) => token.id !== id && seen.has(token.id));
+/** The tokens that a colleague could go on using. That of the caller stays valid, or nobody might be left to replace the others. */
+const seenBy = async ({ umpire }: Session, { id }: Token): Promise<{ others: Token[]; own: Token[] }> => {
+  const [seen, me] = await Promise.all([collect(umpire.tokens.all({ seenBy: id })), umpire.me.get()]);
+  return { others: seen.filter((token) => token.id !== me.id), own: seen.filter((token) => token.id === me.id) };
 };
 
-const remove = async (session: Session, name: string): Promise<void> => {
+const namesOf = (tokens: readonly Token[]): string => tokens.map(pathOf).join(', ');
+
+const remove = async (session: Session, name: string, { keepTokens }: { keepTokens?: boolean }): Promise<void> => {
   const { umpire, terminal } = session;
-  const tokens = await collect(umpire.tokens.all());
-  const colleague = findColleague(tokens, name);
-  const stillValid = await knownTo(session, colleague, tokens);
+  const colleague = findColleague(await collect(umpire.tokens.all()), name);
+  const { others, own } = await seenBy(session, colleague);
+  const [revoked, stillValid] = keepTokens ? [[], [...others, ...own]] : [others, own];
+  if (revoked.length > 0)
+    terminal.say(
+      `They have seen these tokens, which are revoked too unless you add --keep-tokens: ${namesOf(revoked)}`,
+    );
   await session.confirm(`End the access of ${pathOf(colleague)}?`);
-  await umpire.tokens.delete(colleague);
+  // The colleague comes last, so that the command can be repeated after an interruption.
+  for (const token of [...revoked, colleague]) await umpire.tokens.delete(token);
   const lines = [`Removed ${pathOf(colleague)}. Their token, their browser sessions and their invitations have ended.`];
+  if (revoked.length > 0)
+    lines.push(`Revoked ${namesOf(revoked)}. The people and programs that used them need new ones.`);
   if (stillValid.length > 0)
     lines.push(
-      `They have seen these tokens, which stay valid: ${stillValid.map(pathOf).join(', ')}. Replace them under Settings in the dashboard.`,
+      `They have seen these tokens, which stay valid: ${namesOf(stillValid)}. Replace them under Settings in the dashboard.`,
     );
-  terminal.done(lines.join('\n'), { ...colleague, stillValid });
+  terminal.done(lines.join('\n'), { ...colleague, revoked, stillValid });
 };
 
 export const addColleagues = (program: Command): void => {
@@ -93,5 +100,9 @@ export const addColleagues = (program: Command): void => {
     .addOption(new Option('--may <scope>', 'what they may do').choices(TOKEN_SCOPES).default('operate'))
     .option('--customer <name>', "only for this customer's clusters")
     .action(action(add));
-  colleagues.command('remove <[customer/]name>').description('end their access at once').action(action(remove));
+  colleagues
+    .command('remove <[customer/]name>')
+    .description('end their access at once, and revoke the tokens that they created or rotated')
+    .option('--keep-tokens', 'leave those tokens valid')
+    .action(action(remove));
 };

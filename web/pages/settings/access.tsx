@@ -1,9 +1,10 @@
 import { Action } from '../../parts/action.tsx';
-import { ask, askToDelete, customerField, REASON } from '../../parts/form.tsx';
+import type { Field } from '../../parts/field.tsx';
+import { ask, customerField, REASON } from '../../parts/form.tsx';
 import { ShownOnce } from '../../parts/secret.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { List } from '../../parts/table.tsx';
-import { isMsp } from '../../service/session.ts';
+import { isMsp, me } from '../../service/session.ts';
 import { umpire, type NewRefusedSubject, type NewToken, type Token, type TokenRotation } from '../../service/umpire.ts';
 import { day, listed } from '../../words/format.ts';
 import { SCOPES } from '../../words/terms.ts';
@@ -28,6 +29,33 @@ const rotateToken = (token: Token): void =>
     submit: async (body) => <ShownOnce secret={(await umpire.tokens.rotate(token, body)).token} />,
   });
 
+interface Offer {
+  readonly revokesSeen?: boolean;
+}
+
+const offerToRevoke = (isPerson: boolean): Field => ({
+  name: 'revokesSeen',
+  label: t('Also revoke the tokens that they created or rotated'),
+  type: 'check',
+  value: isPerson,
+});
+
+/** The caller's own token stays valid, or nobody might be left to replace the others. */
+const revokeSeenBy = async (seenBy: string): Promise<void> => {
+  for await (const token of umpire.tokens.all({ seenBy }))
+    if (token.id !== me.value?.id) await umpire.tokens.delete(token);
+};
+
+const deleteToken = (token: Token): void =>
+  ask<Offer>(t('Delete {name}?', { name: token.name }), {
+    fields: [token.origin !== 'boot' && offerToRevoke(token.origin === 'colleague')],
+    button: t('Delete'),
+    submit: async ({ revokesSeen }) => {
+      if (revokesSeen) await revokeSeenBy(token.id);
+      await umpire.tokens.delete(token);
+    },
+  });
+
 export const Tokens = ({ customerId }: { customerId?: string }) => (
   <Section title={t('Tokens')} actions={<Action opens={() => addToken(customerId)}>{t('Add')}</Action>}>
     <List
@@ -44,7 +72,7 @@ export const Tokens = ({ customerId }: { customerId?: string }) => (
           (token) => (
             <>
               <Action opens={() => rotateToken(token)}>{t('New secret')}</Action>
-              <Action opens={() => askToDelete(token.name, () => umpire.tokens.delete(token))}>{t('Delete')}</Action>
+              <Action opens={() => deleteToken(token)}>{t('Delete')}</Action>
             </>
           ),
           'actions',
@@ -55,9 +83,12 @@ export const Tokens = ({ customerId }: { customerId?: string }) => (
 );
 
 const blockUser = (): void =>
-  ask<NewRefusedSubject>(t('Blocked users'), {
-    fields: [{ name: 'subject', label: t('Subject at the identity provider') }, REASON],
-    submit: (user) => umpire.refusedSubjects.create(user),
+  ask<NewRefusedSubject & Offer>(t('Blocked users'), {
+    fields: [{ name: 'subject', label: t('Subject at the identity provider') }, REASON, offerToRevoke(true)],
+    submit: async ({ revokesSeen, ...user }) => {
+      const { tokenId } = await umpire.refusedSubjects.create(user);
+      if (revokesSeen) await revokeSeenBy(tokenId);
+    },
   });
 
 export const BlockedUsers = () =>
