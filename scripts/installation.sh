@@ -147,7 +147,7 @@ find_url() {
 admin_token() { with_settings service /bin/sh -c 'printenv UMPIRE_ADMIN_TOKEN || :'; }
 
 # The token goes by the environment, because other users can read a list of arguments.
-as_admin() { UMPIRE_URL=$url UMPIRE_TOKEN=$(admin_token) "$node" "$package/dist/umpire.cjs" "$@"; }
+as_admin() { UMPIRE_INSECURE=true UMPIRE_URL=$url UMPIRE_TOKEN=$(admin_token) "$node" "$package/dist/umpire.cjs" "$@"; }
 
 # Prints a line for a path that exists.
 list() { [ ! -e "$1" ] || printf '  %-48s%s\n' "$1" "$2"; }

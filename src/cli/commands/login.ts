@@ -4,9 +4,8 @@ import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
 import { type Session } from '../session.ts';
-import { LOCAL_URL, ownHeaders } from '../sign-in/service-login.ts';
+import { LOCAL_URL, ownHeaders, requireTls } from '../sign-in/service-login.ts';
 import { changeContexts, readContexts, serviceUrl } from '../sign-in/contexts.ts';
-import { isLoopback } from '../sign-in/address-for-people.ts';
 import { signInByDevice } from '../sign-in/device-flow.ts';
 
 const describe = ({ name, userName, scopes, customerName, expiresAt }: Me, url: string): string =>
@@ -30,22 +29,26 @@ const providerOf = async (url: string) => {
   return provider;
 };
 
-const login = async (session: Session, typed: string | undefined, { sso }: { sso?: boolean }): Promise<void> => {
+interface LoginFlags {
+  readonly sso?: boolean;
+  readonly insecure?: boolean;
+}
+
+const login = async (session: Session, typed: string | undefined, { sso, insecure }: LoginFlags): Promise<void> => {
   const { terminal, flags } = session;
   const { contexts, current } = readContexts();
   const url = serviceUrl(
     typed ?? process.env['UMPIRE_URL'] ?? contexts[flags.context ?? current ?? '']?.url ?? LOCAL_URL,
   );
+  requireTls({ url, insecure });
   await new Umpire({ url, retries: 0 }).service.health();
-  if (!url.startsWith('https:') && !isLoopback(url))
-    terminal.say(`Warning: ${url} has no TLS, so others on the network can read your token.`);
   const grant = sso
     ? await signInByDevice(await providerOf(url), (text) => terminal.say(text))
     : await tokenFrom(session);
   const me = await new Umpire({ url, token: grant.token, headers: ownHeaders() }).me.get();
   const name = flags.context ?? Object.keys(contexts).find((one) => contexts[one]?.url === url) ?? new URL(url).host;
   changeContexts((all) =>
-    Object.assign(all, { current: name, contexts: { ...all.contexts, [name]: { url, ...grant } } }),
+    Object.assign(all, { current: name, contexts: { ...all.contexts, [name]: { url, insecure, ...grant } } }),
   );
   terminal.done(`Signed in as ${describe(me, url)}.`, me);
 };
@@ -87,6 +90,7 @@ export const addLogin = (program: Command): void => {
     .summary('sign in to an Umpire server')
     .description('Asks for a token, or reads it from standard input, and saves it under the name given by --context.')
     .option('--sso', 'sign in at your identity provider instead')
+    .option('--insecure', 'allow http:// to another machine, where the network itself is encrypted')
     .action(action(login));
   program
     .command('context [name]')

@@ -20,6 +20,8 @@ export interface Context {
   /** A shell command that prints the token, such as `pass show umpire`. */
   tokenCommand?: string;
   sso?: SsoClient & { refreshToken: string; expiresAt: number };
+  /** The token may be sent without TLS. */
+  insecure?: boolean | undefined;
   /** The day on which the version of the service was last compared. */
   checkedOn?: string;
 }

@@ -1,7 +1,13 @@
 import { closestTo } from '../../kernel/closest.ts';
 
 /** Read by the `umpire` command, not by the service. */
-export const OF_THE_COMMAND = ['UMPIRE_URL', 'UMPIRE_TOKEN', 'UMPIRE_CONTEXT', 'UMPIRE_IN_CONTAINER'];
+export const OF_THE_COMMAND = [
+  'UMPIRE_URL',
+  'UMPIRE_TOKEN',
+  'UMPIRE_CONTEXT',
+  'UMPIRE_INSECURE',
+  'UMPIRE_IN_CONTAINER',
+];
 
 /** `docker run --env-file` keeps quotes, and a file saved on Windows has carriage returns. A value is never repeated, because it may be secret. */
 const slipInValue = (name: string, value: string): string[] => {

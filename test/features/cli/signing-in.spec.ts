@@ -127,8 +127,47 @@ describe('signing in with the umpire command', () => {
     expect(creatorOf('monitoring')).toMatchObject({ tokenName: 'Bob' });
     expect(creatorOf('monitoring')).not.toHaveProperty('subject');
     expect((await anna.run('colleagues')).out).toMatch(/^NAME.*\nBob +admin +all +.+\n$/);
-    expect((await anna.run('colleagues', 'remove', 'bob', '--yes')).out).toContain('stay valid: monitoring.');
+    expect((await anna.run('colleagues', 'remove', 'bob', '--yes')).out).toContain('Revoked monitoring.');
     expect((await bob.run('whoami')).exitCode).toBe(3);
+  });
+
+  it('revokes the tokens that a removed colleague could go on using, unless they are to be kept', async () => {
+    const add = async (by: string, name: string): Promise<string> =>
+      (
+        await app
+          .as(by)
+          .post('/v1/tokens')
+          .send({ name, scopes: ['admin'], colleague: true })
+          .expect(201)
+      ).body.token;
+    const answersTo = (...tokens: string[]) =>
+      Promise.all(tokens.map(async (token) => (await app.as(token).get('/v1/me')).status));
+    const [carol, unrelated] = [await add(ADMIN_TOKEN, 'Carol'), await add(ADMIN_TOKEN, 'Unrelated')];
+    const [dave, spare] = [await add(carol, 'Dave'), await add(carol, 'Spare')];
+    const indirect = await add(spare, 'Indirect');
+    using asDave = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: dave });
+    expect((await asDave.run('colleagues', 'remove', 'carol')).err).toContain('--keep-tokens: Indirect, Spare\n');
+    expect((await asDave.run('colleagues', 'remove', 'carol', '--yes')).out).toContain('stay valid: Dave.');
+    expect(await answersTo(carol, spare, indirect, dave, unrelated)).toEqual([401, 401, 401, 200, 200]);
+    const kept = await add(unrelated, 'Kept');
+    await asDave.run('colleagues', 'remove', 'unrelated', '--keep-tokens', '--yes');
+    expect(await answersTo(unrelated, kept)).toEqual([401, 200]);
+  });
+
+  it('sends no token to another machine without TLS, unless that is asked for', async () => {
+    // The preloaded file makes the name lead to this machine.
+    const url = app.url.replace('127.0.0.1', 'umpire.invalid');
+    using user = new User();
+    const resolver = `const dns = require('node:dns'), { lookup } = dns; dns.lookup = (_, ...rest) => lookup('127.0.0.1', ...rest);`;
+    user.env['NODE_OPTIONS'] = `--require ${user.file('resolver.cjs', resolver)}`;
+    const refused = { exitCode: 3, err: expect.stringContaining('has no TLS') };
+    expect(await user.feed(ADMIN_TOKEN, 'login', url)).toMatchObject(refused);
+    using script = new User({ ...user.env, UMPIRE_URL: url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect(await script.run('whoami')).toMatchObject(refused);
+    script.env['UMPIRE_INSECURE'] = 'true';
+    expect((await script.run('whoami')).exitCode).toBe(0);
+    expect((await user.feed(ADMIN_TOKEN, 'login', url, '--insecure')).exitCode).toBe(0);
+    expect((await user.run('whoami')).exitCode).toBe(0);
   });
 
   it('signs in with the admin token of its environment only in the container', async () => {
