@@ -4997,7 +4997,14 @@ export type WebhookWithSecret = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
+    /**
+     * Its path and query are secret, and shown as "…". Sending this back keeps the URL.
+     */
     url: string;
+    /**
+     * SHA-256 of the whole URL in its normal form, in hexadecimal, for comparing.
+     */
+    urlDigest: string;
     format: 'umpire' | 'slack' | 'teams' | 'mattermost' | 'discord' | 'pagerduty' | 'jira' | 'ntfy' | 'gotify' | 'alertmanager' | 'zammad' | 'template';
     options: WebhookOptions;
     hasCredential: boolean;
@@ -5044,7 +5051,14 @@ export type Webhook = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
+    /**
+     * Its path and query are secret, and shown as "…". Sending this back keeps the URL.
+     */
     url: string;
+    /**
+     * SHA-256 of the whole URL in its normal form, in hexadecimal, for comparing.
+     */
+    urlDigest: string;
     format: 'umpire' | 'slack' | 'teams' | 'mattermost' | 'discord' | 'pagerduty' | 'jira' | 'ntfy' | 'gotify' | 'alertmanager' | 'zammad' | 'template';
     options: WebhookOptions;
     hasCredential: boolean;
@@ -6669,6 +6683,10 @@ export type TokensListData = {
          */
         cursor?: string;
         customerId?: string;
+        /**
+         * The id of a token, or the `tokenId` of a blocked user. Only the tokens that it created or rotated, directly or through others.
+         */
+        seenBy?: string;
     };
     url: '/v1/tokens';
 };

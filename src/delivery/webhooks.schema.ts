@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { CHOSEN_EVENTS } from '../kernel/notice.ts';
 import { iso } from '../kernel/time.ts';
+import { shownUrl } from '../kernel/webhook-url.ts';
+import { sha256 } from '../platform/crypto/digest.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
 import type { WebhookWithUrl } from './webhook.entity.ts';
@@ -97,7 +99,8 @@ export const webhookSchema = resource('Webhook', {
   id: uuid,
   name: z.string(),
   customerId: uuid.nullable(),
-  url: z.string(),
+  url: z.string().describe('Its path and query are secret, and shown as "…". Sending this back keeps the URL.'),
+  urlDigest: z.string().describe('SHA-256 of the whole URL in its normal form, in hexadecimal, for comparing.'),
   format,
   options,
   hasCredential: z.boolean(),
@@ -123,7 +126,8 @@ export const presentWebhook = ({ id, name, customerId, url, events, state, disab
   id,
   name,
   customerId,
-  url,
+  url: shownUrl(url),
+  urlDigest: sha256(url),
   format: rest.format,
   options: rest.options,
   hasCredential: rest.sealedCredential !== null,

@@ -6,7 +6,7 @@ import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, invalid, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
-import { webhookUrl } from '../kernel/webhook-url.ts';
+import { shownUrl, webhookUrl } from '../kernel/webhook-url.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7, randomWebhookSecret } from '../platform/crypto/random.ts';
 import type { Secret } from '../platform/crypto/secret.ts';
@@ -111,9 +111,10 @@ export class Webhooks {
     change: WebhookChange,
   ): Promise<WebhookWithUrl> {
     // First of all, so that callers without access to this webhook get a 404, whatever the URL.
-    const { mayBeInside } = await this.get(caller, id);
+    const { url, mayBeInside } = await this.get(caller, id);
+    const { url: given = shownUrl(url) } = change;
     // Outside the transaction, because it waits for DNS.
-    const newUrl = change.url === undefined ? null : await this.checkUrl(change.url, mayBeInside);
+    const newUrl = given === shownUrl(url) ? null : await this.checkUrl(given, mayBeInside);
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
       requireMatch(ifMatch, before.version);

@@ -18,6 +18,14 @@ const WEB_PORTS = [80, 443];
 const refuse = (message: string): { readonly ok: false; readonly findings: readonly Finding[] } =>
   fail(error('invalid_webhook_url', 'url', { detail: message }));
 
+const HIDDEN = '…';
+
+/** For most chat and push services, the path or the query of the URL is the credential. */
+export const shownUrl = (href: string): string => {
+  const url = URL.parse(href);
+  return url === null || url.href === `${url.origin}/` ? href : `${url.origin}/${HIDDEN}`;
+};
+
 /**
  * Checks the URL of a webhook. Whether the service may connect to its host depends on its addresses (see `platform/webhook`).
  * @returns `invalid_webhook_url` with a reason that does not quote the URL
@@ -27,6 +35,7 @@ export const webhookUrl = (text: string): Result<WebhookUrl> => {
   if (text.length > MAX_CHARACTERS || /[\u0000-\u0020\u007f\\]/u.test(text) || !URL.canParse(text)) {
     return refuse(`The URL of a webhook must be valid, without blanks, and have at most ${MAX_CHARACTERS} characters.`);
   }
+  if (text.includes(HIDDEN)) return refuse(`Give the whole URL, with its secret part in place of "${HIDDEN}".`);
   const url = new URL(text);
   if (url.protocol !== 'https:' && url.protocol !== 'http:')
     return refuse('The URL of a webhook must begin with https://.');

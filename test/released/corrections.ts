@@ -29,6 +29,11 @@ const CORRECTIONS: readonly Correction[] = [
       'A release with other routine scripts needs a signature, and one with another gate an update, as documented.',
   },
   {
+    releases: 'all',
+    difference: /^GET \/v1\/webhooks\S*: body\S*\.url was "(https?:[^"]+?\/)[^"]+"? and is "\1…"$/,
+    reason: 'The path of a URL is often the credential. data.spec.ts compares the whole URL with `urlDigest`.',
+  },
+  {
     releases: ['v0.2.0'],
     difference:
       /^GET \/v1\/clusters\/01a2b31b-2399-7fac-88bb-690e97a4e8c6\/what-if\S*: body\.(quorate|outcomes|reasons)\b/,

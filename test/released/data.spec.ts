@@ -6,7 +6,8 @@ import { buildService, type Build } from '../features/built-service.ts';
 import { MIGRATED } from '../features/prepared-databases.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
 import type { Answer } from './answer.ts';
-import { answerDifferences } from './answer-differences.ts';
+import { answerDifferences, type Answers } from './answer-differences.ts';
+import { sha256 } from '../../src/platform/crypto/digest.ts';
 import { copyToPostgres } from '../../src/platform/database/postgres-copies.ts';
 import { withoutCorrections } from './corrections.ts';
 import { canRunOffline, startOffline } from './offline-service.ts';
@@ -14,6 +15,9 @@ import { recordingOf, RELEASES, unpackData } from './release.ts';
 
 // A developer's machine may forbid network namespaces. In CI the tests then fail.
 const isSkipped = !canRunOffline() && !process.env['CI'];
+
+const webhooksIn = (answers: Answers): Webhook[] =>
+  (answers['/v1/webhooks?limit=500']!.body as { items: Webhook[] }).items;
 
 describe.skipIf(isSkipped)('a program that reads data written by', () => {
   let build: Build;
@@ -36,12 +40,14 @@ describe.skipIf(isSkipped)('a program that reads data written by', () => {
       // One after another, so that the time limit of a question does not include waiting for the others.
       const today: Record<string, Answer> = {};
       for (const path of Object.keys(answers)) today[path] = await service.ask(path);
+      const whole = webhooksIn(answers).map(({ url }) => sha256(url));
+      expect(webhooksIn(today).map(({ urlDigest }) => urlDigest)).toEqual(whole);
       return withoutCorrections(release, answerDifferences(answers, today));
     };
 
     it('gets the same answers from SQLite, which then has no URL of a webhook in clear', async () => {
       expect(await differences(), 'programs that ask this get another answer').toEqual([]);
-      const { items } = recordingOf(release).answers['/v1/webhooks?limit=500']!.body as { items: Webhook[] };
+      const items = webhooksIn(recordingOf(release).answers);
       const file = readFileSync(join(dataDirectory, 'umpire.sqlite'));
       // The links to Zammad's tickets begin with its URL, which is no secret.
       expect(items.filter(({ url, format }) => format !== 'zammad' && file.includes(url))).toEqual([]);

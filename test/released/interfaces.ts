@@ -21,7 +21,7 @@ const LOCAL_COMMANDS = ['install', 'audit verify'];
 /** It has always been required, but earlier releases did not declare it. */
 const ALWAYS_REQUIRED = ['umpire restore: argument 1'];
 
-const commandsBelow = (command: Command, name: string): [string, Command][] => [
+export const commandsBelow = (command: Command, name: string): [string, Command][] => [
   [name, command],
   ...command.commands.flatMap((inner) =>
     [inner.name(), ...inner.aliases()].flatMap((word) => commandsBelow(inner, `${name} ${word}`)),

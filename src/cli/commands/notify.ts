@@ -23,7 +23,6 @@ import type { Columns } from '../terminal/terminal.ts';
 const COLUMNS: Columns<ListedReceiver> = {
   name: nameOf,
   format: (one) => (isWebhook(one) ? one.format : 'mail'),
-  // The rest of a URL is often a secret.
   host: (one) => (isWebhook(one) && URL.canParse(one.url) ? new URL(one.url).host : ''),
   customer: ({ customerName }) => customerName ?? 'all',
   state: (one) => (isWebhook(one) ? one.state : 'active'),

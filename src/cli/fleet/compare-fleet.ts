@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { Customer, NewWebhook } from '../../../client/umpire.ts';
-import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
 import { nameKey, referencesOf } from '../onboarding/records.ts';
+import { hasUrl } from '../receivers/receivers.ts';
 import { compareCluster } from './compare-clusters.ts';
 import { compareJumpHost } from './compare-jump-hosts.ts';
 import { differences, type Comparison } from './comparison.ts';
@@ -57,9 +55,7 @@ const compareCredential = (
     return fleet.change(`credential ${name}`, differences({ user }, present), () =>
       umpire.credentials.update(present, { user }),
     );
-  const key = privateKeyFile
-    ? { privateKey: savedText(readFileSync(resolve(fleet.directory, privateKeyFile))) }
-    : { generate: true as const };
+  const key = privateKeyFile ? { privateKey: fleet.textOf(privateKeyFile) } : { generate: true as const };
   const create = async () => {
     const made = await umpire.credentials.create({ name, user, customerId: owner?.id, ...key });
     if (!privateKeyFile)
@@ -123,7 +119,7 @@ const compareWindow = (
 
 const compareWebhook = (
   fleet: Comparison,
-  { name, url, customer, enabled, options, credentialFile, monthlyTest, ...wanted }: Fleet['webhooks'][number],
+  { name, customer, enabled, options, urlFile, credentialFile, monthlyTest, ...wanted }: Fleet['webhooks'][number],
 ): void => {
   const { umpire, terminal } = fleet.session;
   if (fleet.state.webhooks === null) throw wrongUsage('Webhooks need a token with the scope admin.');
@@ -133,19 +129,15 @@ const compareWebhook = (
   const present = fleet.state.webhooks.find(
     (one) => nameKey(one.name) === nameKey(name) && one.customerId === (owner?.id ?? null),
   );
-  // The service stores a URL in its normal form.
-  const href =
-    URL.canParse(url) && URL.canParse(present?.url ?? '') && new URL(url).href === new URL(present?.url ?? '').href
-      ? present?.url
-      : url;
+  const url = urlFile ? fleet.textOf(urlFile).trim() : wanted.url;
   const format = wanted.format as NewWebhook['format'];
-  const credential = credentialFile && savedText(readFileSync(resolve(fleet.directory, credentialFile))).trim();
+  const credential = credentialFile && fleet.textOf(credentialFile).trim();
   const body = { url, events, format, options, credential, monthlyTest };
   if (present) {
     // The service never shows a credential, so only a missing one is noticed.
     const hasCredential = credential === undefined ? undefined : true;
     const compared = {
-      url: href,
+      url: url === undefined || hasUrl(present, url) ? undefined : 'another',
       events,
       state,
       format,
@@ -156,8 +148,12 @@ const compareWebhook = (
     const differing = differences(compared, { ...present, options: JSON.stringify(present.options) });
     return fleet.change(`webhook ${name}`, differing, () => umpire.webhooks.update(present, { ...body, state }));
   }
+  if (url === undefined)
+    throw wrongUsage(
+      `The webhook "${name}" is new, and an export has no URLs. Put its URL in a file, and add urlFile.`,
+    );
   fleet.add(`webhook ${name}`, async () => {
-    const made = await umpire.webhooks.create({ name, ...body, customerId: owner?.id });
+    const made = await umpire.webhooks.create({ name, ...body, url, customerId: owner?.id });
     terminal.say(
       `The signing secret of "${name}" is not shown. To get one: umpire api POST /v1/webhooks/${made.id}/rotate-secret`,
     );

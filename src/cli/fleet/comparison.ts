@@ -1,4 +1,7 @@
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { Arbiter, Cluster, HostChange, JumpHost, Node } from '../../../client/umpire.ts';
+import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
 import { pathOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
@@ -51,9 +54,14 @@ export class Comparison {
   constructor(
     readonly session: Session,
     readonly state: FleetState,
-    readonly directory: string,
+    private readonly directory: string,
   ) {
     for (const cluster of state.clusters) this.known.set(nameKey(`cluster ${pathOf(cluster)}`), cluster);
+  }
+
+  /** The content of a file that the fleet file names. */
+  textOf(path: string): string {
+    return savedText(readFileSync(resolve(this.directory, path)));
   }
 
   named(kind: 'customer' | 'arbiter' | 'cluster', name: string): Known {

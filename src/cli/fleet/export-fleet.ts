@@ -61,9 +61,8 @@ export const exportFleet = (state: FleetState): object => {
       return { ...subject, from, to, reason };
     }),
     webhooks: byName(webhooks ?? []).map(
-      ({ name, url, format, options, customerName, events, state: stage, monthlyTest }) => ({
+      ({ name, format, options, customerName, events, state: stage, monthlyTest }) => ({
         name,
-        url,
         format: format === 'umpire' ? undefined : format,
         options:
           Object.keys(options).length === 0 ? undefined : { ...options, template: JSON.stringify(options.template) },

@@ -19,5 +19,5 @@ const ADDRESSES: Readonly<Record<Exclude<ReceiverFormat, 'umpire'>, RegExp>> = {
 
 export const FORMATS = [...Object.keys(ADDRESSES), 'umpire'] as readonly ReceiverFormat[];
 
-export const guessFormat = ({ host, pathname }: URL): ReceiverFormat =>
-  FORMATS.find((format) => format !== 'umpire' && ADDRESSES[format].test(host + pathname)) ?? 'umpire';
+export const guessFormat = ({ host, pathname }: URL): ReceiverFormat | undefined =>
+  FORMATS.find((format) => format !== 'umpire' && ADDRESSES[format].test(host + pathname));

@@ -5,8 +5,8 @@ import { idOf } from '../find.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
 import type { Session } from '../session.ts';
 import type { Ask } from '../terminal/answers.ts';
-import { guessFormat, type ReceiverFormat } from './guess-format.ts';
-import type { ListedReceiver } from './receivers.ts';
+import { FORMATS, guessFormat, type ReceiverFormat } from './guess-format.ts';
+import { hasUrl, type ListedReceiver } from './receivers.ts';
 
 export interface ReceiverFlags {
   readonly name?: string;
@@ -69,6 +69,21 @@ const credentialFor = async (
   return (question && (await ask(question))) || undefined;
 };
 
+/** Most receivers answer 200 to a message that they cannot read, so the test would not show a wrong format. */
+const chooseFormat = async ({ terminal }: Session, url: URL): Promise<ReceiverFormat> => {
+  const guessed = guessFormat(url);
+  if (guessed) {
+    terminal.say(`Using the format ${guessed}. --format chooses another one.`);
+    return guessed;
+  }
+  const choices = `${FORMATS.join(', ')}. The last one is for your own program`;
+  const question = `Which kind of receiver is this? One of: ${choices}:`;
+  const answer = terminal.canAsk ? (await terminal.ask(question)).toLowerCase() : '';
+  const chosen = FORMATS.find((format) => format === answer);
+  if (chosen) return chosen;
+  throw wrongUsage(`The URL does not show which kind of receiver this is. Add --format with one of: ${choices}.`);
+};
+
 const prepareWebhook = async (
   session: Session,
   url: URL,
@@ -79,7 +94,7 @@ const prepareWebhook = async (
   const { umpire, terminal } = session;
   const all = await collect(umpire.webhooks.all({ limit: 500 }));
   const known = all.find(
-    (one) => one.url === url.href && one.customerId === (customerId ?? null) && one.name === (flags.name ?? one.name),
+    (one) => hasUrl(one, url.href) && one.customerId === (customerId ?? null) && one.name === (flags.name ?? one.name),
   );
   let latest = known;
   const update = async (webhook: Webhook, change: WebhookChange): Promise<Stored> => {
@@ -90,8 +105,7 @@ const prepareWebhook = async (
     terminal.say(`"${known.name}" already has this URL. For another receiver with the same URL, add --name.`);
     return async () => (known.state === 'active' ? { receiver: known, isNew: false } : update(known, {}));
   }
-  const format = flags.format ?? guessFormat(url);
-  if (flags.format === undefined) terminal.say(`Using the format ${format}. --format chooses another one.`);
+  const format = flags.format ?? (await chooseFormat(session, url));
   const { group = format === 'zammad' ? 'Users' : undefined, requester } = flags;
   if (format === 'zammad' && requester === undefined)
     throw wrongUsage('Give --requester the e-mail address of the Zammad user who owns the tickets.');

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { FleetSummary, MailRecipient, Webhook } from '../../../client/umpire.ts';
 import { collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
@@ -7,6 +8,10 @@ import { oneLine } from '../terminal/text.ts';
 export type ListedReceiver = Webhook | MailRecipient;
 
 export const isWebhook = (receiver: ListedReceiver): receiver is Webhook => 'url' in receiver;
+
+/** The service shows only the host of a URL. */
+export const hasUrl = ({ urlDigest }: Webhook, url: string): boolean =>
+  urlDigest === hash('sha256', URL.parse(url)?.href ?? url);
 
 export const nameOf = (receiver: ListedReceiver): string => (isWebhook(receiver) ? receiver.name : receiver.address);
 

@@ -33,7 +33,7 @@ export const refusesWrongSettings = async (manual: Manual): Promise<void> => {
 export const allowsPrivateReceiver = async (manual: Manual, { ntfy }: Receivers): Promise<void> => {
   const { reader, server } = manual;
   const before = await settingsOf(manual);
-  const notify = 'umpire notify https://chat.msp.example/hooks/umpire';
+  const notify = 'umpire notify https://chat.msp.example/hooks/umpire --format mattermost';
   expect(await reader.types(`${notify} --yes`, { exitCode: 2 })).toContain('"sudo umpire notify"');
   expect(await reader.types(`sudo ${notify} </dev/null`, { exitCode: 2 })).toContain('Add --yes');
   expect(await reader.types(`sudo ${notify}`, { exitCode: 1 })).toMatch(/settings are back[^]*--ca-file/);

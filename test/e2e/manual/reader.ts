@@ -88,7 +88,17 @@ export class Reader {
     await meanwhile?.(running);
     const ran = await running.ended();
     expect(ran.exitCode, `${command}\n${ran.out}${ran.err}`).toBe(exitCode);
+    if (/^(sudo )?umpire /.test(command)) await this.#expectNoSecretIn(ran.out, command);
     return ran.out;
+  }
+
+  async #expectNoSecretIn(output: string, command: string): Promise<void> {
+    const read = "cat /etc/umpire-kek; echo; sed -n 's/^UMPIRE_ADMIN_TOKEN=//p' /etc/umpire.env; true";
+    const secrets = (await this.#server.run(read)).stdout.match(/\S{32,}/g) ?? [];
+    expect(
+      secrets.some((secret) => output.includes(secret)),
+      `${command} prints a secret`,
+    ).toBe(false);
   }
 
   /** For `expect.poll`: what a command prints, however it ends. */

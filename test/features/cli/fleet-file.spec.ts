@@ -80,8 +80,27 @@ describe('the fleet as a file', () => {
     expect(out).toMatch(/psa:0123[^]*credential: own[^]*sshPort: 2222/);
     expect((await apply(out, '--yes')).out).toBe('Nothing to change.\n');
     const other = await anotherService();
-    expect((await other.feed(out, 'apply', '-', '--yes')).exitCode).toBe(0);
+    expect(await other.feed(out, 'apply', '-', '--yes')).toMatchObject({
+      exitCode: 2,
+      err: expect.stringMatching(/"tickets" is new.*urlFile/),
+    });
+    other.file('tickets.url', 'http://127.0.0.1:9999/hook\r\n');
+    const withUrl = out.replace('- name: tickets', '$&\n    urlFile: tickets.url');
+    expect((await other.feed(withUrl, 'apply', '-', '--yes')).exitCode).toBe(0);
     expect((await other.run('export')).out).toBe(out);
+    expect((await other.feed(FLEET, 'apply', '-', '--plan')).out).toBe('Nothing to change.\n');
+    other.file('tickets.url', 'http://127.0.0.1:9999/another');
+    expect((await other.feed(withUrl, 'apply', '-', '--plan')).out).toBe('~ webhook tickets: url\n');
+  });
+
+  it('keeps the URL of a webhook that an export changes', async () => {
+    const other = await anotherService();
+    await other.feed(FLEET, 'apply', '-', '--yes');
+    const { out } = await other.run('export');
+    expect(out).not.toContain('9999');
+    expect((await other.feed(out.replace('enabled: false', 'enabled: true'), 'apply', '-', '--yes')).exitCode).toBe(0);
+    const { out: changes } = await other.feed(FLEET, 'apply', '-', '--plan');
+    expect(changes).toBe('~ webhook tickets: state: active → disabled\n');
   });
 
   it('adds a jump host, and changes the routes of nodes that share an address', async () => {

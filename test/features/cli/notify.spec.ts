@@ -78,6 +78,19 @@ describe('umpire notify', () => {
     expect(out + listed.out).not.toContain(secret);
   });
 
+  it('asks for the format if the URL does not show it, and sends nothing until it knows', async () => {
+    const sent = web.seen.length;
+    expect(await user.run('notify', `${url}/noc`)).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining('Add --format'),
+    });
+    expect(web.seen).toHaveLength(sent);
+    const asking = user.type('notify', `${url}/noc`);
+    await asking.answer(/Which kind of receiver/, 'Ntfy');
+    expect((await asking.ended()).out).toContain('"ntfy" has accepted');
+    await user.run('notify', 'remove', 'ntfy', '--yes');
+  });
+
   it('ends the warning with the command that the warning offers', async () => {
     const offered = async (): Promise<string[]> =>
       /To change that: umpire (.+)/.exec((await user.run('status')).out)?.[1]?.split(' ') ?? [];

@@ -4,6 +4,7 @@ import { SealedWebhookUrls1764000047100 } from '../../../migrations/176400004710
 import { DeliveryAttempt } from '../../../src/delivery/delivery.entity.ts';
 import { ClearWebhookUrl, Webhook } from '../../../src/delivery/webhook.entity.ts';
 import { makeKekFile } from '../../../src/platform/config/kek-file.ts';
+import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { Keyring } from '../../../src/platform/crypto/kek.ts';
 import { randomUUIDv7, randomWebhookSecret } from '../../../src/platform/crypto/random.ts';
 import { seal } from '../../../src/platform/crypto/sealing.ts';
@@ -48,7 +49,7 @@ describe('the URL and the credential of a webhook', () => {
     expect((await tested(app, body.id))?.log[0]?.answer).toContain(
       `:${web.port}[url]","Basic [credential]","[credential]","[credential]",`,
     );
-    expect((await shown(app.admin, `/v1/webhooks/${body.id}`)).url).toBe(urlWith(PATH));
+    expect((await shown(app.admin, `/v1/webhooks/${body.id}`)).urlDigest).toBe(sha256(urlWith(PATH)));
     const everything = app.stored().toString('latin1') + app.logged();
     expect([PATH, BASIC, 'umpire:pass'].filter((secret) => everything.includes(secret))).toEqual([]);
   });
@@ -64,7 +65,9 @@ describe('the URL and the credential of a webhook', () => {
     const log = async () => (await shown(app.admin, `${path}/deliveries/${test.id}`)).log;
     await expect.poll(log).toMatchObject([{ finding: { code: 'seal_broken' } }]);
     await patch(app.admin, path, { name: 'other' }).expect(400);
-    expect((await patch(app.admin, path, { url: urlWith('new') }).expect(200)).body.url).toBe(urlWith('new'));
+    expect((await patch(app.admin, path, { url: urlWith('new') }).expect(200)).body.urlDigest).toBe(
+      sha256(urlWith('new')),
+    );
   });
 });
 
@@ -110,7 +113,9 @@ onEachEarlierDatabase('webhooks that an earlier version stored', (upgrade) => {
       const everything = app.stored().toString('latin1') + JSON.stringify(await Promise.all(tables));
       expect([PATH, BASIC].filter((secret) => everything.includes(secret))).toEqual([]);
       const { items } = await shown(app.admin, '/v1/webhooks?limit=100');
-      expect(items).toEqual(expect.arrayContaining(urls().map((url) => expect.objectContaining({ url, version: 1 }))));
+      expect(items).toEqual(
+        expect.arrayContaining(urls().map((url) => expect.objectContaining({ urlDigest: sha256(url), version: 1 }))),
+      );
       expect((await tested(app, ids[0] ?? ''))?.state).toBe('delivered');
       expect(web.seen.at(-1)?.path).toBe(`/hooks/${PATH}`);
     } finally {

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { ALLOWED, deliveriesOf, registerAsCustomer, registerAt } from './receiver.ts';
@@ -27,7 +28,8 @@ describe('webhooks', () => {
     expect(one.body).toMatchObject({
       id,
       name: 'tickets',
-      url: here(),
+      url: `http://127.0.0.1:${web.port}/…`,
+      urlDigest: sha256(here()),
       customerId: null,
       events: null,
       state: 'active',
@@ -37,6 +39,19 @@ describe('webhooks', () => {
       expect(app.stored().includes(text)).toBe(false);
       expect(app.logged()).not.toContain(text);
     }
+  });
+
+  it('show nobody the secret part of their URL, and keep it if what was shown is sent back (invariant 51)', async () => {
+    const customerId = await app.customer('Hears of its own clusters');
+    const { id } = await registerAt(app, web, { customerId, url: `${here()}?key=of-the-provider` });
+    const { agent } = await app.tokenFor({ scopes: ['admin'], customerId });
+    for (const reader of [app.admin, agent])
+      expect((await reader.get('/v1/webhooks').expect(200)).text).not.toContain('of-the-provider');
+    const { url, urlDigest } = (await app.admin.get(`/v1/webhooks/${id}`)).body;
+    const send = (sent: string) => app.admin.patch(`/v1/webhooks/${id}`).set('If-Match', '*').send({ url: sent });
+    expect((await send(url).expect(200)).body.urlDigest).toBe(urlDigest);
+    expect((await send(url.replace('127.0.0.1', '127.0.0.2')).expect(400)).text).toContain('Give the whole URL');
+    await app.admin.post('/v1/webhooks').send({ name: 'copy', url }).expect(400);
   });
 
   it('are changed only in the version that was read, and deleted with their deliveries', async () => {

@@ -13,8 +13,8 @@ it.each([
   ['https://gotify.msp.example', 'gotify'],
   ['http://192.0.2.5:9093', 'alertmanager'],
   ['https://msp.zammad.com', 'zammad'],
-  ['https://psa.example/hooks/umpire', 'umpire'],
-  ['https://psa.example/hooks.slack.com/services/x', 'umpire'],
+  ['https://psa.example/hooks/umpire', undefined],
+  ['https://psa.example/hooks.slack.com/services/x', undefined],
 ])('%s has the format %s', (url, format) => {
   expect(guessFormat(new URL(url))).toBe(format);
 });

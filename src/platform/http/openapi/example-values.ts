@@ -48,6 +48,8 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   timeZone,
   url,
   ...same({}, 'Webhook.options', 'WebhookWithSecret.options'),
+  ...same('https://psa.msp.example/…', 'Webhook.url', 'WebhookWithSecret.url'),
+  urlDigest: digest,
   rejection: null,
   silence: null,
   diagnosis: { key: `cluster:${clusterId}`, ...DIAGNOSIS },
