@@ -80,6 +80,7 @@ import { SuspendedAccess1764000100500 } from './1764000100500-suspended-access.t
 import { Sightings1764000101500 } from './1764000101500-sightings.ts';
 import { HaWindows1764000102500 } from './1764000102500-ha-windows.ts';
 import { ReasonsAndConfirmations1764000103500 } from './1764000103500-reasons-and-confirmations.ts';
+import { TimesWithFourDigits1764000114000 } from './1764000114000-times-with-four-digits.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -165,4 +166,5 @@ export const MIGRATIONS = [
   Sightings1764000101500,
   HaWindows1764000102500,
   ReasonsAndConfirmations1764000103500,
+  TimesWithFourDigits1764000114000,
 ];

@@ -15,15 +15,21 @@ export const instant = (epochMs: number): Instant => {
   return epochMs as Instant;
 };
 
+const FIRST_MS = Date.parse('0000-01-01T00:00:00.000Z');
+const LAST_MS = Date.parse('9999-12-31T23:59:59.999Z');
+
+/** RFC 3339 has four digits for the year. A time beyond them, such as `9999-12-31T23:59:59-05:00` for "never", becomes the nearest that fits. */
+const bounded = (epochMs: number): number => Math.min(Math.max(epochMs, FIRST_MS), LAST_MS);
+
 /** Parses an ISO 8601 time with a time zone; null for anything else. */
 export const parseInstant = (text: string): Instant | null => {
-  if (!/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d{1,9})?(Z|[+-]\d{2}:\d{2})$/.test(text)) return null;
+  if (!/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?(Z|[+-]\d{2}:\d{2})$/.test(text)) return null;
   const epochMs = Date.parse(text);
-  return Number.isNaN(epochMs) ? null : instant(epochMs);
+  return Number.isNaN(epochMs) ? null : instant(bounded(epochMs));
 };
 
-/** `2026-11-22T10:00:00.000Z` */
-export const iso = (at: Instant): string => new Date(at).toISOString();
+/** `2026-11-22T10:00:00.000Z`, which every answer may contain, whatever was added to the time. */
+export const iso = (at: Instant): string => new Date(bounded(at)).toISOString();
 
 /** Only for libraries that need a Date. */
 export const asDate = (at: Instant): Date => new Date(at);

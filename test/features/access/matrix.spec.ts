@@ -54,6 +54,7 @@ const ask = async (agent: Agent, method: string, path: string, body?: object): P
   if (rows.some(({ template, row }) => row.streams && path.startsWith(template))) return beginningOf(request);
   if (['put', 'patch', 'delete'].includes(method)) void request.set('If-Match', '*');
   const { status, text } = await (body === undefined ? request : request.send(body));
+  expect(status, `${method} ${path}`).toBeLessThan(500);
   return { status, text };
 };
 

@@ -31,11 +31,20 @@ describe('a timestamp', () => {
   it.each([
     ['2026-11-22T10:00:00Z', '2026-11-22T10:00:00.000Z'],
     ['2026-11-22T10:00:00.123456789Z', '2026-11-22T10:00:00.123Z'],
+    ['2026-11-22T10:00:00.123456789012Z', '2026-11-22T10:00:00.123Z'],
     ['2026-11-22T12:30:00+02:30', '2026-11-22T10:00:00.000Z'],
     ['2026-11-21T23:00:00-11:00', '2026-11-22T10:00:00.000Z'],
   ])('may be in any zone: %s', (text, expected) => {
     const at = parseInstant(text);
     expect(at === null ? null : iso(at)).toBe(expected);
+  });
+
+  it.each([
+    ['9999-12-31T23:59:59-05:00', '9999-12-31T23:59:59.999Z', DAY_MS],
+    ['0000-01-01T00:00:00+05:00', '0000-01-01T00:00:00.000Z', -DAY_MS],
+  ])('has four digits for its year, also after a sum: %s', (text, edge, furtherMs) => {
+    expect(parseInstant(text)).toBe(Date.parse(edge));
+    expect(iso(plus(instant(Date.parse(edge)), furtherMs))).toBe(edge);
   });
 
   it.each([
