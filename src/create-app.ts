@@ -17,6 +17,8 @@ import { drawFrom, type RandomSource } from './platform/crypto/random.ts';
 import type { Secret } from './platform/crypto/secret.ts';
 import { lockDirectory } from './platform/database/directory-lock.ts';
 import { openDatabase } from './platform/database/open-database.ts';
+import { MAX_ANONYMOUS_CONNECTIONS } from './platform/http/admit-request.ts';
+import { ConnectionLimit } from './platform/http/connection-limit.ts';
 import { listenWithTls } from './platform/http/listen-with-tls.ts';
 import { serveHttp } from './platform/http/serve.ts';
 import { Log, openLog } from './platform/log/log.ts';
@@ -78,11 +80,13 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   const app = await NestFactory.create<NestExpressApplication>(AppModule.for(surroundings), options);
   if (warning !== null) logger.warn(warning);
   opened.adopt(app, () => closeApp(app));
+  const anonymous = new ConnectionLimit(MAX_ANONYMOUS_CONNECTIONS);
   serveHttp(app, {
     role: config.role,
     logRequests: logger.requests,
     trustProxy: config.access.trustProxy,
     publicUrl: config.publicUrl,
+    anonymous,
     interceptors: [app.get(IdempotencyInterceptor), app.get(NamesInterceptor), app.get(AdviceInterceptor)],
     filter: new ReplayFilter(),
     detailedSchemas: () => new Map([[newJob, newJobOfKinds(app.get(JobKinds).all())]]),
@@ -91,16 +95,17 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   loops.startWorkerLoops();
   const madeToken = config.role === 'worker' ? null : await app.get(BootToken).ensure(config.adminToken);
   const running = opened.move();
-  return { app, madeToken, listen: () => listen(app, config, running), close: () => running.disposeAsync() };
+  return { app, madeToken, listen: () => listen(app, config, anonymous, running), close: () => running.disposeAsync() };
 };
 
 const listen = async (
   app: NestExpressApplication,
   { listen: { host, port }, tls }: Config,
+  anonymous: ConnectionLimit,
   running: AsyncDisposableStack,
 ): Promise<string> => {
   // First, so that a service that says it is ready has both ports.
-  if (tls) running.adopt(await listenWithTls(app.getHttpServer(), tls), (server) => void server.close());
+  if (tls) running.adopt(await listenWithTls(app.getHttpServer(), tls, anonymous), (server) => void server.close());
   await app.listen(port, host);
   const bound = app.getHttpServer().address() as AddressInfo;
   return `http://${host.includes(':') ? `[${host}]` : host}:${bound.port}`;

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
-import type { INestApplication } from '@nestjs/common';
-import { json, type NextFunction, type Request, type Response } from 'express';
+import { promisify } from 'node:util';
+import { json, type Request, type Response } from 'express';
 import { httpProblem, Problem } from './problem.ts';
 import { isReport } from './is-report.ts';
 
@@ -21,20 +21,6 @@ const PROBLEMS: Readonly<Record<string, Problem>> = {
   'entity.verify.failed': httpProblem(415, 'unsupported_encoding', { reason: 'not-utf-8' }),
   'charset.unsupported': httpProblem(415, 'unsupported_encoding', { reason: 'other-charset' }),
   'encoding.unsupported': httpProblem(415, 'unsupported_encoding', { reason: 'other-compression' }),
-};
-
-/** Accepts JSON bodies only. A problem about an unreadable body never quotes it. */
-export const readJsonBodies = (app: INestApplication): void => {
-  app.use(requireJson);
-  app.use(json({ limit: MAX_BODY_BYTES, verify: inspectBytes }));
-  app.use(explainUnreadable);
-  app.use(requireUsableValues);
-};
-
-const requireJson = (request: Request, _: Response, next: NextFunction): void => {
-  // `is` returns null without a body, and false for another type.
-  const isOther = request.is('application/json') === false && request.header('content-length') !== '0';
-  next(isOther ? httpProblem(415, 'unsupported_media_type') : undefined);
 };
 
 /** A signature is checked against the bytes as they arrived. */
@@ -69,18 +55,23 @@ const TOO_DEEP = httpProblem(400, 'body_too_deep', { max: MAX_DEPTH });
 
 const UNSTORABLE = httpProblem(400, 'invalid_character');
 
-/** Runs before anything that walks the body recursively. */
-const requireUsableValues = (request: Request, _: Response, next: NextFunction): void => {
-  const values = valuesIn(request.body);
-  if (values === null) return next(TOO_DEEP);
-  // Agents pass on whatever their tools printed, and it is stored as JSON.
-  const hasUnstorable = request.url.includes('%00') || (!isReport(request) && values.some(isUnstorable));
-  next(hasUnstorable ? UNSTORABLE : undefined);
+const parseJson = promisify(json({ limit: MAX_BODY_BYTES, verify: inspectBytes }));
+
+const refuse = (thrown: unknown): never => {
+  if (!isUnreadable(thrown) || thrown.status >= 500) throw thrown;
+  throw PROBLEMS[thrown.type] ?? httpProblem(thrown.status, 'bad_request', { reason: 'body-unreadable' });
 };
 
-// Express recognises an error handler by its four parameters.
-const explainUnreadable = (thrown: unknown, _request: Request, _response: Response, next: NextFunction): void => {
-  if (!isUnreadable(thrown)) return next(thrown);
-  const plain = httpProblem(thrown.status, 'bad_request', { reason: 'body-unreadable' });
-  next(thrown.status >= 400 && thrown.status < 500 ? (PROBLEMS[thrown.type] ?? plain) : thrown);
+/** Sets `request.body`, which must be JSON. A problem about an unreadable body never quotes it. */
+export const readBody = async (request: Request, response: Response): Promise<void> => {
+  // `is` returns null without a body, and false for another type.
+  const type = request.is('application/json');
+  if (type === false && request.header('content-length') !== '0') throw httpProblem(415, 'unsupported_media_type');
+  await parseJson(request, response).catch(refuse);
+  // The parser skips the body of a sender that has gone. Without its `dryRun`, a request would mean something else.
+  if (type && request.body === undefined) throw httpProblem(400, 'bad_request', { reason: 'body-unreadable' });
+  const values = valuesIn(request.body);
+  if (values === null) throw TOO_DEEP;
+  // Agents pass on whatever their tools printed, and it is stored as JSON.
+  if (request.url.includes('%00') || (!isReport(request) && values.some(isUnstorable))) throw UNSTORABLE;
 };

@@ -6,9 +6,10 @@ import type { ExceptionFilter, NestInterceptor } from '@nestjs/common';
 import type { Role } from '../config/config.ts';
 import { measureRequests } from '../metrics/http-durations.ts';
 import { Metrics } from '../metrics/metrics.ts';
+import { AdmitRequest } from './admit-request.ts';
 import { AnswerCheck } from './answer-check.ts';
-import { readJsonBodies } from './body.ts';
 import { compress } from './compress.ts';
+import type { ConnectionLimit } from './connection-limit.ts';
 import { dashboard } from './dashboard.ts';
 import { trustProxies } from './remote-address.ts';
 import { limitHeads } from './oversized-heads.ts';
@@ -33,6 +34,8 @@ export interface Around {
   /** The proxies in front, as ranges in CIDR. */
   readonly trustProxy: readonly string[];
   readonly publicUrl: string | null;
+  /** The connections that are not serving a request with a valid token. */
+  readonly anonymous: ConnectionLimit;
   /** They run outside of the answer check, the first one outermost. */
   readonly interceptors: readonly NestInterceptor[];
   /** Runs before the problem filter. */
@@ -42,7 +45,7 @@ export interface Around {
 
 /** Sets up everything that a request passes through, in order. */
 export const serveHttp = (app: NestExpressApplication, around: Around): void => {
-  const { role, logRequests, trustProxy, publicUrl, interceptors, filter, detailedSchemas } = around;
+  const { role, logRequests, trustProxy, publicUrl, anonymous, interceptors, filter, detailedSchemas } = around;
   app.disable('x-powered-by');
   // Our ETags are versions of single resources, not hashes of the answer.
   app.set('etag', false);
@@ -55,13 +58,18 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));
   if (publicUrl !== null) app.use(linkToManual(publicUrl));
   app.use(compress());
-  readJsonBodies(app);
+  app.getHttpServer().on('connection', (socket) => anonymous.add(socket));
   limitHeads(app.getHttpServer());
   app.getHttpServer().keepAliveTimeout = KEEP_ALIVE_MS;
   app.use(dashboard(), requireReadablePath);
   app.useGlobalPipes(validationPipe());
   const reflector = app.get(Reflector);
-  app.useGlobalInterceptors(...interceptors, new ResourceHeaders(reflector), new AnswerCheck(reflector));
+  app.useGlobalInterceptors(
+    new AdmitRequest(anonymous),
+    ...interceptors,
+    new ResourceHeaders(reflector),
+    new AnswerCheck(reflector),
+  );
   app.useGlobalFilters(new ProblemFilter(), filter);
   if (role !== 'worker') serveOpenApi(app, detailedSchemas);
 };
