@@ -4,6 +4,7 @@ import { withinMs } from '../platform/clock/within.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { isDatabaseFull } from '../platform/database/database-space.ts';
+import { troubleOf } from '../platform/database/trouble.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
 
 /** Checks one thing that the service depends on; rejects if it is unavailable. */
@@ -37,7 +38,10 @@ export class Readiness {
 
   /** @returns a finding for everything that is unavailable */
   async failures(): Promise<readonly Finding[]> {
-    const findings = await Promise.all([...this.probes.map(failureOf), this.lackOfSpace()]);
+    const findings = await Promise.all([
+      ...this.probes.map((probe) => failureOf(probe, this.database)),
+      this.lackOfSpace(),
+    ]);
     return findings.filter((finding) => finding !== null);
   }
 
@@ -53,11 +57,12 @@ const answers = async (queue: WorkQueue): Promise<void> => {
   if (!pinged.ok) throw new Error(pinged.findings[0]?.code);
 };
 
-const failureOf = async (probe: Probe): Promise<Finding | null> => {
+const failureOf = async (probe: Probe, database: Database): Promise<Finding | null> => {
   try {
     await withinMs(TIMEOUT_MS, probe.check());
     return null;
-  } catch {
-    return error('unusable', probe.name);
+  } catch (thrown) {
+    const trouble = probe.name === 'database' && database.isLocked ? 'locked' : troubleOf(thrown);
+    return error('unusable', probe.name, trouble ? { trouble } : {});
   }
 };

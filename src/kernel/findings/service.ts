@@ -2,12 +2,33 @@ import { tokenLabel } from '../bearer.ts';
 import { sharing, type Declarations } from './declaration.ts';
 import { detailAsMessage, type Detail } from './sentences.ts';
 
+/** Each says what to do, because the command and monitoring systems show only this sentence. */
+const DATABASE_TROUBLES = {
+  away: 'Umpire’s database, PostgreSQL, does not answer. Check that its server runs, can be reached, and has free connections.',
+  locked:
+    'Another program has locked Umpire’s database, so nothing can be stored. End that program or its transaction.',
+  'read-only':
+    'Umpire’s database is read-only, so nothing can be stored. For SQLite, check the mount and the owner of the data directory, and restart Umpire. For PostgreSQL, check that DATABASE_URL names the primary server.',
+  unreadable: 'The files of Umpire’s database cannot be read or written. Check their disk and its mount.',
+  damaged: 'Umpire’s database is damaged. Check its disk, then restore the newest backup.',
+};
+
+export type DatabaseTrouble = keyof typeof DATABASE_TROUBLES;
+
 export const SERVICE = {
+  database_unavailable: {
+    message: (_subject: string, { trouble }: { trouble: DatabaseTrouble }) => DATABASE_TROUBLES[trouble],
+    status: 503,
+    remedy:
+      'Do what the message says; the log has the database’s own error. The votes continue, and Umpire recovers when its database works again.',
+    see: ['how-to/backups.md#restore'],
+  },
   unusable: {
-    message: (subject: string, { isDiskFull }: { isDiskFull?: true } = {}) =>
-      isDiskFull
-        ? 'The disk of the database is full, so nothing can be stored and no alert is sent. Make room.'
-        : `The ${subject} is unavailable.`,
+    message: (subject: string, { isDiskFull, trouble }: { isDiskFull?: true; trouble?: DatabaseTrouble } = {}) => {
+      if (isDiskFull)
+        return 'The disk of the database is full, so nothing can be stored and no alert is sent. Make room.';
+      return trouble ? DATABASE_TROUBLES[trouble] : `The ${subject} is unavailable.`;
+    },
     remedy:
       'Check that the servers of the database and of the queue answer within 3 s, and that the disk of the database has room.',
   },

@@ -24,7 +24,8 @@ export interface DataSources {
 /** A small write may still succeed on a full disk, so only time clears the failure of another. */
 const FULL_FOR_MS = 60_000;
 
-const LOG_TRIES = 20;
+/** Long enough for a backup to end, which reads the log. */
+const LOG_TRIES = 1_000;
 const LOG_PAUSE_MS = 100;
 
 /** The service's database: reads at any time, writes in units of work. */
@@ -51,6 +52,11 @@ export class Database {
   /** Whether PostgreSQL has lately refused a write because its disk was full. */
   get wasFullRecently(): boolean {
     return performance.now() < this.fullUntil;
+  }
+
+  /** Whether writes are waiting for another program's lock on SQLite. */
+  get isLocked(): boolean {
+    return this.shared.isLocked;
   }
 
   /** Reads committed data and never waits for a writer. */
@@ -123,7 +129,8 @@ export class Database {
   async ping(): Promise<void> {
     await this.sources.reader.query('SELECT 1');
     await this.write(async (tx) => {
-      await tx.manager.query('SELECT 1');
+      // Changes nothing, but a read-only database refuses it.
+      await tx.manager.query('UPDATE migrations SET name = name WHERE id < 0');
     });
   }
 

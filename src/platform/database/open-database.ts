@@ -8,17 +8,24 @@ import {
   type MixedList,
   type ObjectLiteral,
 } from 'typeorm';
+import type { PostgresDriver } from 'typeorm/driver/postgres/PostgresDriver.js';
 import { Database, type DataSources } from './database.ts';
 import { defineLatestTime, type TimesInMemory } from './latest-time.ts';
 import { clientWith, STATEMENT_MS } from './postgres-client.ts';
 import { findSchema } from './postgres-schema.ts';
 import { sqliteFileIn } from './sqlite-file.ts';
+import { NoConnection } from './trouble.ts';
 
 type Entities = readonly EntityTarget<ObjectLiteral>[];
 type Migrations = readonly (new () => unknown)[];
 
 /** A long backup or a large transaction makes SQLite's log grow. Afterwards it shrinks to this size, about twice its usual one. */
 const KEPT_LOG_BYTES = 8_000_000;
+
+/** For a new connection to PostgreSQL or a free one of the pool. Shorter than the time limit of `umpire check`. */
+const CONNECT_MS = 20_000;
+/** A server that works has ended the statement by itself before this. */
+const ANSWER_MS = STATEMENT_MS + 5_000;
 
 export interface DatabaseOptions {
   /** `postgres://…`, or null for SQLite in the data directory. */
@@ -65,6 +72,8 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
   await writer.runMigrations();
   // Each savepoint's journal would be a temporary file. Not earlier, because a migration may sort a whole table.
   await writer.query('PRAGMA temp_store = MEMORY');
+  // From here on, `SharedCommit` waits for locks.
+  await writer.query('PRAGMA busy_timeout = 0');
   const reader = new DataSource({
     ...schema(options),
     type: 'better-sqlite3',
@@ -78,15 +87,22 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
 
 const openPostgres = async (options: DatabaseOptions, url: string): Promise<DataSources> => {
   const Client = clientWith({ schema: await findSchema(url), statementMs: STATEMENT_MS, isDurable: true });
-  const writer = new DataSource({
-    ...schema(options),
-    type: 'postgres',
-    url,
-    extra: { max: 10, application_name: 'umpire', Client },
-  });
-  await writer.initialize();
-  await migrateAlone(writer);
+  const open = (entities: Entities, limits: object): Promise<DataSource> => {
+    const extra = { max: 10, application_name: 'umpire', Client, connectionTimeoutMillis: CONNECT_MS, ...limits };
+    return new DataSource({ ...schema({ ...options, entities }), type: 'postgres', url, extra }).initialize();
+  };
+  // A migration may take any time, so it has its own connection.
+  const migrating = await open([], {});
+  await migrateAlone(migrating).finally(() => migrating.destroy());
+  const writer = await open(options.entities, { query_timeout: ANSWER_MS });
+  markFailuresToConnect(writer.driver as PostgresDriver);
   return { writer, reader: writer, oneWriter: false };
+};
+
+/** TypeORM passes on the error of the socket, which could be that of any other connection. */
+const markFailuresToConnect = (driver: PostgresDriver): void => {
+  const obtain = driver.obtainMasterConnection.bind(driver);
+  driver.obtainMasterConnection = () => obtain().catch((cause: Error) => Promise.reject(new NoConnection(cause)));
 };
 
 /**

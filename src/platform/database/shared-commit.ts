@@ -1,5 +1,6 @@
-import { setImmediate as turn } from 'node:timers/promises';
+import { setImmediate as turn, setTimeout as wait } from 'node:timers/promises';
 import type { DataSource, EntityManager } from 'typeorm';
+import { troubleOf } from './trouble.ts';
 
 type Work<T> = (manager: EntityManager) => Promise<T>;
 
@@ -7,12 +8,17 @@ interface Waiting {
   readonly work: Work<unknown>;
   readonly resolve: (value: never) => void;
   readonly reject: (reason: unknown) => void;
+  /** When it first found the database locked by another program. */
+  lockedSince?: number;
 }
 
 /** How many units of work may share a commit, so that the first one does not wait too long. */
 const AT_MOST = 100;
 /** After this long the commit admits no further work, so that it does not block the thread. */
 const AT_MOST_MS = 8;
+/** How long a unit of work waits for another program's write lock. SQLite's own waiting would block the thread. */
+const LOCK_WAIT_MS = 5_000;
+const LOCK_RETRY_MS = 20;
 
 /**
  * Gives units of work the connection one at a time, in order of arrival. Those that are waiting share one transaction and so one fsync,
@@ -26,6 +32,11 @@ export class SharedCommit {
 
   constructor(source: DataSource) {
     this.source = source;
+  }
+
+  /** Whether work is waiting for another program's write lock. */
+  get isLocked(): boolean {
+    return this.waiting[0]?.lockedSince !== undefined;
   }
 
   /** @returns the work's result once it is durable; rejects, with its rows rolled back, if the work or the commit fails */
@@ -50,7 +61,7 @@ export class SharedCommit {
       for (const ask of this.between.splice(0)) await ask();
       if (this.waiting.length > 0) await this.commitOnce();
       // On SQLite this only waits for the disk, so constant work would block the thread.
-      if (this.waiting.length > 0) await turn();
+      if (this.waiting.length > 0) await (this.isLocked ? wait(LOCK_RETRY_MS) : turn());
     }
     this.isRunning = false;
   }
@@ -65,6 +76,7 @@ export class SharedCommit {
       await this.source.transaction(async (manager) => {
         await beginToWrite(manager);
         isBegun = true;
+        if (this.isLocked) for (const one of this.waiting) one.lockedSince = undefined;
         for (let one = this.waiting.shift(); one; one = isRoom() ? this.waiting.shift() : undefined) {
           const outcome = await attempt(manager, one.work);
           if ('value' in outcome) done.push({ one, value: outcome.value });
@@ -77,10 +89,18 @@ export class SharedCommit {
       for (const { one, value } of done) one.resolve(value as never);
     } catch (reason) {
       for (const { one } of done) one.reject(reason);
-      if (!isBegun) this.waiting.shift()?.reject(reason);
+      if (!isBegun) this.failToBegin(reason);
     }
     await this.leaveTransaction();
     rejectFailed(failed);
+  }
+
+  private failToBegin(reason: unknown): void {
+    if (troubleOf(reason) !== 'locked') return this.waiting.shift()?.reject(reason);
+    const now = performance.now();
+    for (const one of this.waiting) one.lockedSince ??= now;
+    const overdue = this.waiting.findLastIndex(({ lockedSince = now }) => now - lockedSince >= LOCK_WAIT_MS) + 1;
+    for (const one of this.waiting.splice(0, overdue)) one.reject(reason);
   }
 
   /**

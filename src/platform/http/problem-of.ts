@@ -1,7 +1,9 @@
 import { HttpException } from '@nestjs/common';
+import { error } from '../../kernel/finding.ts';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { Refusal } from '../../kernel/refusal.ts';
 import { isDiskFull } from '../database/constraint.ts';
+import { troubleOf } from '../database/trouble.ts';
 import { httpProblem, Problem, problemOfRefusal } from './problem.ts';
 
 const CODES: Readonly<Record<number, FindingCode>> = {
@@ -19,6 +21,11 @@ export const problemOf = (thrown: unknown): Problem | null => {
   if (thrown instanceof Problem) return thrown;
   if (thrown instanceof Refusal) return problemOfRefusal(thrown);
   if (isDiskFull(thrown)) return httpProblem(507, 'database_full');
+  const trouble = troubleOf(thrown);
+  if (trouble) {
+    const found = error('database_unavailable', 'database', { trouble });
+    return new Problem(503, found.code, found.message, [found]);
+  }
   if (!(thrown instanceof HttpException)) return null;
   const status = thrown.getStatus();
   if (status >= 500) return null;

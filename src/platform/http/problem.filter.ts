@@ -15,6 +15,7 @@ export class ProblemFilter implements ExceptionFilter {
     const request = host.switchToHttp().getRequest<Request>();
     const response = host.switchToHttp().getResponse<Response>();
     const problem = problemOf(thrown) ?? this.unexpected(thrown);
+    if (problem.code === 'database_unavailable') this.log.warn(thrown);
     if (response.headersSent) {
       response.end();
       return;

@@ -49,12 +49,13 @@ export const unprivileged = (): { uid?: number; gid?: number } => {
 export class PostgresServer {
   readonly folder: string;
   /** null if another process starts and stops it. */
-  readonly #process: ChildProcess | null;
+  readonly #spawn: (() => ChildProcess) | null;
+  #process: ChildProcess | undefined;
   readonly #created: string[] = [];
 
-  private constructor(folder: string, process: ChildProcess | null) {
+  private constructor(folder: string, spawnServer: (() => ChildProcess) | null) {
     this.folder = folder;
-    this.#process = process;
+    this.#spawn = spawnServer;
   }
 
   /** A running server with its socket in this folder. */
@@ -78,13 +79,11 @@ export class PostgresServer {
     // A test run leaves a thousand small databases, and autovacuum would visit each one every minute.
     const hasty = durable ? [] : ['fsync=off', 'full_page_writes=off', 'autovacuum=off'];
     const settings = ['listen_addresses=', 'max_connections=300', ...hasty];
-    const server = spawn(
-      join(programs, 'postgres'),
-      ['-D', data, '-k', folder, ...settings.flatMap((setting) => ['-c', setting])],
-      { ...who, cwd: folder, stdio: 'ignore' },
+    const args = ['-D', data, '-k', folder, ...settings.flatMap((setting) => ['-c', setting])];
+    const started = new PostgresServer(folder, () =>
+      spawn(join(programs, 'postgres'), args, { ...who, cwd: folder, stdio: 'ignore' }),
     );
-    const started = new PostgresServer(folder, server);
-    await started.#answering(programs);
+    await started.restart();
     return started;
   }
 
@@ -117,14 +116,23 @@ export class PostgresServer {
 
   /** Stops the server and removes its data. */
   async stop(): Promise<void> {
-    if (this.#process === null) return;
-    if (this.#process.exitCode === null && this.#process.signalCode === null) {
-      const ended = once(this.#process, 'exit');
-      // postgres(1): immediate shutdown, without waiting for clients.
-      this.#process.kill('SIGQUIT');
-      await ended;
-    }
+    if (this.#spawn === null) return;
+    await this.halt();
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  /** Stops the server and keeps its data. @param signal postgres(1): SIGQUIT is like a crash, SIGINT tells the clients first */
+  async halt(signal: 'SIGQUIT' | 'SIGINT' = 'SIGQUIT'): Promise<void> {
+    if (this.#process?.exitCode !== null || this.#process.signalCode !== null) return;
+    const ended = once(this.#process, 'exit');
+    this.#process.kill(signal);
+    await ended;
+  }
+
+  async restart(): Promise<void> {
+    await this.halt();
+    this.#process = this.#spawn?.();
+    await this.#answering(findPostgres() ?? '');
   }
 
   async #answering(programs: string): Promise<void> {
