@@ -23,7 +23,8 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
 
   const vote = () => world().client.get<Sourced>(`/v1/clusters/${id}/vote`);
   const metric = async (outcome: string): Promise<number> => {
-    const text = await (await fetch(`${world().client.url}/metrics`)).text();
+    const { url, token } = world().client;
+    const text = await (await fetch(`${url}/metrics`, { headers: { authorization: `Bearer ${token}` } })).text();
     return Number(new RegExp(`umpire_reports_total\\{outcome="${outcome}"\\} (\\d+)`).exec(text)?.[1]);
   };
   const until = async <T>(

@@ -11,8 +11,7 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
   const server = new UpgradedServer('/usr/local/bin/umpire');
   const { run, umpire, messages, untilWatched, keepingEveryVote, conformance } = server;
   const release = () => run('readlink /opt/umpire/current');
-  const metrics = (): Promise<string> =>
-    run(`python3 -c 'import urllib.request as r; print(r.urlopen("http://127.0.0.1:8750/metrics").read().decode())'`);
+  const metrics = (): Promise<string> => run('umpire api GET /metrics');
   const expectNothingToCountAsFailed = async (): Promise<void> => {
     const text = await metrics();
     expect(text).not.toMatch(/state="not-conformant"|result="failed"\} [1-9]/);

@@ -136,7 +136,7 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
         requestsPerMinute: values.UMPIRE_RATE_LIMIT_PER_MINUTE,
         lockAfter: values.UMPIRE_LOCKOUT_AFTER,
         trustProxy: values.UMPIRE_TRUST_PROXY ?? [],
-        metricsAllow: values.UMPIRE_METRICS_ALLOW,
+        metricsAllow: values.UMPIRE_METRICS_ALLOW ?? [],
         requireApproval: values.UMPIRE_REQUIRE_APPROVAL ?? [],
       },
       oidc: oidc.oidc,

@@ -56,8 +56,9 @@ export class Lists {
 
   /** Drops the answer: decoding its megabytes here would be counted against the lists that are being timed. */
   private async scrape(): Promise<void> {
+    const headers = { authorization: `Bearer ${this.client.token}` };
     await this.timed('/metrics', async () =>
-      (await fetch(`${this.client.url}/metrics`)).body?.pipeTo(new WritableStream()),
+      (await fetch(`${this.client.url}/metrics`, { headers })).body?.pipeTo(new WritableStream()),
     );
   }
 

@@ -28,9 +28,9 @@ export const ACCESS = {
     .describe('Ranges of the proxies whose `X-Forwarded-For` counts.'),
   UMPIRE_METRICS_ALLOW: z
     .string()
-    .default('127.0.0.0/8,::1/128')
     .pipe(cidrs)
-    .describe('Ranges that read the metrics of all customers without a token.'),
+    .optional()
+    .describe('Ranges that read the metrics of all customers without a token. Never that of a proxy.'),
   UMPIRE_CUSTOMER_ALLOW: z
     .string()
     .pipe(cidrs)

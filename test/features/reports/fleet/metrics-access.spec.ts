@@ -1,5 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { AccessConfig } from '../../../../src/platform/config/access-config.ts';
+import { readConfig } from '../../../../src/platform/config/config.ts';
 import { GENEROUS, startApp, type Agent, type TestApp } from '../../app.ts';
 import { startCampaignApp, type CampaignApp } from '../../campaigns/campaign-app.ts';
 
@@ -47,6 +48,8 @@ describe('scraping without a token', () => {
     return familiesIn(text);
   };
   const PROXY = ['127.0.0.0/8'];
+  const read = readConfig({});
+  const DEFAULTS = 'config' in read ? read.config.access : GENEROUS;
 
   it.each<[string, Partial<AccessConfig>, Record<string, string>]>([
     ['from an allowed address', {}, {}],
@@ -60,6 +63,7 @@ describe('scraping without a token', () => {
   });
 
   it.each<[string, Partial<AccessConfig>, Record<string, string>]>([
+    ['from this machine, where a proxy may be, by default (invariant 51)', DEFAULTS, {}],
     ['from elsewhere', { metricsAllow: ['192.0.2.7/32'] }, {}],
     ['behind an untrusted proxy', {}, { 'X-Forwarded-For': '127.0.0.1' }],
     ['behind an untrusted proxy that uses another header', {}, { Forwarded: 'for=127.0.0.1' }],

@@ -55,7 +55,7 @@ describe('the configuration', () => {
         lockAfter: 10,
         trustProxy: [],
         requireApproval: [],
-        metricsAllow: ['127.0.0.0/8', '::1/128'],
+        metricsAllow: [],
       },
       oidc: null,
       heartbeat: null,
