@@ -207,8 +207,12 @@ start() {
   return 1
 }
 
+# Receivers that refuse messages are no reason to undo an installation or an upgrade.
 is_ready() {
-  "$BASE/current/node" --eval 'fetch(process.argv[1], { signal: AbortSignal.timeout(5000) }).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))' "$url/readyz"
+  "$BASE/current/node" --eval '
+    fetch(process.argv[1], { signal: AbortSignal.timeout(5000) })
+      .then(async (answer) => answer.ok || (await answer.json()).findings.every(({ subject }) => subject === "receivers"))
+      .then((isReady) => process.exit(isReady ? 0 : 1), () => process.exit(1))' "$url/readyz"
 }
 
 running_text() { if is_kept_stopped; then echo installed; else echo "running at $url"; fi; }

@@ -69,6 +69,7 @@ const ROOMS = [
   AlertsModule,
   IncidentsModule,
   DeliveryModule,
+  HealthModule,
   RecordsModule,
   BackupsModule,
   StandbyModule,
@@ -99,7 +100,6 @@ export class AppModule {
           works: config.role !== 'api',
           shutdownMs: SHUTDOWN_MS,
         }),
-        HealthModule,
         ...ROOMS,
       ],
     };

@@ -33,6 +33,7 @@ import { Renewal } from './renewal/renewal.entity.ts';
 import { RenewalPolicyRow } from './renewal/renewal-policy.entity.ts';
 import { RotationSchedule } from './renewal/rotation-schedule.entity.ts';
 import { Report, ReportPart, ReportSchedule } from './reports/report.entity.ts';
+import { Worker } from './health/worker.entity.ts';
 import { SealingProcess } from './access/sealing/sealing-process.entity.ts';
 import { CheckRequest, WatchLease } from './votes/store/watchers/watchers.entity.ts';
 import { ClusterEventRow } from './votes/store/events/cluster-event.entity.ts';
@@ -137,6 +138,7 @@ export const ENTITIES = [
   ReportSchedule,
   StatusPageRow,
   SealingProcess,
+  Worker,
   ArbiterTest,
   StandbyCopy,
   Proof,

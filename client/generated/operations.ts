@@ -756,13 +756,13 @@ export const operationsOn = (connection: Connection) => ({
     /** Download the umpire command. One file of the same version as the server. It runs on Node 20 or newer. Needs no token. */
     cli: (options?: CallOptions) =>
       connection.send('GET', '/cli', { ...options }),
-    /** Check that the process is alive. Answers as long as the process runs, and names its version. Use it as a liveness probe. Needs no token. */
+    /** Check that the process is alive. Answers as long as the process runs, and names its version. Use it as a liveness probe, and in a load balancer. Needs no token. */
     health: (options?: CallOptions) =>
       connection.json<T.Health>('GET', '/healthz', { ...options }),
     /** Get Prometheus metrics. Includes the vote state of every cluster that the caller may see. Needs the scope `read`. */
     metrics: (options?: CallOptions) =>
       connection.send('GET', '/metrics', { ...options }),
-    /** Check that Umpire is ready. Tests the database and the queue. Use it in a load balancer. Needs no token. */
+    /** Check that Umpire is ready. Tests the database, the queue, and that an alarm would arrive. The heartbeat gives the same answer. Needs no token. */
     readiness: (options?: CallOptions) =>
       connection.json<T.Readiness>('GET', '/readyz', { ...options }),
   },

@@ -4,16 +4,6 @@ export type ClientOptions = {
     baseUrl: `${string}://${string}` | (string & {});
 };
 
-export type Health = {
-    status: 'alive';
-    version: string;
-};
-
-export type Readiness = {
-    status: 'ready';
-    checked: Array<string>;
-};
-
 export type AuditEventPage = {
     items: Array<AuditEvent>;
     /**
@@ -4965,7 +4955,7 @@ export type NewWebhook = {
      */
     events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
     /**
-     * Send it a test message every 30 days, because some receivers switch themselves off when they get none.
+     * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
     monthlyTest?: boolean;
 };
@@ -5014,7 +5004,7 @@ export type WebhookWithSecret = {
     rejection: Finding | null;
     events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     /**
-     * Send it a test message every 30 days, because some receivers switch themselves off when they get none.
+     * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
     monthlyTest: boolean;
     state: 'active' | 'disabled';
@@ -5068,7 +5058,7 @@ export type Webhook = {
     rejection: Finding | null;
     events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     /**
-     * Send it a test message every 30 days, because some receivers switch themselves off when they get none.
+     * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
     monthlyTest: boolean;
     state: 'active' | 'disabled';
@@ -5103,7 +5093,7 @@ export type WebhookChange = {
     events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     state?: 'active' | 'disabled';
     /**
-     * Send it a test message every 30 days, because some receivers switch themselves off when they get none.
+     * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
     monthlyTest?: boolean;
 };
@@ -5181,7 +5171,7 @@ export type NewMailRecipient = {
      */
     language?: 'en' | 'fr' | 'de';
     /**
-     * Send it a test message every 30 days, because some receivers switch themselves off when they get none.
+     * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
     monthlyTest?: boolean;
 };
@@ -5197,7 +5187,7 @@ export type MailRecipient = {
     events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     language: 'en' | 'fr' | 'de';
     /**
-     * Send it a test message every 30 days, because some receivers switch themselves off when they get none.
+     * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
     monthlyTest: boolean;
     version: number;
@@ -5214,7 +5204,7 @@ export type MailRecipientPage = {
 
 export type MailRecipientChange = {
     /**
-     * Send it a test message every 30 days, because some receivers switch themselves off when they get none.
+     * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
     monthlyTest?: boolean;
 };
@@ -5236,6 +5226,16 @@ export type TicketReport = {
         state?: string | null;
         url?: string | null;
     };
+};
+
+export type Health = {
+    status: 'alive';
+    version: string;
+};
+
+export type Readiness = {
+    status: 'ready';
+    checked: Array<string>;
 };
 
 export type RemoveCluster = {

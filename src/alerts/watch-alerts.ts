@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
+import { SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
 import { Loops } from '../platform/clock/loops.ts';
@@ -8,19 +8,17 @@ import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { ALERT_SOURCES, type AlertSource } from './alert-source.ts';
 import { EvaluateSubject } from './evaluate-subject.ts';
-import { VotesSource } from './sources/votes.ts';
 
 const BATCH = 500;
 /** On SQLite, subjects evaluated side by side share a commit. On PostgreSQL each takes a connection from everyone else. */
 const SIDE_BY_SIDE = 8;
+/** So that a single failure of a rare source does not stop the heartbeat. */
+const RETRY_MS = 10 * SECOND_MS;
 
 /** Evaluates the alert rules for every subject that is due, in each worker process. */
 @Injectable()
 export class WatchAlerts {
-  private votesEvaluatedAt = performance.now();
-
   constructor(
-    private readonly votes: VotesSource,
     @Inject(ALERT_SOURCES) sources: readonly AlertSource[],
     private readonly database: Database,
     private readonly evaluate: EvaluateSubject,
@@ -30,16 +28,13 @@ export class WatchAlerts {
     for (const source of sources) this.watch(source);
   }
 
-  get msSinceVotesWereEvaluated(): number {
-    return performance.now() - this.votesEvaluatedAt;
-  }
-
   /** One loop for each source, so that a slow source does not hold up the others. */
   watch(source: AlertSource): void {
     let last: Instant | null = null;
     const loop: Repeat = this.loops.add('evaluate-alerts', async () => {
       const now = this.clock.now();
-      if (last !== null && !hasElapsed(last, source.everyMs, now)) return;
+      const everyMs = loop.isFailing ? Math.min(source.everyMs, RETRY_MS) : source.everyMs;
+      if (last !== null && !hasElapsed(last, everyMs, now)) return loop.noteSkipped();
       last = now;
       while (await this.evaluateBatch(source, loop));
     });
@@ -58,7 +53,6 @@ export class WatchAlerts {
         evaluated += 1;
       });
     }
-    if (source === this.votes && (evaluated > 0 || subjects.length === 0)) this.votesEvaluatedAt = performance.now();
     // A subject that failed is still due and would come first again, so the next batch waits for the next run.
     return source.schedule !== undefined && evaluated >= BATCH;
   }

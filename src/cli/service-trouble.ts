@@ -1,7 +1,7 @@
 import { UmpireError } from '../../client/umpire.ts';
 import type { Session } from './session.ts';
 
-/** A service that cannot store anything opens no incident about that. A proxy may not pass this request on. */
+/** A service that cannot raise an alarm opens no incident about that. A proxy may not pass this request on. */
 export const readinessTrouble = async ({ umpire }: Session): Promise<string[]> => {
   try {
     await umpire.service.readiness();

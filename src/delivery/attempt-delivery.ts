@@ -1,14 +1,14 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { isTrusted } from '../kernel/clock-change.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
-import type { Finding } from '../kernel/finding.ts';
+import { error, type Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomFraction, randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import type { AttemptOutcome } from './attempt-outcome.ts';
+import { unanswered, type AttemptOutcome } from './attempt-outcome.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Delivery } from './delivery.entity.ts';
 import { DeliveryMetrics } from './delivery-metrics.ts';
@@ -25,6 +25,8 @@ const KEPT_CHARACTERS = 4_096;
 /** Makes one attempt at a claimed delivery and records the outcome: done, failed for good, or due again. */
 @Injectable()
 export class AttemptDelivery {
+  private readonly log = new Logger('notifications');
+
   constructor(
     private readonly database: Database,
     private readonly deliveries: DeliveriesStore,
@@ -40,15 +42,25 @@ export class AttemptDelivery {
   /** @returns null if the target was deleted */
   async run(delivery: Delivery, signal: AbortSignal): Promise<AttemptOutcome | null> {
     const begunAt = this.clock.now();
-    const notice = await this.deliveries.findNotice(this.database.read, delivery.noticeId);
-    const channel = delivery.channel === 'webhook' ? this.webhook : this.mailbox;
-    const outcome = notice && (await channel.run(delivery, notice, signal));
+    const outcome = await this.send(delivery, signal);
     if (outcome === null) await this.settle(delivery, { state: 'cancelled', dueAt: null, endedAt: this.clock.now() });
     // A shutdown interrupted the attempt, so it does not count.
     else if (signal.aborted && outcome.status === null)
       await this.settle(delivery, { dueAt: this.clock.now(), attempts: delivery.attempts - 1 });
     else await this.record(delivery, begunAt, outcome);
     return outcome;
+  }
+
+  /** Umpire's own fault is a failed attempt too, so that it shows like any other reason why nothing arrives. */
+  private async send(delivery: Delivery, signal: AbortSignal): Promise<AttemptOutcome | null> {
+    try {
+      const notice = await this.deliveries.findNotice(this.database.read, delivery.noticeId);
+      const channel = delivery.channel === 'webhook' ? this.webhook : this.mailbox;
+      return notice && (await channel.run(delivery, notice, signal));
+    } catch (thrown) {
+      this.log.error(thrown);
+      return unanswered(error('alarm_stage_broken', 'alarms', { stage: 'deliveries' }));
+    }
   }
 
   private async settle(delivery: Delivery, change: Partial<Delivery>): Promise<void> {

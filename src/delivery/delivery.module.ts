@@ -23,7 +23,6 @@ import { PruneNotices } from './prune-notices.ts';
 import { RepeatIncidents } from './repeat-incidents.ts';
 import { SealClearUrls } from './seal-clear-urls.ts';
 import { SendCheckpoints } from './send-checkpoints.ts';
-import { SendHeartbeat } from './send-heartbeat.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
 import { SentLabelsStore } from './sent-labels.store.ts';
@@ -77,11 +76,10 @@ import { Webhooks } from './webhooks.ts';
     KeepTickets,
     SilenceStore,
     FindSilence,
-    SendHeartbeat,
     TestReceivers,
     HearTickets,
     RepeatIncidents,
   ],
-  exports: [EnqueueNotice, NoticeAttachments, FindSilence, SendHeartbeat],
+  exports: [EnqueueNotice, NoticeAttachments, FindSilence, PacesStore],
 })
 export class DeliveryModule {}

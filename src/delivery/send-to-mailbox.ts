@@ -12,7 +12,7 @@ import type { Delivery, NoticeRow } from './delivery.entity.ts';
 import { MailLimits } from './mail-limits.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { chargedCustomer } from './rules/mail-limits.ts';
-import { isBusyReply } from './rules/mail-server.ts';
+import { isBusyReply, refusesPasswords } from './rules/mail-server.ts';
 import { TEST_WORDS } from './rules/test-words.ts';
 
 /** Makes one attempt to mail a notice. Every mail passes here, so this is where a customer's limit applies. */
@@ -52,7 +52,7 @@ export class SendToMailbox {
       return { status: 250, answer: answer.reply, finding: null, retryAfterMs: null, retry: 'later' };
     }
     const { status, reply, forGood } = answer;
-    const finding = error('mail_refused', to, { status });
+    const finding = error('mail_refused', to, { status, ...(refusesPasswords(reply) && { needsOauth: true }) });
     const retry = isBusyReply(status) ? 'after-pause' : forGood ? 'never' : 'later';
     return { status, answer: reply, finding, retryAfterMs: null, retry };
   }

@@ -17,7 +17,9 @@ export const chosenEvents = z
 
 export const monthlyTest = z
   .boolean()
-  .describe('Send it a test message every 30 days, because some receivers switch themselves off when they get none.');
+  .describe(
+    'Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.',
+  );
 
 const url = z.string().min(1).max(2_000).describe('An https:// URL with a public address. Redirects are not followed.');
 

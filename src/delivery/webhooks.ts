@@ -63,7 +63,8 @@ export class Webhooks {
     );
     // Nobody has seen its secret.
     if (before) return this.rotateSecret(caller, before.id, 0);
-    const { name, events, format, options = {}, credential = null, monthlyTest = false } = asked;
+    // Microsoft may switch off a workflow of Teams that gets no message for 90 days.
+    const { name, events, format, options = {}, credential = null, monthlyTest = format === 'teams' } = asked;
     const customerId = ownerFor(caller, asked.customerId);
     // The MSP has allowed internal ranges for itself, not for its customers.
     const mayBeInside = caller.scope.kind === 'all';

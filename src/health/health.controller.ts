@@ -39,7 +39,7 @@ export class HealthController {
   @Operation(
     'service.health',
     'Check that the process is alive',
-    'Answers as long as the process runs, and names its version. Use it as a liveness probe.',
+    'Answers as long as the process runs, and names its version. Use it as a liveness probe, and in a load balancer.',
   )
   @OpenToAll()
   @Answers(200, 'The process is alive.', alive)
@@ -51,12 +51,12 @@ export class HealthController {
   @Operation(
     'service.readiness',
     'Check that Umpire is ready',
-    'Tests the database and the queue. Use it in a load balancer.',
+    'Tests the database, the queue, and that an alarm would arrive. The heartbeat gives the same answer.',
   )
   @OpenToAll()
   @Header('Cache-Control', 'no-store')
-  @Answers(200, 'Everything that Umpire needs is available.', ready)
-  @problemAnswer(503, 'Something that Umpire needs is unavailable. The findings say what.')
+  @Answers(200, 'Everything works.', ready)
+  @problemAnswer(503, 'Something does not work. The findings say what.')
   async readyz() {
     const failures = await this.readiness.failures();
     if (failures.length > 0) throw new Refusal('unavailable', 'not_ready', refusalFor('not_ready'), failures);

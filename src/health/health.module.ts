@@ -1,6 +1,15 @@
 import { Module } from '@nestjs/common';
+import { DeliveryModule } from '../delivery/delivery.module.ts';
+import { AlarmPath } from './alarm-path.ts';
 import { HealthController } from './health.controller.ts';
 import { Readiness } from './readiness.ts';
+import { SendHeartbeat } from './send-heartbeat.ts';
+import { WorkersStore } from './workers.store.ts';
 
-@Module({ controllers: [HealthController], providers: [Readiness] })
+@Module({
+  imports: [DeliveryModule],
+  controllers: [HealthController],
+  providers: [WorkersStore, AlarmPath, Readiness, SendHeartbeat],
+  exports: [SendHeartbeat],
+})
 export class HealthModule {}

@@ -6,63 +6,45 @@ import { Database } from '../platform/database/database.ts';
 import { isDatabaseFull } from '../platform/database/database-space.ts';
 import { troubleOf } from '../platform/database/trouble.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
+import { AlarmPath } from './alarm-path.ts';
 
-/** Checks one thing that the service depends on; rejects if it is unavailable. */
-interface Probe {
-  readonly name: string;
-  check(): Promise<void>;
-}
-
-/** For all probes together. */
 const TIMEOUT_MS = 3_000;
 
-/** Whether the service is ready to work. */
+/** Whether Umpire works, so that an alarm would arrive. `/readyz` and the heartbeat both give this answer. */
 @Injectable()
 export class Readiness {
-  private readonly probes: readonly Probe[];
+  readonly names: readonly string[] = ['database', 'queue', 'alarms'];
 
   constructor(
     private readonly database: Database,
-    queue: WorkQueue,
+    private readonly queue: WorkQueue,
+    private readonly alarms: AlarmPath,
     @Inject(CONFIG) private readonly config: Config,
-  ) {
-    this.probes = [
-      { name: 'database', check: () => database.ping() },
-      { name: 'queue', check: () => answers(queue) },
-    ];
-  }
+  ) {}
 
-  get names(): readonly string[] {
-    return this.probes.map((probe) => probe.name);
-  }
-
-  /** @returns a finding for everything that is unavailable */
+  /** @returns a finding for everything that does not work */
   async failures(): Promise<readonly Finding[]> {
-    const findings = await Promise.all([
-      ...this.probes.map((probe) => failureOf(probe, this.database)),
-      this.lackOfSpace(),
+    const found = await Promise.all([
+      withinMs(TIMEOUT_MS, this.ofDatabaseAndAlarms()).catch((thrown: unknown) => [this.databaseFailure(thrown)]),
+      withinMs(TIMEOUT_MS, this.ofQueue()).catch(() => [error('unusable', 'queue')]),
     ]);
-    return findings.filter((finding) => finding !== null);
+    return found.flat();
   }
 
-  /** A database still answers on a full disk, but cannot store anything. */
-  private async lackOfSpace(): Promise<Finding | null> {
-    const isDiskFull = await isDatabaseFull(this.database, this.config);
-    return isDiskFull ? error('unusable', 'database', { isDiskFull }) : null;
+  /** Every stage of an alarm needs the database, so its failure says it all. */
+  private async ofDatabaseAndAlarms(): Promise<Finding[]> {
+    // A database still answers on a full disk, but cannot store anything.
+    if (await isDatabaseFull(this.database, this.config)) return [error('unusable', 'database', { isDiskFull: true })];
+    await this.database.ping();
+    return this.alarms.failures();
+  }
+
+  private databaseFailure(thrown: unknown): Finding {
+    const trouble = this.database.isLocked ? 'locked' : troubleOf(thrown);
+    return error('unusable', 'database', trouble ? { trouble } : {});
+  }
+
+  private async ofQueue(): Promise<Finding[]> {
+    return (await this.queue.ping()).ok ? [] : [error('unusable', 'queue')];
   }
 }
-
-const answers = async (queue: WorkQueue): Promise<void> => {
-  const pinged = await queue.ping();
-  if (!pinged.ok) throw new Error(pinged.findings[0]?.code);
-};
-
-const failureOf = async (probe: Probe, database: Database): Promise<Finding | null> => {
-  try {
-    await withinMs(TIMEOUT_MS, probe.check());
-    return null;
-  } catch (thrown) {
-    const trouble = probe.name === 'database' && database.isLocked ? 'locked' : troubleOf(thrown);
-    return error('unusable', probe.name, trouble ? { trouble } : {});
-  }
-};

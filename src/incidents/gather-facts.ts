@@ -59,11 +59,11 @@ export class GatherFacts {
   }
 
   /** @returns null if there is nothing to decide */
-  async run(): Promise<Facts<Incident> | null> {
+  async run(): Promise<Facts<Incident> | 'skipped' | null> {
     const [session, now] = [this.database.read, this.clock.now()];
     const stored = this.skipsRound ? null : await this.sightings.open(session);
     this.skipsRound = stored !== null && stored.length > MANY_SIGHTINGS;
-    if (stored === null) return null;
+    if (stored === null) return 'skipped';
     const uptimeMs = isInFuture(this.startedAt, now) ? Infinity : Math.max(0, now - this.startedAt);
     if (uptimeMs < STARTING_MS && stored.length > 0 && this.lastRoundAt === null) return null;
     const lastRoundAt = instant(Math.min(this.lastRoundAt ?? this.startedAt, now));

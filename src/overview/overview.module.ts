@@ -6,7 +6,7 @@ import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
-import { DeliveryModule } from '../delivery/delivery.module.ts';
+import { HealthModule } from '../health/health.module.ts';
 import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
 import { IncidentsModule } from '../incidents/incidents.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
@@ -51,7 +51,7 @@ import { TimelineStore } from './timeline/timeline.store.ts';
     JobsModule,
     AlertsModule,
     IncidentsModule,
-    DeliveryModule,
+    HealthModule,
     BackupsModule,
     DiagnosisModule,
     VotesModule,

@@ -68,6 +68,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   idempotent_answers: { created_at: handled('access/idempotency.store.ts') },
   approvals: { asked_at: RECORD, decided_at: RECORD, expires_at: limited(APPROVAL_MS, 'decided_at IS NULL') },
   sealing_processes: { seen_at: past() },
+  workers: { seen_at: past() },
 
   installation: { created_at: RECORD },
   ssh_credentials: { created_at: RECORD },

@@ -50,6 +50,7 @@ const ORDER: readonly string[] = [
   'alerts',
   'incidents',
   'delivery',
+  'health',
   'records',
   'backups',
   'standby',
@@ -57,8 +58,6 @@ const ORDER: readonly string[] = [
   'timekeeping',
   'overview',
 ];
-/** Reports on the process itself and uses platform alone. */
-const HEALTH = 'health';
 
 /** The `umpire` command: a program of its own, which knows the service only through the client. */
 const COMMAND = 'cli';
@@ -217,9 +216,8 @@ export const HOUSE_RULES: readonly HouseRule[] = [
           file,
           (name) => ![null, COMMAND, 'kernel'].includes(roomOf(name)) && !SHARED_WITH_COMMAND.test(name),
         );
-      if (room !== HEALTH && !ORDER.includes(room))
-        return [`${file.path}: the room "${room}" has no place in the order`];
-      const open = room === HEALTH ? ['kernel', 'platform'] : ORDER.slice(0, ORDER.indexOf(room));
+      if (!ORDER.includes(room)) return [`${file.path}: the room "${room}" has no place in the order`];
+      const open = ORDER.slice(0, ORDER.indexOf(room));
       return importsOf(file, (name) => {
         const other = roomOf(name);
         return other !== null && other !== room && !open.includes(other);
@@ -229,7 +227,6 @@ export const HOUSE_RULES: readonly HouseRule[] = [
       { path: 'src/platform/queue/a.ts', text: `import type { Job } from '../../changes/job.entity.ts';` },
       { path: 'src/votes/a.ts', text: `import { JobEnds } from '../changes/job-ends.ts';` },
       { path: 'src/audit/a.ts', text: `import type { Customer } from '../customers/customer.entity.ts';` },
-      { path: 'src/health/a.ts', text: `import { AuditStore } from '../audit/audit.store.ts';` },
       { path: 'src/cli/a.ts', text: `import { JobsStore } from '../changes/jobs.store.ts';` },
       { path: 'src/overview/a.ts', text: `import { find } from '../cli/find.ts';` },
       { path: 'src/gadgets/a.ts', text: `export const gadget = 1;` },

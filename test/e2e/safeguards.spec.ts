@@ -1,8 +1,10 @@
+import { randomUUID } from 'node:crypto';
 import Sqlite from 'better-sqlite3';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { sqliteFileIn } from '../../src/platform/database/sqlite-file.ts';
 import { untilFormed } from '../lab/formation.ts';
 import type { LabHost } from '../lab/host.ts';
+import { startWebServer } from '../unit/platform/webhook/web-server.ts';
 import { campaignDone } from './arbiter-life.ts';
 import { expectDone } from './as-before.ts';
 import { campaignOnce } from './campaign.ts';
@@ -251,6 +253,36 @@ describeWorld('When something goes wrong, Umpire', PAUSABLE, (world) => {
     const before = await device();
     const rotation = { ...jobOf('rotate'), options: { proof: 'restart' } };
     await expectVotesCounted(rotation, 'prove-certificate', async () => expect(await device()).toEqual(before));
+  });
+
+  it('fails its heartbeat when a stopped device cannot become an incident (invariant 50)', async () => {
+    const { client, lab, service } = world();
+    const web = await startWebServer();
+    onTestFinished(() => web.close());
+    const ping = `/ping/${randomUUID()}`;
+    const lastPing = () => web.seen.findLast(({ path }) => path.startsWith(ping))?.path;
+    const url = `http://127.0.0.1:${web.port}`;
+    const settings = {
+      UMPIRE_HEARTBEAT_URL: url + ping,
+      UMPIRE_HEARTBEAT_EVERY_SECONDS: '1',
+      UMPIRE_WEBHOOK_ALLOW: '127.0.0.1/32',
+    };
+    await service.restart(settings);
+    await client.post('/v1/webhooks', { name: 'chat', url: `${url}/hook` });
+    await expect.poll(lastPing).toBe(ping);
+
+    using file = new Sqlite(sqliteFileIn(service.dataDirectory));
+    file.exec(`CREATE TRIGGER broken BEFORE INSERT ON incidents BEGIN SELECT RAISE(ABORT, 'broken'); END`);
+    await lab.host('pair-2').run('systemctl stop corosync-qdevice');
+    try {
+      await expect.poll(lastPing, { timeout: 200_000 }).toBe(`${ping}/fail`);
+      expect(await (await fetch(`${client.url}/readyz`)).text()).toContain('turning alerts into messages fails');
+      file.exec('DROP TRIGGER broken');
+      await expect.poll(lastPing).toBe(ping);
+    } finally {
+      file.exec('DROP TRIGGER IF EXISTS broken');
+      await lab.host('pair-2').run('systemctl start corosync-qdevice');
+    }
   });
 
   it('does not claim that a certificate is refused if it could not try it (invariant 27)', async () => {

@@ -46,6 +46,7 @@ const IN_WORKERS = {
 const IF_CONFIGURED = { 'record-sealing-keys': 60, 'sweep-tunnels': 10 };
 const IN_WORKERS_IF_CONFIGURED = {
   'divide-arbiters': 1,
+  'share-stages': 5,
   'replace-tunnel-keys': 10,
   'read-waiting-hosts': 5,
   'drop-waiting-hosts': 5,

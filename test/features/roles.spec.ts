@@ -46,7 +46,7 @@ const guarantees = (): void => {
       const ready = await supertest(await url(index))
         .get('/readyz')
         .expect(200);
-      expect(ready.body).toMatchObject({ checked: ['database', 'queue'] });
+      expect(ready.body).toMatchObject({ checked: ['database', 'queue', 'alarms'] });
     }
   });
 

@@ -177,6 +177,31 @@ export const VOTES: readonly SafetyPromise[] = [
     ],
   },
   {
+    never:
+      '**Send a good heartbeat while an alarm would not arrive**. It needs [every stage from a reading to a receiver](../how-to/alerts.md#watch-umpire-itself) to have worked recently.',
+    invariants: [50],
+    proofs: [
+      ['features/health/alarm-path.spec.ts', 'stops the heartbeat while that loop'],
+      ['features/delivery/refusing-receivers.spec.ts', 'in which the only receiver was busy'],
+      ['e2e/safeguards.spec.ts', 'fails its heartbeat when a stopped device cannot become an incident'],
+    ],
+    mutations: [
+      {
+        what: 'takes a round that has failed for a good one',
+        file: 'src/platform/clock/repeat.ts',
+        from: 'if (this.isRunComplete) this.work',
+        to: 'this.work',
+      },
+      {
+        what: 'takes a receiver that stays busy for one that works',
+        file: 'src/delivery/silence/silence.store.ts',
+        from: 'lasting.has(one.id) || stuck.has(one.id)',
+        to: 'lasting.has(one.id)',
+        first: ['features/delivery/refusing-receivers.spec.ts', 'in which the only receiver was busy'],
+      },
+    ],
+  },
+  {
     never: '**Stop votes when Umpire stops**. Nodes and arbiter talk to each other directly.',
     invariants: [30],
     proofs: [

@@ -17,6 +17,11 @@ const CORRECTIONS: readonly Correction[] = [
   { releases: 'all', difference: /^GET \/healthz: body\.version was /, reason: 'Each release has its own version.' },
   {
     releases: 'all',
+    difference: /^GET \/readyz: body\.checked had 2 entries and has 3$/,
+    reason: 'Umpire was ready although no alarm would have arrived.',
+  },
+  {
+    releases: 'all',
     difference:
       /^GET \/v1\/restrictions\/draft: body\.scripts(\[\d+\]\.(sha256|name) was | had 28 entries and has 31$)/,
     reason: 'Each release has its own routine scripts.',

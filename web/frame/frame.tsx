@@ -10,6 +10,7 @@ import { t } from '../words/translate.ts';
 import { followKeys } from './keyboard.ts';
 import { Menu } from './menu.tsx';
 import { NobodyHears } from './nobody-hears.tsx';
+import { NotReady } from './not-ready.tsx';
 import { CurrentPage } from './routes.tsx';
 
 const Silence = () => (
@@ -53,6 +54,7 @@ export const Frame = () => {
       <Menu />
       <main id="page" tabIndex={-1}>
         <Silence />
+        {isMsp() && <NotReady />}
         {may('read') && <Freeze />}
         <NobodyHears />
         <CurrentPage />

@@ -69,7 +69,7 @@ export const exportFleet = (state: FleetState): object => {
         customer: customerName ?? undefined,
         events: events ?? undefined,
         enabled: stage === 'active',
-        monthlyTest: monthlyTest || undefined,
+        monthlyTest: monthlyTest || format === 'teams' ? monthlyTest : undefined,
       }),
     ),
   };

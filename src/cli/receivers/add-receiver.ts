@@ -1,5 +1,4 @@
 import { UmpireError } from '../../../client/umpire.ts';
-import { umpireCommand } from '../../kernel/action.ts';
 import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
 import { changeSettings, type SettingsChange } from '../installed/change-settings.ts';
 import { notOnServer } from '../installed/service.ts';
@@ -8,7 +7,7 @@ import type { Session } from '../session.ts';
 import { answersIn, type Ask } from '../terminal/answers.ts';
 import { askToAllow, mailSettings, settingsOfService, trusting } from './needed-settings.ts';
 import { prepareReceiver, type Prepared, type ReceiverFlags, type Stored } from './prepare-receiver.ts';
-import { isWebhook, routesOf, warnOfSilence } from './receivers.ts';
+import { routesOf, warnOfSilence } from './receivers.ts';
 import { sendTest, type TestResult } from './send-test.ts';
 
 /** The flags that change settings of the service. */
@@ -51,12 +50,6 @@ const report = async (session: Session, outcome: Outcome): Promise<ExitCode> => 
   }
   const secretLine = secret === undefined ? '' : `\nIts signing secret is shown only now: ${secret}`;
   session.terminal.done(`${isNew ? 'Saved. ' : ''}${text}${secretLine}`, { receiver, secret, delivery });
-  if (isWebhook(receiver) && receiver.format === 'teams' && !receiver.monthlyTest) {
-    const { command } = umpireCommand(['notify', 'monthly-test', receiver.name, 'on']);
-    session.terminal.say(
-      `Teams may switch off a workflow that gets no message for 90 days. To prevent that: ${command}`,
-    );
-  }
   if (isNew && session.terminal.canAsk && (await session.umpire.me.get()).publicUrl === null)
     session.terminal.say('Messages will have no links. To add them: sudo umpire set UMPIRE_PUBLIC_URL=ADDRESS');
   await warnOfSilence(session);

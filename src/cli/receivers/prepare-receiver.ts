@@ -105,6 +105,8 @@ const prepareWebhook = async (
     terminal.say(`"${known.name}" already has this URL. For another receiver with the same URL, add --name.`);
     return async () => (known.state === 'active' ? { receiver: known, isNew: false } : update(known, {}));
   }
+  if (url.hostname.endsWith('.opsgenie.com'))
+    terminal.say('Atlassian switches Opsgenie off on 5 April 2027. Use the URL of Jira Service Management instead.');
   const format = flags.format ?? (await chooseFormat(session, url));
   const { group = format === 'zammad' ? 'Users' : undefined, requester } = flags;
   if (format === 'zammad' && requester === undefined)

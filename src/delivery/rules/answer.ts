@@ -10,6 +10,14 @@ const UNAVAILABLE = 503;
 /** The message itself is at fault, so the same one would be rejected again. */
 const REJECTED = [400, 413, 415, 422];
 
+/** Discord restricts senders who go on after 404: https://docs.discord.com/developers/topics/rate-limits */
+const isGone = (status: number, format: FormatName): boolean =>
+  status === GONE || (format === 'discord' && status === 404);
+
+/** Zammad also answers 422 when a statement of its database fails, as in a deadlock. */
+const isRejected = (status: number, format: FormatName): boolean =>
+  REJECTED.includes(status) && !(format === 'zammad' && status === 422);
+
 /** What the answer of a webhook's receiver means for the delivery. */
 export const meaningOf = (
   {
@@ -20,8 +28,8 @@ export const meaningOf = (
   { name, format }: { readonly name: string; readonly format: FormatName },
 ): { readonly finding: Finding | null; readonly retry: Retry } => {
   if (status >= 200 && status <= 299) return { finding: null, retry: 'later' };
-  if (status === GONE) return { finding: error('webhook_gone', name, { status }), retry: 'gone' };
-  if (REJECTED.includes(status)) {
+  if (isGone(status, format)) return { finding: error('webhook_gone', name, { status }), retry: 'gone' };
+  if (isRejected(status, format)) {
     const detail = fitted(answer.replace(/[\s\p{Cc}]+/gu, ' ').trim(), 200);
     return { finding: error('webhook_rejected', name, { status, format, detail }), retry: 'never' };
   }

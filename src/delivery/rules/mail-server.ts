@@ -13,3 +13,7 @@ export const mailLimit = (server: { readonly host: string; readonly oauth?: obje
 
 /** These are about the server, not about one mail: 421 is "service not available", and 432 Microsoft's "too many connections". */
 export const isBusyReply = (status: number | null | undefined): boolean => status === 421 || status === 432;
+
+/** Microsoft 365 answers "550 5.7.30 Basic authentication is not supported", or 535 5.7.139 where the tenant has switched it off. */
+export const refusesPasswords = (reply: string): boolean =>
+  /^5\d\d[ -]5\.7\.(30\b|139 .*basic authentication)/i.test(reply);

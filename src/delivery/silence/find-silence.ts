@@ -1,6 +1,8 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { CHOSEN_EVENTS } from '../../kernel/notice.ts';
 import type { Scope } from '../../kernel/scope.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { Mailer } from '../../platform/mail/mailer.ts';
 import type { Target } from '../enqueue-notice.ts';
@@ -27,6 +29,7 @@ export class FindSilence {
   constructor(
     private readonly store: SilenceStore,
     private readonly mailer: Mailer,
+    @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   /** A customer learns nothing about the provider's receivers. */
@@ -46,6 +49,13 @@ export class FindSilence {
     return allRefuse(receivers, customerIds) ? refusing : [];
   }
 
+  /** Whether there are votes to lose, and no receiver is set up to hear of any of them. */
+  async lacksReceiver(session: Session): Promise<boolean> {
+    for (const selection of ['general', 'all'] as const)
+      if ((await this.expectedReceivers(session, selection)).length > 0) return false;
+    return (await this.store.customersWithVotes(session)).length > 0;
+  }
+
   /** One that a person has disabled is not expected to hear anything. */
   private async expectedReceivers(session: Session, selection: Selection): Promise<FoundReceiver[]> {
     const receivers = await this.receivers(session, selection);
@@ -62,8 +72,9 @@ export class FindSilence {
   }
 
   private async receivers(session: Session, selection: Selection): Promise<FoundReceiver[]> {
-    const webhooks = await this.store.subscribers(session, Webhook, selection);
-    const recipients = await this.store.subscribers(session, MailRecipient, selection);
+    const now = this.clock.now();
+    const webhooks = await this.store.subscribers(session, Webhook, selection, now);
+    const recipients = await this.store.subscribers(session, MailRecipient, selection, now);
     return [
       ...webhooks.map((one): FoundReceiver => ({
         ...receiverOf(one, one.name, one.state === 'disabled' ? 'disabled' : null),

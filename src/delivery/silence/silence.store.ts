@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull } from 'typeorm';
+import type { Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import type { Table } from '../../platform/database/table.ts';
 import { AlertRuleRow } from '../../alerts/alert.entity.ts';
 import type { Subscriber } from '../subscriber.entity.ts';
+import { LONGEST_WAIT_MS } from './rules/refusal.ts';
 import { LOST_VOTE_RULES, type Customer } from './rules/silence.ts';
 
 const CUSTOMERS_WITH_VOTES = `SELECT id, name FROM customers
@@ -19,6 +21,9 @@ const FAILED = 'a.finding IS NOT NULL AND d.attempts > 0';
 const IS_FAILING = attemptWas(FAILED);
 /** For a failing subscriber: it is more than a single failure whose retry is seconds away. */
 const HAS_LASTED = `(${attemptWas("d.state = 'failed'")} OR ${attemptWas(FAILED, 1)})`;
+/** A busy receiver, or a fault of Umpire, can hold up a message without any failed attempt. */
+const IS_STUCK = `EXISTS (SELECT 1 FROM deliveries d WHERE d.target_id = s.id AND d.due_at IS NOT NULL AND d.due_at < :since)
+  AND NOT EXISTS (SELECT 1 FROM deliveries d WHERE d.target_id = s.id AND d.state = 'delivered' AND d.ended_at > :since)`;
 
 export interface Failures {
   readonly isFailing: boolean;
@@ -44,16 +49,22 @@ export class SilenceStore {
     session: Session,
     entity: Table<T>,
     selection: Selection,
+    now: Instant,
   ): Promise<(T & Failures)[]> {
     const selected = session.manager
       .createQueryBuilder(entity, 's')
       .where(selection === 'general' ? { customerId: IsNull() } : {})
+      .setParameter('since', now - LONGEST_WAIT_MS)
       .orderBy('s.id');
     const idsWhere = async (condition: string): Promise<Set<string>> =>
       new Set((await selected.clone().select('s.id').andWhere(condition).getMany()).map(({ id }) => id));
     const failing = await idsWhere(IS_FAILING);
     const lasting = failing.size === 0 ? failing : await idsWhere(`${IS_FAILING} AND ${HAS_LASTED}`);
-    const all = await selected.getMany();
-    return all.map((one) => ({ ...one, isFailing: failing.has(one.id), keepsFailing: lasting.has(one.id) }));
+    const stuck = await idsWhere(IS_STUCK);
+    return (await selected.getMany()).map((one) => ({
+      ...one,
+      isFailing: failing.has(one.id) || stuck.has(one.id),
+      keepsFailing: lasting.has(one.id) || stuck.has(one.id),
+    }));
   }
 }

@@ -4,7 +4,6 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import { DAY_MS, HOUR_MS, plus, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Loops } from '../../platform/clock/loops.ts';
-import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { DeliveriesStore } from '../deliveries.store.ts';
 import { EnqueueNotice, type Target } from '../enqueue-notice.ts';
@@ -17,7 +16,7 @@ import { FindSilence } from './find-silence.ts';
 const MONTHLY_MS = 30 * DAY_MS;
 const RETEST_MS = HOUR_MS;
 
-/** Sends the test messages that nobody requests one by one: the monthly ones, and those that bring a failed heartbeat back. */
+/** Sends the test messages that nobody requests one by one: the monthly ones, and those that show that a refusing receiver works again. */
 @Injectable()
 export class TestReceivers {
   private readonly stores: Readonly<Record<Target['channel'], WebhooksStore | MailRecipientsStore>>;
@@ -28,7 +27,6 @@ export class TestReceivers {
     private readonly enqueue: EnqueueNotice,
     private readonly silence: FindSilence,
     @Inject(CLOCK) private readonly clock: Clock,
-    @Inject(CONFIG) private readonly config: Config,
     webhooks: WebhooksStore,
     recipients: MailRecipientsStore,
     loops: Loops,
@@ -39,7 +37,7 @@ export class TestReceivers {
 
   async run(): Promise<void> {
     await this.testMonthly();
-    if (this.config.heartbeat) await this.retestRefusing();
+    await this.retestRefusing();
   }
 
   private async testMonthly(): Promise<void> {

@@ -234,7 +234,6 @@ export const API = {
   not_ready: {
     refusal: () => 'Umpire is not ready.',
     status: 503,
-    remedy:
-      'Check the database and the queue: the findings say which does not work. Umpire recovers by itself when it is back.',
+    remedy: 'The findings say what does not work. Umpire recovers by itself when that is repaired.',
   },
 } satisfies Declarations;

@@ -45,5 +45,13 @@ const LOGIN_ADVICE: Readonly<Record<number, string>> = {
   535: " It refused the login: correct the user and the password, or the application's permissions.",
 };
 
-export const mailRefused = (status: number): string =>
-  `The mail server answered ${status}.${LOGIN_ADVICE[status] ?? ''}`;
+const USE_OAUTH =
+  ' It no longer accepts passwords. Register an application, and set UMPIRE_SMTP_OAUTH_URL, UMPIRE_SMTP_OAUTH_CLIENT_ID and UMPIRE_SMTP_OAUTH_SECRET_FILE: /manual/how-to/alerts#send-mail';
+
+export interface MailRefused {
+  readonly status: number;
+  readonly needsOauth?: true;
+}
+
+export const mailRefused = ({ status, needsOauth }: MailRefused): string =>
+  `The mail server answered ${status}.${needsOauth ? USE_OAUTH : (LOGIN_ADVICE[status] ?? '')}`;

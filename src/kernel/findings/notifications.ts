@@ -1,5 +1,5 @@
 import { type Declarations } from './declaration.ts';
-import { mailRefused, mailUnreached, type MailUnreached } from './mail-failures.ts';
+import { mailRefused, mailUnreached, type MailRefused, type MailUnreached } from './mail-failures.ts';
 import { detailAsMessage, detailAsRefusal, type Detail } from './sentences.ts';
 
 interface DailyLimit {
@@ -18,6 +18,7 @@ const HINTS: Readonly<Record<number, string>> = {
   401: ' Check the credential.',
   403: ' Check the credential and its permissions.',
   404: ' Check the URL.',
+  422: ' If that lasts, check the group and the requester. The log of the delivery has the answer.',
 };
 
 const hintFor = (status: number): string => HINTS[status] ?? HINTS[Math.floor(status / 100)] ?? '';
@@ -85,9 +86,10 @@ export const NOTIFICATIONS = {
       "With `ECONNREFUSED`, `ETIMEDOUT` or `EHOSTUNREACH`, check the connection. With `CERT_…`, `…SELF_SIGNED…` or `ERR_TLS_…`, check the receiver's certificate.",
   },
   webhook_gone: {
-    message: (_subject: string, _params: { status: number }) =>
-      'The receiver answered 410 (Gone), so the webhook was disabled.',
-    remedy: 'The receiver answered 410, so the webhook was disabled. Enable it when the receiver is back.',
+    message: (_subject: string, { status }: { status: number }) =>
+      `The receiver answered ${status}: this URL no longer exists. So the webhook was disabled.`,
+    remedy:
+      'Create a new URL at the receiver, and add it with `umpire notify`. If the old one is back, run `umpire notify enable NAME`.',
   },
   webhook_url_lost: {
     message: () => 'Its URL was lost with the key file, so the webhook was disabled. Remove it, and add it again.',
@@ -120,9 +122,9 @@ export const NOTIFICATIONS = {
     see: ['how-to/alerts.md#send-mail'],
   },
   mail_refused: {
-    message: (_subject: string, { status }: { status: number }) => mailRefused(status),
+    message: (_subject: string, refusal: MailRefused) => mailRefused(refusal),
     remedy:
-      "Read the mail server's answer in the log of the delivery. If it rejects the recipient or the sender, correct that address, or let the server relay for Umpire. If it rejects the login, correct the password or the application's permissions.",
+      "Read the mail server's answer in the log of the delivery. If it rejects the recipient or the sender, correct that address, or let the server relay for Umpire. If it rejects the login, correct the password or the application's permissions. Microsoft 365 takes no passwords, and needs the `UMPIRE_SMTP_OAUTH_…` settings.",
     see: ['how-to/alerts.md#send-mail'],
   },
 } satisfies Declarations;

@@ -15,7 +15,41 @@ const DATABASE_TROUBLES = {
 
 export type DatabaseTrouble = keyof typeof DATABASE_TROUBLES;
 
+/** What Umpire does between a host and a person, in this order. */
+const ALARM_STAGES = {
+  readings: 'reading the hosts',
+  votes: 'updating the states of the votes',
+  alerts: 'evaluating the alert rules',
+  incidents: 'turning alerts into messages',
+  deliveries: 'sending messages',
+};
+
+export type AlarmStage = keyof typeof ALARM_STAGES;
+
 export const SERVICE = {
+  alarm_stage_broken: {
+    message: (_subject: string, { stage }: { stage: AlarmStage }) =>
+      `An alarm might not arrive, because ${ALARM_STAGES[stage]} fails or hangs. Umpire’s log has any error.`,
+    remedy:
+      'Read the errors in Umpire’s log, with `journalctl -u umpire`. If they name a damaged database, restore a backup. Otherwise restart Umpire, and report a bug. The votes continue.',
+    see: ['how-to/alerts.md#watch-umpire-itself'],
+  },
+  no_worker: {
+    message: () => 'No alarm would arrive, because no worker process is running. Start one.',
+    remedy: 'Start a process with the role `worker` or `all` on this database.',
+    see: ['how-to/operate.md#several-processes'],
+  },
+  receivers_refuse: {
+    message: () => 'No alarm would arrive, because the receivers refuse messages. See "umpire notify list".',
+    remedy:
+      '`umpire notify list` names the receiver, and `umpire notify test NAME` shows its answer. Repair it and test it again, or add another.',
+    see: ['how-to/alerts.md#watch-umpire-itself'],
+  },
+  no_receiver: {
+    message: () => 'No alarm would arrive, because no receiver gets alarms. Add one with "umpire notify".',
+    remedy: 'Add a receiver with `umpire notify`, or enable one with `umpire notify enable NAME`.',
+    see: ['how-to/alerts.md#add-a-receiver'],
+  },
   database_unavailable: {
     message: (_subject: string, { trouble }: { trouble: DatabaseTrouble }) => DATABASE_TROUBLES[trouble],
     status: 503,

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { Incidents } from '../../incidents/incidents.ts';
-import { SendHeartbeat } from '../../delivery/send-heartbeat.ts';
+import { SendHeartbeat } from '../../health/send-heartbeat.ts';
 import { presentBackups } from '../../backups/backups.schema.ts';
 import { RegularBackups } from '../../backups/regular-backups.ts';
 import { presentWindow } from '../../inventory/maintenance/maintenance.schema.ts';

@@ -1,4 +1,5 @@
 import type { Logger } from '@nestjs/common';
+import type { Evidence } from './evidence.ts';
 
 /** A run may also have been long because it waited for the database. */
 const LONGEST_PAUSE_MS = 15_000;
@@ -11,6 +12,8 @@ export interface RepeatedWork {
   /** Names the work in error logs. */
   readonly what: string;
   readonly log: Logger;
+  /** Only if alarms need this work. */
+  readonly evidence?: Evidence | undefined;
   /** One run. The signal is aborted when the service stops. */
   readonly run: (signal: AbortSignal) => Promise<void>;
 }
@@ -24,11 +27,16 @@ export class Repeat {
   private timer: NodeJS.Timeout | null = null;
   private current: Promise<void> | null = null;
   private pausedUntil = 0;
+  private isRunComplete = true;
 
   constructor(private readonly work: RepeatedWork) {}
 
   get runsHere(): boolean {
     return this.work.everyMs !== null;
+  }
+
+  get isFailing(): boolean {
+    return this.work.evidence?.isFailing ?? false;
   }
 
   start(): void {
@@ -49,11 +57,24 @@ export class Repeat {
   /** Runs it now, or waits for the run that is under way. Never rejects. */
   now(): Promise<void> {
     if (this.stopping.signal.aborted) return Promise.resolve();
-    this.current ??= this.work
-      .run(this.stopping.signal)
-      .catch((thrown: unknown) => this.logFailure(thrown))
-      .finally(() => (this.current = null));
+    this.current ??= this.runOnce().finally(() => (this.current = null));
     return this.current;
+  }
+
+  private async runOnce(): Promise<void> {
+    this.isRunComplete = true;
+    try {
+      await this.work.run(this.stopping.signal);
+    } catch (thrown) {
+      this.logFailure(thrown);
+    }
+    if (this.isRunComplete) this.work.evidence?.noteSuccess();
+  }
+
+  /** A run that leaves out its work says so, or it would hide the failures of the other runs. */
+  noteSkipped(): void {
+    this.isRunComplete = false;
+    this.work.evidence?.noteActivity();
   }
 
   /** Runs it now, or after the run that is under way, which may have missed what has just changed. Never rejects. */
@@ -70,6 +91,8 @@ export class Repeat {
   /** Logs a failure that does not end the run. Once the service is stopping, failures are to be expected. */
   logFailure(thrown: unknown): void {
     if (this.stopping.signal.aborted) return;
+    this.isRunComplete = false;
+    this.work.evidence?.noteFailure();
     this.work.log.error(thrown instanceof Error ? thrown : new Error(`${this.work.what} failed`));
   }
 
@@ -85,6 +108,7 @@ export class Repeat {
     for (let from = 0; from < items.length && !this.stopping.signal.aborted; from += sideBySide) {
       const outcomes = await Promise.allSettled(items.slice(from, from + sideBySide).map(run));
       for (const outcome of outcomes) if (outcome.status === 'rejected') this.logFailure(outcome.reason);
+      this.work.evidence?.noteActivity();
     }
   }
 }

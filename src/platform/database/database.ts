@@ -127,11 +127,17 @@ export class Database {
 
   /** Resolves if the database can be read and written. */
   async ping(): Promise<void> {
-    await this.sources.reader.query('SELECT 1');
+    await this.sources.reader.query(this.isShared ? 'SELECT 1' : this.lastRowOfEachTable());
     await this.write(async (tx) => {
       // Changes nothing, but a read-only database refuses it.
       await tx.manager.query('UPDATE migrations SET name = name WHERE id < 0');
     });
+  }
+
+  /** New rows go to the last page of their table, so damage there would go unnoticed until an alarm needs that page. */
+  private lastRowOfEachTable(): string {
+    const tables = this.sources.reader.entityMetadatas.filter(({ withoutRowid }) => !withoutRowid);
+    return `SELECT ${tables.map(({ tableName }) => `(SELECT max(rowid) FROM ${tableName})`).join(', ')}`;
   }
 
   /** Waits for running units of work, then closes the connections. */

@@ -1,10 +1,14 @@
 import { unescape } from 'node:querystring';
-import { iso, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { instant, iso, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { HeartbeatConfig } from '../config/heartbeat-config.ts';
 
 const PATIENCE_MS = 5 * SECOND_MS;
 /** Alertmanager takes Umpire for dead after this many missing beats. */
 const BEATS_TO_LIVE = 3;
+
+interface Answer extends Pick<Response, 'ok' | 'status' | 'headers'> {
+  readonly text: string;
+}
 
 const WATCHDOG = {
   labels: { alertname: 'UmpireWatchdog', service: 'umpire', severity: 'none' },
@@ -41,6 +45,22 @@ export const beat = (
 ): Promise<string | null> =>
   send(new URL(url.reveal()), watcher === 'alertmanager' ? firing(WATCHDOG, now, everyMs) : {}, signal);
 
+/**
+ * The time by the clock of Alertmanager, which ends an alert by that clock. An end that is already past never fires, and one far ahead
+ * cannot be taken back.
+ * @returns null for another watcher, and without an answer
+ */
+export const timeOfWatcher = async (
+  { url, watcher }: HeartbeatConfig,
+  signal: AbortSignal,
+): Promise<Instant | null> => {
+  if (watcher !== 'alertmanager') return null;
+  const answer = await request(new URL(url.reveal()), { method: 'POST', body: '[]' }, signal);
+  const epochMs = Date.parse(answer?.headers.get('date') ?? '');
+  // The header has whole seconds.
+  return Number.isNaN(epochMs) ? null : instant(epochMs + SECOND_MS / 2);
+};
+
 /** Tells the watcher why there is no beat. One that is not recognised is told nothing, because it might take any request for a beat. */
 export const reportFailure = async (
   { url, watcher, everyMs }: HeartbeatConfig,
@@ -64,13 +84,20 @@ const isHealthchecks = ({ hostname, pathname }: URL): boolean =>
 
 const isUptimeKuma = ({ pathname }: URL): boolean => pathname.includes('/api/push/');
 
-const send = async (target: URL, request: RequestInit, signal: AbortSignal): Promise<string | null> => {
+const send = async (target: URL, init: RequestInit, signal: AbortSignal): Promise<string | null> => {
+  const answer = await request(target, init, signal);
+  if (!answer) return 'the watcher does not answer';
+  if (!answer.ok) return `the watcher answered ${answer.status}`;
+  return UNKNOWN_CHECK.test(answer.text) ? 'the watcher does not know this check' : null;
+};
+
+const request = async (target: URL, init: RequestInit, signal: AbortSignal): Promise<Answer | null> => {
   const login = target.username && Buffer.from(unescape(`${target.username}:${target.password}`));
   target.username = '';
   target.password = '';
   try {
-    const answer = await fetch(target, {
-      ...request,
+    const response = await fetch(target, {
+      ...init,
       headers: {
         'content-type': 'application/json',
         ...(login && { authorization: `Basic ${login.toString('base64')}` }),
@@ -78,10 +105,9 @@ const send = async (target: URL, request: RequestInit, signal: AbortSignal): Pro
       redirect: 'manual',
       signal: AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]),
     });
-    const text = await beginningOf(answer);
-    if (!answer.ok) return `the watcher answered ${answer.status}`;
-    return UNKNOWN_CHECK.test(text) ? 'the watcher does not know this check' : null;
+    const { ok, status, headers } = response;
+    return { ok, status, headers, text: await beginningOf(response) };
   } catch {
-    return 'the watcher does not answer';
+    return null;
   }
 };

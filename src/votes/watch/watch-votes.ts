@@ -52,12 +52,12 @@ export class WatchVotes implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.queue.register({
+    this.loops.register(this.queue, {
       name: LOOK_AT_ARBITER,
       concurrency: ARBITERS_AT_ONCE,
       process: (id) => this.readArbiter(id),
     });
-    this.queue.register({
+    this.loops.register(this.queue, {
       name: LOOK_AT_NODES,
       concurrency: NODES_AT_ONCE,
       process: (id, context) => this.readNodes(id, context),
@@ -118,7 +118,7 @@ export class WatchVotes implements OnModuleInit {
     const prepared = instances.filter(({ state }) => state === 'prepared');
     if (!arbiter || prepared.length === 0 || !this.watchers.owns(arbiterId)) {
       this.lines.forget(arbiterId);
-      await this.queue.cancel(LOOK_AT_ARBITER, arbiterId);
+      await this.loops.cancel(LOOK_AT_ARBITER, this.queue, arbiterId);
       return 'done';
     }
     const unsettled = await this.votes.ofInstances(prepared, this.sessions.to(arbiter));
@@ -132,7 +132,7 @@ export class WatchVotes implements OnModuleInit {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
     if (cluster?.state !== 'onboarded' || !this.watchers.owns(cluster.arbiterId)) {
       this.journals.forget(clusterId);
-      await this.queue.cancel(LOOK_AT_NODES, clusterId);
+      await this.loops.cancel(LOOK_AT_NODES, this.queue, clusterId);
       return 'done';
     }
     const nodes = cluster.nodes.filter((node) => !beat || this.unreachable.isDue(node.id));

@@ -73,6 +73,16 @@ describe('notices by e-mail', () => {
     await app.admin.get(path).expect(404);
   });
 
+  it('name the OAuth settings when Microsoft 365 refuses a password', async () => {
+    const id = await add({ address: 'noc@msp.example' });
+    const log = async () => (await deliveriesOf(app, `/v1/mail-recipients/${id}`))[0]?.log;
+    mail.refuse = { code: 550, words: '5.7.30 Basic authentication is not supported for Client Submission.' };
+    await enqueue(app);
+    await expect.poll(log).toMatchObject([{ finding: { message: expect.stringContaining('UMPIRE_SMTP_OAUTH_URL') } }]);
+    mail.refuse = null;
+    await remove(id);
+  });
+
   it('are not retried after a permanent refusal, unless a user asks for it', async () => {
     const id = await add({ address: 'nobody@msp.example' });
     const path = `/v1/mail-recipients/${id}`;

@@ -144,8 +144,6 @@ onEachDatabasePreferringPostgres('the pace of deliveries', (start) => {
     watcher.seen.length = 0;
     for (let beat = 0; beat < 3; beat += 1) {
       app.clock.advance(HOUR_MS);
-      // A process sends none unless it has evaluated the alerts lately.
-      await tickAll('evaluate-alerts');
       await tickAll('send-heartbeat');
     }
     expect(watcher.seen).toHaveLength(3);

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { TestReceivers } from '../../../src/delivery/silence/test-receivers.ts';
-import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
+import { SendToWebhook } from '../../../src/delivery/send-to-webhook.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { heartbeatOf } from '../../../src/platform/config/heartbeat-config.ts';
@@ -26,8 +26,8 @@ onEachDatabase('receivers that may have stopped working', (start) => {
 
   beforeAll(async () => {
     [web, watcher, mail] = [await startWebServer(), await startWebServer(), await startMailServer()];
-    web.answer = (response) => void response.writeHead(statuses.get(response.req.url?.slice(1) ?? '') ?? 200).end();
-    vi.spyOn(WatchAlerts.prototype, 'msSinceVotesWereEvaluated', 'get').mockReturnValue(0);
+    web.answer = (response) =>
+      void response.writeHead(statuses.get(response.req.url?.slice(1).split('?')[0] ?? '') ?? 200).end();
     const heartbeat = heartbeatOf(`http://127.0.0.1:${watcher.port}${PING}`, 1_000);
     const smtp = { host: '127.0.0.1', port: mail.port, isTls: false, login: null, from: 'umpire@msp.example' };
     app = await startAlertsApp(start, { config: { ...ALLOWED, heartbeat, smtp } });
@@ -76,17 +76,53 @@ onEachDatabase('receivers that may have stopped working', (start) => {
     app.clock.advance(1_000);
     const before = watcher.seen.length;
     await app.tick('send-heartbeat');
-    return watcher.seen.slice(before).map(({ path }) => (path === PING ? 'beat' : path.slice(PING.length + 1)));
+    const heard = watcher.seen.slice(before).map(({ path }) => (path === PING ? 'beat' : path.slice(PING.length + 1)));
+    await app.nobody.get('/readyz').expect(heard.includes('beat') ? 200 : 503);
+    return heard;
   };
 
   describe('the heartbeat', () => {
-    it('goes on without a receiver, and with ones that are disabled or get only reports', async () => {
-      expect(await beat()).toEqual(['beat']);
-      const [off, reports] = [await add('off', 400), await add('reports', 400, { events: ['report.ready'] })];
-      for (const path of [off, reports]) await app.admin.post(`${path}/test`).expect(202);
-      await deliver();
+    it('fails while no receiver gets alarms: without any, and with ones that are disabled or get only reports', async () => {
       expect(await beat()).toEqual(['fail']);
-      await change(off, { state: 'disabled' });
+      expect(watcher.seen.at(-1)?.body).toContain('no receiver gets alarms');
+      await add('reports', 200, { events: ['report.ready'] });
+      expect(await beat()).toEqual(['fail']);
+      const path = await add('chat', 200);
+      expect(await beat()).toEqual(['beat']);
+      await change(path, { state: 'disabled' });
+      expect(await beat()).toEqual(['fail']);
+    });
+
+    it('fails after five minutes in which the only receiver was busy (invariant 50)', async () => {
+      const path = await add('ntfy', 429);
+      await enqueue(app);
+      const retry = async (ms: number): Promise<void> => {
+        const before = (await deliveriesOf(app, path))[0]?.log.length ?? 0;
+        app.clock.advance(ms);
+        await app.tick('test-receivers', 'deliver-notices');
+        await expect.poll(async () => (await deliveriesOf(app, path))[0]?.log.length).toBeGreaterThan(before);
+      };
+      await retry(0);
+      await retry(4 * MINUTE_MS);
+      expect(await beat()).toEqual(['beat']);
+      await retry(MINUTE_MS);
+      expect(await beat()).toEqual(['fail']);
+      const { silence } = (await app.admin.get('/v1/fleet/summary').expect(200)).body.notifications;
+      expect(silence).toMatchObject({ reason: 'failing', subject: 'ntfy' });
+      statuses.set('ntfy', 200);
+      await retry(MINUTE_MS);
+      expect(await beat()).toEqual(['beat']);
+    });
+
+    it('fails when Umpire itself cannot send a message', async () => {
+      const path = await add('chat', 200);
+      using bug = vi.spyOn(SendToWebhook.prototype, 'run').mockRejectedValue(new Error('a bug'));
+      await alert();
+      await pass(10_000);
+      expect(await beat()).toEqual(['fail']);
+      expect((await deliveriesOf(app, path))[0]?.log[0]?.finding?.code).toBe('alarm_stage_broken');
+      bug.mockRestore();
+      await pass(MINUTE_MS);
       expect(await beat()).toEqual(['beat']);
     });
 
@@ -137,6 +173,32 @@ onEachDatabase('receivers that may have stopped working', (start) => {
       expect(await beat()).toEqual(['beat']);
     });
 
+    it('fails after Discord’s 404, because Discord forbids using that URL again', async () => {
+      const path = await add('discord', 404, { format: 'discord' });
+      await alert();
+      await pass(2 * HOUR_MS);
+      expect([web.seen.length, await beat()]).toEqual([1, ['fail']]);
+      expect((await app.admin.get(path)).body.disabledBy.message).toContain('answered 404');
+    });
+
+    it('goes on after one 422 of Zammad, whose ticket is opened at the next attempt', async () => {
+      const options = { group: 'Users', requester: 'noc@msp.example' };
+      const path = await add('zammad/api/v1/tickets', 422, {
+        format: 'zammad',
+        credential: 'token',
+        options,
+        name: 'z',
+        url: `http://127.0.0.1:${web.port}/zammad`,
+      });
+      await alert();
+      expect(await beat()).toEqual(['beat']);
+      statuses.clear();
+      await pass(10_000);
+      expect(await deliveriesOf(app, path)).toMatchObject([
+        { state: 'delivered', log: [{ status: 422 }, { status: 200 }] },
+      ]);
+    });
+
     it('is not stopped by the receiver of one customer, nor kept going by it', async () => {
       await add('bakery', 400, { customerId: app.customerId });
       const dairy = await add('dairy', 200, { customerId: otherId });
@@ -171,6 +233,13 @@ onEachDatabase('receivers that may have stopped working', (start) => {
       await change(path, { monthlyTest: false });
       await pass(31 * DAY_MS);
       expect(tested()).toHaveLength(2);
+    });
+
+    it('is on for Teams, unless it is switched off', async () => {
+      const shown = async (more: object) => (await app.admin.get(await add('chat', 200, more))).body.monthlyTest;
+      expect(await shown({ format: 'teams' })).toBe(true);
+      expect(await shown({ format: 'teams', monthlyTest: false })).toBe(false);
+      expect(await shown({ format: 'slack' })).toBe(false);
     });
 
     it('finds a receiver that has died in silence', async () => {

@@ -1,6 +1,5 @@
 /** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { heartbeatOf } from '../../../src/platform/config/heartbeat-config.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp, TestClock } from '../app.ts';
@@ -68,18 +67,23 @@ describe('a real Alertmanager', { tags: 'alertmanager' }, () => {
     expect(await manager.firing()).toHaveLength(1);
   });
 
-  it('tells its receiver when the heartbeat stops', async () => {
-    const manager = await startAlertmanager(web.port);
-    onTestFinished(() => manager.stop());
-    const clock = new TestClock();
-    vi.spyOn(clock, 'now').mockImplementation(() => Date.now() as ReturnType<TestClock['now']>);
-    const heartbeat = heartbeatOf(`${manager.url}/api/v2/alerts`, 1_000);
-    const app = await startApp({ clock, config: { heartbeat }, loops: ['send-heartbeat', 'evaluate-alerts'] });
-    const told = () => web.seen.map(({ body }) => JSON.parse(body).status);
-    await expect.poll(told, PATIENT).toEqual(['firing']);
-    await app.close();
-    await expect.poll(told, PATIENT).toEqual(['firing', 'resolved']);
-  });
+  it.each([0, -10, 3_600])(
+    'tells its receiver when the heartbeat stops, with Umpire’s clock %i s ahead',
+    async (seconds) => {
+      const manager = await startAlertmanager(web.port);
+      onTestFinished(() => manager.stop());
+      const clock = new TestClock();
+      vi.spyOn(clock, 'now').mockImplementation(() => (Date.now() + seconds * 1_000) as ReturnType<TestClock['now']>);
+      const heartbeat = heartbeatOf(`${manager.url}/api/v2/alerts`, 1_000);
+      const app = await startApp({ clock, config: { heartbeat }, loops: ['send-heartbeat', 'evaluate-alerts'] });
+      const told = () => web.seen.map(({ body }) => JSON.parse(body).status);
+      await expect.poll(told, PATIENT).toEqual(['firing']);
+      const { watcher } = (await app.admin.get('/v1/fleet/briefing').expect(200)).body;
+      expect(watcher.problem).toEqual(seconds > 30 ? expect.stringMatching(/clocks .* are 3\d{3} s apart/) : null);
+      await app.close();
+      await expect.poll(told, PATIENT).toEqual(['firing', 'resolved']);
+    },
+  );
 });
 
 it('incidents are not repeated while the proxy in front of Alertmanager has asked for a pause', async () => {
@@ -110,20 +114,13 @@ describe('a heartbeat by ping', () => {
     return app;
   };
 
-  it('is a GET, and stops while alerts are not evaluated', async () => {
+  it('is a GET', async () => {
     web.answer = (response) => void response.end('{"ok":true}');
     const app = await beating('/api/push/token?status=up&msg=OK', 'noc:p%40ss@');
     await app.tick('send-heartbeat', 'send-heartbeat');
     expect(web.seen).toHaveLength(3);
     const headers = { authorization: `Basic ${btoa('noc:p@ss')}` };
     expect(web.seen[0]).toMatchObject({ method: 'GET', path: '/api/push/token?status=up&msg=OK', headers });
-    const stalled = vi.spyOn(WatchAlerts.prototype, 'msSinceVotesWereEvaluated', 'get').mockReturnValue(31_000);
-    await app.tick('send-heartbeat', 'send-heartbeat', 'send-heartbeat');
-    expect(app.logged()).toContain('no heartbeat: the alert rules are not being evaluated');
-    expect(web.seen).toHaveLength(3);
-    stalled.mockRestore();
-    await app.tick('evaluate-alerts', 'send-heartbeat');
-    expect(app.logged()).toContain('the heartbeat is back');
   });
 
   it('gives up on a watcher that hangs, and does not wait for the end of an answer', async () => {

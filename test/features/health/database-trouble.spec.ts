@@ -104,6 +104,8 @@ describe('an SQLite database', () => {
     const app = await started({ dataDirectory: before.config.dataDirectory });
     expectTrouble(await app.admin.get('/v1/incidents'), 'damaged');
     await expectCommandsToSay(app, 'damaged');
+    // Before any alarm needs that page.
+    expect((await app.nobody.get('/readyz').expect(503)).text).toContain('damaged');
   });
 });
 

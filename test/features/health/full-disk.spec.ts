@@ -72,7 +72,7 @@ describe('a disk that fills up', () => {
     const heartbeat = { url: new Secret(watcher.url + CHECK), watcher: 'ping', everyMs: 15_000 } as const;
     const app = await startApp({ config: { heartbeat } });
     expect((await app.nobody.get('/readyz').expect(503)).text).toContain('The disk of the database is full');
-    await expect.poll(() => watcher.heard[0]).toContain(`${CHECK}/fail Umpire: the disk of the database is full`);
+    await expect.poll(() => watcher.heard[0]).toContain(`${CHECK}/fail Umpire: The disk of the database is full`);
     leaveFree(5_000);
     await app.nobody.get('/readyz').expect(200);
     await app.tick('evaluate-alerts', 'send-heartbeat');

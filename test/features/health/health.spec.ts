@@ -17,7 +17,7 @@ describe('health', () => {
 
   it('it is ready when the database and the queue answer', async () => {
     const ready = await app.nobody.get('/readyz').expect(200);
-    expect(ready.body).toEqual({ status: 'ready', checked: ['database', 'queue'] });
+    expect(ready.body).toEqual({ status: 'ready', checked: ['database', 'queue', 'alarms'] });
     expect(ready.headers['cache-control']).toBe('no-store');
   });
 

@@ -11,6 +11,7 @@ import { User } from '../../cli/user.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { HEALTHY, LOST, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { ADMIN_TOKEN, type Agent } from '../app.ts';
+import { ALLOWED, registerAt } from '../delivery/receiver.ts';
 import { onEachDatabase } from '../each-database.ts';
 
 onEachDatabase('The first page', (start) => {
@@ -20,7 +21,9 @@ onEachDatabase('The first page', (start) => {
     directory = mkdtempSync(join(tmpdir(), 'umpire-briefing-'));
     watcher = await startWebServer();
     const heartbeat = heartbeatOf(`http://127.0.0.1:${watcher.port}/beat`, undefined);
-    app = await startAlertsApp(start, { config: { heartbeat, backups: { directory, everyHours: 24, days: 14 } } });
+    app = await startAlertsApp(start, {
+      config: { ...ALLOWED, heartbeat, backups: { directory, everyHours: 24, days: 14 } },
+    });
     bakery = (await app.tokenFor({ scopes: ['admin'], customerId: app.customerId })).agent;
     stranger = (await app.tokenFor({ scopes: ['read'], customerId: await app.customer('Other') })).agent;
   });
@@ -88,7 +91,7 @@ onEachDatabase('The first page', (start) => {
   });
 
   it('says whether the heartbeat arrives, but nothing about Umpire itself to a customer', async () => {
-    await app.pass();
+    await registerAt(app, watcher);
     watcher.answer = (response) => void response.writeHead(404).end();
     await app.tick('send-heartbeat');
     expect((await briefing()).watcher).toEqual({ state: 'failing', problem: 'the watcher answered 404' });

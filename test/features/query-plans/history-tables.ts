@@ -10,6 +10,7 @@ const SMALL_TABLES: readonly string[] = [
   'audit_log_key',
   'tunnel_keys',
   'sealing_processes',
+  'workers',
   'shared_times',
   'clear_webhook_urls',
   // A few for each customer, person or receiver.

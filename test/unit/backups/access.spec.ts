@@ -15,7 +15,7 @@ const WITHOUT_ACCESS = {
   'sent only to a receiver on record': 'notices deliveries delivery_attempts paces sent_labels mail_usage',
   settings: 'customer_refs alert_rules renewal_policies rotation_schedules maintenance_windows',
   'of Umpire itself':
-    'installation audit_log_key freezes sealing_processes shared_times setup_scripts clear_webhook_urls',
+    'installation audit_log_key freezes sealing_processes workers shared_times setup_scripts clear_webhook_urls',
 };
 
 const effectIn = (advice: string): AfterRestore => {

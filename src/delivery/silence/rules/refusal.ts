@@ -1,3 +1,8 @@
+import { MINUTE_MS } from '../../../kernel/time.ts';
+
+/** A receiver refuses messages once one has been due for this long, and it has accepted none meanwhile. */
+export const LONGEST_WAIT_MS = 5 * MINUTE_MS;
+
 /** A receiver that is set up to hear of a lost vote. */
 export interface ExpectedReceiver {
   /** null: all customers. */

@@ -12,7 +12,7 @@ export interface Signs {
   readonly hasHeartbeatUrl: boolean;
   /** Only a worker sends beats, and it may have other settings than this process. */
   readonly isWorker: boolean;
-  readonly lastBeat: { readonly problem: string | null } | null;
+  readonly lastBeat: { readonly isGood: boolean; readonly problem: string | null } | null;
   readonly scrapedAt: Instant | null;
 }
 
@@ -20,7 +20,7 @@ export interface Signs {
 const SCRAPED_WITHIN_MS = 5 * MINUTE_MS;
 
 export const watcherOf = ({ hasHeartbeatUrl, isWorker, lastBeat, scrapedAt }: Signs, now: Instant): Watcher => {
-  if (lastBeat) return { state: lastBeat.problem === null ? 'heartbeat' : 'failing', problem: lastBeat.problem };
+  if (lastBeat) return { state: lastBeat.isGood ? 'heartbeat' : 'failing', problem: lastBeat.problem };
   if (scrapedAt !== null && Math.abs(now - scrapedAt) <= SCRAPED_WITHIN_MS) return { state: 'metrics', problem: null };
   return { state: hasHeartbeatUrl || !isWorker ? 'unknown' : 'none', problem: null };
 };

@@ -204,6 +204,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'signers', action: 'not-personal', because: 'data of the MSP' },
   { table: 'arbiters', action: 'not-personal', because: 'data of the MSP' },
   { table: 'installation', action: 'not-personal', because: 'Umpire’s own data' },
+  { table: 'workers', action: 'not-personal', because: 'Umpire’s own data' },
   { table: 'sealing_processes', action: 'not-personal', because: 'Umpire’s own data' },
   { table: 'shared_times', action: 'not-personal', because: 'only ids and times' },
   { table: 'watch_leases', action: 'not-personal', because: 'only ids' },

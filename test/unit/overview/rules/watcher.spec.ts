@@ -13,8 +13,12 @@ describe('what watches Umpire', () => {
     ['metrics', { scrapedAt: plus(NOW, -MINUTE_MS) }],
     ['unknown', { hasHeartbeatUrl: true }],
     ['unknown', { isWorker: false }],
-    ['heartbeat', { hasHeartbeatUrl: true, lastBeat: { problem: null } }],
-    ['failing', { hasHeartbeatUrl: true, lastBeat: { problem: 'the watcher answered 404' }, scrapedAt: NOW }],
+    ['heartbeat', { hasHeartbeatUrl: true, lastBeat: { isGood: true, problem: null } }],
+    ['heartbeat', { hasHeartbeatUrl: true, lastBeat: { isGood: true, problem: 'The clocks are 40 s apart.' } }],
+    [
+      'failing',
+      { hasHeartbeatUrl: true, lastBeat: { isGood: false, problem: 'the watcher answered 404' }, scrapedAt: NOW },
+    ],
   ])('is %s with %j', (state, signs) => {
     expect(watcherOf({ ...NO_SIGNS, ...signs }, NOW).state).toBe(state);
   });

@@ -1,0 +1,12 @@
+import type { AlarmStage } from '../kernel/findings/service.ts';
+import { flag, id, instant, json } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
+
+/** What a worker tells the other processes that share its database. */
+export const Worker = table('workers', {
+  id: id().primary(),
+  brokenStages: json<readonly AlarmStage[]>(),
+  sendsHeartbeat: flag(),
+  seenAt: instant(),
+});
+export type Worker = Row<typeof Worker>;
