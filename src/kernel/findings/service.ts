@@ -31,7 +31,7 @@ export const SERVICE = {
     message: (_subject: string, { stage }: { stage: AlarmStage }) =>
       `An alarm might not arrive, because ${ALARM_STAGES[stage]} fails or hangs. Umpire’s log has any error.`,
     remedy:
-      'Read the errors in Umpire’s log, with `journalctl -u umpire`. If they name a damaged database, restore a backup. Otherwise restart Umpire, and report a bug. The votes continue.',
+      "Read the errors in Umpire’s log, with `journalctl -u umpire`. If they name a damaged database, restore a backup. Otherwise restart Umpire; the votes continue. If that does not help, report it as an issue in Umpire’s repository, with this message, Umpire's version and its log.",
     see: ['how-to/alerts.md#watch-umpire-itself'],
   },
   no_worker: {

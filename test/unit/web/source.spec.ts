@@ -9,7 +9,6 @@ const source = [...pathsIn('web', '.ts'), ...pathsIn('web', '.tsx'), ...SHARED_W
 /** The operations that need no place in the dashboard, and why. */
 const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   'for programs': [
-    'service.readiness',
     'service.metrics',
     'service.cli',
     'me.createLink',
