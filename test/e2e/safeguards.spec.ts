@@ -271,7 +271,8 @@ describeWorld('When something goes wrong, Umpire', PAUSABLE, (world) => {
     await client.post('/v1/webhooks', { name: 'chat', url: `${url}/hook` });
     await expect.poll(lastPing).toBe(ping);
 
-    using file = new Sqlite(sqliteFileIn(service.dataDirectory));
+    const file = new Sqlite(sqliteFileIn(service.dataDirectory));
+    onTestFinished(() => void file.close());
     file.exec(`CREATE TRIGGER broken BEFORE INSERT ON incidents BEGIN SELECT RAISE(ABORT, 'broken'); END`);
     await lab.host('pair-2').run('systemctl stop corosync-qdevice');
     try {
