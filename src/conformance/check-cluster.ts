@@ -11,6 +11,7 @@ import { instanceProbe } from './rules/instance-probe.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
 import { nodeProbe } from './rules/node-probe.ts';
 import { withoutRefusedJobs } from './rules/pending-file.ts';
+import { TUNNEL_KEYS_ONLY } from './rules/tunnel-check.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import { DatabaseDirectory, TrustFlags } from '../corosync/qnetd/nss.ts';
 import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
@@ -44,8 +45,15 @@ export class CheckCluster {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @param to opens a session on a node of the cluster or on its arbiter */
-  async run(served: ServedCluster, to: SessionTo): Promise<readonly CheckedNow[]> {
+  /**
+   * @param to opens a session on a node of the cluster or on its arbiter
+   * @param offered for each node behind a tunnel, the authentication methods that its sshd offers; null until that session is open
+   */
+  async run(
+    served: ServedCluster,
+    to: SessionTo,
+    offered: ReadonlyMap<string, readonly string[] | null>,
+  ): Promise<readonly CheckedNow[]> {
     const arbiter = await this.arbiter(served, to(served.arbiter));
     const nodes = await Promise.all(
       served.cluster.nodes.map(async (node) => ({
@@ -62,8 +70,14 @@ export class CheckCluster {
     const ofNodes = nodes.flatMap(({ node, probed }) =>
       runChecks(NODE_CHECKS, subjectOf(node, served.cluster.nodes), probed),
     );
+    const ofTunnels = nodes.flatMap(({ node, probed }) => {
+      const [subject, methods] = [subjectOf(node, served.cluster.nodes), offered.get(node.id)];
+      if (methods === undefined) return [];
+      return runChecks([TUNNEL_KEYS_ONLY], subject, 'seen' in probed ? { seen: { node: subject, methods } } : probed);
+    });
     return [
       ...withoutRefusedJobs(ofNodes, probes),
+      ...ofTunnels,
       ...(await this.restriction.run(served.cluster, to)),
       ...runChecks(CLUSTER_CHECKS, served.cluster.name, { seen: { versions: new Map(versions), unreachable } }),
     ];

@@ -6,6 +6,7 @@ import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { HostSession } from '../inventory/hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../inventory/hosts/reach-hosts.ts';
+import { Routes } from '../inventory/hosts/routes.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { error } from '../kernel/finding.ts';
@@ -61,6 +62,7 @@ export class ConformanceChecks {
     private readonly clusterCheck: CheckCluster,
     private readonly serving: ServingQnetd,
     private readonly reach: ReachHosts,
+    private readonly routes: Routes,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -140,8 +142,14 @@ export class ConformanceChecks {
     const instance = await this.arbiters.findInstance(session, cluster.instanceId);
     if (!arbiter || !instance) return null;
     const served = { cluster, arbiter, instance };
-    const hosts = [arbiter, ...cluster.nodes];
-    const checked = await this.connected(hosts, signal, (to) => this.clusterCheck.run(served, to));
+    const offered = new Map<string, readonly string[] | null>();
+    const askingForMethods = async (node: HostRef): Promise<HostRef> => {
+      if ((await this.routes.onlyHostKey(node.via)) === null) return node;
+      offered.set(node.id, null);
+      return { ...node, onMethods: (methods) => void offered.set(node.id, methods) };
+    };
+    const hosts = [arbiter, ...(await Promise.all(cluster.nodes.map(askingForMethods)))];
+    const checked = await this.connected(hosts, signal, (to) => this.clusterCheck.run(served, to, offered));
     return { customerId: cluster.customerId, arbiterId: arbiter.id, checked };
   }
 

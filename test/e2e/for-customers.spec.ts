@@ -18,9 +18,9 @@ const sectionOf = (title: string): string => PAGE.split(/^## /m).find((one) => o
 const matches = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, one = '']) => one);
 
 /** Each `sh` block, and each command that a row of a table says to run. */
-const COMMANDS = ['The tunnel exposes sshd', 'End it']
-  .map(sectionOf)
-  .flatMap((text) => [...matches(text, /^```sh\n([^]*?)^```$/gm), ...matches(text, /^\|.*(?:\||run) `([^`]+)`/gm)]);
+const COMMANDS = [/^```sh\n([^]*?)^```$/gm, /^\|.*(?:\||run) `([^`]+)`/gm].flatMap((pattern) =>
+  matches(sectionOf('End it'), pattern),
+);
 const INSTALLED = matches(sectionOf('What is installed'), /`(\/[^`]+)`/g);
 
 const CLUSTERS = ['duo', 'acme'];
@@ -102,20 +102,6 @@ describeWorld('The page for customers', { env }, (world) => {
     const absent = INSTALLED.filter((one) => !paths.some((path) => isBelow(path, one)));
     // This arbiter has no name, so there is no address to store.
     expect(absent).toEqual(['/var/lib/umpire-supervisor']);
-  });
-
-  it('takes passwords away from the tunnel only', async () => {
-    const [node] = acme as [LabHost];
-    await node.run("echo 'PasswordAuthentication yes' >/etc/ssh/sshd_config.d/00-default.conf; systemctl reload ssh");
-    const methodsAt = async (address: string): Promise<string | undefined> => {
-      const login = `ssh -o BatchMode=yes -o PubkeyAuthentication=no -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null ${address} true`;
-      return /Permission denied \((.*)\)/.exec((await node.run(login, { allowFailure: true })).stderr)?.[1];
-    };
-    await expect.poll(() => methodsAt('127.0.0.1'), PATIENTLY).toContain('password');
-    await follow('Match Address', acme);
-    await expect.poll(() => methodsAt('127.0.0.1'), PATIENTLY).toBe('publickey');
-    expect(await methodsAt(node.address)).toContain('password');
-    await site.untilAllowed('rotate');
   });
 
   it('tells whether a device is held', async () => {

@@ -83,6 +83,9 @@ describeWorld('A restricted Proxmox cluster behind a router', { ...PAUSABLE, env
     const { client, inventory, lab } = world();
     operator = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: client.token });
     signer = new Signer(operator.home, 'operator');
+    // Nodes behind a tunnel are conformant only without passwords.
+    for (const node of lab.cluster('acme').nodes)
+      await node.run('echo PasswordAuthentication no >/etc/ssh/sshd_config.d/keys.conf && systemctl restart ssh');
     acme = await SiteCustomer.begin(world(), 'acme');
     await acme.register();
     await startHa(acme.nodes);

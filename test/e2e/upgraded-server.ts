@@ -104,6 +104,9 @@ export class UpgradedServer {
     this.mail = await startMailServer({}, CONTROLLER_ADDRESS);
     this.webhook = await startWebServer(tls, { host: CONTROLLER_ADDRESS, port: 443 });
     await deleteLoginAccount(this.host);
+    // Nodes behind a tunnel are conformant only without passwords.
+    for (const node of this.lab.cluster('dental').nodes)
+      await node.run('echo PasswordAuthentication no >/etc/ssh/sshd_config.d/keys.conf && systemctl restart ssh');
     await this.host.writeFile('/etc/webhook.pem', tls.cert);
     await this.host.writeFile('/root/.ssh/id_ed25519', readFileSync(this.lab.privateKey), 0o600);
     await this.host.writeFile('/root/keys', printedKeysOf(this.lab.cluster('pve').nodes));

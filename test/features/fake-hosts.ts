@@ -85,6 +85,8 @@ export class FakeHosts {
   readonly calls: Call[] = [];
   /** Every address that was logged in to. */
   readonly logins: string[] = [];
+  /** The authentication methods that each sshd offers. */
+  methods = ['publickey'];
   readonly cluster: FakeCluster;
   /** Additional or replacement output, by host address and section. */
   readonly printed = new Map<string, Readonly<Record<string, ToolOutput>>>();
@@ -135,6 +137,7 @@ export class FakeHosts {
 
   connect(target: SshTarget, options: ConnectOptions): Promise<SshConnection> {
     this.logins.push(target.address);
+    options.onMethods?.(this.methods);
     const login: FakeLogin = { target };
     const { openLogins } = this.access;
     openLogins.add(login);

@@ -38,7 +38,10 @@ export class SimulatedSsh implements Ssh {
     throw new Error('every key in the simulation is confirmed');
   }
 
-  async connect({ address, route }: SshTarget, { deadlineMs, signal }: ConnectOptions): Promise<SshConnection> {
+  async connect(
+    { address, route }: SshTarget,
+    { deadlineMs, signal, onMethods }: ConnectOptions,
+  ): Promise<SshConnection> {
     const readings = this.#hosts.get(route?.id ?? '') ?? this.#hosts.get(address);
     if (readings === undefined) throw new Error(`the simulation has no host ${address}`);
     const { host } = readings;
@@ -59,6 +62,7 @@ export class SimulatedSsh implements Ssh {
       aborted: () => this.#failure(host, 'ssh_aborted'),
     };
     await within({ timeoutMs: deadlineMs, signal }, endings, logIn).finally(() => (isOver = true));
+    onMethods?.(['publickey']);
     return new SimulatedConnection(readings, tunnel?.call ?? null, isReached);
   }
 

@@ -25,8 +25,8 @@ const OWN_RULES = {
 } satisfies Record<string, { checks: string[]; problem: string }>;
 type OwnRule = keyof typeof OWN_RULES;
 
-/** A site may have to live with this for years. Its alert would never end, and would hide the next check that fails. */
-const WITHOUT_ALERT = 'router_apart';
+/** A site may live with these for years. Their alert would never end, and would hide the next check that fails. */
+const WITHOUT_ALERT = new Set(['router_apart', 'tunnel_keys_only']);
 
 /** More would not be read; GET …/conformance has them all. */
 const MAX_FINDINGS = 20;
@@ -73,7 +73,7 @@ const hadFailed = ({ result, known }: StoredCheck): boolean => result === 'unkno
 export const conformanceSymptom = ({ owner, checks: all, checkedAt }: JudgedConformance): Symptom => {
   const checks = all.filter(
     ({ code, isDue }) =>
-      !isDue && code !== WITHOUT_ALERT && Object.values(OWN_RULES).every((own) => !own.checks.includes(code)),
+      !isDue && !WITHOUT_ALERT.has(code) && Object.values(OWN_RULES).every((own) => !own.checks.includes(code)),
   );
   // The incident gives the cure of the first, which must fit the command that it offers.
   const failed = checks

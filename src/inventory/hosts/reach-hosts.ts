@@ -39,6 +39,8 @@ export interface HostRef extends RoutedHost {
   readonly withOtherKey?: boolean;
   /** Never uses a spare login, which stays open after its key has been removed. */
   readonly withNewLogin?: boolean;
+  /** Gets the authentication methods that its sshd offers. */
+  readonly onMethods?: ConnectOptions['onMethods'];
 }
 
 /** The place that a credential's sealed key is bound to. */
@@ -85,8 +87,9 @@ export class ReachHosts {
       const chooser = recorded ? chooserOf(recorded) : (host.chosenBy ?? 'provider');
       const { target, login } = await this.target(host, host.confirmedKey ?? requireConfirmed(host, recorded), chooser);
       const observer = onCommand && ((record: CommandRecord) => onCommand({ ...record, login }));
-      const isNewLogin = hasLoggedOut || host.withNewLogin;
-      const options = { deadlineMs: CONNECT_MS, signal, onCommand: observer, opensAhead, isNewLogin };
+      const { onMethods } = host;
+      const isNewLogin = hasLoggedOut || host.withNewLogin || onMethods !== undefined;
+      const options = { deadlineMs: CONNECT_MS, signal, onCommand: observer, opensAhead, isNewLogin, onMethods };
       const waiting = { isPatient: isPatient?.() ?? false, signal };
       try {
         const connection = await this.outages.logIn(target, waiting, () => this.ssh.connect(target, options));

@@ -196,6 +196,12 @@ export const CONFORMANCE = {
     remedy:
       "For Umpire's user, set `PermitTunnel no` and `ForceCommand none`, and limit `AcceptEnv` to `LANG LC_*`. Then reload sshd.",
   },
+  tunnel_keys_only: {
+    title: 'sshd accepts no password through the tunnel',
+    remedy:
+      'Whoever takes over Umpire’s server could try passwords on the node. `umpire conformance` prints the commands that allow only keys from the tunnel.',
+    see: ['for-customers.md#the-tunnel-exposes-sshd'],
+  },
   device_as_counted: {
     title: 'Algorithm and votes of the device match the number of nodes',
     remedy: 'The number of nodes has changed, or somebody edited the device. Run `umpire reconcile`.',

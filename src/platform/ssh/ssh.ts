@@ -41,6 +41,8 @@ export interface ConnectOptions extends DialOptions {
   readonly opensAhead?: boolean | undefined;
   /** sshd applies a change of authorized_keys only to new logins, so the spare ones with this key are closed instead of used again. */
   readonly isNewLogin?: boolean | undefined;
+  /** Gets the authentication methods that sshd offers. Needs `isNewLogin`. */
+  readonly onMethods?: ((methods: readonly string[]) => void) | undefined;
 }
 
 export interface ScriptOptions {

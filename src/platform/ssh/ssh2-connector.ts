@@ -1,4 +1,4 @@
-import ssh2, { type Client as Ssh2Client, type ServerHostKeyAlgorithm } from 'ssh2';
+import ssh2, { type AuthHandlerMiddleware, type Client as Ssh2Client, type ServerHostKeyAlgorithm } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { ALL_HOST_KEYS, otherHostKeys } from './algorithms.ts';
@@ -66,10 +66,10 @@ const logIn = async (target: SshTarget, options: ConnectOptions): Promise<Ssh2Cl
     timeoutMs: Math.max(0, options.deadlineMs - (performance.now() - begun)),
     signal: options.signal,
   });
-  const first = await attempt(target, ALL_HOST_KEYS, rest());
+  const first = await attempt(target, ALL_HOST_KEYS, rest(), options);
   if (first instanceof ssh2.Client) return first;
   for (const family of otherHostKeys(first.keyType)) {
-    const next = await attempt(target, family, rest()).catch(unlessNotOffered);
+    const next = await attempt(target, family, rest(), options).catch(unlessNotOffered);
     if (next instanceof ssh2.Client) return next;
   }
   throw new SshFailure('host_key_mismatch', target.address, {
@@ -90,6 +90,7 @@ const attempt = async (
   target: SshTarget,
   hostKeys: readonly ServerHostKeyAlgorithm[],
   limits: Limits,
+  { onMethods }: ConnectOptions,
 ): Promise<Ssh2Client | OfferedHostKey> => {
   let unpinned: OfferedHostKey | undefined;
   const accepts = (offered: OfferedHostKey): boolean => {
@@ -98,7 +99,7 @@ const attempt = async (
     return false;
   };
   const { address, port, route } = target;
-  const dial = { address, port, route, hostKeys, authentication: byPublicKey(target), accepts };
+  const dial = { address, port, route, hostKeys, authentication: byPublicKey(target, onMethods), accepts };
   try {
     return await handshake(dial, limits);
   } catch (cause) {
@@ -107,11 +108,23 @@ const attempt = async (
   }
 };
 
-/** Only the public key method: no password, no agent, and no `none` that would cost a round trip. */
-const byPublicKey = ({ address, user, privateKey }: SshTarget) => {
+/**
+ * Only the public key method: no password and no agent. Asking for the methods costs a round trip. It is the request `none`, with which
+ * OpenSSH's client begins every login, so sshd neither logs nor counts it as a failure.
+ */
+const byPublicKey = ({ address, user, privateKey }: SshTarget, onMethods: ConnectOptions['onMethods']) => {
   const key = parsedPrivateKey(privateKey);
   if (key === undefined) {
     throw new SshFailure('ssh_authentication_failed', address, { reason: 'the private key cannot be read' });
   }
-  return { username: user, authHandler: [{ type: 'publickey' as const, username: user, key }] };
+  const byKey = { type: 'publickey' as const, username: user, key };
+  if (!onMethods) return { username: user, authHandler: [byKey] };
+  const attempts = [{ type: 'none' as const, username: user }, byKey];
+  const authHandler: AuthHandlerMiddleware = (offered, _isPartial, next) => {
+    const request = attempts.shift();
+    // If `none` itself succeeds, sshd lists no methods.
+    if (request) onMethods(request === byKey ? offered : ['none']);
+    next(request ?? (false as never));
+  };
+  return { username: user, authHandler };
 };

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Conformance, FleetSummary } from '../../../client/umpire.ts';
 import { ConformanceRow } from '../../../src/conformance/conformance.entity.ts';
 import { SUPPORT_DIGEST } from '../../../src/corosync/node-support.ts';
+import { Routes } from '../../../src/inventory/hosts/routes.ts';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { User } from '../../cli/user.ts';
 import { output } from '../../unit/conformance/rules/seen.ts';
@@ -111,6 +112,16 @@ onEachDatabase('conformance after an upgrade of Umpire', (start) => {
     expect(await check()).toEqual(FINE);
     printSupport(support);
     expect([await check(), await check()]).toEqual([BROKEN, BROKEN]);
+  });
+
+  it.each(['password', 'keyboard-interactive'])('alerts nobody if sshd offers %s through a tunnel', async (method) => {
+    printSupport(null);
+    app.hosts.methods = ['publickey', method];
+    expect(await check()).toEqual(FINE);
+    using _asTunnels = vi.spyOn(Routes.prototype, 'onlyHostKey').mockResolvedValue('a host key');
+    expect([await check(), await check()]).toEqual([1, 2].map(() => ({ ...BROKEN, alerts: 0 })));
+    app.hosts.methods = ['publickey'];
+    expect(await check()).toEqual(FINE);
   });
 
   it('alerts if the first check finds files that no release has had', async () => {

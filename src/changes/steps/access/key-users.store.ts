@@ -37,7 +37,9 @@ const LAST_EVENT = `SELECT e.kind FROM nodes n JOIN clusters c ON c.id = n.clust
 @Injectable()
 export class KeyUsersStore {
   of(session: Session, credentialId: string): Promise<KeyUser[]> {
-    return plainRows<Omit<KeyUser, 'confirmedKey' | 'withOtherKey' | 'withNewLogin'>>(session, USERS, [credentialId]);
+    return plainRows<Omit<KeyUser, 'confirmedKey' | 'withOtherKey' | 'withNewLogin' | 'onMethods'>>(session, USERS, [
+      credentialId,
+    ]);
   }
 
   /** Whether the service logs in with this credential to a machine of the cluster on behalf of something else. */

@@ -157,6 +157,11 @@ export const CURES: Readonly<Record<CheckCode, Cure>> = {
     de: 'Korrigieren Sie die Einstellungen von sshd für den Benutzer von Umpire, und laden Sie sshd neu.',
     fr: 'Corrigez les réglages de sshd pour l’utilisateur d’Umpire, et rechargez sshd.',
   },
+  tunnel_keys_only: {
+    en: 'Let sshd accept only keys from the node’s own addresses.',
+    de: 'Lassen Sie sshd von den eigenen Adressen des Knotens nur Schlüssel annehmen.',
+    fr: 'Faites en sorte que sshd n’accepte que des clés depuis les adresses du nœud lui-même.',
+  },
   arbiter_apart: {
     en: 'Move the cluster to an arbiter on another machine.',
     de: 'Ziehen Sie den Cluster zu einem Arbiter auf einer anderen Maschine um.',

@@ -57,6 +57,30 @@ describe('a login on a real sshd', () => {
     expect(host.log).not.toMatch(/method (none|password|keyboard-interactive|hostbased)/);
   });
 
+  it.each([
+    ['LogLevel INFO', ['publickey']],
+    ['PasswordAuthentication yes', ['publickey', 'password']],
+    ['KbdInteractiveAuthentication yes', ['publickey', 'keyboard-interactive']],
+  ])('learns the methods of an sshd with %s, which neither logs nor counts that', async (setting, expected) => {
+    for (const tries of [6, 1]) {
+      const more = ['KbdInteractiveAuthentication no', 'LogLevel INFO', `MaxAuthTries ${tries}`];
+      const host = await Sshd.start(['ed25519'], [setting, ...more]);
+      let offered: readonly string[] = [];
+      await (await ssh.connect(host.target, { ...DEADLINE, onMethods: (methods) => (offered = methods) })).close();
+      await host[Symbol.asyncDispose]();
+      expect(offered).toEqual(expected);
+      expect(host.log).toContain('Accepted publickey');
+      expect(host.log).not.toMatch(/fail|invalid|none/i);
+    }
+  });
+
+  it('is refused for another key also after asking for the methods', async () => {
+    await using other = await Sshd.start();
+    const target = { ...sshd.target, privateKey: other.target.privateKey };
+    const login = ssh.connect(target, { ...DEADLINE, onMethods: () => undefined });
+    expect((await failing(login)).code).toBe('ssh_authentication_failed');
+  });
+
   it('fails before dialling if the private key is invalid, and does not show it', async () => {
     const target = { ...sshd.target, privateKey: new Secret('not a key at all') };
     const { code, failure } = await failing(ssh.connect(target, DEADLINE));
