@@ -59,6 +59,7 @@ const IN_SUITES = Object.entries({
   'reconcile.spec.ts': 'awaiting_replacement host_key_unconfirmed',
   'recovery.spec.ts': 'qnetd_starts_at_boot device_starts_at_boot failover_incomplete',
   'records.spec.ts': 'authorized_keys_not_written key_not_removed key_left_on_node tunnel_left_on_node',
+  'own-keys.spec.ts': 'customers_share_key tunnel_keys_only',
   'redirect.spec.ts': `redirect_needs_sources redirect_port_taken redirect_source_taken redirect_misses_node
     redirect_in_use clusters_use_old_port redirect_loaded boot_guard_current rules_come_back`,
   'refusals.spec.ts': 'arbiter_not_prepared inline_key',

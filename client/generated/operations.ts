@@ -268,7 +268,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Add an SSH credential. Let Umpire generate the key, and add its public key to `authorized_keys` on your hosts. Needs the scope `admin`. */
     create: (body: T.NewCredential, options?: CallOptions) =>
       connection.json<T.Credential>('POST', '/v1/ssh-credentials', { ...options, body }),
-    /** Get the SSH credential for a customer’s new nodes. Generates a key for this customer alone, unless it has one, its nodes use one of yours, or you have added one for all hosts. Needs the scope `operate`. */
+    /** Get the SSH credential for a customer’s new nodes. Generates a key for this customer alone, unless it has one, its nodes use one of yours, or one of yours has `isShared`. Needs the scope `operate`. */
     defaultFor: (body: T.DefaultCredential, options?: CallOptions) =>
       connection.json<T.Credential>('POST', '/v1/ssh-credentials/default', { ...options, body }),
     /** Delete an SSH credential. Refused while a host uses it. Needs the scope `admin`. */
@@ -277,7 +277,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get an SSH credential. Includes the progress of a key rotation. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Credential>('GET', '/v1/ssh-credentials/{id}', { ...options, refs: [id] }),
-    /** List SSH credentials. A credential without a customer can be used for all hosts. Needs the scope `read`. */
+    /** List SSH credentials. One without a customer is the provider’s. Needs the scope `read`. */
     list: (query?: T.CredentialsListData['query'], options?: CallOptions) =>
       connection.json<T.CredentialPage>('GET', '/v1/ssh-credentials', { ...options, query }),
     /** The items of all pages of `list`. */
@@ -286,6 +286,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Replace an SSH key on all hosts. The old key is removed only after the new one works everywhere. Needs the scope `admin`. */
     rotate: (id: Ref, options?: CallOptions) =>
       connection.json<T.Credential>('POST', '/v1/ssh-credentials/{id}/rotation', { ...options, refs: [id] }),
+    /** Give each customer an SSH key of its own. For the customers in `sharedKeys` of `fleet.summary`. The old key is removed from their hosts. Needs the scope `admin`. */
+    separate: (options?: CallOptions) =>
+      connection.json<T.KeySeparation>('POST', '/v1/ssh-credentials/separation', { ...options }),
     /** Change an SSH credential. Use this if you have already changed the user or the key on the hosts. Needs the scope `admin`. */
     update: (id: Ref, body: T.CredentialChange = {}, options?: CallOptions) =>
       connection.json<T.Credential>('PATCH', '/v1/ssh-credentials/{id}', { ...options, refs: [id], body }),

@@ -542,6 +542,10 @@ export type NewCredential = {
     name: string;
     customerId?: string;
     /**
+     * Customers without a credential of their own get this one, so that one key opens the hosts of all.
+     */
+    isShared?: boolean;
+    /**
      * The login name on the hosts: root, or a user with NOPASSWD sudo.
      */
     user: string;
@@ -563,6 +567,10 @@ export type Credential = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
+    /**
+     * Customers without a credential of their own get this one, so that one key opens the hosts of all.
+     */
+    isShared: boolean;
     user: string;
     /**
      * For the authorized_keys file of that user.
@@ -612,6 +620,10 @@ export type CredentialPage = {
 
 export type CredentialChange = {
     name?: string;
+    /**
+     * Customers without a credential of their own get this one, so that one key opens the hosts of all.
+     */
+    isShared?: boolean;
     /**
      * The login name on the hosts: root, or a user with NOPASSWD sudo.
      */
@@ -1163,7 +1175,7 @@ export type NewCluster = {
         via?: string | null;
     }>;
     /**
-     * Can be left out if only one credential fits.
+     * Can be left out if the customer has only one credential, or has none and one is shared.
      */
     credentialId?: string;
     /**
@@ -1190,7 +1202,7 @@ export type NewNode = {
      */
     via?: string | null;
     /**
-     * Can be left out if only one credential fits.
+     * Can be left out if the customer has only one credential, or has none and one is shared.
      */
     credentialId?: string;
     /**
@@ -1318,7 +1330,7 @@ export type NewDiscovery = {
         via?: string | null;
     }>;
     /**
-     * Can be left out if only one credential fits.
+     * Can be left out if the customer has only one credential, or has none and one is shared.
      */
     credentialId?: string;
     /**
@@ -5294,6 +5306,17 @@ export type ForgetArbiter = {
     withClusters?: boolean;
 };
 
+export type KeySeparation = {
+    /**
+     * The customers’ credentials. Each is done when its `rotation` is null.
+     */
+    items: Array<Credential>;
+    /**
+     * Why customers were left out.
+     */
+    findings: Array<Finding>;
+};
+
 export type TunnelKeys = {
     /**
      * Of the key in use.
@@ -5578,6 +5601,10 @@ export type FleetSummary = {
      * Names the clusters whose tunnels use a former address. null if none does, and for a customer’s token.
      */
     oldTunnelAddress: Finding | null;
+    /**
+     * Names the customers that share an SSH key unasked. null if none does, and for a customer’s token.
+     */
+    sharedKeys: Finding | null;
     /**
      * Says that Umpire’s Node.js gets no more security fixes. null until then, and for a customer’s token.
      */

@@ -7,6 +7,7 @@ import { JobsModule } from '../changes/jobs.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { JumpHostsModule } from '../inventory/jump-hosts/jump-hosts.module.ts';
 import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
 import { CampaignsModule } from '../campaigns/campaigns.module.ts';
 import { RenewalModule } from '../renewal/renewal.module.ts';
@@ -22,6 +23,8 @@ import { ExchangeKeys } from './ssh-keys/exchange-keys.ts';
 import { KeyRotationController } from './ssh-keys/key-rotation.controller.ts';
 import { KeyRotations } from './ssh-keys/key-rotations.ts';
 import { ProveGroup } from './ssh-keys/prove-group.ts';
+import { SeparateKeys } from './ssh-keys/separate-keys.ts';
+import { SharedKeysStore } from './ssh-keys/shared-keys.store.ts';
 import { AddressChange } from './tunnel-keys/address-change.ts';
 import { ContinueReplacement } from './tunnel-keys/continue-replacement.ts';
 import { KeyReplacement } from './tunnel-keys/key-replacement.ts';
@@ -34,6 +37,7 @@ import { UpdateNode } from './tunnel-keys/update-node.ts';
   imports: [
     ApprovalsModule,
     HostsModule,
+    JumpHostsModule,
     TunnelsModule,
     ArbitersModule,
     ClustersModule,
@@ -50,6 +54,8 @@ import { UpdateNode } from './tunnel-keys/update-node.ts';
     ProveGroup,
     ExchangeKeys,
     KeyRotations,
+    SharedKeysStore,
+    SeparateKeys,
     TrustedKeysStore,
     KeyReplacement,
     UpdateNode,

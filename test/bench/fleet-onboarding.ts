@@ -60,7 +60,7 @@ const approve = async (client: Client, onboarding: OnboardingView): Promise<Onbo
 const register = async (client: Client, fleet: SimulatedFleet): Promise<OnboardingView[]> => {
   const create = async (path: string, body: object): Promise<string> =>
     (await client.post<{ id: string }>(`/v1/${path}`, body)).id;
-  const credentialId = await create('ssh-credentials', { name: 'fleet', user: 'root', generate: true });
+  const credentialId = await create('ssh-credentials', { name: 'fleet', user: 'root', generate: true, isShared: true });
   const arbiter = { name: 'arbiter', isolation: 'per-customer', credentialId, ...fleet.placeOf(fleet.arbiter) };
   const arbiterId = await create('arbiters', arbiter);
   const onboardings: OnboardingView[] = [];

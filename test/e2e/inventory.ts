@@ -44,6 +44,7 @@ export class Inventory {
     inventory.#mspCredentialId = (
       await client.post<Row>('/v1/ssh-credentials', {
         name: 'lab',
+        isShared: true,
         user,
         privateKey: await readFile(lab.privateKey, 'utf8'),
       })

@@ -30,6 +30,31 @@ export const KEYS: readonly SafetyPromise[] = [
     ],
   },
   {
+    never:
+      '**Give two customers the same SSH key**, or a customer that of an arbiter, unless you ask for it. `umpire status` names those that [share one](../how-to/add-clusters.md#what-a-host-needs) already.',
+    invariants: [51],
+    proofs: [
+      ['features/inventory/hosts/default-credential.spec.ts', 'is never the arbiter’s'],
+      ['features/records/shared-keys.spec.ts', 'customers that share an SSH key (invariant 51)'],
+      ['e2e/own-keys.spec.ts', 'Each customer’s own SSH key (invariant 51)'],
+    ],
+    mutations: [
+      {
+        what: 'gives a new customer any key of the provider',
+        file: 'src/inventory/hosts/ssh-credentials.ts',
+        from: 'ofProvider.filter(({ isShared }) => isShared)',
+        to: 'ofProvider',
+      },
+      {
+        what: 'overlooks the same key in two credentials',
+        file: 'src/records/ssh-keys/shared-keys.store.ts',
+        from: ': [fingerprint];',
+        to: ': [id];',
+        first: ['features/records/shared-keys.spec.ts', 'are found by the fingerprint'],
+      },
+    ],
+  },
+  {
     never: '**Run a command on a host whose SSH host key nobody has confirmed.**',
     proofs: [
       ['features/changes/request.spec.ts', 'is refused while a host key has only been seen'],

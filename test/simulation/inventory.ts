@@ -31,7 +31,12 @@ export class Inventory {
   }
 
   async addProvider(arbiters: readonly Arbiter<Machine>[]): Promise<void> {
-    this.#credentialId = await this.#create('ssh-credentials', { name: 'fleet', user: 'root', generate: true });
+    this.#credentialId = await this.#create('ssh-credentials', {
+      name: 'fleet',
+      user: 'root',
+      generate: true,
+      isShared: true,
+    });
     for (const { name, host } of arbiters) {
       this.#ssh.add(host);
       this.arbiterIds.set(

@@ -50,6 +50,7 @@ const EVENTS = [
     credentialId: string;
     name: string;
     user: string;
+    isShared: boolean;
     fingerprint: string;
     generated: boolean;
   }>(),
@@ -60,7 +61,14 @@ const EVENTS = [
     'ssh-credential.rotation-cancelled',
     'ssh-credential.key-switched',
     'ssh-credential.rotation-ended',
-  ).with<{ credentialId: string; name: string; user: string; fingerprint: string; otherFingerprint: string | null }>(),
+  ).with<{
+    credentialId: string;
+    name: string;
+    user: string;
+    isShared?: boolean;
+    fingerprint: string;
+    otherFingerprint: string | null;
+  }>(),
   events('ssh-credential.host-change-begun').with<{
     credentialId: string;
     hostId: string;

@@ -17,6 +17,7 @@ import { addStandbyCommand } from './add-standby.ts';
 import { addJumpHosts } from './jump-hosts.ts';
 import { wantedAt, withClusterFlags, type ClusterFlags } from './onboard.ts';
 import { addLocalArbiter } from './local-arbiter.ts';
+import { addSeparateKeys } from './separate-keys.ts';
 
 const addCustomer = async (
   { umpire, terminal }: Session,
@@ -44,13 +45,14 @@ const addCluster = async (session: Session, hosts: string[], flags: ClusterFlags
 const addLogin = async (
   session: Session,
   name: string,
-  { user, key, customer }: { user: string; key?: string; customer?: string },
+  { user, key, customer, shared }: { user: string; key?: string; customer?: string; shared?: true },
 ): Promise<void> => {
   const source = key ? { privateKey: textOfFile(key) } : { generate: true as const };
   const credential = await session.umpire.credentials.create({
     name,
     user,
     customerId: await idOf(session, customer, 'customer'),
+    isShared: shared,
     ...source,
   });
   session.terminal.say(`The hosts need this line in ~/.ssh/authorized_keys of ${user}:`);
@@ -154,6 +156,7 @@ export const addRecords = (program: Command): void => {
     .option('--user <user>', 'the user on the hosts', 'root')
     .option('--key <file>', 'a private key; by default one is generated')
     .option('--customer <name>', "only for this customer's nodes")
+    .option('--shared', 'for all customers that have no login of their own')
     .action(action(addLogin));
   addJumpHosts(program, add);
 
@@ -166,6 +169,7 @@ export const addRecords = (program: Command): void => {
     .description('confirm the host keys that match your known_hosts, or those in a file')
     .option('--from <file>', 'the output of ssh-keygen -lf, or - to paste it')
     .action(action(confirmKeys));
+  addSeparateKeys(keys);
 
   program
     .command('customers')

@@ -139,7 +139,9 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     ...guestsDownIn(summary).map(guestsDownText),
     ...others,
     ...outdated,
-    ...[summary.oldTunnelAddress, summary.endOfLife].flatMap((finding) => (finding ? findingsText([finding]) : [])),
+    ...[summary.sharedKeys, summary.oldTunnelAddress, summary.endOfLife].flatMap((finding) =>
+      finding ? findingsText([finding]) : [],
+    ),
     ...approvals.map(approvalLine),
     ...invitations.map(invitationText),
     ...silenceLines(summary),

@@ -19,18 +19,20 @@ export const compareCluster = (
     : fleet.named('arbiter', wanted.arbiter);
   const present = ofCustomer.find((one) => nameKey(one.name) === nameKey(name));
   const create = () => {
-    const credentials = nodes.map(({ credential }) => fleet.credentialNamed(credential, customer));
+    const credentials = nodes.map(({ credential }) => fleet.credentialOfNew(credential, customer));
     const routes = nodes.map(({ via }) => fleet.routeNamed(via, customer));
     const listed = () =>
-      nodes.map(({ address, sshPort, hostKey }, at) => ({
-        address,
-        sshPort,
-        via: routes[at]?.id,
-        hostKeyFingerprint: hostKey,
-        credentialId: credentials[at]?.id,
-      }));
-    return fleet.add(what, () =>
-      clusters.create({ customerId: owner.id, arbiterId: arbiter.id, name, kind, nodes: listed() }),
+      Promise.all(
+        nodes.map(async ({ address, sshPort, hostKey }, at) => ({
+          address,
+          sshPort,
+          via: routes[at]?.id,
+          hostKeyFingerprint: hostKey,
+          credentialId: await credentials[at]?.(),
+        })),
+      );
+    return fleet.add(what, async () =>
+      clusters.create({ customerId: owner.id, arbiterId: arbiter.id, name, kind, nodes: await listed() }),
     );
   };
   if (present) compareNodes(fleet, what, present, { name, kind, nodes, onboarded, ...wanted }, customer);

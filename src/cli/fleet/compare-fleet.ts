@@ -44,22 +44,24 @@ const compareCustomer = (
 
 const compareCredential = (
   fleet: Comparison,
-  { name, user, customer, privateKeyFile }: Fleet['credentials'][number],
+  { name, user, customer, shared, privateKeyFile }: Fleet['credentials'][number],
 ): void => {
-  const { umpire, terminal } = fleet.session;
+  const { umpire } = fleet.session;
   const owner = customer === undefined ? undefined : fleet.named('customer', customer);
   const present = fleet.state.records.credentials.find(
     (one) => nameKey(one.name) === nameKey(name) && one.customerId === (owner?.id ?? null),
   );
+  if (present && shared) fleet.sharedIds.add(present.id);
   if (present)
-    return fleet.change(`credential ${name}`, differences({ user }, present), () =>
-      umpire.credentials.update(present, { user }),
+    return fleet.change(
+      `credential ${name}`,
+      differences({ user, shared }, { ...present, shared: present.isShared }),
+      () => umpire.credentials.update(present, { user, isShared: shared }),
     );
   const key = privateKeyFile ? { privateKey: fleet.textOf(privateKeyFile) } : { generate: true as const };
   const create = async () => {
-    const made = await umpire.credentials.create({ name, user, customerId: owner?.id, ...key });
-    if (!privateKeyFile)
-      terminal.say(`Add this line to ~/.ssh/authorized_keys of ${user} on the hosts of "${name}":\n${made.publicKey}`);
+    const made = await umpire.credentials.create({ name, user, customerId: owner?.id, isShared: shared, ...key });
+    if (!privateKeyFile) fleet.sayKey(made);
     return made;
   };
   fleet.add(`credential ${name}`, create, `credential ${customer ?? ''}/${name}`);

@@ -13,18 +13,18 @@ export const compareJumpHost = (fleet: Comparison, { name, customer, ...host }: 
     const change = fleet.hostChange(host, present, customer);
     return fleet.change(what, change, () => jumpHosts.update(present, change.body()));
   }
-  const credential = fleet.credentialNamed(host.credential, customer);
+  const credential = fleet.credentialOfNew(host.credential, customer);
   const { address, sshPort, hostKey: hostKeyFingerprint } = host;
   fleet.add(
     what,
-    () =>
+    async () =>
       jumpHosts.create({
         name,
         customerId: owner?.id,
         address,
         sshPort,
         hostKeyFingerprint,
-        credentialId: credential.id,
+        credentialId: await credential(),
       }),
     `jump host ${customer ?? ''}/${name}`,
   );

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Arbiter, Cluster, HostChange, JumpHost, Node } from '../../../client/umpire.ts';
+import type { Arbiter, Cluster, Credential, HostChange, JumpHost, Node } from '../../../client/umpire.ts';
 import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
 import { pathOf } from '../find.ts';
@@ -49,6 +49,9 @@ export class Comparison {
   readonly toMove: { cluster: Cluster; arbiter: Known }[] = [];
   /** By kind and name. */
   readonly known = new Map<string, Known>();
+  /** The stored credentials that the file marks as shared. */
+  readonly sharedIds = new Set<string>();
+  private readonly saidIds = new Set<string>();
 
   /** @param directory of the file, for the paths in it */
   constructor(
@@ -84,6 +87,29 @@ export class Comparison {
     if (details !== '') this.changes.push({ action: 'change', what, details, apply });
   }
 
+  /** Prints the key of a credential, unless the user has it already. */
+  sayKey({ id, name, user, publicKey }: Credential): void {
+    if (this.saidIds.has(id) || this.state.records.credentials.some((one) => one.id === id)) return;
+    this.saidIds.add(id);
+    this.session.terminal.say(
+      `Add this line to ~/.ssh/authorized_keys of ${user} on the hosts of "${name}":\n${publicKey}`,
+    );
+  }
+
+  /** The id of a new host's credential, for when it is added. The service chooses for a customer's host that names none. */
+  credentialOfNew(name: string | undefined, customer?: string): () => Promise<string> {
+    if (name !== undefined || customer === undefined) {
+      const named = this.credentialNamed(name, customer);
+      return () => Promise.resolve(named.id);
+    }
+    const owner = this.named('customer', customer);
+    return async () => {
+      const credential = await this.session.umpire.credentials.defaultFor({ customerId: owner.id });
+      this.sayKey(credential);
+      return credential.id;
+    };
+  }
+
   credentialNamed(name: string | undefined, customer?: string): Known {
     const customerId = customer === undefined ? null : this.named('customer', customer).id;
     const added = (owner: string) =>
@@ -116,6 +142,12 @@ export class Comparison {
     const route = this.routeNamed(via, customer);
     const presentRoute = 'via' in present ? present.via : null;
     const named = credential === undefined ? undefined : this.credentialNamed(credential, customer);
+    const stored = this.state.records.credentials.find(({ id }) => id === named?.id && id !== present.credentialId);
+    // A file from before "umpire keys separate" names a key that the host no longer accepts.
+    if (customer !== undefined && stored?.customerId === null && !stored.isShared && !this.sharedIds.has(stored.id))
+      throw wrongUsage(
+        `${address} does not use the credential "${stored.name}", which is not shared. Export the file again, or add "shared: true".`,
+      );
     const now = {
       ...present,
       via: route.id === presentRoute ? via : (routeName(this.state, presentRoute) ?? DIRECT),

@@ -24,10 +24,11 @@ export const exportFleet = (state: FleetState): object => {
     ...hostOf(jumpHost),
   }));
   return {
-    credentials: byName(records.credentials).map(({ name, user, customerName }) => ({
+    credentials: byName(records.credentials).map(({ name, user, customerName, isShared }) => ({
       name,
       user,
       customer: customerName ?? undefined,
+      shared: isShared || undefined,
     })),
     jumpHosts: jumpHosts.length > 0 ? jumpHosts : undefined,
     arbiters: byName(records.arbiters).map((arbiter) => ({

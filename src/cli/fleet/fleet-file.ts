@@ -81,7 +81,15 @@ const cluster = entry({
 });
 
 const fleet = entry({
-  credentials: unique(entry({ name: label, user: text, customer: text.optional(), privateKeyFile: text.optional() })),
+  credentials: unique(
+    entry({
+      name: label,
+      user: text,
+      customer: text.optional(),
+      shared: flag.optional(),
+      privateKeyFile: text.optional(),
+    }),
+  ),
   jumpHosts: unique(entry({ name: label, customer: text.optional(), ...host })),
   arbiters: unique(
     entry({

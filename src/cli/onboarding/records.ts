@@ -57,7 +57,10 @@ export class Records {
     );
   }
 
-  /** The customer's own credential comes before one for all customers. @param user without it, any user, but root first */
+  /**
+   * The customer's own credential comes before the provider's. This is no default for a customer's hosts: the service chooses that.
+   * @param user without it, any user, but root first
+   */
   credentialFor(customerId: string | null, user: string | undefined, name?: string): Credential | undefined {
     const fitting = this.credentials
       .filter((one) => one.customerId === null || one.customerId === customerId)

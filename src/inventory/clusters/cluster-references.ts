@@ -6,6 +6,7 @@ import type { Actor } from '../../kernel/actor.ts';
 import { error } from '../../kernel/finding.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
+import { SshCredentials } from '../hosts/ssh-credentials.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Caller } from '../../kernel/caller.ts';
@@ -23,6 +24,7 @@ export class ClusterReferences {
     private readonly arbiters: ArbitersStore,
     private readonly ownInstance: EnsureInstance,
     private readonly hosts: HostsStore,
+    private readonly credentials: SshCredentials,
   ) {}
 
   /** @throws a problem that names the first reference that does not exist for the caller */
@@ -39,22 +41,22 @@ export class ClusterReferences {
   }
 
   /**
-   * The id of the credential for a customer's node: the named one, or else the customer's only one, or else the provider's only one. A
-   * customer's token never gets the provider's, which also opens the hosts of other customers.
+   * The id of the credential for a customer's node: the named one, or else the only one among the best candidates. A customer's token
+   * never gets the provider's, which also opens the hosts of others.
    */
   async credential(
-    { scope }: Caller,
+    caller: Caller,
     customerId: string,
     named: string | undefined,
     field = 'credentialId',
   ): Promise<string> {
-    const own = await this.hosts.credentialsOf(this.database.read, scope, customerId);
-    const shared = await this.hosts.credentialsOf(this.database.read, scope, null);
     if (named !== undefined) {
-      if ([...own, ...shared].some(({ id }) => id === named)) return named;
+      const found = await this.hosts.findCredential(this.database.read, caller.scope, named);
+      if (found && [null, customerId].includes(found.customerId)) return named;
       throw missing(field, 'SSH credential of this customer');
     }
-    const [only, another] = own.length > 0 ? own : shared;
+    const [only, another] =
+      (await this.credentials.candidatesFor(caller, customerId)).find(({ length }) => length > 0) ?? [];
     if (only && !another) return only.id;
     throw invalid(error('credential_not_named', field, { reason: only ? 'several' : 'none' }));
   }

@@ -22,7 +22,9 @@ export const newNode = z
   .strictObject({
     address: addressField('Where Umpire reaches the node by SSH.'),
     ...sshAccess,
-    credentialId: uuid.optional().describe('Can be left out if only one credential fits.'),
+    credentialId: uuid
+      .optional()
+      .describe('Can be left out if the customer has only one credential, or has none and one is shared.'),
   })
   .meta({ id: 'NewNode' });
 export type NewNode = z.output<typeof newNode>;

@@ -91,6 +91,15 @@ export class Nodes {
     });
   }
 
+  /** For two credentials with the same key, so that the confirmations of the host keys stay valid. */
+  async replaceCredential(tx: Transaction, actor: Actor, cluster: ClusterWithNodes, from: string, to: string) {
+    for (const [at, before] of cluster.nodes.filter(({ credentialId }) => credentialId === from).entries()) {
+      const node = { ...before, credentialId: to };
+      await this.record(tx, actor, 'changed', { ...cluster, version: cluster.version + at }, node);
+      await this.clusters.updateNodeAccess(tx, node);
+    }
+  }
+
   async remove(tx: Transaction, actor: Actor, cluster: ClusterWithNodes, node: Node): Promise<void> {
     if (cluster.nodes.length === 1) throw conflict('node_count_out_of_range', { reason: 'last-node' });
     await this.record(tx, actor, 'deleted', cluster, node);

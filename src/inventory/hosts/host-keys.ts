@@ -102,7 +102,7 @@ export class HostKeys {
   async needsProvider(credentialId: string | null): Promise<boolean> {
     if (credentialId === null) return true;
     const credential = await this.hosts.findCredential(this.database.read, EVERYTHING, credentialId);
-    return credential === null || credential.customerId === null;
+    return credential === null || credential.customerId === null || credential.rotation?.isSeparating === true;
   }
 
   /** Fills in the key that the host presents. It counts as confirmed if its tunnel has proven it, or if it was last confirmed for this place. */

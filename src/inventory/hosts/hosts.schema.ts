@@ -54,10 +54,15 @@ export const hostChange = z
   .meta({ id: 'HostChange' });
 export type HostChange = z.output<typeof hostChange>;
 
+const isShared = z
+  .boolean()
+  .describe('Customers without a credential of their own get this one, so that one key opens the hosts of all.');
+
 export const newCredential = z
   .strictObject({
     name: label,
     customerId: uuid.optional(),
+    isShared: isShared.optional(),
     user: named(userName, 'The login name on the hosts: root, or a user with NOPASSWD sudo.'),
     privateKey: z
       .string()
@@ -82,7 +87,7 @@ export const defaultCredential = z
 export type DefaultCredential = z.output<typeof defaultCredential>;
 
 export const credentialChange = z
-  .strictObject({ name: label, user: newCredential.shape.user, privateKey: newCredential.shape.privateKey })
+  .strictObject({ name: label, isShared, user: newCredential.shape.user, privateKey: newCredential.shape.privateKey })
   .partial()
   .meta({ id: 'CredentialChange' });
 export type CredentialChange = z.output<typeof credentialChange>;
@@ -101,6 +106,7 @@ export const credentialSchema = resource('Credential', {
   id: uuid,
   name: z.string(),
   customerId: uuid.nullable(),
+  isShared,
   user: z.string(),
   publicKey: z.string().describe('For the authorized_keys file of that user.'),
   fingerprint: z.string(),

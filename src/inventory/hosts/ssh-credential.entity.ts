@@ -1,6 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { count, id, instant, json, text, word } from '../../platform/database/columns.ts';
+import { count, flag, id, instant, json, text, word } from '../../platform/database/columns.ts';
 import { table, type Row } from '../../platform/database/table.ts';
 
 /**
@@ -15,6 +15,8 @@ export interface KeyRotation {
   /** What failed at the last attempt. Each finding has the `hostId` in its params. */
   readonly findings: readonly Finding[];
   readonly nextAttemptAt: Instant;
+  /** The old key is a copy of the provider's and opens other hosts too, so the customer must neither keep nor direct it. */
+  readonly isSeparating?: boolean;
 }
 
 /** An SSH login for hosts: the user and its sealed private key. */
@@ -23,6 +25,8 @@ export const SshCredential = table('ssh_credentials', {
   name: word(),
   /** The customer whose nodes it is for; null for hosts of the MSP, such as arbiters. */
   customerId: id().nullable().indexed(),
+  /** Somebody has asked that customers share this credential of the provider. */
+  isShared: flag().default(false),
   user: word().named('login_user'),
   sealedPrivateKey: text(),
   /** In the format of an authorized_keys file. */

@@ -50,7 +50,7 @@ export class SshCredentialsController {
   @Operation(
     'credentials.defaultFor',
     'Get the SSH credential for a customer’s new nodes',
-    'Generates a key for this customer alone, unless it has one, its nodes use one of yours, or you have added one for all hosts.',
+    'Generates a key for this customer alone, unless it has one, its nodes use one of yours, or one of yours has `isShared`.',
   )
   @Requires('operate')
   @Answers(200, 'The credential. Add its public key to `authorized_keys` on the nodes.', credentialSchema)
@@ -62,7 +62,7 @@ export class SshCredentialsController {
   }
 
   @Get()
-  @Operation('credentials.list', 'List SSH credentials', 'A credential without a customer can be used for all hosts.')
+  @Operation('credentials.list', 'List SSH credentials', 'One without a customer is the provider’s.')
   @Requires('read')
   @Answers(200, 'The SSH credentials, newest first.', credentialPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {

@@ -4,6 +4,7 @@ import { CustomersStore } from '../../customers/customers.store.ts';
 import { Customers } from '../../customers/customers.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { requireMatch } from '../../kernel/expected-version.ts';
+import { error } from '../../kernel/finding.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Keyring } from '../../platform/crypto/kek.ts';
@@ -18,12 +19,12 @@ import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { CredentialChange, NewCredential } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
-import { otherKeyPlace, sealedKeyPlace } from './reach-hosts.ts';
+import { otherKeyPlace, ReachHosts, sealedKeyPlace } from './reach-hosts.ts';
 import { automaticName, commentFor, isAutomatic, isGenerated, preferred } from './rules/default-credential.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
 
 type Asker = Pick<Caller, 'scope' | 'actor'>;
-type Wanted = Pick<SshCredential, 'name' | 'customerId' | 'user'> & Pick<NewCredential, 'privateKey'>;
+type Wanted = Pick<SshCredential, 'name' | 'customerId' | 'user'> & Pick<NewCredential, 'privateKey' | 'isShared'>;
 type Happening = 'changed' | 'deleted' | 'rotation-begun' | 'rotation-cancelled' | 'key-switched' | 'rotation-ended';
 
 /** The SSH logins for hosts. Nothing here touches a host. */
@@ -36,6 +37,7 @@ export class SshCredentials implements OnModuleInit {
     private readonly entries: Customers,
     private readonly audit: AuditStore,
     private readonly keyring: Keyring,
+    private readonly reach: ReachHosts,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -53,6 +55,7 @@ export class SshCredentials implements OnModuleInit {
     );
     if (before) return before;
     const customerId = ownerFor(caller, asked.customerId);
+    requireShareable({ ...asked, customerId });
     const credential = await this.draft({ ...asked, customerId }, caller.newResourceId ?? undefined);
     await this.database.write(async (tx) => {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
@@ -81,20 +84,42 @@ export class SshCredentials implements OnModuleInit {
   }
 
   /**
-   * The credential for a customer's new nodes if none is named: its own, or else the provider's that its nodes already use, or else one
-   * that the provider has added for all hosts. Any other customer gets a key of its own, so that it opens nobody else's hosts.
-   * @param user without it, any user, but root first
+   * What a customer's new hosts may get if no credential is named, best first: its own, the provider's that its nodes already use, and
+   * the shared ones. No other key may open them (invariant 51).
    */
-  async defaultFor(asker: Asker, customerId: string, user?: string): Promise<SshCredential> {
+  async candidatesFor({ scope }: Pick<Caller, 'scope'>, customerId: string): Promise<SshCredential[][]> {
     const { read } = this.database;
-    if (!(await this.customers.find(read, asker.scope, customerId))) throw notFound('customer');
-    const own = await this.hosts.credentialsOf(read, asker.scope, customerId);
-    const shared = await this.hosts.credentialsOf(read, asker.scope, null);
+    const ofProvider = await this.hosts.credentialsOf(read, scope, null);
     const usedIds = await this.hosts.credentialIdsOfNodes(read, customerId);
-    const inUse = shared.filter(({ id }) => usedIds.includes(id));
-    const added = shared.filter((credential) => !isAutomatic(credential));
-    const found = preferred(own, user) ?? preferred(inUse, user) ?? preferred(added, user);
+    return [
+      await this.hosts.credentialsOf(read, scope, customerId),
+      ofProvider.filter(({ id }) => usedIds.includes(id)),
+      ofProvider.filter(({ isShared }) => isShared),
+    ];
+  }
+
+  /** The best candidate, or else a new key for this customer alone. @param user without it, any user, but root first */
+  async defaultFor(asker: Asker, customerId: string, user?: string): Promise<SshCredential> {
+    if (!(await this.customers.find(this.database.read, asker.scope, customerId))) throw notFound('customer');
+    const [found] = (await this.candidatesFor(asker, customerId)).flatMap((some) => preferred(some, user) ?? []);
     return found ?? this.ofCustomer(asker, customerId, user);
+  }
+
+  /** A credential of the customer with the same user and key as the provider's. The caller must begin its rotation. */
+  async copyFor(
+    tx: Transaction,
+    actor: Actor,
+    source: SshCredential,
+    { customerId, customerName }: { readonly customerId: string; readonly customerName: string },
+  ): Promise<SshCredential> {
+    const id = randomUUIDv7();
+    const usual = automaticName(source.user, customerName);
+    // A fleet file tells a customer's credentials apart by their names.
+    const isTaken = (await this.hosts.credentialsOf(tx, EVERYTHING, customerId)).some(({ name }) => name === usual);
+    const name = isTaken ? `${usual} (${id.slice(-6)})` : usual;
+    const publicKey = source.publicKey.replace(commentFor(source.id), commentFor(id));
+    const key = this.keyColumns(id, { ...source, publicKey, privateKey: this.reach.privateKey(source) });
+    return this.insert(tx, actor, { ...source, ...key, id, name, customerId, version: 1, createdAt: this.clock.now() });
   }
 
   async change(
@@ -107,6 +132,7 @@ export class SshCredentials implements OnModuleInit {
     return this.database.write(async (tx) => {
       const before = await this.hold(tx, caller, id);
       requireMatch(ifMatch, before.version);
+      requireShareable({ ...before, ...change });
       if (before.rotation && (key || change.user !== undefined)) throw conflict('key_rotation_under_way');
       const after = await this.hosts.changeCredential(tx, before, { ...change, ...key });
       await this.record(tx, caller.actor, 'changed', after);
@@ -143,13 +169,13 @@ export class SshCredentials implements OnModuleInit {
   }
 
   async record(tx: Transaction, actor: Actor, what: Happening, credential: SshCredential): Promise<void> {
-    const { id: credentialId, customerId, name, user, fingerprint, rotation } = credential;
-    const data = { credentialId, name, user, fingerprint, otherFingerprint: rotation?.fingerprint ?? null };
+    const { id: credentialId, customerId, name, user, isShared, fingerprint, rotation } = credential;
+    const data = { credentialId, name, user, isShared, fingerprint, otherFingerprint: rotation?.fingerprint ?? null };
     await this.audit.record(tx, actor, customerId, { kind: `ssh-credential.${what}`, data });
   }
 
   private async draft(
-    { name, customerId, user, privateKey }: Wanted,
+    { name, customerId, user, privateKey, isShared = false }: Wanted,
     id: string = randomUUIDv7(),
   ): Promise<SshCredential> {
     const pair = privateKey === undefined ? await generateSshKey(commentFor(id)) : given(privateKey);
@@ -157,6 +183,7 @@ export class SshCredentials implements OnModuleInit {
       id,
       name,
       customerId,
+      isShared,
       user,
       ...this.keyColumns(id, pair),
       rotation: null,
@@ -168,8 +195,8 @@ export class SshCredentials implements OnModuleInit {
 
   private async insert(tx: Transaction, actor: Actor, credential: SshCredential): Promise<SshCredential> {
     await this.hosts.insertCredential(tx, credential);
-    const { id: credentialId, customerId, name, user, fingerprint } = credential;
-    const data = { credentialId, name, user, fingerprint, generated: isGenerated(credential) };
+    const { id: credentialId, customerId, name, user, isShared, fingerprint } = credential;
+    const data = { credentialId, name, user, isShared, fingerprint, generated: isGenerated(credential) };
     await this.audit.record(tx, actor, customerId, { kind: 'ssh-credential.created', data });
     return credential;
   }
@@ -182,6 +209,11 @@ export class SshCredentials implements OnModuleInit {
     }
   }
 }
+
+const requireShareable = ({ customerId, isShared }: Pick<Wanted, 'customerId' | 'isShared'>): void => {
+  if (isShared && customerId !== null)
+    throw invalid(error('invalid_field', 'isShared', { detail: 'a customer’s credential cannot be shared' }));
+};
 
 const given = (privateKey: string): SshKeyPair => {
   const read = readSshKey(new Secret(privateKey), 'privateKey');

@@ -17,6 +17,10 @@ const USERS = `SELECT address FROM nodes WHERE via = ?
 
 @Injectable()
 export class JumpHostsStore {
+  using(session: Session, customerId: string, credentialId: string): Promise<JumpHost[]> {
+    return session.manager.findBy(JumpHost, { customerId, credentialId });
+  }
+
   async find(session: Session, scope: Scope, id: string): Promise<JumpHost | null> {
     const jumpHost = await rowWhere(session, JumpHost, { id });
     return jumpHost && covers(scope, jumpHost.customerId) ? jumpHost : null;

@@ -89,6 +89,15 @@ export class JumpHosts {
     return jumpHost;
   }
 
+  /** For two credentials with the same key, so that the confirmations of the host keys stay valid. */
+  async replaceCredential(tx: Transaction, actor: Actor, customerId: string, from: string, to: string): Promise<void> {
+    for (const before of await this.store.using(tx, customerId, from)) {
+      const jumpHost = { ...before, credentialId: to, version: before.version + 1 };
+      requireWritten(await this.store.update(tx, jumpHost, before.version));
+      await this.record(tx, actor, 'changed', jumpHost);
+    }
+  }
+
   async delete({ scope, actor }: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       const jumpHost = await this.require(tx, scope, id);

@@ -95,6 +95,7 @@ export const API_CONFLICTS = {
       'This token is `UMPIRE_ADMIN_TOKEN`, and would be back after the next start. Change the variable and restart Umpire.',
   },
   cluster_busy: {
+    message: (subject: string) => `A job is changing ${subject}. Try again when it has ended.`,
     refusal: ({ jobId }: { jobId: string }) =>
       `A job is changing this cluster. Wait for it to end: "umpire watch ${jobId}". If it is frozen, that command says how to end it. If the cluster no longer exists, forget it.`,
     remedy: 'A job is changing it. Wait for the job, or end it if it is frozen.',

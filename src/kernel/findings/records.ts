@@ -1,4 +1,4 @@
-import { commandInParams, inviteNode } from './actions.ts';
+import { command, commandInParams, inviteNode } from './actions.ts';
 import { sharing, type Declarations } from './declaration.ts';
 import { quoteScript } from './sentences.ts';
 
@@ -91,7 +91,7 @@ export const RECORDS = {
     message: (subject: string, { reason }: { reason: 'several' | 'none' }) =>
       reason === 'several'
         ? `${subject}: several SSH credentials fit. Name one.`
-        : `${subject}: there is no SSH credential for this customer. Create one.`,
+        : `${subject}: this customer has no SSH credential, and none is shared. Get one with credentials.defaultFor, and add its key to the nodes.`,
     remedy: 'No credential fits, or several do. Name one with `--credential`.',
   },
   ...sharing(
@@ -196,7 +196,8 @@ export const RECORDS = {
         refusal: () => 'The key of this credential is being rotated. Until that has ended, only its name can change.',
       },
       key_rotation_not_cancellable: {
-        refusal: () => 'A rotation can be cancelled only while the new key is being installed.',
+        refusal: () =>
+          'A rotation can be cancelled only while the new key is being installed, and not if it replaces a shared key.',
       },
     },
   ),
@@ -221,6 +222,13 @@ export const RECORDS = {
     message: (subject: string) =>
       `${subject} has the new key in authorized_keys, but refuses a login with it. Check that its sshd accepts Ed25519 keys.`,
     remedy: "Allow Ed25519 in sshd's `PubkeyAcceptedAlgorithms`, or cancel the rotation.",
+  },
+  customers_share_key: {
+    message: (_subject: string, { names, more }: { names: readonly string[]; more: number }) =>
+      `The SSH key of these customers also opens hosts that are not theirs: ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`,
+    remedy: 'Give each a key of its own. If they should share it, mark the key as shared under Settings.',
+    action: command('keys', 'separate'),
+    see: ['how-to/add-clusters.md#what-a-host-needs'],
   },
   old_key_still_needed: {
     message: (subject: string) =>

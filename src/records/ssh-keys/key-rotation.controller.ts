@@ -1,18 +1,42 @@
 import { Controller, Delete, Headers, Param, Post } from '@nestjs/common';
+import { z } from 'zod';
 import { credentialSchema, presentCredential } from '../../inventory/hosts/hosts.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { LocatedIn } from '../../platform/http/resource-headers.ts';
-import { idParam } from '../../platform/http/schemas.ts';
+import { resource } from '../../platform/http/resource.ts';
+import { findingSchema, idParam } from '../../platform/http/schemas.ts';
 import { KeyRotations } from './key-rotations.ts';
+import { SeparateKeys } from './separate-keys.ts';
 
-@Controller('v1/ssh-credentials/:id/rotation')
+const separationSchema = resource('KeySeparation', {
+  items: z.array(credentialSchema).describe('The customers’ credentials. Each is done when its `rotation` is null.'),
+  findings: z.array(findingSchema).describe('Why customers were left out.'),
+});
+
+@Controller('v1/ssh-credentials')
 export class KeyRotationController {
-  constructor(private readonly rotations: KeyRotations) {}
+  constructor(
+    private readonly rotations: KeyRotations,
+    private readonly separation: SeparateKeys,
+  ) {}
 
-  @Post()
+  @Post('separation')
+  @Operation(
+    'credentials.separate',
+    'Give each customer an SSH key of its own',
+    'For the customers in `sharedKeys` of `fleet.summary`. The old key is removed from their hosts.',
+  )
+  @Requires('admin')
+  @Answers(202, 'The keys are being replaced.', separationSchema)
+  async separate(@TheCaller() caller: Caller) {
+    const { items, findings } = await this.separation.run(caller);
+    return { items: items.map(presentCredential), findings };
+  }
+
+  @Post(':id/rotation')
   @Operation(
     'credentials.rotate',
     'Replace an SSH key on all hosts',
@@ -30,7 +54,7 @@ export class KeyRotationController {
     return presentCredential(credential);
   }
 
-  @Delete()
+  @Delete(':id/rotation')
   @Operation(
     'credentials.cancelRotation',
     'Cancel the rotation of an SSH key',

@@ -7,7 +7,7 @@ import { ReachHosts } from '../../inventory/hosts/reach-hosts.ts';
 import { commentFor } from '../../inventory/hosts/rules/default-credential.ts';
 import type { KeyRotation, SshCredential } from '../../inventory/hosts/ssh-credential.entity.ts';
 import { SshCredentials } from '../../inventory/hosts/ssh-credentials.ts';
-import { THE_SERVICE } from '../../kernel/actor.ts';
+import { THE_SERVICE, type Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { requireMatch } from '../../kernel/expected-version.ts';
 import { conflict } from '../../kernel/refusal.ts';
@@ -54,23 +54,25 @@ export class KeyRotations {
     return this.repeat.wake();
   }
 
-  /** Begins a rotation, or has the one that is under way try again now. */
   async begin(caller: Caller, id: string): Promise<SshCredential> {
-    const pair = await generateSshKey(commentFor(id));
-    const credential = await this.database.write(async (tx) => {
-      const before = await this.credentials.hold(tx, caller, id);
-      const freeze = await this.freezes.find(tx);
-      if (freeze.frozen) throw refusedByFreeze(freeze);
-      if (before.rotation)
-        return this.hosts.changeCredential(tx, before, {
-          rotation: { ...before.rotation, nextAttemptAt: this.clock.now() },
-        });
-      const after = await this.hosts.changeCredential(tx, before, this.otherKey(id, 'installing', pair));
-      await this.credentials.record(tx, caller.actor, 'rotation-begun', after);
-      return after;
-    });
+    const credential = await this.database.write(async (tx) =>
+      this.beginIn(tx, caller.actor, await this.credentials.hold(tx, caller, id)),
+    );
     void this.wake();
     return credential;
+  }
+
+  /** Begins a rotation, or has the one that is under way try again at the next `wake`. */
+  async beginIn(tx: Transaction, actor: Actor, held: SshCredential, isSeparating = false): Promise<SshCredential> {
+    const { id, rotation } = held;
+    const freeze = await this.freezes.find(tx);
+    if (freeze.frozen) throw refusedByFreeze(freeze);
+    if (rotation)
+      return this.hosts.changeCredential(tx, held, { rotation: { ...rotation, nextAttemptAt: this.clock.now() } });
+    const pair = await generateSshKey(commentFor(id));
+    const after = await this.hosts.changeCredential(tx, held, this.otherKey(id, 'installing', pair, isSeparating));
+    await this.credentials.record(tx, actor, 'rotation-begun', after);
+    return after;
   }
 
   /** Keeps the old key, and takes the new one off the hosts again. */
@@ -78,7 +80,8 @@ export class KeyRotations {
     const credential = await this.database.write(async (tx) => {
       const before = await this.credentials.hold(tx, caller, id);
       requireMatch(ifMatch, before.version);
-      if (before.rotation?.phase !== 'installing') throw conflict('key_rotation_not_cancellable');
+      if (before.rotation?.phase !== 'installing' || before.rotation.isSeparating)
+        throw conflict('key_rotation_not_cancellable');
       await this.credentials.record(tx, caller.actor, 'rotation-cancelled', before);
       return this.hosts.changeCredential(tx, before, { rotation: this.entering('withdrawing', before.rotation) });
     });
@@ -135,13 +138,14 @@ export class KeyRotations {
     }
     const switched = await this.hosts.changeCredential(tx, held, {
       ...this.credentials.keyColumns(id, { ...rotation, privateKey: this.reach.privateKey(held, true) }),
-      ...this.otherKey(id, 'removing', { ...held, privateKey: this.reach.privateKey(held) }),
+      ...this.otherKey(id, 'removing', { ...held, privateKey: this.reach.privateKey(held) }, rotation.isSeparating),
     });
     await this.credentials.record(tx, THE_SERVICE, 'key-switched', switched);
   }
 
-  private otherKey(id: string, phase: KeyRotation['phase'], pair: SshKeyPair) {
-    return { rotation: this.entering(phase, pair), sealedOtherKey: this.credentials.sealOther(id, pair) };
+  private otherKey(id: string, phase: KeyRotation['phase'], pair: SshKeyPair, isSeparating = false) {
+    const rotation = { ...this.entering(phase, pair), isSeparating };
+    return { rotation, sealedOtherKey: this.credentials.sealOther(id, pair) };
   }
 
   private entering(

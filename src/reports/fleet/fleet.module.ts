@@ -6,6 +6,7 @@ import { DeliveryModule } from '../../delivery/delivery.module.ts';
 import { FailoverModule } from '../../failover/failover.module.ts';
 import { GuestsModule } from '../../guests/guests.module.ts';
 import { IncidentsModule } from '../../incidents/incidents.module.ts';
+import { SharedKeysStore } from '../../records/ssh-keys/shared-keys.store.ts';
 import { ExposureModule } from '../exposure/exposure.module.ts';
 import { AnnouncedStore } from './announced.store.ts';
 import { FleetController } from './fleet.controller.ts';
@@ -27,7 +28,7 @@ import { WorkMetrics } from './work-metrics.ts';
     ExposureModule,
   ],
   controllers: [FleetController],
-  providers: [AnnouncedStore, FleetStore, SeriesStore, SummariseFleet, FleetMetrics, WorkMetrics],
+  providers: [AnnouncedStore, FleetStore, SeriesStore, SharedKeysStore, SummariseFleet, FleetMetrics, WorkMetrics],
   exports: [AnnouncedStore],
 })
 export class FleetModule {}

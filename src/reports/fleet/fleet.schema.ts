@@ -77,6 +77,9 @@ export const fleetSummarySchema = resource('FleetSummary', {
   oldTunnelAddress: findingSchema
     .nullable()
     .describe('Names the clusters whose tunnels use a former address. null if none does, and for a customer’s token.'),
+  sharedKeys: findingSchema
+    .nullable()
+    .describe('Names the customers that share an SSH key unasked. null if none does, and for a customer’s token.'),
   endOfLife: findingSchema
     .nullable()
     .describe('Says that Umpire’s Node.js gets no more security fixes. null until then, and for a customer’s token.'),
@@ -139,6 +142,12 @@ const oldAddressOf = (tunnels: FleetSummary['unmovedTunnels']) => {
   return warning('tunnels_use_old_address', 'Umpire', { addresses, names, more: all.length - names.length });
 };
 
+const sharingOf = (uses: FleetSummary['sharedKeys']) => {
+  const all = [...new Set(uses.map(({ customerName }) => customerName))].toSorted();
+  const names = all.slice(0, MAX_NAMED);
+  return all.length > 0 ? warning('customers_share_key', 'Umpire', { names, more: all.length - names.length }) : null;
+};
+
 export const presentFleet = ({
   at,
   needsAttention,
@@ -151,6 +160,7 @@ export const presentFleet = ({
   jobs,
   supportDue,
   unmovedTunnels,
+  sharedKeys,
   endOfLife,
   openAlerts,
   notifications,
@@ -174,6 +184,7 @@ export const presentFleet = ({
     finding: supportDue > 0 ? warning('support_files_due', 'Umpire', { clusters: supportDue }) : null,
   },
   oldTunnelAddress: oldAddressOf(unmovedTunnels),
+  sharedKeys: sharingOf(sharedKeys),
   endOfLife,
   alerts: totals(ALERT_SEVERITIES, openAlerts, (open) => open),
   notifications,

@@ -29,7 +29,12 @@ export const setUp = async (directory: string, count: number): Promise<void> => 
   const create = async (path: string, body: object): Promise<string> =>
     (await client.post<{ id: string }>(`/v1/${path}`, body)).id;
   try {
-    const credentialId = await create('ssh-credentials', { name: 'fleet', user: 'root', generate: true });
+    const credentialId = await create('ssh-credentials', {
+      name: 'fleet',
+      user: 'root',
+      generate: true,
+      isShared: true,
+    });
     const arbiter = { name: 'arbiter', isolation: 'per-customer', credentialId, ...fleet.placeOf(fleet.arbiter) };
     const arbiterId = await create('arbiters', arbiter);
     await create('arbiters', { name: 'standby', credentialId, ...fleet.placeOf(fleet.standby), standbyFor: arbiterId });

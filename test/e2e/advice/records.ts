@@ -41,6 +41,7 @@ const discovered = answerTo(DISCOVER, ofFirstNode);
 export const sameKey = create('duplicate', 'POST /v1/ssh-credentials', async ({ world }) => ({
   name: 'second',
   user: 'root',
+  isShared: true,
   privateKey: await readFile(world.lab.privateKey, 'utf8'),
 }));
 const arbiterUses = (credential: (operator: Operator) => string): Action =>

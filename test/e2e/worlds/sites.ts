@@ -6,6 +6,7 @@ export const SITES: Worlds = {
   'waiting-sites': { clusters: ['acme:3:pve:nat'], arbiter: 'fresh', minutes: 5 },
   'captured-server': { clusters: ['duo:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 5, isQuick: true },
   restrict: { clusters: ['duo:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 6 },
+  'own-keys': { clusters: ['duo:2', 'pair:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 4, isQuick: true },
   'for-customers': { clusters: ['duo:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 5 },
   listener: { clusters: ['acme:2:nat'], arbiter: 'fresh', minutes: 4 },
   'tunnel-keys': { clusters: ['acme:2:pve:nat'], arbiter: 'fresh', minutes: 4 },

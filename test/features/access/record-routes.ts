@@ -16,6 +16,7 @@ export const RECORD_ROUTES: Readonly<Record<string, Row>> = {
   }),
   'patch /v1/ssh-credentials/{id}': admin(credentialPath, { body: () => ({ name: 'renamed' }) }),
   'delete /v1/ssh-credentials/{id}': admin(credentialPath, { own: 409 }),
+  'post /v1/ssh-credentials/separation': admin('/v1/ssh-credentials/separation', { own: 403, msp: 202 }),
   'post /v1/ssh-credentials/{id}/rotation': admin((things) => `${credentialPath(things)}/rotation`, { own: 202 }),
   'delete /v1/ssh-credentials/{id}/rotation': admin((things) => `${credentialPath(things)}/rotation`, { own: 202 }),
   'get /v1/waiting-clusters': read('/v1/waiting-clusters'),

@@ -89,7 +89,12 @@ export const startAlertsApp = async (
   options: Parameters<Start>[0] = {},
 ): Promise<AlertsApp> => {
   const app = await start(options);
-  const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'c', user: 'root', generate: true });
+  const credentialId = await created(app.admin, '/v1/ssh-credentials', {
+    name: 'c',
+    user: 'root',
+    generate: true,
+    isShared: true,
+  });
   const bakery = { name: 'Bakery', externalRefs: [{ system: 'psa', id: '4711' }] };
   const customerId = await created(app.admin, '/v1/customers', bakery);
   const host = { credentialId, hostKeyFingerprint: FINGERPRINT };

@@ -32,7 +32,12 @@ export const registerHosts = async (
   const config = { kekFile, databaseUrl, role: 'api' as const };
   const app = await startApp({ dataDirectory, config, clock: new MachineClock() });
   const customerId = await app.customer('The customer');
-  const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'c', user: 'root', generate: true });
+  const credentialId = await created(app.admin, '/v1/ssh-credentials', {
+    name: 'c',
+    user: 'root',
+    generate: true,
+    isShared: true,
+  });
   const arbiter = { name: 'north', isolation: 'shared', credentialId, ...front.placeOf(ARBITER_ADDRESS) };
   const arbiterId = await created(app.admin, '/v1/arbiters', arbiter);
   await takeForPrepared(app, arbiterId);

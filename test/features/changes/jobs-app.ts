@@ -75,7 +75,12 @@ export const startJobsApp = async ({
   app.ssh.answer = (target, options) => hosts.connect(target, options);
   const hostKeyFingerprint = confirmed ? FINGERPRINT : undefined;
   const customerId = await app.customer('The customer');
-  const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'c', user: 'root', generate: true });
+  const credentialId = await created(app.admin, '/v1/ssh-credentials', {
+    name: 'c',
+    user: 'root',
+    generate: true,
+    isShared: true,
+  });
   const arbiter = { name: 'north', address: ARBITER_ADDRESS, isolation: 'shared', credentialId, hostKeyFingerprint };
   const arbiterId = await created(app.admin, '/v1/arbiters', arbiter);
   const nodes = Array.from({ length: nodeCount }, (_, index) => ({

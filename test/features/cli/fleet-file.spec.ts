@@ -1,4 +1,5 @@
 /** @module-tag thorough */
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { User } from '../../cli/user.ts';
 import { takeForOnboarded } from '../vote-rows.ts';
@@ -119,6 +120,55 @@ describe('the fleet as a file', () => {
     expect((await run(file.replace('via: direct', 'via: bastion, sshPort: 2222'))).err).toContain(
       'via: direct → bastion',
     );
+  });
+
+  describe('with two customers that name no credential', () => {
+    const customer = (name: string, letter: string) =>
+      `  - { name: ${name}, clusters: [{ name: ${name}, arbiter: north, kind: pve, nodes: [${letter}1.example, ${letter}2.example] }] }`;
+    const TWO = `credentials: [{ name: mine, user: root }]
+arbiters: [{ name: north, address: 192.0.2.2 }]
+customers:
+${customer('bakery', 'b')}
+${customer('dental', 'd')}`;
+    const namesIn = async (operator: User) => [
+      ...new Set((await operator.run('export')).out.match(/(?<=credential: ).*/g)),
+    ];
+
+    it('gives each a key of its own, prints it once, and does not put them back on the arbiter’s', async () => {
+      const other = await anotherService();
+      const { err } = await other.feed(TWO, 'apply', '-', '--yes');
+      expect(err.match(/^ssh-ed25519 /gm)).toHaveLength(3);
+      expect(await namesIn(other)).toEqual(['mine', 'umpire (root) for bakery', 'umpire (root) for dental']);
+      const older = TWO.replace('b1.example', '{ address: b1.example, credential: mine }');
+      expect(await other.feed(older, 'apply', '-', '--yes')).toMatchObject({
+        exitCode: 2,
+        err: expect.stringContaining('which is not shared'),
+      });
+      expect((await other.feed(older.replace('root }', 'root, shared: true }'), 'apply', '-', '--yes')).exitCode).toBe(
+        0,
+      );
+    });
+
+    it('gives them one that is shared, and exports that', async () => {
+      const other = await anotherService();
+      await other.feed(TWO.replace('root }', 'root, shared: true }'), 'apply', '-', '--yes');
+      expect(await namesIn(other)).toEqual(['mine']);
+      expect((await other.run('export')).out).toContain('shared: true');
+      expect((await other.run('status')).out).not.toContain('customers_share_key');
+      await other.feed(TWO.replace('root }', 'root, shared: false }'), 'apply', '-', '--yes');
+      expect((await other.run('status')).out).toMatch(/not theirs: bakery, dental\.[^]*Run: umpire keys separate/);
+    });
+  });
+
+  it('takes the example of the manual, which gives the customer a key of its own', async () => {
+    const other = await anotherService();
+    const page = readFileSync(new URL('../../../docs/how-to/add-clusters.md', import.meta.url), 'utf8');
+    const letters = [...'ABCD'];
+    const example = /^```yaml\n([^]*?)^maintenanceWindows/m.exec(page)?.[1] ?? '';
+    const file = example.replaceAll('SHA256:…', () => key(letters.shift() ?? '')).replace('onboarded: true', '');
+    expect((await other.feed(file, 'apply', '-', '--yes')).exitCode).toBe(0);
+    const own = 'umpire (root) for ACME';
+    expect((await other.run('export')).out.match(/(?<=credential: ).*/g)).toEqual([own, 'arbiters', own, own]);
   });
 
   it('changes what differs, and recognises a renamed customer and readdressed nodes', async () => {

@@ -32,6 +32,7 @@ export const startFleetApp = async (start: Start = startApp, options?: TestOptio
   const app = await start(options);
   const credentialId = await created(app.admin, '/v1/ssh-credentials', {
     name: 'all hosts',
+    isShared: true,
     user: 'root',
     generate: true,
   });

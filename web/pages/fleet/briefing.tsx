@@ -81,7 +81,8 @@ const Service = ({
   watcher,
   standbyCopy,
   endOfLife,
-}: Briefing & Pick<FleetSummary, 'standbyCopy' | 'endOfLife'>) => {
+  sharedKeys,
+}: Briefing & Pick<FleetSummary, 'standbyCopy' | 'endOfLife' | 'sharedKeys'>) => {
   if (!backups || !watcher) return null;
   const [state, sentence] = WATCHERS[watcher.state];
   const isWell = backups.state === 'ok' && state !== 'warning' && standbyCopy?.state !== 'failing';
@@ -94,7 +95,7 @@ const Service = ({
         {watcher.problem && <small lang="en">{watcher.problem}</small>}
         {state !== 'ok' && <a href="/manual/how-to/alerts#watch-umpire-itself">{t('How to set it up')}</a>}
       </p>
-      <Findings of={[endOfLife]} />
+      <Findings of={[sharedKeys, endOfLife]} />
     </Section>
   );
 };
@@ -112,7 +113,12 @@ export const WithBriefing = ({ children }: { children: ComponentChildren }) => {
       </div>
       {briefing && summary && (
         <div>
-          <Service {...briefing} standbyCopy={summary.standbyCopy} endOfLife={summary.endOfLife} />
+          <Service
+            {...briefing}
+            standbyCopy={summary.standbyCopy}
+            endOfLife={summary.endOfLife}
+            sharedKeys={summary.sharedKeys}
+          />
           <Due {...briefing} supportFiles={summary.supportFiles} oldTunnelAddress={summary.oldTunnelAddress} />
         </div>
       )}

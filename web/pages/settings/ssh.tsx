@@ -8,6 +8,7 @@ import { ask, askToDelete, customerField } from '../../parts/form.tsx';
 import { Chips, Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
+import { useFleet } from '../../service/fleet.tsx';
 import { isMsp, may } from '../../service/session.ts';
 import {
   umpire,
@@ -31,6 +32,16 @@ const credentialFields = (credential?: Credential): Field[] => [
     isOptional: true,
     hint: credential ? undefined : t('Leave it empty, and Umpire creates one.'),
   },
+  ...(isMsp() && !credential?.customerId
+    ? [
+        {
+          name: 'isShared',
+          label: t('Share it between all customers that have no key of their own'),
+          type: 'check' as const,
+          value: credential?.isShared,
+        },
+      ]
+    : []),
 ];
 
 const addCredential = (): void =>
@@ -56,6 +67,29 @@ const replaceKey = (credential: Credential): void =>
     submit: () => umpire.credentials.rotate(credential),
   });
 
+const separateKeys = (): void =>
+  ask(t('Give each customer its own key'), {
+    intro: t('Umpire installs a new key on every host, tests it, and then removes the old one.'),
+    button: t('Replace'),
+    submit: async () => {
+      const { findings } = await umpire.credentials.separate();
+      return findings.length > 0 ? <Findings of={findings} /> : null;
+    },
+  });
+
+const SharedKeys = () => {
+  const finding = useFleet().value?.sharedKeys;
+  if (!finding) return null;
+  return (
+    <>
+      <Findings of={[finding]} />
+      <Action needs="admin" opens={separateKeys}>
+        {t('Give each customer its own key')}
+      </Action>
+    </>
+  );
+};
+
 export const Credentials = () => (
   <Section
     title={t('Umpire’s SSH keys')}
@@ -65,6 +99,7 @@ export const Credentials = () => (
       </Action>
     }
   >
+    <SharedKeys />
     <List
       read={umpire.credentials.list}
       empty={t('Umpire makes a key when you add the first arbiter.')}
@@ -79,7 +114,7 @@ export const Credentials = () => (
           ),
         ],
         [t('User'), ({ user }) => user, 'wide'],
-        [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
+        [t('Customer'), ({ customerName, isShared }) => customerName ?? (isShared ? t('all customers') : '–'), 'wide'],
         [
           t('Actions'),
           (credential) => (

@@ -14,13 +14,12 @@ export const commentFor = (credentialId: string): string => `umpire-${credential
 export const isGenerated = ({ id, publicKey }: Pick<Credential, 'id' | 'publicKey'>): boolean =>
   publicKey.endsWith(` ${commentFor(id)}`);
 
-/** The command and the page call the provider's first credential the same, without the customer. */
 export const automaticName = (user: string, customer: string): string =>
   `umpire (${user}) for ${Array.from(customer).slice(0, MAX_CUSTOMER_NAME).join('').trim()}`;
 
-/** Whether it was created because none was named, and not because somebody asked for it. */
+/** Whether Umpire has created it for a customer by itself. */
 export const isAutomatic = (credential: Credential): boolean =>
-  isGenerated(credential) && /^umpire \(\S+\)(?: for |$)/.test(credential.name);
+  isGenerated(credential) && /^umpire \(\S+\) for /.test(credential.name);
 
 /** Root comes before other users, and the oldest first, so that the choice stays the same. */
 export const preferred = <One extends Credential>(credentials: readonly One[], user?: string): One | undefined =>

@@ -7,7 +7,7 @@ export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Co
 \`umpire onboard\` does all of this in one step. Download the command from [/cli](/cli).
 
 1. Once: \`credentials.create\`, and add its public key to \`authorized_keys\` on the arbiter. Then \`arbiters.create\` with the host's fingerprint.
-2. \`onboardings.create\` with the customer's name, and either the address of one node or an invitation.
+2. \`onboardings.create\` with the customer's name, and either the address of one node or an invitation. Each customer gets an SSH key of its own.
 3. Do what its \`stage\` asks for, and call \`onboardings.continue\`, until the stage is \`plan\`.
 4. \`onboardings.approve\`. When the stage is \`done\`, \`votes.get\` says \`ok\`.
 

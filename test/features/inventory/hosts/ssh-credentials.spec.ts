@@ -86,7 +86,7 @@ describe('SSH credentials', () => {
     const { body } = await create({ generate: true, name: 'watched' }).expect(201);
     const { id, fingerprint } = body as { id: string; fingerprint: string };
     const events = await app.admin.get('/v1/audit/events?kind=ssh-credential.created').expect(200);
-    const data = { credentialId: id, name: 'watched', user: 'root', fingerprint, generated: true };
+    const data = { credentialId: id, name: 'watched', user: 'root', isShared: false, fingerprint, generated: true };
     expect((events.body as { items: object[] }).items).toContainEqual(expect.objectContaining({ data }));
   });
 });
