@@ -695,13 +695,13 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.ReportSignature>('GET', '/v1/reports/{id}/signature', { ...options, refs: [id] }),
   },
   restore: {
-    /** Compare the hosts with the database. Use it if you know that the database is out of date. It suspends invitations and waiting hosts. No host is changed. Needs the scope `admin`. */
+    /** Compare the hosts with the database. Use it if you know that the database is out of date. It ends all browser sessions, and suspends invitations, waiting hosts and all tokens but the first admin token, including yours. No host is changed. Needs the scope `admin`. */
     compare: (options?: CallOptions) =>
       connection.json<T.Restore>('POST', '/v1/restore', { ...options }),
     /** Get the result of the last restore. Read it before you end the change freeze. Needs the scope `read`. */
     get: (options?: CallOptions) =>
       connection.json<T.Restore>('GET', '/v1/restore', { ...options }),
-    /** Keep suspended invitations and tunnels. To drop one instead, revoke or delete it. Needs the scope `admin`. */
+    /** Keep suspended tokens, invitations and tunnels. To drop one instead, revoke or delete it. Needs the scope `admin`. */
     keep: (body: T.KeptAccess, options?: CallOptions) =>
       connection.json<void>('POST', '/v1/restore/keep', { ...options, body }),
   },

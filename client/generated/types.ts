@@ -405,6 +405,10 @@ export type IssuedToken = {
      * To the minute.
      */
     lastUsedAt: string | null;
+    /**
+     * It is refused since a restore, until `restore.keep` keeps it.
+     */
+    suspended: boolean;
     version: number;
     createdAt: string;
     /**
@@ -443,6 +447,10 @@ export type Token = {
      * To the minute.
      */
     lastUsedAt: string | null;
+    /**
+     * It is refused since a restore, until `restore.keep` keeps it.
+     */
+    suspended: boolean;
     version: number;
     createdAt: string;
 };
@@ -5474,11 +5482,29 @@ export type Restore = {
         hostname: string | null;
         outsideAddress: string | null;
     }>;
+    /**
+     * The tokens that are refused now. One with a `clusterId` is that of an agent.
+     */
+    suspendedTokens: Array<{
+        id: string;
+        name: string;
+        scopes: Array<'read' | 'operate' | 'admin' | 'report'>;
+        customerId: string | null;
+        /**
+         * null if it no longer exists, or the token may not see it.
+         */
+        customerName: string | null;
+        clusterId: string | null;
+        /**
+         * null if it no longer exists, or the token may not see it.
+         */
+        clusterName: string | null;
+    }>;
 };
 
 export type KeptAccess = {
     /**
-     * From `suspended`. Others are ignored.
+     * From `suspended` and `suspendedTokens`. Others are ignored.
      */
     ids: Array<string>;
 };

@@ -57,6 +57,9 @@ import { MeController } from './me.controller.ts';
   ],
   exports: [
     TokensStore,
+    Tokens,
+    SessionsStore,
+    RefuseSubjects,
     RevocationHooks,
     RefusedSubjectsStore,
     AgentTokensStore,

@@ -1,4 +1,4 @@
-import { count, id, instant, word } from '../platform/database/columns.ts';
+import { count, flag, id, instant, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
 
 /** The token of the agent on one node. It can only submit reports of that node. */
@@ -14,6 +14,8 @@ export const AgentToken = table('agent_tokens', {
   sequence: count(),
   /** When that report was received, by the service's clock. */
   reportedAt: instant().nullable(),
+  /** Since a restore, until a person keeps it. */
+  isSuspended: flag().default(false),
   createdAt: instant(),
 });
 export type AgentToken = Row<typeof AgentToken>;

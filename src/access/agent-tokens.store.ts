@@ -6,7 +6,8 @@ import { insertRows } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { AgentToken } from './agent-token.entity.ts';
 
-const ADVANCE = 'UPDATE agent_tokens SET sequence = ?, reported_at = ? WHERE id = ? AND sequence < ?';
+const ADVANCE =
+  'UPDATE agent_tokens SET sequence = ?, reported_at = ? WHERE id = ? AND sequence < ? AND NOT is_suspended';
 
 @Injectable()
 export class AgentTokensStore {
@@ -27,13 +28,17 @@ export class AgentTokensStore {
     return session.manager.find(AgentToken, { where: { clusterId, ...ownedBy(scope) }, order: { id: 'ASC' } });
   }
 
+  all(session: Session): Promise<AgentToken[]> {
+    return session.manager.find(AgentToken, { order: { id: 'ASC' } });
+  }
+
   insert(tx: Transaction, token: AgentToken): Promise<void> {
     return insertRows(tx, AgentToken, token);
   }
 
   /**
    * Records a report before it is processed.
-   * @returns false when the token was deleted, or a report with this or a higher sequence number was already accepted
+   * @returns false when the token was deleted or suspended, or a report with this or a higher sequence number was already accepted
    */
   async advance(tx: Transaction, id: string, sequence: number, reportedAt: Instant): Promise<boolean> {
     return (await changeRows(tx, ADVANCE, [sequence, reportedAt, id, sequence])) === 1;

@@ -8,10 +8,10 @@ import { hashToken } from '../platform/crypto/token-hash.ts';
 import { retryIfDuplicate } from '../platform/database/constraint.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import { RevocationHooks } from './revocation-hooks.ts';
 import { mintToken, type MintedToken } from './token-text.ts';
 import type { Token } from './token.entity.ts';
 import { TokensStore } from './tokens.store.ts';
+import { Tokens } from './tokens.ts';
 
 /** Makes sure that there is an admin token. */
 @Injectable()
@@ -19,7 +19,7 @@ export class BootToken {
   constructor(
     private readonly database: Database,
     private readonly tokens: TokensStore,
-    private readonly hooks: RevocationHooks,
+    private readonly issued: Tokens,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -41,7 +41,7 @@ export class BootToken {
       const existing = await this.tokens.bootTokens(tx);
       const hash = hashToken(configured);
       const outdated = existing.filter((token) => token.secretHash !== hash);
-      for (const token of outdated) await this.end(tx, token);
+      for (const token of outdated) await this.issued.end(tx, THE_SERVICE, token);
       if (outdated.length === existing.length)
         await this.put(tx, { id: randomUUIDv7(), text: new Secret(configured), hash });
       return null;
@@ -60,6 +60,7 @@ export class BootToken {
       oldSecretUntil: null,
       lineage: [],
       origin: 'boot',
+      isSuspended: false,
       lastUsedAt: null,
       version: 1,
       createdAt: this.clock.now(),
@@ -68,11 +69,5 @@ export class BootToken {
     const data = { tokenId: id, name: token.name, scopes: token.scopes, expiresAt: null };
     await this.audit.record(tx, THE_SERVICE, null, { kind: 'token.created', data });
     return text;
-  }
-
-  private async end(tx: Transaction, { id, name, version }: Token): Promise<void> {
-    await this.tokens.delete(tx, id, version);
-    await this.audit.record(tx, THE_SERVICE, null, { kind: 'token.revoked', data: { tokenId: id, name } });
-    await this.hooks.run(tx, THE_SERVICE, id);
   }
 }

@@ -42,6 +42,7 @@ export class GrantAgentToken {
         secretHash: hash,
         sequence: 0,
         reportedAt: null,
+        isSuspended: false,
         createdAt: this.clock.now(),
       });
       await this.audit.record(tx, actor, customerId, {

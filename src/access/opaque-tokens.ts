@@ -25,7 +25,7 @@ export class OpaqueTokens {
 
   /**
    * @param holder counts only with the first admin token
-   * @throws a problem: 401 `token_invalid`, `token_expired`; 403 for the token of an agent, which works for one route only
+   * @throws a problem: 401 `token_invalid`, `token_expired`, `token_suspended`; 403 for the token of an agent, which works for one route only
    */
   async identify(shown: string, holder: string | null): Promise<Identity> {
     const hash = hashToken(shown);
@@ -37,6 +37,7 @@ export class OpaqueTokens {
       throw unauthenticated('token_invalid', { reason: 'unknown-or-revoked' });
     }
     if (hasExpired(token, now)) throw unauthenticated('token_expired');
+    if (token.isSuspended) throw unauthenticated('token_suspended');
     return this.identityOf(token, hash, holder);
   }
 
@@ -59,7 +60,7 @@ export class OpaqueTokens {
   private async valid(hash: string): Promise<Token | null> {
     const token = await this.tokens.findByHash(this.database.read, hash);
     const now = this.clock.now();
-    return token && isShown(token, hash, now) && !hasExpired(token, now) ? token : null;
+    return token && isShown(token, hash, now) && !hasExpired(token, now) && !token.isSuspended ? token : null;
   }
 }
 

@@ -1,11 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
+import type { Actor } from '../kernel/actor.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { retryIfDuplicate } from '../platform/database/constraint.ts';
-import { Database } from '../platform/database/database.ts';
+import { Database, type Transaction } from '../platform/database/database.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
@@ -47,20 +48,22 @@ export class RefuseSubjects {
     });
   }
 
+  /** The writing part of `refuse`. */
+  async block(tx: Transaction, actor: Actor, refused: RefusedSubject): Promise<RefusedSubject> {
+    const before = await this.refusedSubjects.ofToken(tx, refused.tokenId);
+    if (before) return before;
+    await this.refusedSubjects.insert(tx, refused);
+    await this.audit.record(tx, actor, null, { kind: 'subject.refused', data: auditData(refused) });
+    await this.hooks.run(tx, actor, refused.tokenId);
+    return refused;
+  }
+
   private attempt({ actor }: Caller, { subject, reason }: NewRefusal): Promise<RefusedSubject> {
     const issuer = this.config.oidc?.issuer;
     if (issuer === undefined) throw conflict('oidc_not_configured');
     const tokenId = idOfPerson({ issuer, subject });
-    return this.database.write(async (tx) => {
-      const before = await this.refusedSubjects.ofToken(tx, tokenId);
-      if (before) return before;
-      const createdAt = this.clock.now();
-      const refused = { id: randomUUIDv7(), tokenId, issuer, subject, reason, version: 1, createdAt };
-      await this.refusedSubjects.insert(tx, refused);
-      await this.audit.record(tx, actor, null, { kind: 'subject.refused', data: auditData(refused) });
-      await this.hooks.run(tx, actor, tokenId);
-      return refused;
-    });
+    const refused = { id: randomUUIDv7(), tokenId, issuer, subject, reason, version: 1, createdAt: this.clock.now() };
+    return this.database.write((tx) => this.block(tx, actor, refused));
   }
 }
 

@@ -1,5 +1,5 @@
 import type { TokenScope } from '../kernel/token-scopes.ts';
-import { count, id, instant, json, word } from '../platform/database/columns.ts';
+import { count, flag, id, instant, json, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
 
 /** A bearer token. Only the hash of its secret is stored. */
@@ -19,6 +19,8 @@ export const Token = table('tokens', {
   /** `issued` through the API, the same for a `colleague`, or `boot`: the first admin token, from the environment or created at the first start. */
   origin: word<'issued' | 'colleague' | 'boot'>(),
   expiresAt: instant().nullable(),
+  /** Since a restore, until a person keeps it. */
+  isSuspended: flag().default(false),
   lastUsedAt: instant().nullable(),
   version: count(),
   createdAt: instant(),

@@ -41,6 +41,7 @@ export const tokenSchema = resource('Token', {
   expiresAt: time.nullable(),
   oldSecretUntil: time.nullable().describe('After a rotation, the previous secret stays valid until then.'),
   lastUsedAt: time.nullable().describe('To the minute.'),
+  suspended: z.boolean().describe('It is refused since a restore, until `restore.keep` keeps it.'),
   version: z.int(),
   createdAt: time,
 });
@@ -74,8 +75,9 @@ export const tokenQuery = pageQuery.extend({
 export const tokenPageSchema = pageOf(tokenSchema);
 
 /** Leaves out the hashes. */
-export const presentToken = ({ secretHash: _, oldSecretHash: __, lineage: ___, ...token }: Token) => ({
+export const presentToken = ({ secretHash: _, oldSecretHash: __, lineage: ___, isSuspended, ...token }: Token) => ({
   ...token,
+  suspended: isSuspended,
   oldSecretUntil: isoOrNull(token.oldSecretUntil),
   expiresAt: isoOrNull(token.expiresAt),
   lastUsedAt: isoOrNull(token.lastUsedAt),

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, MoreThan, Raw } from 'typeorm';
+import { IsNull, Raw } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/entity-rows.ts';
@@ -44,9 +44,12 @@ export class TokensStore {
   }
 
   /** Those of all customers too, oldest first. */
-  valid(session: Session, now: Instant): Promise<Token[]> {
-    const where = [{ expiresAt: IsNull() }, { expiresAt: MoreThan(now) }];
-    return session.manager.find(Token, { where, order: { id: 'ASC' } });
+  all(session: Session): Promise<Token[]> {
+    return session.manager.find(Token, { order: { id: 'ASC' } });
+  }
+
+  async unexpired(session: Session, now: Instant): Promise<Token[]> {
+    return (await this.all(session)).filter(({ expiresAt }) => expiresAt === null || expiresAt > now);
   }
 
   bootTokens(session: Session): Promise<Token[]> {
@@ -55,7 +58,7 @@ export class TokensStore {
 
   /** Whether there is a valid admin token for all customers. */
   async hasAdmin(session: Session, now: Instant): Promise<boolean> {
-    const tokens = await session.manager.findBy(Token, { customerId: IsNull() });
+    const tokens = await session.manager.findBy(Token, { customerId: IsNull(), isSuspended: false });
     return tokens.some(({ scopes, expiresAt }) => scopes.includes('admin') && (expiresAt === null || expiresAt > now));
   }
 
@@ -69,9 +72,9 @@ export class TokensStore {
   }
 
   /** @returns false when the row no longer has the version that the change was made on */
-  async putSecret(tx: Transaction, token: Token, expectedVersion: number): Promise<boolean> {
-    const { id, secretHash, oldSecretHash, oldSecretUntil, lineage, version } = token;
-    const change = { secretHash, oldSecretHash, oldSecretUntil, lineage, version };
+  async update(tx: Transaction, token: Token, expectedVersion: number): Promise<boolean> {
+    const { id, secretHash, oldSecretHash, oldSecretUntil, lineage, scopes, expiresAt, version } = token;
+    const change = { secretHash, oldSecretHash, oldSecretUntil, lineage, scopes, expiresAt, version };
     return (await tx.manager.update(Token, { id, version: expectedVersion }, change)).affected === 1;
   }
 

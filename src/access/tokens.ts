@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
+import type { Actor } from '../kernel/actor.ts';
 import { shownTo } from '../kernel/bearer.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
 import { requireMatch } from '../kernel/expected-version.ts';
@@ -60,6 +61,7 @@ export class Tokens {
       oldSecretUntil: null,
       lineage: shownTo(caller.bearer),
       origin: asked.colleague ? 'colleague' : 'issued',
+      isSuspended: false,
       lastUsedAt: null,
       version: 1,
       createdAt: now,
@@ -96,10 +98,7 @@ export class Tokens {
         version: before.version + 1,
         lineage: id === caller.tokenId ? before.lineage : shownTo(caller.bearer, before.lineage),
       };
-      if (!(await this.tokens.putSecret(tx, after, before.version)))
-        throw conflict('changed_meanwhile', { reason: 'token-changed' });
-      const data = { tokenId: id, name: before.name, oldUntil: iso(oldSecretUntil) };
-      await this.audit.record(tx, caller.actor, before.customerId, { kind: 'token.rotated', data });
+      await this.replace(tx, caller.actor, before, after);
       return after;
     });
     return { token, text };
@@ -111,11 +110,23 @@ export class Tokens {
       const token = await this.find(tx, caller, id);
       requireMatch(ifMatch, token.version);
       this.requireNotOfEnvironment(token);
-      if (!(await this.tokens.delete(tx, id, token.version))) throw notFound('token');
-      const data = { tokenId: id, name: token.name };
-      await this.audit.record(tx, caller.actor, token.customerId, { kind: 'token.revoked', data });
-      await this.hooks.run(tx, caller.actor, id);
+      await this.end(tx, caller.actor, token);
     });
+  }
+
+  /** The writing part of a rotation. */
+  async replace(tx: Transaction, actor: Actor, before: Token, after: Token): Promise<void> {
+    if (!(await this.tokens.update(tx, after, before.version)))
+      throw conflict('changed_meanwhile', { reason: 'token-changed' });
+    const data = { tokenId: before.id, name: before.name, oldUntil: iso(after.oldSecretUntil ?? this.clock.now()) };
+    await this.audit.record(tx, actor, before.customerId, { kind: 'token.rotated', data });
+  }
+
+  /** The writing part of a revocation. */
+  async end(tx: Transaction, actor: Actor, { id, name, customerId, version }: Token): Promise<void> {
+    if (!(await this.tokens.delete(tx, id, version))) throw notFound('token');
+    await this.audit.record(tx, actor, customerId, { kind: 'token.revoked', data: { tokenId: id, name } });
+    await this.hooks.run(tx, actor, id);
   }
 
   private async find(tx: Transaction, { scope }: Caller, id: string): Promise<Token> {

@@ -23,6 +23,7 @@ import { AdoptRebuild } from './adopt-rebuild.ts';
 import { AdoptRedirect } from './adopt-redirect.ts';
 import { AdoptRestriction } from './adopt-restriction.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
+import { ApplyLaterAccess } from './apply-later-access.ts';
 import { BackupsController } from './backups.controller.ts';
 import { CompareHosts } from './compare-hosts.ts';
 import { HistoryMarks } from './history-marks.ts';
@@ -73,7 +74,8 @@ import { SuspensionsStore } from './suspensions.store.ts';
     AdoptFirewall,
     AdoptDependencies,
     RestoredAccess,
+    ApplyLaterAccess,
   ],
-  exports: [RegularBackups],
+  exports: [RegularBackups, RestoresStore],
 })
 export class BackupsModule {}

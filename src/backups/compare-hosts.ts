@@ -193,7 +193,7 @@ export class CompareHosts implements OnApplicationBootstrap {
       const suspended = await this.access.suspendWaiting(tx);
       const lists = {
         adopted: listed([...(await this.access.removedEarlier(tx)), ...suspended, ...restore.adopted, ...changed]),
-        unresolved: listed([await this.access.remaining(tx), ...unresolved]),
+        unresolved: listed([...(await this.access.remaining(tx, restore)), ...unresolved]),
       };
       await this.restores.put(tx, { ...restore, ...lists, comparedAt: this.clock.now() });
       const data = { restoreId: restore.id, adopted: changed.length, unresolved: unresolved.length };

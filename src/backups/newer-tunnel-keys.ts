@@ -5,7 +5,6 @@ import type { TunnelKey } from '../inventory/tunnels/tunnel.entity.ts';
 import type { Config } from '../platform/config/config.ts';
 import { readKekFile } from '../platform/config/kek-file.ts';
 import { Keyring } from '../platform/crypto/kek.ts';
-import type { PlainRow } from '../platform/database/plain-rows.ts';
 import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
 import { openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { readBackupName, type DatabasePlace } from './make-backup.ts';
@@ -85,18 +84,13 @@ const read = async (name: string, open: () => Snapshot | Promise<Snapshot>): Pro
   let snapshot: Snapshot | undefined;
   try {
     snapshot = await open();
-    return { name, keys: await rowsOf<KeyRow>(snapshot, KEYS), tunnels: await rowsOf<TunnelRow>(snapshot, TUNNELS) };
+    const keys = await Array.fromAsync(snapshot.rows<KeyRow>(KEYS));
+    return { name, keys, tunnels: await Array.fromAsync(snapshot.rows<TunnelRow>(TUNNELS)) };
   } catch {
     return { name, keys: [], tunnels: [] };
   } finally {
     await snapshot?.close();
   }
-};
-
-const rowsOf = async <Row extends PlainRow>(snapshot: Snapshot, sql: string): Promise<Row[]> => {
-  const rows: Row[] = [];
-  for await (const row of snapshot.rows<Row>(sql)) rows.push(row);
-  return rows;
 };
 
 const store = (copy: string, { keys, tunnels }: Source): void => {

@@ -3,16 +3,17 @@ import { mkdtempDisposable, rename } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MIGRATIONS } from '../../migrations/migrations.ts';
-import type { Instant } from '../kernel/time.ts';
+import { plus, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { openDatabase } from '../platform/database/open-database.ts';
 import { copyToPostgres } from '../platform/database/postgres-copies.ts';
 import { checkBackup, type BackupToCheck } from './check-backup.ts';
 import { backupName, flush, writeBackup, type DatabasePlace } from './make-backup.ts';
 import { takeOverTunnelKeys, type RestoreContext } from './newer-tunnel-keys.ts';
+import { noteLaterAccess, type Previous } from './read-later-access.ts';
 import { sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { requireStopped } from './stopped-service.ts';
 
-type Restoring = BackupToCheck & RestoreContext;
+type Restoring = BackupToCheck & RestoreContext & Previous;
 
 /** Does everything that a restore does, in a temporary directory. It touches neither the service nor a host. */
 export const drill = async (backup: BackupToCheck): Promise<string[]> => {
@@ -26,13 +27,20 @@ export const restoreBackup = async (restoring: Restoring, now: Instant): Promise
   await using after = await requireStopped(restoring, now);
   const scratch = after.use(await mkdtempDisposable(join(dataDirectory, '.restore-')));
   const lines = await checkBackup(restoring, scratch.path);
-  const previous = join(dataDirectory, `before-restore-${backupName(now)}`);
+  const previous = freeName(dataDirectory, now);
   const checked = sqliteFileIn(scratch.path);
   if (!restoring.isKeyLost) lines.push(...(await takeOverTunnelKeys(checked, restoring)));
+  lines.push(await noteLaterAccess(checked, restoring));
   await (databaseUrl === null
     ? intoDirectory(checked, dataDirectory, previous)
     : intoPostgres(checked, restoring, databaseUrl, previous));
   return existsSync(previous) ? [...lines, `previous database: ${previous}`] : lines;
+};
+
+/** A second restore must not replace the database that the first has kept. */
+const freeName = (dataDirectory: string, at: Instant): string => {
+  const path = join(dataDirectory, `before-restore-${backupName(at)}`);
+  return existsSync(path) ? freeName(dataDirectory, plus(at, SECOND_MS)) : path;
 };
 
 /** The previous file is only renamed, because it may be what is damaged. Its log must not be applied to the new one. */

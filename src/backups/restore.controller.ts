@@ -4,6 +4,7 @@ import { requireProvider } from '../changes/freeze/freeze-switch.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { isoOrNull } from '../kernel/time.ts';
+import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
@@ -38,10 +39,21 @@ const restoreSchema = resource('Restore', {
       withNames({ id: uuid, customerId: uuid, hostname: z.string().nullable(), outsideAddress: z.string().nullable() }),
     )
     .describe('The invitations and, with a `hostname`, the tunnels that are refused now. `freeze.release` keeps none.'),
+  suspendedTokens: z
+    .array(
+      withNames({
+        id: uuid,
+        name: z.string(),
+        scopes: z.array(z.enum(TOKEN_SCOPES)),
+        customerId: uuid.nullable(),
+        clusterId: uuid.nullable(),
+      }),
+    )
+    .describe('The tokens that are refused now. One with a `clusterId` is that of an agent.'),
 });
 
 const keptAccess = z
-  .strictObject({ ids: z.array(uuid).min(1).describe('From `suspended`. Others are ignored.') })
+  .strictObject({ ids: z.array(uuid).min(1).describe('From `suspended` and `suspendedTokens`. Others are ignored.') })
   .meta({ id: 'KeptAccess' });
 
 @Controller('v1/restore')
@@ -67,7 +79,7 @@ export class RestoreController {
   @Operation(
     'restore.compare',
     'Compare the hosts with the database',
-    'Use it if you know that the database is out of date. It suspends invitations and waiting hosts. No host is changed.',
+    'Use it if you know that the database is out of date. It ends all browser sessions, and suspends invitations, waiting hosts and all tokens but the first admin token, including yours. No host is changed.',
   )
   @Requires('admin')
   @Answers(
@@ -81,7 +93,11 @@ export class RestoreController {
   }
 
   @Post('keep')
-  @Operation('restore.keep', 'Keep suspended invitations and tunnels', 'To drop one instead, revoke or delete it.')
+  @Operation(
+    'restore.keep',
+    'Keep suspended tokens, invitations and tunnels',
+    'To drop one instead, revoke or delete it.',
+  )
   @Requires('admin')
   @Answers(204, 'They work again.')
   async keep(@TheCaller() caller: Caller, @Body({ schema: keptAccess }) { ids }: z.output<typeof keptAccess>) {
@@ -89,13 +105,14 @@ export class RestoreController {
     await this.access.keep(caller.actor, ids);
   }
 
-  private async present(restore: Restore) {
+  private async present({ laterAccess: _, ...restore }: Restore) {
     return {
       ...restore,
       noticedAt: isoOrNull(restore.noticedAt),
       comparedAt: isoOrNull(restore.comparedAt),
       summary: restore.comparedAt === null ? null : summarize([...restore.adopted, ...restore.unresolved]),
       suspended: await this.access.suspended(this.database.read),
+      suspendedTokens: await this.access.suspendedTokens(this.database.read),
     };
   }
 }

@@ -1,9 +1,24 @@
+import type { AgentToken } from '../access/agent-token.entity.ts';
+import type { RefusedSubject } from '../access/refused-subject.entity.ts';
+import type { Token } from '../access/token.entity.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { id, instant, json, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
 
 /** `backup`: the database says itself that it is one. `hosts`: an arbiter knows of later events. `request`: a person said so. */
 export const RESTORE_CAUSES = ['backup', 'hosts', 'request'] as const;
+
+/** What the database that a restore has replaced knew about access. */
+export interface LaterAccess {
+  /** Whether it was intact and continued the backup. Only then has all that it lacks been revoked, and nothing else. */
+  readonly isComplete: boolean;
+  readonly tokens: readonly Omit<Token, 'name'>[];
+  readonly agents: readonly AgentToken[];
+  readonly blocked: readonly RefusedSubject[];
+  readonly statusPages: readonly { readonly customerId: string; readonly keyHash: string }[];
+  readonly revokedIds: readonly string[];
+  readonly erasedIds: readonly string[];
+}
 
 /** One time that the database was older than the hosts. */
 export const Restore = table('restores', {
@@ -17,5 +32,7 @@ export const Restore = table('restores', {
   adopted: json<readonly Finding[]>(),
   /** What a person has to look at. */
   unresolved: json<readonly Finding[]>(),
+  /** null unless `umpire restore` could read the previous database. */
+  laterAccess: json<LaterAccess>().nullable(),
 });
 export type Restore = Row<typeof Restore>;

@@ -4,9 +4,9 @@ import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { Restore } from './restore.entity.ts';
 
-/** Makes a copy of the database start frozen, however it is put back. */
-export const MARK_AS_BACKUP = `INSERT INTO restores (id, cause, adopted, unresolved) SELECT ?, 'backup', '[]', '[]'
-  WHERE NOT EXISTS (SELECT 1 FROM restores WHERE noticed_at IS NULL)`;
+/** Makes a copy of the database start frozen, however it is put back. An earlier mark is replaced, because its `laterAccess` grows old. */
+export const MARK_AS_BACKUP = `REPLACE INTO restores (rowid, id, cause, adopted, unresolved)
+  VALUES ((SELECT rowid FROM restores WHERE noticed_at IS NULL), ?, 'backup', '[]', '[]')`;
 
 /** Restores belong to no customer, so they are read without a scope. */
 @Injectable()
@@ -30,6 +30,11 @@ export class RestoresStore {
 
   comparedSince(session: Session, from: Instant): Promise<Restore[]> {
     return session.manager.find(Restore, { where: { comparedAt: MoreThanOrEqual(from) }, order: { id: 'ASC' } });
+  }
+
+  /** The customers that were erased in a database that a restore has replaced. */
+  async erasedCustomerIds(session: Session): Promise<Set<string>> {
+    return new Set((await session.manager.find(Restore)).flatMap(({ laterAccess }) => laterAccess?.erasedIds ?? []));
   }
 
   async put(tx: Transaction, restore: Restore): Promise<void> {

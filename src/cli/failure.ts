@@ -21,8 +21,8 @@ export const failureText = (thrown: unknown): string => {
     return `${thrown.message} They can run: umpire approve ${quoted(thrown.approval.subject)}`;
   if (thrown instanceof Unreachable) return `${thrown.message.replace(/\.?$/, '.')}\n${withoutService()}`;
   if (!(thrown instanceof UmpireError)) return thrown instanceof Error ? thrown.message : String(thrown);
-  const { detail, remedy, requestId, status } = thrown.problem;
-  if (status === 401) return `${detail} Run "umpire login".`;
+  const { code, detail, remedy, requestId, status } = thrown.problem;
+  if (status === 401 && code !== 'token_suspended') return `${detail} Run "umpire login".`;
   if (status >= 500) return `${detail} (request ${requestId})`;
   if (status === 400 && thrown.findings.length > 0) return thrown.findings.map(({ message }) => message).join('\n');
   if (thrown.findings.length > 0) return findingsText(thrown.findings.filter(({ severity }) => severity !== 'info'));

@@ -40,6 +40,7 @@ import { addStatusPage } from './commands/status-page.ts';
 import { addStatus } from './commands/status.ts';
 import { addTakeOver } from './commands/take-over.ts';
 import { addTls } from './commands/tls.ts';
+import { addTokens } from './commands/tokens.ts';
 import { addTunnels } from './commands/tunnels.ts';
 import { addVote } from './commands/vote.ts';
 import { addWait } from './commands/wait.ts';
@@ -62,6 +63,7 @@ const ADDERS: readonly ((program: Command) => void)[] = [
   addCheck,
   addClusterJobs,
   addColleagues,
+  addTokens,
   addCompletion,
   addConformance,
   addFleet,

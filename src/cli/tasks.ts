@@ -46,7 +46,7 @@ export const TASKS: Readonly<Record<string, Tasks>> = {
   },
   'Sign in, and more': {
     login: ['context', 'whoami', 'logout'],
-    colleagues: [],
+    colleagues: ['tokens'],
     api: [],
     help: ['completion'],
   },

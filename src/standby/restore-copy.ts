@@ -61,7 +61,7 @@ export const restoreCopy = async (
   const file = backup ?? (await newestBackup());
   const service = await stat(config.dataDirectory);
   if (unlocked) await replaceFile(config.kekFile, unlocked.key.reveal(), 0o600, service);
-  const lines = await restoreBackup({ ...config, file, entities, isKeyLost: unlocked === null }, now);
+  const lines = await restoreBackup({ ...config, file, entities, isKeyLost: unlocked === null, isOutdated: true }, now);
   if (unlocked) lines.push(...(await installSettings(standby, unlocked.settings, service)));
   if (config.backups) await copyBackups(join(COPY_DIRECTORY, 'backups'), config.backups.directory, service);
   await rm(USED_COPY, { recursive: true, force: true });

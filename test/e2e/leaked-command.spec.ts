@@ -1,3 +1,5 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { WaitingCluster } from '../../client/umpire.ts';
 import { User } from '../cli/user.ts';
@@ -56,9 +58,10 @@ describeWorld('A reusable command that has leaked', { env: TUNNELS_ON, isolation
     const [type, key] = (await victim.readFile(`${HOST_KEY}.pub`)).split(' ');
     await host.run(`cat >${KEYSCAN}; chmod 755 ${KEYSCAN}`, { input: `#!/bin/sh\necho peer ${type} ${key}\n` });
   };
-  const restore = async (): Promise<void> => {
+  const restore = async (whileStopped?: () => Promise<void>): Promise<void> => {
     const { service } = world();
     await service.kill();
+    await whileStopped?.();
     await onServer(service, 'restore', backup);
     await service.restart();
   };
@@ -191,6 +194,29 @@ describeWorld('A reusable command that has leaked', { env: TUNNELS_ON, isolation
     await umpire(0, 'invitations', 'keep', '--yes');
     await expect.poll(summary, PATIENTLY).toEqual(['thief-1 thief-2 ready']);
     expect(await run(thief[0]!, leaked)).toMatchObject({ exitCode: 0 });
+  });
+
+  it('leaves a removed administrator out after a restore, also without the previous database (invariant 43)', async () => {
+    const { client, service } = world();
+    const add = async (name: string): Promise<User> => {
+      const { out } = await user.run('colleagues', 'add', name, '--may', 'admin', '-q');
+      return new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: out.trim() });
+    };
+    using anna = await add('anna');
+    using bob = await add('bob');
+    [backup = ''] = await onServer(service, 'backup', user.home);
+    await umpire(0, 'colleagues', 'remove', 'bob', '--yes');
+
+    await restore();
+    expect((await bob.run('unfreeze', '--yes')).err).toContain('was revoked');
+    expect(await anna.run('unfreeze', '--yes')).toMatchObject({ exitCode: 0 });
+
+    await restore(() => rm(join(service.dataDirectory, 'umpire.sqlite')));
+    for (const one of [anna, bob]) expect((await one.run('unfreeze', '--yes')).err).toContain('umpire tokens keep');
+    await umpire(0, 'tokens', 'drop', 'bob', '--yes');
+    await umpire(0, 'tokens', 'keep', '--yes');
+    expect((await bob.run('unfreeze', '--yes')).err).toContain('was revoked');
+    expect(await anna.run('unfreeze', '--yes')).toMatchObject({ exitCode: 0 });
   });
 
   it('is asked about after a restore, which a node that is down does not hold up', { tags: 'thorough' }, async () => {

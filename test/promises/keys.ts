@@ -212,14 +212,16 @@ export const KEYS: readonly SafetyPromise[] = [
   },
   {
     never:
-      '**Let a restore silently undo a revocation, or give a removed signer access again.** A [restored arbiter](../how-to/certificates.md#restore-a-node-or-an-arbiter) gets its revocations back. A [restored Umpire](../how-to/backups.md#restore) removes the signers that the nodes have dropped, suspends invitations and waiting hosts, and names all other access, such as the tokens that are valid.',
+      '**Let a restore silently undo a revocation, or give a removed signer access again.** A [restored arbiter](../how-to/certificates.md#restore-a-node-or-an-arbiter) gets its revocations back. A [restored Umpire](../how-to/backups.md#restore) keeps the revocations of the database that it replaces, or suspends the tokens. It removes the signers that the nodes have dropped, suspends invitations and waiting hosts, and names all other access.',
     invariants: [43],
     proofs: [
       ['features/backups/removed-access.spec.ts', 'invariant 43'],
       ['features/backups/suspended-access.spec.ts', 'invariant 43'],
+      ['features/backups/revoked-tokens.spec.ts', 'invariant 43'],
       ['unit/backups/access.spec.ts', 'invariant 43'],
       ['e2e/backup.spec.ts', 'of the arbiter gets its revocations back without a person'],
       ['e2e/leaked-command.spec.ts', 'stays shut out after a restore'],
+      ['e2e/leaked-command.spec.ts', 'leaves a removed administrator out'],
     ],
     more: [['e2e/restored-access.spec.ts', 'invariant 43']],
     mutations: [
@@ -249,6 +251,27 @@ export const KEYS: readonly SafetyPromise[] = [
         from: 'if (refused) await this.oldHosts.compare(cluster, instance, refused);',
         to: '',
         first: ['features/backups/removed-access.spec.ts', 'is made to refuse a former host'],
+      },
+      {
+        what: 'revives the token of a removed administrator',
+        file: 'src/backups/apply-later-access.ts',
+        from: 'if (later) await this.applyToTokens(tx, later);',
+        to: '',
+        first: ['features/backups/revoked-tokens.spec.ts', 'leaves a removed administrator out'],
+      },
+      {
+        what: 'revives tokens on the word of a database that is older than the backup',
+        file: 'src/backups/read-later-access.ts',
+        from: 'id === eventId',
+        to: 'id',
+        first: ['features/backups/revoked-tokens.spec.ts', 'remembers a revocation through an older backup'],
+      },
+      {
+        what: 'revives a token that is suspended',
+        file: 'src/access/opaque-tokens.ts',
+        from: "if (token.isSuspended) throw unauthenticated('token_suspended');",
+        to: '',
+        first: ['features/backups/revoked-tokens.spec.ts', 'gives a suspended token no way out'],
       },
       {
         what: 'lets a revoked invitation command work again',

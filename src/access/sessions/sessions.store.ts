@@ -29,6 +29,10 @@ export class SessionsStore {
     await insertRows(tx, BrowserSession, row);
   }
 
+  async deleteAll(tx: Transaction): Promise<void> {
+    await tx.manager.deleteAll(BrowserSession);
+  }
+
   async delete(tx: Transaction, secretHash: string): Promise<void> {
     await tx.manager.delete(BrowserSession, { secretHash });
   }

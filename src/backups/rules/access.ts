@@ -1,8 +1,9 @@
 /**
  * `suspended`: it does not work until a person keeps it. `compared`: hosts or the previous database know what has happened since.
+ * `carried`: the previous database knows, and without that it is suspended or named. `ended`: it never works again.
  * `named`: it works as in the backup, because nothing else knows or the votes need it, and the person who allows jobs again is told.
  */
-export type AfterRestore = 'suspended' | 'compared' | 'named';
+export type AfterRestore = 'suspended' | 'compared' | 'carried or suspended' | 'carried or named' | 'ended' | 'named';
 
 interface KindOfAccess {
   /** As `umpire unfreeze` and the manual call it. */
@@ -20,18 +21,19 @@ export const KINDS_OF_ACCESS: readonly KindOfAccess[] = [
   { what: 'firewalls', tables: ['qnetd_instances'], afterRestore: 'compared' },
   { what: 'signers', tables: ['signers'], afterRestore: 'compared' },
   { what: 'keys of the tunnel server', tables: ['tunnel_keys'], afterRestore: 'compared' },
-  { what: 'tokens', tables: ['tokens', 'idempotent_answers'], afterRestore: 'named' },
-  { what: 'sessions', tables: ['sessions'], afterRestore: 'named' },
-  { what: 'lockouts', tables: ['refused_subjects'], afterRestore: 'named' },
+  { what: 'tokens', tables: ['tokens', 'idempotent_answers'], afterRestore: 'carried or suspended' },
+  { what: 'agents', tables: ['agent_tokens'], afterRestore: 'carried or suspended' },
+  { what: 'sessions', tables: ['sessions'], afterRestore: 'ended' },
+  { what: 'blocked users', tables: ['refused_subjects'], afterRestore: 'carried or named' },
+  { what: 'status pages', tables: ['status_pages'], afterRestore: 'carried or named' },
+  { what: 'erasures', tables: ['customers'], afterRestore: 'carried or named' },
   { what: 'approvals', tables: ['approvals'], afterRestore: 'named' },
   { what: 'access windows', tables: ['permits'], afterRestore: 'named' },
-  { what: 'agents', tables: ['agent_tokens'], afterRestore: 'named' },
   { what: 'SSH keys', tables: ['ssh_credentials', 'host_keys'], afterRestore: 'named' },
   { what: 'jump hosts', tables: ['jump_hosts'], afterRestore: 'named' },
   { what: 'nodes and their tunnels', tables: ['clusters', 'nodes', 'tunnels'], afterRestore: 'named' },
   { what: 'standbys', tables: ['arbiters', 'standby_copies'], afterRestore: 'named' },
   { what: 'receivers', tables: ['webhooks', 'mail_recipients', 'report_schedules'], afterRestore: 'named' },
-  { what: 'status pages', tables: ['status_pages'], afterRestore: 'named' },
   { what: 'customers', tables: ['customers'], afterRestore: 'named' },
 ];
 

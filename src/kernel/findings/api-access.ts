@@ -7,6 +7,9 @@ const UNKNOWN_TOKENS = {
   'agent-revoked': 'The token of this agent was revoked.',
 };
 
+const HOW_TO_KEEP =
+  'The first admin token can keep it: run `sudo umpire tokens keep` on Umpire’s server, or `umpire tokens keep` in its container. If that token is lost, set a new `UMPIRE_ADMIN_TOKEN`.';
+
 interface Groups {
   readonly arrived: readonly string[];
   readonly mapped: readonly string[];
@@ -35,6 +38,13 @@ export const API_ACCESS = {
       token_expired: { refusal: () => 'This token has expired. Request a new one.' },
     },
   ),
+  token_suspended: {
+    refusal: () =>
+      `This token is suspended, because Umpire was restored and cannot know whether it was revoked since. ${HOW_TO_KEEP}`,
+    status: 401,
+    remedy: HOW_TO_KEEP,
+    see: ['how-to/backups.md#restore'],
+  },
   ...sharing(
     { status: 401, remedy: 'Sign in to the dashboard again.' },
     {

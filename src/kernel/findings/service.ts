@@ -183,12 +183,17 @@ export const SERVICE = {
       { kinds, tokens, signers }: Record<'kinds' | 'tokens' | 'signers', readonly string[]>,
     ) =>
       `If you revoked, deleted or changed any of these after the backup, do that again: ${kinds.join(', ')}, settings. Valid tokens: ${tokens.map(tokenLabel).join(', ') || 'none'}.${signers.length > 0 ? ` Signers: ${signers.join(', ')}.` : ''}`,
-    remedy:
-      'A revoked token is valid again, for example. Repeat such changes, and check that everybody who is named should still have access.',
+    remedy: 'Repeat such changes, and check that everybody who is named should still have access.',
+  },
+  restore_not_erased: {
+    message: (subject: string) =>
+      `The customer ${subject} was erased after the backup, but is back, because the backup has its clusters or its qnetd.`,
+    remedy: 'End the change freeze. Then `umpire erase` says what to remove first, and erases the customer again.',
+    see: ['how-to/backups.md#restore'],
   },
   restore_signer_removed: {
     message: (_subject: string, { signer, key }: { signer: string; key: string }) =>
-      `Its nodes have dropped the signer "${signer}" (${key}) since the backup, so Umpire has removed that signer too. If this person has left, also revoke their token again.`,
+      `Its nodes have dropped the signer "${signer}" (${key}) since the backup, so Umpire has removed that signer too. If this person has left, check that their token has ended too.`,
     remedy:
       'Run `umpire restrict`, which says whether the allow-list needs a new signature. Only `umpire restrict --add-signer` brings the signer back.',
     see: ['how-to/backups.md#restore'],

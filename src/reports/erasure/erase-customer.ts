@@ -48,7 +48,11 @@ export class EraseCustomer {
    * customer last, so that an interrupted erasure can be repeated.
    * @param confirmedName must be the customer's name
    */
-  async run({ scope, actor }: Caller, customerId: string, confirmedName: string): Promise<Erased> {
+  async run(
+    { scope, actor }: Pick<Caller, 'scope' | 'actor'>,
+    customerId: string,
+    confirmedName: string,
+  ): Promise<Erased> {
     if (!covers(scope, customerId)) throw notFound('customer');
     if (scope.kind === 'customer')
       throw forbidden('forbidden', {
@@ -73,6 +77,12 @@ export class EraseCustomer {
       return others;
     });
     return { rows: erased, otherRuns, at };
+  }
+
+  /** A deleted customer can be erased too, because its history still exists. @returns null if there is nothing to erase */
+  async nameOf(session: Session, customerId: string): Promise<string | null> {
+    const customer = await this.customers.find(session, EVERYTHING, customerId);
+    return customer?.name ?? this.erasure.nameOfDeleted(session, customerId);
   }
 
   private async eraseHistory(customer: Named, count: (table: string, rows: number) => void): Promise<void> {
@@ -101,10 +111,8 @@ export class EraseCustomer {
     return rows;
   }
 
-  /** A deleted customer can be erased too, because its history still exists. */
   private async requireErasable(session: Session, customerId: string, confirmedName: string): Promise<void> {
-    const customer = await this.customers.find(session, EVERYTHING, customerId);
-    const name = customer?.name ?? (await this.erasure.nameOfDeleted(session, customerId));
+    const name = await this.nameOf(session, customerId);
     if (name === null) throw notFound('customer');
     if (name !== confirmedName) throw notConfirmed();
     await this.requireUnused(session, { customerId, name }, 'not-erasable');

@@ -1,12 +1,14 @@
 import { Module } from '@nestjs/common';
+import { BackupsModule } from '../../backups/backups.module.ts';
 import { CustomersModule } from '../../customers/customers.module.ts';
+import { EraseAgain } from './erase-again.ts';
 import { EraseCustomer } from './erase-customer.ts';
 import { ErasureController } from './erasure.controller.ts';
 import { ErasureStore } from './erasure.store.ts';
 
 @Module({
-  imports: [CustomersModule],
+  imports: [CustomersModule, BackupsModule],
   controllers: [ErasureController],
-  providers: [ErasureStore, EraseCustomer],
+  providers: [ErasureStore, EraseCustomer, EraseAgain],
 })
 export class ErasureModule {}

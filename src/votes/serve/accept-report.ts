@@ -50,7 +50,7 @@ export class AcceptReport {
   /**
    * Ignores a report that was already accepted, or that arrives after a newer one. If the cluster is unhealthy, the service also
    * reads its nodes itself: a report alone neither confirms a fault nor clears it.
-   * @throws `notFound` if the cluster is not the agent's; `token_invalid` if the token was revoked
+   * @throws `notFound` if the cluster is not the agent's; `token_invalid` if the token was revoked; `token_suspended`
    */
   async run(agent: Agent, clusterId: string, report: AgentReport): Promise<void> {
     if (agent.clusterId !== clusterId) throw notFound('cluster');
@@ -84,6 +84,7 @@ export class AcceptReport {
 
   private async ignore(agent: Agent): Promise<void> {
     const token = await this.tokens.find(this.database.read, onlyCustomer(agent.customerId), agent.tokenId);
+    if (token?.isSuspended) throw unauthenticated('token_suspended');
     if (token) return this.count('replayed');
     this.agents.forget(agent);
     throw unauthenticated('token_invalid', { reason: 'agent-revoked' });

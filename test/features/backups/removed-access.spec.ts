@@ -152,7 +152,7 @@ describe('a restored Umpire (invariant 43)', () => {
   const onNodes = () => NODES.map((address) => app.hosts.gates.get(address)?.settings.signers.length);
 
   /** The fake hosts answer only its questions about access. */
-  const compare = async (): Promise<{ adopted: Finding[]; unresolved: Finding[] }> => {
+  const compare = async (): Promise<{ adopted: Finding[]; unresolved: Finding[]; suspendedTokens: object[] }> => {
     app.hosts.cluster.arbiterIsDown = true;
     app.hosts.before('gather-node.sh', ({ address }) => {
       throw new SshFailure('ssh_connect_timeout', address as never);
@@ -170,15 +170,16 @@ describe('a restored Umpire (invariant 43)', () => {
   it('removes a signer whom a node has dropped, says so, and names who still has access', async () => {
     await start(ANNA, BEN);
     await cluster.openWindow(BEN);
-    await app.admin
-      .post('/v1/tokens')
-      .send({ name: 'laptop of ben', scopes: ['admin'] })
-      .expect(201);
+    await app.tokenFor({ name: 'laptop of ben', scopes: ['admin'] });
     setSigners(app, [SECOND], ANNA);
-    const { adopted, unresolved } = await compare();
+    const { adopted, unresolved, suspendedTokens } = await compare();
     expect(await signers()).toEqual(['anna']);
-    expect(adopted).toMatchObject([{ severity: 'warning', params: { signer: 'ben', key: fingerprintOf(BEN) } }]);
-    expect(unresolved[0]?.message).toMatch(/Valid tokens: .*laptop of ben\. Signers: anna\.$/);
+    expect(adopted).toMatchObject([
+      { severity: 'warning', params: { signer: 'ben', key: fingerprintOf(BEN) } },
+      { message: expect.stringContaining('umpire tokens keep') },
+    ]);
+    expect(unresolved[0]?.message).toMatch(/Valid tokens: first admin token\. Signers: anna\.$/);
+    expect(suspendedTokens).toMatchObject([{ name: 'laptop of ben' }]);
     expect((await shown(app.admin, '/v1/restrictions')).windows).toEqual([]);
     await cluster.openWindow(ANNA);
     await cluster.run();

@@ -34,10 +34,11 @@ const LINES =
   report access --format json; schedules list; schedules add access; schedules remove access; status-page Other; audit; audit verify
   set UMPIRE_HEARTBEAT_URL=$HOOK --context other; set $HOOK; backup; restore --drill key
   login $UMPIRE_URL <token; context; whoami; logout; colleagues add bob; colleagues; colleagues remove bob --yes
+  tokens keep; tokens drop bob
   api GET webhooks; api GET ssh-credentials; api GET tokens; help all; completion bash`.split(/;\s|\n\s+/);
 
 /** Their first subcommand, or a list of them, is all that they show. */
-const GROUPS = ['add', 'agent', 'campaign', 'schedules', 'lost-key'];
+const GROUPS = ['add', 'agent', 'campaign', 'schedules', 'lost-key', 'tokens'];
 
 /** They change this machine, or need a stopped Umpire. test/e2e/manual/reader.ts searches what they print. */
 const ON_THE_SERVER = /^(install|uninstall|serve|tls|take-over|add local-arbiter|lost-key \w+)$/;

@@ -19,6 +19,9 @@ const WITHOUT_ACCESS = {
 };
 
 const effectIn = (advice: string): AfterRestore => {
+  if (advice.startsWith('nothing: all end')) return 'ended';
+  if (advice.includes('[the previous database knows]'))
+    return advice.includes('suspended') ? 'carried or suspended' : 'carried or named';
   if (advice.includes('suspended')) return 'suspended';
   return advice.startsWith('do it again') ? 'named' : 'compared';
 };

@@ -62,7 +62,7 @@ export const Tokens = ({ customerId }: { customerId?: string }) => (
       read={(page) => umpire.tokens.list({ customerId, ...page })}
       empty={t('Add a token for each person or program that needs access.')}
       columns={[
-        [t('Name'), ({ name }) => name],
+        [t('Name'), ({ name, suspended }) => (suspended ? `${name} (${t('Suspended since a restore')})` : name)],
         [t('May'), ({ scopes }) => listed(scopes.map((scope) => SCOPES[scope]))],
         !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
         [t('Last used'), ({ lastUsedAt }) => <When at={lastUsedAt} />, 'wide'],

@@ -7,7 +7,8 @@ import { State } from '../../parts/state.tsx';
 import { Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire, type NewFreeze } from '../../service/umpire.ts';
-import { duration, HOUR_MS, number } from '../../words/format.ts';
+import { duration, HOUR_MS, listed, number } from '../../words/format.ts';
+import { SCOPES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
 export const Backups = () => {
@@ -61,7 +62,9 @@ export const SealingKeys = () => {
 
 const compareHosts = (): void =>
   ask(t('Compare the records with the hosts'), {
-    intro: t('Do this after restoring a backup. It stops every job, and allows no new one.'),
+    intro: t(
+      'Do this after restoring a backup. It stops every job, allows no new one, signs everybody out, and suspends all tokens but the first admin token.',
+    ),
     button: t('Compare'),
     submit: () => umpire.restore.compare(),
   });
@@ -79,6 +82,18 @@ export const Restores = () => {
             <State is={restore.comparedAt ? 'done' : 'running'} /> <When at={restore.comparedAt ?? restore.noticedAt} />
           </p>
           <Findings of={[...restore.unresolved, ...restore.adopted]} />
+          {restore.suspendedTokens.map(({ id, name, scopes, customerName, clusterName }) => (
+            <p class="row" key={id}>
+              <strong class="label">{customerName ?? t('all customers')}</strong>
+              <span>{name}</span>
+              <span class="soft">{clusterName ?? listed(scopes.map((scope) => SCOPES[scope]))}</span>
+              <span>{t('Suspended since a restore')}</span>
+              <Action run={() => umpire.restore.keep({ ids: [id] })}>{t('Keep')}</Action>
+              {scopes.length > 0 && (
+                <Action run={async () => umpire.tokens.delete(await umpire.tokens.get(id))}>{t('Delete')}</Action>
+              )}
+            </p>
+          ))}
           {restore.suspended.map(({ id, customerName, hostname, outsideAddress }) => (
             <p class="row" key={id}>
               <strong class="label">{customerName}</strong>

@@ -81,7 +81,7 @@ export const MINOR_EVENTS = {
   'standby-copy.requested': 'Copy of Umpire on a standby requested',
   'backup.requested': 'Backup requested',
   'restore.noticed': 'Restored database noticed',
-  'restore.access-kept': 'Suspended invitations or hosts kept',
+  'restore.access-kept': 'Suspended tokens, invitations or hosts kept',
   'restore.compared': 'Restored database compared with the hosts',
   'webhook.test-requested': 'Test of a webhook requested',
   'mail-recipient.test-requested': 'Test mail requested',
