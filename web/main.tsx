@@ -8,9 +8,10 @@ import { Frame } from './frame/frame.tsx';
 import { applyTheme } from './frame/preferences.tsx';
 import { followLinks } from './frame/address.ts';
 import { SignIn } from './pages/sign-in.tsx';
-import { may, me, resumeSession } from './service/session.ts';
+import { isDiscarded, may, me, resumeSession } from './service/session.ts';
 
 const App = () => {
+  if (isDiscarded.value) return null;
   if (!me.value) return <SignIn />;
   return may('read') ? (
     <WithFleet>

@@ -11,12 +11,16 @@ export const PHONE = { width: 390, height: 800 };
 /** What is left of the desktop at 200 % zoom. */
 export const ZOOMED = { width: 640, height: 400 };
 
-/** Debian's Chromium, or the one named by `CHROMIUM`. */
-export const launchBrowser = (): Promise<Browser> =>
+/**
+ * Debian's Chromium, or the one named by `CHROMIUM`.
+ * @param keepsPages whether it keeps a page alive for the Back button, as browsers do. Playwright cannot wait for the return to one
+ */
+export const launchBrowser = ({ keepsPages = false } = {}): Promise<Browser> =>
   chromium.launch({
     executablePath:
       process.env['CHROMIUM'] ?? execFileSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).trim(),
     args: ['--disable-gpu', '--disable-quic'],
+    ignoreDefaultArgs: keepsPages ? ['--disable-back-forward-cache'] : [],
   });
 
 /** Somebody with a browser of their own, who uses the dashboard by its visible words. */
@@ -35,6 +39,11 @@ export class Visitor {
     const context = await browser.newContext({ baseURL, viewport: DESKTOP, locale: 'en-GB', ...options });
     context.setDefaultTimeout(Number(process.env['UMPIRE_BROWSER_WAIT_MS'] ?? 90_000));
     return new Visitor(await context.newPage());
+  }
+
+  /** In the same browser, so with the same cookies. */
+  async newTab(): Promise<Visitor> {
+    return new Visitor(await this.page.context().newPage());
   }
 
   async signIn(token: string, at = '/'): Promise<void> {
