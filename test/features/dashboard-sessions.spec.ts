@@ -63,9 +63,9 @@ const giveCookieToBaker = async (): Promise<void> => {
 };
 
 describe('The next person at a tab finds nothing of the previous one (invariant 51)', () => {
-  it.each([
+  it.each<[string, () => Promise<unknown>]>([
     ['her token is revoked', revokeAnna],
-    ['her session expires', () => app.clock.advance(13 * HOUR_MS)],
+    ['her session expires', () => Promise.resolve(app.clock.advance(13 * HOUR_MS))],
   ])('after %s', async (_, end) => {
     await end();
     await tab.sees('Your session has ended');

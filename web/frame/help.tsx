@@ -2,9 +2,8 @@ import { show } from '../parts/dialog.tsx';
 import { Facts } from '../parts/section.tsx';
 import { State } from '../parts/state.tsx';
 import { Tally } from '../parts/tally.tsx';
+import { FILTER_EXAMPLE } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
-
-export const FILTER_EXAMPLE = 'hansen at-risk arbiter:fra -customer:krüger';
 
 const Shortcuts = () => (
   <Facts

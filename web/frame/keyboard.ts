@@ -1,5 +1,5 @@
 import { go } from './address.ts';
-import { showHelp } from './help.tsx';
+import { showHelp } from './load-rare-pages.ts';
 import { showSearch } from './search.tsx';
 
 const PLACES: Readonly<Record<string, string>> = { n: '/', c: '/clusters', i: '/incidents', j: '/jobs' };
@@ -19,7 +19,7 @@ const move = (by: number): void => {
 
 const KEYS: Readonly<Record<string, () => void>> = {
   '/': showSearch,
-  '?': showHelp,
+  '?': () => void showHelp(),
   j: () => move(1),
   k: () => move(-1),
   x: () => inFocusedRow('[type=checkbox]')?.click(),

@@ -14,3 +14,5 @@ export const chooseClusterChange = async (...args: Parameters<typeof Rare.choose
 
 export const planCampaign = async (...args: Parameters<typeof Rare.planCampaign>): Promise<void> =>
   (await loadRarePages()).planCampaign(...args);
+
+export const showHelp = async (): Promise<void> => (await loadRarePages()).showHelp();

@@ -7,7 +7,7 @@ import { umpire } from '../service/umpire.ts';
 import { number } from '../words/format.ts';
 import { t } from '../words/translate.ts';
 import { address } from './address.ts';
-import { showHelp } from './help.tsx';
+import { showHelp } from './load-rare-pages.ts';
 import { showPreferences } from './preferences.tsx';
 import { showSearch } from './search.tsx';
 
@@ -71,7 +71,7 @@ export const Menu = () => {
           </button>
         </>
       )}
-      <button onClick={showHelp}>
+      <button onClick={() => void showHelp()}>
         {t('Help')} <kbd aria-hidden="true">?</kbd>
       </button>
       <button class="me" onClick={showPreferences}>

@@ -16,3 +16,4 @@ export { InvitePage } from '../pages/onboarding/invite.tsx';
 export { OnboardPage } from '../pages/onboarding/onboard.tsx';
 export { ReportsPage } from '../pages/reports.tsx';
 export { SettingsPage } from '../pages/settings/settings.tsx';
+export { showHelp } from './help.tsx';

@@ -9,9 +9,7 @@ import { t } from '../words/translate.ts';
 const REASONS: Readonly<Record<string, string>> = {
   session_ended: t('Your session has ended. Sign in again to continue here.'),
   token_invalid: t('Umpire does not accept this token. It may be incomplete, expired or revoked.'),
-  token_suspended: t(
-    'This token is suspended since a restore. To keep it, run “sudo umpire tokens keep” on Umpire’s server.',
-  ),
+  token_suspended: t('This token is suspended. Run “sudo umpire tokens keep” on Umpire’s server.'),
   link_expired: t('This link was already used, or has expired. Run “umpire open” for a new one.'),
   locked_out: t('Too many wrong tokens came from your network. Try again in a few minutes.'),
   sign_in_expired: t('The sign-in took too long. Try again.'),

@@ -100,7 +100,6 @@ const checkSession = async (): Promise<void> => {
 effect(() => void (timesTurnedAway.value > 0 && endSession()));
 tabs.onmessage = ({ data }: MessageEvent<string | null>) => endUnlessOwnedBy(data);
 setInterval(() => void checkSession(), EVERY_MS);
-document.addEventListener('visibilitychange', () => void (document.hidden || checkSession()));
 
 // A link that is pasted into an open tab differs only in its fragment, so the browser does not load the page again.
 addEventListener('hashchange', () => void (location.hash.startsWith('#link=') && discardPage()));

@@ -152,3 +152,5 @@ export const REPORT_KINDS = {
 };
 
 export const SCOPES = { read: t('read'), operate: t('operate'), report: t('create reports'), admin: t('administer') };
+
+export const FILTER_EXAMPLE = 'hansen at-risk arbiter:fra -customer:krüger';

@@ -20,7 +20,7 @@ const WITHOUT_ACCESS = {
 
 const effectIn = (advice: string): AfterRestore => {
   if (advice.startsWith('nothing: all end')) return 'ended';
-  if (advice.includes('[the previous database knows]'))
+  if (advice.includes('the previous database is intact'))
     return advice.includes('suspended') ? 'carried or suspended' : 'carried or named';
   if (advice.includes('suspended')) return 'suspended';
   return advice.startsWith('do it again') ? 'named' : 'compared';

@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks';
 import { query, setQuery } from '../../frame/address.ts';
-import { FILTER_EXAMPLE } from '../../frame/help.tsx';
 import { planCampaign } from '../../frame/load-rare-pages.ts';
 import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
@@ -13,7 +12,7 @@ import { Losses, Tally } from '../../parts/tally.tsx';
 import { isMsp, may } from '../../service/session.ts';
 import { staleCluster } from '../../service/stale.ts';
 import { firstOf, umpire, type ClustersListData, type ClusterWithVote, type Page } from '../../service/umpire.ts';
-import { CHANGE_KINDS, STATES } from '../../words/terms.ts';
+import { FILTER_EXAMPLE, CHANGE_KINDS, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { useIncidentOf } from '../incidents/incident-state.ts';
 import { Days } from './days.tsx';
