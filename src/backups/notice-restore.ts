@@ -2,12 +2,11 @@ import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { AbandonJob } from '../changes/engine/run/abandon-job.ts';
 import { FreezeSwitch } from '../changes/freeze/freeze-switch.ts';
-import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { THE_SERVICE, type Actor } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { conflict } from '../kernel/refusal.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
+import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
@@ -24,14 +23,13 @@ const REASON = 'the database is older than the hosts; "umpire unfreeze" lists th
 /** Makes a restored database harmless (invariant 25): freezes the service, ends or suspends access, and ends the work that the backup describes as unfinished. */
 @Injectable()
 export class NoticeRestore implements OnModuleInit {
-  /** When the change freeze began in which this process has noticed a restore. Putting a snapshot back takes a new process. */
-  private noticedIn?: Instant | null;
+  /** The version of the change freeze in which this process has noticed a restore. Putting a snapshot back takes a new process. */
+  private noticedIn?: number;
 
   constructor(
     private readonly database: Database,
     private readonly restores: RestoresStore,
     private readonly freezes: FreezeSwitch,
-    private readonly freeze: FreezeStore,
     private readonly jobs: JobsStore,
     private readonly abandon: AbandonJob,
     private readonly campaigns: CampaignsStore,
@@ -50,14 +48,13 @@ export class NoticeRestore implements OnModuleInit {
 
   async run(cause: Restore['cause'], actor: Actor = THE_SERVICE): Promise<Restore> {
     const noticed = await this.database.write(async (tx) => {
-      const before = await this.freeze.find(tx);
-      await this.freezes.freezeIn(tx, actor, REASON);
+      const { version } = await this.freezes.freezeIn(tx, actor, REASON);
       const mark = await this.restores.unnoticed(tx);
       const { id = randomUUIDv7(), laterAccess = null } = mark ?? {};
       // Another process has been faster with this backup, or a person only repeats the comparison.
-      const isRepeated =
-        cause === 'backup' ? !mark : cause === 'request' && before.frozen && before.since === this.noticedIn;
+      const isRepeated = cause === 'backup' ? !mark : cause === 'request' && version === this.noticedIn;
       if (!isRepeated) await this.laterAccess.run(tx, laterAccess);
+      tx.afterCommit(() => (this.noticedIn = version));
       await this.access.suspendUnused(tx);
       const adopted = listed([...(await this.stopCampaigns(tx)), ...(await this.cancelJobs(tx))]);
       const restore = {
@@ -73,7 +70,6 @@ export class NoticeRestore implements OnModuleInit {
       await this.audit.record(tx, actor, null, { kind: 'restore.noticed', data: { restoreId: id, cause } });
       return restore;
     });
-    this.noticedIn = (await this.freeze.find(this.database.read)).since;
     new Logger('backups').warn(`change freeze: ${REASON}`);
     this.comparison.wake();
     return noticed;

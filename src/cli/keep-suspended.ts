@@ -32,7 +32,7 @@ To drop one: umpire tokens drop NAME`;
 
 export const offerToKeep = async (session: Session, umpire: Umpire): Promise<void> => {
   // A service of version 1.2 suspends no token.
-  const { suspended = [], suspendedTokens = [] }: Partial<Restore> = await umpire.restore.get();
+  const { suspended = [], suspendedTokens = [] } = (await umpire.restore.get()) as Partial<Restore>;
   await offer(session, umpire, suspendedTokens, suspendedTokensText(suspendedTokens), 'tokens');
   await offer(session, umpire, suspended, suspendedText(suspended), 'invitations');
 };
