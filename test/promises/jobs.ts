@@ -113,8 +113,8 @@ export const JOBS: readonly SafetyPromise[] = [
       {
         what: 'does not freeze a restored service',
         file: 'src/backups/notice-restore.ts',
-        from: '      await this.freezes.freezeIn(tx, actor, REASON);\n',
-        to: '',
+        from: 'await this.freezes.freezeIn(tx, actor, REASON)',
+        to: '{ version: 0 }',
       },
     ],
   },
