@@ -276,7 +276,7 @@ first_start() {
   [ ! -e "$BASE/current" ] || token=$(admin_token)
   touch "$release/never-started"
   point current "$release"
-  start || { systemctl stop umpire; fail "Umpire does not start. Correct its settings, and run this again.
+  start || { systemctl stop umpire; link_command; fail "Umpire does not start, for the reason above. Correct that, and run this again.
 For example, if its port is taken: sudo umpire set UMPIRE_LISTEN=127.0.0.1:8760"; }
   rm "$release/never-started"
   echo "Umpire $(version_of "$release") is $(running_text). Its settings are in $SETTINGS."

@@ -7,6 +7,7 @@ import { BootToken } from './access/boot-token.ts';
 import { IdempotencyInterceptor } from './access/idempotency.interceptor.ts';
 import { ReplayFilter } from './access/replay.filter.ts';
 import { AppModule } from './app.module.ts';
+import { refuseFreshStart } from './backups/refuse-fresh-start.ts';
 import { AdviceInterceptor } from './changes/advice/advice.interceptor.ts';
 import type { Clock } from './kernel/time.ts';
 import { ENTITIES } from './entities.ts';
@@ -60,7 +61,7 @@ const LAST_ANSWERS_MS = 3_000;
 
 /**
  * Opens all dependencies and assembles the service.
- * @throws DirectoryInUse, KekFileUnusable, SchemaUnclear, or the database's error if it cannot be opened
+ * @throws DatabaseLost, DirectoryInUse, KekFileUnusable, SchemaUnclear, or the database's error if it cannot be opened
  */
 export const createApp = async (config: Config, overrides: Overrides = {}): Promise<Umpire> => {
   // Closes everything again if the start fails.
@@ -69,6 +70,7 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   if (overrides.random) opened.use(drawFrom(overrides.random));
   const mailer = overrides.mailer ?? new Mailer(config.smtp, config.publicUrl);
   const ssh = overrides.ssh ?? opened.use(new PacedSsh(new Ssh2Connector(clock)));
+  await refuseFreshStart(config, clock.now());
   if (config.databaseUrl === null) opened.adopt(lockDirectory(config.dataDirectory), (lock) => lock.release());
   const { dataDirectory, databaseUrl: url } = config;
   const database = await openDatabase({ url, dataDirectory, entities: ENTITIES, migrations: MIGRATIONS });

@@ -4509,7 +4509,7 @@ export type Diagnosis = {
     /**
      * Stable. Later versions may add more, but never split one.
      */
-    cause: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'node_disk_full' | 'node_missed_change' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_clock_wrong' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'name_not_resolved' | 'handshake_stalls' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'gate_refuses' | 'gate_missing' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_key_unknown' | 'tunnel_stalls' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'unknown_client' | 'cluster_changed' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'node_output_excessive' | 'other_qnetd' | 'other_qnetd_silent' | 'job_running' | 'job_frozen' | 'job_stopped_by_freeze' | 'job_waits_for_permit' | 'umpire_disk_low' | 'umpire_tls_ends_soon' | 'signature_needed' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'versions_differ' | 'guest_unprotected' | 'guest_down' | 'had_no_quorum' | 'node_had_crashed';
+    cause: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'node_disk_full' | 'node_missed_change' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_clock_wrong' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'name_not_resolved' | 'handshake_stalls' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'gate_refuses' | 'gate_missing' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_key_unknown' | 'tunnel_stalls' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'unknown_client' | 'cluster_changed' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'node_output_excessive' | 'other_qnetd' | 'other_qnetd_silent' | 'job_running' | 'job_frozen' | 'job_stopped_by_freeze' | 'job_waits_for_permit' | 'umpire_disk_low' | 'umpire_backup_failing' | 'umpire_tls_ends_soon' | 'signature_needed' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'versions_differ' | 'guest_unprotected' | 'guest_down' | 'had_no_quorum' | 'node_had_crashed';
     /**
      * A finer reason for the cause, if Umpire knows one.
      */
@@ -4670,7 +4670,7 @@ export type Alert = {
      * Identifies the rule and the subject. At most one alert with the same key is open.
      */
     dedupKey: string;
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     severity: 'critical' | 'error' | 'warning' | 'info';
     state: 'open' | 'resolved';
     subject: {
@@ -4786,7 +4786,7 @@ export type AlertRulePage = {
 };
 
 export type AlertRule = {
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     title: string;
     about: Array<'cluster' | 'instance' | 'arbiter' | 'job' | 'service'>;
     why: string;
@@ -5429,7 +5429,7 @@ export type TunnelMove = {
 
 export type Backups = {
     /**
-     * overdue: by more than an hour. missing: there is none yet. off: `UMPIRE_BACKUP_DIR` is not set.
+     * overdue: by more than an hour. missing: there is none yet. off: `UMPIRE_BACKUP_DIR` is `off`.
      */
     state: 'ok' | 'overdue' | 'missing' | 'off';
     /**
@@ -6402,7 +6402,7 @@ export type TimelineEntry = {
     findings?: Array<Finding>;
     alert?: {
         id: string;
-        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         summary: string;
     };
     message?: {
@@ -7341,7 +7341,7 @@ export type AlertsListData = {
          */
         cursor?: string;
         state?: 'open' | 'resolved';
-        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         severity?: 'critical' | 'error' | 'warning' | 'info';
         clusterId?: string;
         /**

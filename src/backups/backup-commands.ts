@@ -6,7 +6,6 @@ import { IS_EMPTY, LOG_DAMAGED, type BackupToCheck } from './check-backup.ts';
 import { listLosses, resetLostKey } from './lost-key/reset-lost-key.ts';
 import { hasKeyOf, makeBackup } from './make-backup.ts';
 import { drill, restoreBackup } from './restore-backup.ts';
-import { giveToService } from './stopped-service.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 type Entities = BackupToCheck['entities'];
@@ -16,11 +15,9 @@ const wrongUsage = (line: string): CommandResult => ({ exitCode: 2, lines: [line
 
 export const runBackup = (args: readonly string[], env: Environment): Promise<CommandResult> =>
   command(args, env, [], async (config, [directory = config.backups?.directory, ...rest]) => {
-    if (directory === undefined || rest.length > 0) return wrongUsage('Name one directory, or set UMPIRE_BACKUP_DIR.');
+    if (directory === undefined || rest.length > 0) return wrongUsage('Name one directory.');
     const { kekFile } = config;
     const path = await makeBackup(config, directory, new SystemClock().now());
-    // The service sends it to its standby.
-    if (directory === config.backups?.directory) await giveToService(path, directory);
     const aboutKey = (await hasKeyOf(path, kekFile))
       ? `It cannot be restored without ${kekFile}. Keep a copy of that file somewhere else.`
       : `WARNING: it cannot be restored without Umpire's key file, and ${kekFile} is not that file, or cannot be read. The setting UMPIRE_KEK_FILE names it.`;

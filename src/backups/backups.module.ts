@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AccessModule } from '../access/access.module.ts';
+import { AlertsModule } from '../alerts/alerts.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
@@ -24,6 +25,7 @@ import { AdoptRedirect } from './adopt-redirect.ts';
 import { AdoptRestriction } from './adopt-restriction.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
 import { ApplyLaterAccess } from './apply-later-access.ts';
+import { BackupsSource } from './backups-source.ts';
 import { BackupsController } from './backups.controller.ts';
 import { CompareHosts } from './compare-hosts.ts';
 import { HistoryMarks } from './history-marks.ts';
@@ -51,10 +53,12 @@ import { SuspensionsStore } from './suspensions.store.ts';
     JobsModule,
     CampaignsModule,
     FailoverModule,
+    AlertsModule,
   ],
   controllers: [BackupsController, RestoreController],
   providers: [
     RegularBackups,
+    BackupsSource,
     RestoresStore,
     SuspensionsStore,
     HistoryMarks,

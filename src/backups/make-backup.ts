@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { chmod, link, mkdir, mkdtempDisposable, open } from 'node:fs/promises';
+import { chmod, link, mkdir, open } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { MIGRATIONS } from '../../migrations/migrations.ts';
-import { iso, parseInstant, type Instant } from '../kernel/time.ts';
+import type { Instant } from '../kernel/time.ts';
 import type { Config } from '../platform/config/config.ts';
 import { readKekFile } from '../platform/config/kek-file.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -10,23 +10,15 @@ import { bytesForBackup } from '../platform/database/database-space.ts';
 import { openDatabase } from '../platform/database/open-database.ts';
 import { copyFromPostgres } from '../platform/database/postgres-copies.ts';
 import { snapshotOfFile } from '../platform/database/snapshot.ts';
-import { changeIfThere, copyFileTo, sqliteFileIn } from '../platform/database/sqlite-file.ts';
+import { changeIfThere, copyFileTo, openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { formatBytes, reserveOf, spaceAt } from '../platform/files/disk-space.ts';
+import { giveToService } from '../platform/files/give-to-service.ts';
+import { createDraftFolder, removeDeadDrafts } from './drafts.ts';
 import { MARK_AS_BACKUP } from './restores.store.ts';
-import type { StoredBackup } from './rules/schedule.ts';
+import { backupName, backupsIn } from './stored-backups.ts';
 
-export type DatabasePlace = Pick<Config, 'dataDirectory' | 'databaseUrl' | 'kekFile'>;
-
-export const backupName = (at: Instant, isExtra = false): string =>
-  `umpire-${iso(at).replaceAll(/:|\.\d+/g, '')}${isExtra ? '-extra' : ''}.sqlite`;
-
-/** @returns null for the name of any other file */
-export const readBackupName = (name: string): StoredBackup | null => {
-  const [, day, hour, minute, second, extra] =
-    /^umpire-([\d-]{10})T(\d\d)(\d\d)(\d\d)Z(-extra)?\.sqlite$/.exec(name) ?? [];
-  const at = day === undefined ? null : parseInstant(`${day}T${hour}:${minute}:${second}Z`);
-  return at === null ? null : { name, at, isExtra: extra !== undefined };
-};
+export type DatabasePlace = Pick<Config, 'dataDirectory' | 'databaseUrl' | 'kekFile'> &
+  Partial<Pick<Config, 'backups'>>;
 
 /** Backs up the database, also while the service runs. @returns the path of the file, which appears complete or not at all */
 export const makeBackup = async (
@@ -44,13 +36,19 @@ export const makeBackup = async (
   return path;
 };
 
-export const writeBackup = async ({ dataDirectory, databaseUrl }: DatabasePlace, path: string): Promise<void> => {
+export const writeBackup = async (place: DatabasePlace, path: string): Promise<void> => {
+  const { dataDirectory, databaseUrl, backups } = place;
+  const directory = dirname(path);
   if (databaseUrl === null && !existsSync(sqliteFileIn(dataDirectory)))
     throw new Error(`there is no database in ${dataDirectory}. Set UMPIRE_DATA or DATABASE_URL as for Umpire`);
-  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-  await requireSpace(dirname(path), await bytesForBackup({ dataDirectory, databaseUrl }));
-  // Nobody else can enter it, so the copy is never readable for others.
-  await using scratch = await mkdtempDisposable(join(dirname(path), '.umpire-'));
+  await mkdir(directory, { recursive: true, mode: 0o700 });
+  await removeDeadDrafts(directory);
+  await requireSpace(directory, await bytesForBackup(place));
+  const serial = 1 + Math.max(0, ...(await backupsIn(directory)).map((other) => other.serial ?? 0));
+  using scratch = createDraftFolder(directory);
+  // The service sends such a backup to its standby, and removes the draft if this process is killed.
+  const isForService = resolve(directory) === (backups && resolve(backups.directory));
+  if (isForService) for (const name of ['lock.sqlite', '.']) await giveToService(join(scratch.path, name), directory);
   if (databaseUrl !== null) {
     await (
       await openDatabase({ url: null, dataDirectory: scratch.path, entities: [], migrations: MIGRATIONS })
@@ -63,9 +61,16 @@ export const writeBackup = async ({ dataDirectory, databaseUrl }: DatabasePlace,
   // The mark's own commit would otherwise wait for the whole file, and block the service meanwhile.
   await flush(draft);
   markAsBackup(draft);
+  setSerial(draft, serial);
+  if (isForService) await giveToService(draft, directory);
   // Unlike a rename, this never replaces a file.
   await link(draft, path);
-  await flush(dirname(path));
+  await flush(directory);
+};
+
+const setSerial = (path: string, serial: number): void => {
+  using file = openFile(path);
+  file.pragma(`user_version = ${serial}`);
 };
 
 /** The database may be on the same disk, and must not lose its room to a backup. */

@@ -7,7 +7,8 @@ import { readKekFile } from '../platform/config/kek-file.ts';
 import { Keyring } from '../platform/crypto/kek.ts';
 import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
 import { openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
-import { readBackupName, type DatabasePlace } from './make-backup.ts';
+import type { DatabasePlace } from './make-backup.ts';
+import { readBackupName } from './stored-backups.ts';
 
 /** The backup that is being restored, and where later states of its database may be. */
 export type RestoreContext = DatabasePlace & Partial<Pick<Config, 'backups'>> & { readonly file: string };

@@ -1,5 +1,5 @@
-import { readdir, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFile, rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import {
   Inject,
   Injectable,
@@ -7,8 +7,10 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
+import type { SymptomVerdict } from '../alerts/rules/symptom.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { AuditKind } from '../audit/rules/event.ts';
+import { Installation } from '../inventory/hosts/installation.ts';
 import { TunnelKeys } from '../inventory/tunnels/tunnel-keys.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { isTrusted } from '../kernel/clock-change.ts';
@@ -20,25 +22,38 @@ import { Loops } from '../platform/clock/loops.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
+import { packageFile } from '../platform/files/package-file.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
-import { makeBackup, readBackupName } from './make-backup.ts';
+import { removeDeadDrafts } from './drafts.ts';
+import { makeBackup } from './make-backup.ts';
+import { ownBackups, type FoundBackup } from './rules/ownership.ts';
 import {
   backupsToDelete,
   CHANGES_TO_BACK_UP,
   decisionDueAt,
   DECISIONS_TO_BACK_UP,
   extraDueAt,
+  isCopyOutdated,
   newestOf,
   regularDueAt,
   statusOf,
   type BackupStatus,
   type StoredBackup,
 } from './rules/schedule.ts';
+import { backupsIn } from './stored-backups.ts';
 
 type BackupSettings = NonNullable<Config['backups']>;
 
+interface Outcome {
+  readonly verdict: SymptomVerdict;
+  /** Why it is bad. */
+  readonly reason?: string;
+}
+
+const reasonOf = (thrown: unknown): string => (thrown instanceof Error ? thrown.message : String(thrown));
+
 const refuseAsFailed = (thrown: unknown): never => {
-  throw conflict('backup_failed', { cause: thrown instanceof Error ? thrown.message : String(thrown) });
+  throw conflict('backup_failed', { cause: reasonOf(thrown) });
 };
 
 /** Makes a backup on a schedule, and soon after a change that must not be lost. Deletes old ones only after it has succeeded. */
@@ -50,17 +65,21 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
   /** Backups that were made while the clock was ahead. They are older than their names say, even once that time has come. */
   private readonly misdated = new Set<string>();
   private requested: Promise<void> | null = null;
+  private lastRound: Outcome = { verdict: 'unclear' };
+  /** In elapsed time, which no jump of the clock changes. */
+  private roundBegunAt = Infinity;
 
   constructor(
     private readonly database: Database,
     private readonly audit: AuditStore,
+    private readonly installation: Installation,
     private readonly metrics: Metrics,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
     loops: Loops,
     tunnelKeys: TunnelKeys,
   ) {
-    this.repeat = loops.add('make-backups', () => this.run());
+    this.repeat = loops.add('make-backups', () => this.runRound());
     const { backups } = config;
     if (backups) tunnelKeys.backUp = () => this.makeExtra(backups, clock.now()).catch(refuseAsFailed);
   }
@@ -89,9 +108,16 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     return statusOf(newestOf(await this.list()), this.config.backups.everyHours, this.clock.now());
   }
 
-  /** The backups whose names have the right time. */
+  /** Whether the backups that were due have been made. */
+  outcome(): Outcome {
+    if (this.config.backups === null) return { verdict: 'fine' };
+    const isStuck = performance.now() - this.roundBegunAt >= HOUR_MS;
+    return isStuck ? { verdict: 'bad', reason: 'a backup has not ended within an hour' } : this.lastRound;
+  }
+
+  /** The backups of this installation whose names have the right time. */
   async list(): Promise<StoredBackup[]> {
-    const backups = this.config.backups ? await backupsIn(this.config.backups.directory) : [];
+    const backups = this.config.backups ? await this.ownIn(this.config.backups.directory) : [];
     const now = this.clock.now();
     return backups.filter(({ at, name }) => at <= now && !this.misdated.has(name));
   }
@@ -117,11 +143,26 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     await this.deleteOld(directory, days, now);
   }
 
-  private async run(): Promise<void> {
-    if (this.config.backups === null) return;
-    const { directory, everyHours, days } = this.config.backups;
+  private async runRound(): Promise<void> {
+    const { backups } = this.config;
+    if (backups === null) return;
+    this.roundBegunAt = performance.now();
+    try {
+      // A process that dies in every backup never sees one fail.
+      if (await removeDeadDrafts(backups.directory)) this.lastRound = { verdict: 'bad', reason: 'a backup was killed' };
+      await this.makeIfDue(backups);
+      this.lastRound = { verdict: 'fine' };
+    } catch (thrown) {
+      this.lastRound = { verdict: 'bad', reason: reasonOf(thrown) };
+      throw thrown;
+    } finally {
+      this.roundBegunAt = Infinity;
+    }
+  }
+
+  private async makeIfDue({ directory, everyHours, days }: BackupSettings): Promise<void> {
+    const all = await this.ownIn(directory);
     const now = this.clock.now();
-    const all = await backupsIn(directory);
     for (const { name, at } of all) if (at > now) this.misdated.add(name);
     const dated = all.filter(({ name }) => !this.misdated.has(name));
     const regularAt = regularDueAt(dated, everyHours) ?? Math.min(this.dueAt, now);
@@ -139,8 +180,24 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
 
   private async deleteOld(directory: string, days: number, now: Instant): Promise<void> {
     if (!isTrusted(this.clock)) return;
-    for (const { name } of backupsToDelete(await backupsIn(directory), days, now))
-      await rm(join(directory, name), { force: true });
+    const backups = await this.ownIn(directory);
+    const copies = (await this.earlierDatabases()).filter((copy) => isCopyOutdated(copy, backups, days, now));
+    for (const { path } of [...backupsToDelete(backups, days, now), ...copies])
+      for (const suffix of ['', '-wal', '-shm']) await rm(path + suffix, { force: true });
+  }
+
+  /** Those from before restores and upgrades, except for the one that `umpire install --rollback` would restore. */
+  private async earlierDatabases(): Promise<FoundBackup[]> {
+    const restores = await this.ownIn(this.config.dataDirectory, 'before-restore-');
+    // scripts/install.sh writes this file.
+    const forRollback = (await readFile(packageFile('backup-before'), 'utf8').catch(() => '')).trim();
+    const upgrades = forRollback === '' ? [] : await this.ownIn(dirname(forRollback));
+    return [...restores, ...upgrades.filter(({ path }) => path !== forRollback)];
+  }
+
+  /** This also makes sure that the installation has its id before its first backup. */
+  private async ownIn(directory: string, prefix?: string): Promise<FoundBackup[]> {
+    return ownBackups(await backupsIn(directory, prefix), await this.installation.id());
   }
 
   /** From the audit log, which also has what other processes did, and what happened before a restart. */
@@ -158,6 +215,3 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     return times.toSorted((a, b) => b - a)[0] ?? null;
   }
 }
-
-const backupsIn = async (directory: string): Promise<StoredBackup[]> =>
-  (await readdir(directory).catch(() => [])).flatMap((name) => readBackupName(name) ?? []);

@@ -1,10 +1,11 @@
-import { lchown, readdir, stat } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { SILENT_MS } from '../access/sealing/shared-keys.ts';
 import { plus, type Instant } from '../kernel/time.ts';
 import { lockDirectory } from '../platform/database/directory-lock.ts';
 import { isInUse } from '../platform/database/postgres-copies.ts';
+import { giveToService } from '../platform/files/give-to-service.ts';
 import type { DatabasePlace } from './make-backup.ts';
 
 /**
@@ -22,13 +23,6 @@ export const requireStopped = async (place: DatabasePlace, now: Instant): Promis
   after.defer(() => giveFilesToService(place));
   if (databaseUrl === null) after.adopt(lockDirectory(dataDirectory), (lock) => lock.release());
   return after.move();
-};
-
-/** The service could not use a file that root has created. @param model a file that belongs to the user of the service */
-export const giveToService = async (path: string, model: string): Promise<void> => {
-  if (process.getuid?.() !== 0) return;
-  const { uid, gid } = await stat(model);
-  await lchown(path, uid, gid);
 };
 
 const createDataDirectory = async ({ dataDirectory, kekFile }: DatabasePlace): Promise<void> => {

@@ -1,7 +1,7 @@
 import { Inject, Injectable, type BeforeApplicationShutdown } from '@nestjs/common';
-import { readBackupName } from '../backups/make-backup.ts';
 import { RegularBackups } from '../backups/regular-backups.ts';
 import { newestOf } from '../backups/rules/schedule.ts';
+import { readBackupName } from '../backups/stored-backups.ts';
 import { HostWork, type SessionOf } from '../changes/engine/hosts/host-work.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { answer } from '../corosync/facts/sections.ts';
@@ -104,7 +104,9 @@ export class UpdateCopy implements BeforeApplicationShutdown {
     const there = (answer(seen, 'backups') ?? '').split('\n').flatMap((name) => readBackupName(name) ?? []);
     const now = this.clock.now();
     const days = this.config.backups?.days ?? Infinity;
-    const changes = backupChanges({ here: await this.backups.list(), there, requestedAt: copy.requestedAt, days, now });
+    const here = await this.backups.list();
+    const installedAt = (await this.credentials.findInstallation(this.database.read))?.createdAt ?? now;
+    const changes = backupChanges({ here, there, requestedAt: copy.requestedAt, installedAt, days, now });
     const backupAt = newestOf([...there, ...changes.send].filter(({ at }) => at <= now));
     const tested = sha256(JSON.stringify([answer(seen, 'release'), backupAt]));
     const isDue = isTestDue(copy, tested, this.schedule, now);

@@ -2,7 +2,7 @@ import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Conformance } from '../../client/umpire.ts';
-import { User } from '../cli/user.ts';
+import { IN_A_SHELL, User } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
 import type { JobView } from './client.ts';
@@ -27,7 +27,10 @@ const REFUSED = expect.stringContaining('REVOKED_CERT_ALERT') as string;
 const pauses = new StepPauses();
 const PAUSING = { main: new URL('./timely-service.ts', import.meta.url).pathname, listener: pauses.listener };
 
-describeWorld('A restored backup', PAUSING, (world) => {
+/** An empty setting has its default. */
+const WITH_BACKUPS = { ...PAUSING, env: { UMPIRE_BACKUP_DIR: '' } };
+
+describeWorld('A restored backup', WITH_BACKUPS, (world) => {
   let duo = '';
   let pair = '';
   /** A job that is under way while the backup is made. */
@@ -110,6 +113,22 @@ describeWorld('A restored backup', PAUSING, (world) => {
     expect(await failedChecks()).not.toContain('revocations_in_force');
     expect((await lab.arbiter.run(`crlutil -L -n 'QNet CA' -d sql:${QNETD_HOME}/nssdb`)).stdout).toContain('Entry 1');
     expect(await tried(lab.host('duo-2'), NODE_DATABASE)).toBe('accepted');
+  });
+
+  it('is named when the database is gone, and brings the clusters back with their votes (invariant 49)', async () => {
+    const { client, service } = world();
+    await client.post('/v1/backups');
+    await service.kill();
+    for (const rest of ['', '-wal', '-shm'])
+      await rm(join(service.dataDirectory, `umpire.sqlite${rest}`), { force: true });
+    await expect(service.restart()).rejects.toThrow('the service ended');
+    await expect.poll(() => service.log).toContain('To start afresh');
+    using user = new User({}, IN_A_SHELL);
+    expect(await user.run(/^To restore.*\n(.*)/m.exec(service.log)?.[1] ?? 'false')).toMatchObject({ exitCode: 0 });
+    await service.restart();
+    await comparison(client);
+    await release(client);
+    await expect.poll(async () => (await client.vote(pair)).state, { timeout: 90_000, interval: 500 }).toBe('ok');
   });
 
   it(

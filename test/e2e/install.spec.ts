@@ -243,6 +243,16 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
       expect(await umpire('customers -q')).toContain('Before\n');
     });
 
+    it('is followed by an installation that says how to restore if the data is gone (invariant 49)', async () => {
+      await host.run('/usr/local/bin/umpire backup && /usr/local/bin/umpire uninstall --yes && rm -r /var/lib/umpire');
+      const { exitCode, stderr } = await install();
+      const restore = /^To restore.*\n(.*)/m.exec(stderr)?.[1];
+      expect([exitCode, restore], stderr).toEqual([1, expect.stringContaining('sudo umpire restore')]);
+      await host.run(`PATH=$PATH:/usr/local/bin; sudo() { "$@"; }; ${restore}`, { timeoutMs: 120_000 });
+      expect(await install()).toMatchObject({ exitCode: 0 });
+      expect(await umpire('customers -q')).toContain('Before\n');
+    });
+
     it('deletes the data and the user with --purge, but no file that somebody else has put beside its own', async () => {
       await host.run('touch /opt/umpire/notes.txt');
       expect(await run('/usr/local/bin/umpire uninstall --purge --yes')).toMatchObject({ exitCode: 0 });

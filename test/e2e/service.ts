@@ -138,6 +138,8 @@ const launch = (
       UMPIRE_ARBITER_TESTS_CRON: 'off',
       // A frozen job waits for the test, which may want to look at it first.
       UMPIRE_RESUME_JOBS: 'no',
+      // Tests copy and search the data directory, and benchmarks count what is written.
+      UMPIRE_BACKUP_DIR: 'off',
       ...env,
     },
   });

@@ -77,6 +77,39 @@ export const RECOVERY: readonly SafetyPromise[] = [
   },
   {
     never:
+      '**Destroy the last way back.** It does not [start afresh beside backups that have clusters](../how-to/backups.md#if-the-database-is-gone), deletes only its own backups, and keeps the newest three whatever the clock says.',
+    invariants: [49],
+    proofs: [
+      ['features/backups/last-way-back.spec.ts', '(invariant 49)'],
+      ['unit/standby/rules.spec.ts', '(invariant 49)'],
+      ['e2e/backup.spec.ts', 'is named when the database is gone, and brings the clusters back'],
+    ],
+    mutations: [
+      {
+        what: 'starts afresh beside its backups',
+        file: 'src/create-app.ts',
+        from: '  await refuseFreshStart(config, clock.now());\n',
+        to: '',
+        first: ['features/backups/last-way-back.spec.ts', 'with a database file of zero bytes'],
+      },
+      {
+        what: 'deletes the backups of another installation',
+        file: 'src/backups/rules/ownership.ts',
+        from: 'contents?.installation === installation ||',
+        to: 'contents !== null ||',
+        first: ['features/backups/last-way-back.spec.ts', 'spares those of another installation'],
+      },
+      {
+        what: 'deletes backups by their age alone',
+        file: 'src/backups/rules/schedule.ts',
+        from: 'ALWAYS_KEPT = 3',
+        to: 'ALWAYS_KEPT = 1',
+        first: ['features/backups/last-way-back.spec.ts', 'keeps the three that were made last'],
+      },
+    ],
+  },
+  {
+    never:
       '**Leave the last node without a way to get quorum.** A person at its console can [run it alone](../how-to/run-alone.md), without Umpire and without the arbiter. It gets its device back by itself when the other nodes have joined.',
     invariants: [39],
     proofs: [

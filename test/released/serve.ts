@@ -40,7 +40,8 @@ let now = Number(time);
 /** No login ever ends, so the worker has only the stored readings, which get old when the clock is advanced. */
 const never = (): Promise<never> => new Promise(() => undefined);
 const umpire = await createApp(
-  { ...read.config, role: eventsFile === undefined ? 'api' : 'all' },
+  // The recordings were made without backups.
+  { ...read.config, backups: null, role: eventsFile === undefined ? 'api' : 'all' },
   { clock: { now: () => now as Instant }, ...(eventsFile && { ssh: { connect: never, readHostKey: never } }) },
 );
 await umpire.app.listen(socket);

@@ -125,6 +125,7 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   guest_down: t('A guest has not restarted'),
   arbiter_unproven: t('Arbiter failed its test'),
   disk_low: t('Disk almost full'),
+  backup_failing: t('Backups fail'),
   vote_at_risk: t('Vote at risk'),
   membership_differs: t('Nodes differ from the inventory'),
   arbiter_degraded: t('Problem on the arbiter'),

@@ -113,6 +113,18 @@ export const ERROR_RULES = [
     traits: ['ownCause'],
   },
   {
+    name: 'backup_failing',
+    title: 'Backups fail',
+    about: ['service'],
+    afterSeconds: 600,
+    resolveAfterSeconds: 300,
+    why: 'A backup is missing or overdue, and Umpire cannot make it. It tries every minute, and ten minutes allow for a short failure.',
+    remedy: 'Make sure that Umpire can write to UMPIRE_BACKUP_DIR, and that its disk is mounted and has room.',
+    cause: 'umpire_backup_failing',
+    meaning: 'data_at_risk',
+    traits: ['ownCause'],
+  },
+  {
     name: 'signature_overdue',
     title: 'Renewal blocked by a missing signature',
     about: ['service'],

@@ -7,8 +7,10 @@ import { Keyring } from '../../platform/crypto/kek.ts';
 import type { Database } from '../../platform/database/database.ts';
 import { openDatabase, type DatabaseOptions } from '../../platform/database/open-database.ts';
 import { sqliteFileIn } from '../../platform/database/sqlite-file.ts';
-import { backupName, writeBackup, type DatabasePlace } from '../make-backup.ts';
-import { giveToService, requireStopped } from '../stopped-service.ts';
+import { giveToService } from '../../platform/files/give-to-service.ts';
+import { writeBackup, type DatabasePlace } from '../make-backup.ts';
+import { backupName } from '../stored-backups.ts';
+import { requireStopped } from '../stopped-service.ts';
 import { LostSecretsStore, type LostSecrets } from './lost-secrets.store.ts';
 import { ReplaceSecrets } from './replace-secrets.ts';
 

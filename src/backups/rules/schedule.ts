@@ -7,6 +7,8 @@ export interface StoredBackup {
   readonly at: Instant;
   /** Made between the regular ones, because of a change or on request. */
   readonly isExtra: boolean;
+  /** Counts the backups of a directory, so that their order does not depend on the clock. Not known for those of 1.2.0, or on a standby. */
+  readonly serial?: number;
 }
 
 /** What a restore cannot read back from the hosts: a customer, a key, or where a host is and how to log in there. */
@@ -82,6 +84,11 @@ const LONGEST_WAIT_MS = 15 * MINUTE_MS;
 const DECISIONS_EVERY_MS = 5 * MINUTE_MS;
 /** Each is as large as a regular one. More than one is kept, in case the newest was made of the wrong database. */
 const MAX_EXTRA = 3;
+/** This many regular backups stay however old they seem, because the clock may be wrong (invariant 49). */
+const ALWAYS_KEPT = 3;
+
+export const newestFirst = <Backup extends StoredBackup>(backups: readonly Backup[]): Backup[] =>
+  backups.toSorted((a, b) => (b.serial ?? 0) - (a.serial ?? 0) || b.at - a.at);
 
 export const newestOf = (backups: readonly StoredBackup[]): Instant | null =>
   backups.length > 0 ? instant(Math.max(...backups.map(({ at }) => at))) : null;
@@ -123,7 +130,24 @@ export const decisionDueAt = (backups: readonly StoredBackup[], decidedAt: Insta
 };
 
 /** Regular backups go only by their age, however many extra ones were made. */
-export const backupsToDelete = (backups: readonly StoredBackup[], days: number, now: Instant): StoredBackup[] => {
-  const extra = backups.filter(({ isExtra, at }) => isExtra && at <= now).toSorted((a, b) => b.at - a.at);
-  return backups.filter((one) => now - one.at >= days * DAY_MS || extra.indexOf(one) >= MAX_EXTRA);
+export const backupsToDelete = <Backup extends StoredBackup>(
+  backups: readonly Backup[],
+  days: number,
+  now: Instant,
+): Backup[] => {
+  const sorted = newestFirst(backups.filter(({ at }) => at <= now));
+  const oldestKept = sorted.filter(({ isExtra }) => !isExtra)[ALWAYS_KEPT - 1];
+  const older = oldestKept ? sorted.slice(sorted.indexOf(oldestKept) + 1) : [];
+  const surplus = sorted.filter(({ isExtra }) => isExtra).slice(MAX_EXTRA);
+  return [...new Set([...older.filter(({ at }) => now - at >= days * DAY_MS), ...surplus])];
 };
+
+/** A database from before a restore or an upgrade stays as long as a backup, and until enough regular ones have followed it. */
+export const isCopyOutdated = (
+  { at }: StoredBackup,
+  backups: readonly StoredBackup[],
+  days: number,
+  now: Instant,
+): boolean =>
+  now - at >= days * DAY_MS &&
+  backups.filter((one) => !one.isExtra && one.at > at && one.at <= now).length >= ALWAYS_KEPT;

@@ -31,6 +31,7 @@ export interface MemberAlert extends Owner {
     readonly fix?: Action;
     readonly line?: { readonly extent: Extent };
     readonly disk?: { readonly directories: readonly string[]; readonly usage: string; readonly free?: string };
+    readonly backup?: { readonly reason?: string };
     readonly tls?: { readonly notAfter: string };
   };
   readonly since: Instant;
@@ -141,6 +142,7 @@ const causeOf = (alert: MemberAlert, subject: Subject, key: string): Cause => {
   const plain: Cause = { code, key, culprits: [], subject: subject.name, isAboutArbiter: false, action: null };
   const disk = alert.details?.disk;
   if (disk) return { ...plain, culprits: disk.directories, detail: disk.usage, amount: disk.free };
+  if (code === 'umpire_backup_failing') return { ...plain, detail: alert.details?.backup?.reason };
   if (code === 'umpire_tls_ends_soon') return { ...plain, detail: alert.details?.tls?.notAfter.slice(0, 10) };
   if (code === 'signature_needed') return { ...plain, action: SIGN_SCRIPTS };
   const forbidden = alert.rule === 'job_frozen' && forbiddenWindows(alert.findings[0], subject.nodes);

@@ -159,7 +159,7 @@ export const SERVICE = {
   ),
   backups_off: {
     refusal: () =>
-      'Umpire has no directory for backups. Set UMPIRE_BACKUP_DIR; on an installed server, use "sudo umpire set".',
+      'Backups are switched off. Set UMPIRE_BACKUP_DIR to a directory; on an installed server, use "sudo umpire set".',
     status: 409,
     remedy:
       'Set `UMPIRE_BACKUP_DIR`: with `sudo umpire set` on Umpire’s server, or in the environment of its container.',

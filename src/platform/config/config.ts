@@ -59,6 +59,8 @@ export interface Config {
   readonly startFrozen: 'auto' | 'yes' | 'no';
   /** Where regular backups go, how often, and how long they are kept; null for none. */
   readonly backups: { readonly directory: string; readonly everyHours: number; readonly days: number } | null;
+  /** `service` is what `umpire install` sets up. */
+  readonly runsAs: 'service' | 'container' | 'program';
   /** For how many days raw readings are kept. */
   readonly readingsDays: number;
   /** For how many days changes of the vote are kept. */
@@ -85,6 +87,18 @@ export const EXIT_BAD_CONFIGURATION = 78;
 export const SETTING_NAMES: readonly string[] = Object.keys(environment.shape);
 
 export type ConfigResult = SettingsResult<{ config: Config; warnings: readonly string[] }>;
+
+const backupsOf = (values: ReturnType<typeof environment.parse>): Config['backups'] => {
+  const { UMPIRE_BACKUP_DIR: directory = join(values.UMPIRE_DATA, 'backups') } = values;
+  if (directory === 'off') return null;
+  return { directory, everyHours: values.UMPIRE_BACKUP_EVERY_HOURS, days: values.UMPIRE_BACKUP_DAYS };
+};
+
+/** The image sets the first of these variables, and the unit the second. */
+const runsAsIn = (given: Readonly<Record<string, string>>): Config['runsAs'] => {
+  if (given['UMPIRE_IN_CONTAINER']) return 'container';
+  return given['UMPIRE_TUNNEL_SOCKET'] ? 'service' : 'program';
+};
 
 /**
  * Reads the configuration.
@@ -151,13 +165,8 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
       arbiterTestsCron: values.UMPIRE_ARBITER_TESTS_CRON === 'off' ? null : values.UMPIRE_ARBITER_TESTS_CRON,
       resumesJobs: values.UMPIRE_RESUME_JOBS === 'yes',
       startFrozen: values.UMPIRE_START_FROZEN,
-      backups: values.UMPIRE_BACKUP_DIR
-        ? {
-            directory: values.UMPIRE_BACKUP_DIR,
-            everyHours: values.UMPIRE_BACKUP_EVERY_HOURS,
-            days: values.UMPIRE_BACKUP_DAYS,
-          }
-        : null,
+      backups: backupsOf(values),
+      runsAs: runsAsIn(given),
       readingsDays: values.UMPIRE_READINGS_DAYS,
       transitionsDays: values.UMPIRE_TRANSITIONS_DAYS,
       audit: {

@@ -39,7 +39,7 @@ const creationError = async (view: FileView, directory: string): Promise<string 
 const problemOf = async (view: FileView, { name, value }: Setting): Promise<string | null> => {
   if (name !== 'TMPDIR' && IN_TMP.test(value) && (await view.hasPrivateTmp()))
     return `${name} is in /tmp or /var/tmp. Umpire has its own, which are emptied when it stops. Choose another directory`;
-  if (!WRITTEN_TO.includes(name) || value === '') return null;
+  if (!WRITTEN_TO.includes(name) || value === '' || value === 'off') return null;
   const directory = resolve(value);
   switch (await creationError(view, directory)) {
     case 'EROFS':

@@ -7,6 +7,8 @@ export interface BackupsOnBoth {
   readonly here: readonly StoredBackup[];
   readonly there: readonly StoredBackup[];
   readonly requestedAt: Instant;
+  /** Older backups there are of an earlier installation, and stay (invariant 49). */
+  readonly installedAt: Instant;
   readonly days: number;
   readonly now: Instant;
 }
@@ -19,11 +21,11 @@ export interface BackupChanges {
 }
 
 /** The standby gets every new backup, and deletes old ones by the same rule as the first server. */
-export const backupChanges = ({ here, there, requestedAt, days, now }: BackupsOnBoth): BackupChanges => {
+export const backupChanges = ({ here, there, requestedAt, installedAt, days, now }: BackupsOnBoth): BackupChanges => {
   // Names have whole seconds, and may be from a clock that was ahead.
   const since = Math.max(Math.min(requestedAt, now) - SECOND_MS, ...there.map(({ at }) => (at <= now ? at : 0)));
   const send = here.filter(({ at }) => at > since).toSorted((one, other) => one.at - other.at);
-  const old = backupsToDelete([...there, ...send], days, now);
+  const old = backupsToDelete([...there.filter(({ at }) => at > installedAt - SECOND_MS), ...send], days, now);
   return { send: send.filter((one) => !old.includes(one)), remove: there.filter((one) => old.includes(one)) };
 };
 

@@ -107,7 +107,8 @@ onEachDatabase('A backup', (start) => {
     expect(await daysAfter(0)).toEqual(['notes', '22']);
     expect(await daysAfter(DAY_MS - HOUR_MS)).toEqual(['notes', '22']);
     expect(await daysAfter(HOUR_MS)).toEqual(['notes', '22', '23']);
-    expect(await daysAfter(DAY_MS)).toEqual(['notes', '23', '24']);
+    expect(await daysAfter(DAY_MS)).toEqual(['notes', '22', '23', '24']);
+    expect(await daysAfter(DAY_MS)).toEqual(['notes', '23', '24', '25']);
     const lastAt = iso(app.clock.now());
     app.clock.advance(HOUR_MS);
     await app.admin.get('/v1/backups').expect(200, { state: 'ok', everyHours: 24, lastAt });

@@ -111,7 +111,8 @@ onEachDatabase('The first page', (start) => {
       await app.admin.post('/v1/backups').expect(200);
     }
     expect((await briefing()).backups).toEqual({ state: 'ok', everyHours: 24, lastAt: iso(app.clock.now()) });
-    expect(readdirSync(directory)).toEqual(Array(3).fill(expect.stringMatching(/-extra\.sqlite$/)));
+    const extra = Array<unknown>(3).fill(expect.stringMatching(/-extra\.sqlite$/));
+    expect(readdirSync(directory)).toEqual(['umpire-2026-11-22T100000Z.sqlite', ...extra]);
     expect((await app.admin.get('/v1/audit/events?kind=backup.requested')).body.items).toHaveLength(12);
   });
 

@@ -302,6 +302,10 @@ it('a clock that jumps ahead deletes nothing and gives up no delivery, until it 
   await until(async () => ({ attempted: (await attempts()) === 3 }));
   expect(await kept()).toEqual({ reading: true, backup: true, delivery: true });
 
-  clock.advance(DAY_MS);
+  // The newest three backups stay in any case.
+  for (const _day of [1, 2]) {
+    clock.advance(DAY_MS);
+    await app.tick('make-backups');
+  }
   await until(async () => Object.fromEntries(Object.entries(await kept()).map(([what, isKept]) => [what, !isKept])));
 });

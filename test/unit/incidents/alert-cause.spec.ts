@@ -21,9 +21,12 @@ it('the alert of a split brain says by itself which node to stop', () => {
 const diagnosisByItself = (rule: AlertRuleName, subject: Subject): Diagnosis =>
   diagnosisOf(assessAlert({ rule, findings: [] } as unknown as MemberAlert, subject, 'key'), 'provider');
 
-it.each(['disk_low', 'tls_ends_soon'] as const)('%s does not claim that a vote is in danger', (rule) => {
-  expect(diagnosisByItself(rule, UMPIRE).meaning).toMatch(/^The votes continue/);
-});
+it.each(['disk_low', 'backup_failing', 'tls_ends_soon'] as const)(
+  '%s does not claim that a vote is in danger',
+  (rule) => {
+    expect(diagnosisByItself(rule, UMPIRE).meaning).toMatch(/^The votes continue/);
+  },
+);
 
 it.each(['vote_absent', 'next_failure_fatal', 'vote_unknown', 'vote_at_risk'] as const)(
   '%s names no cause by itself, because it has no evidence of one',

@@ -17,6 +17,7 @@ describe('the backups of a standby', () => {
       here: of(here),
       there: of(there),
       requestedAt: ago(requested),
+      installedAt: ago(2000),
       days: 14,
       now: NOW,
     });
@@ -32,8 +33,12 @@ describe('the backups of a standby', () => {
   });
 
   it('age as on the first server, and stay if that has lost its own', () => {
-    expect(changes([1], [25, 400])).toEqual({ send: ['1'], remove: ['400'] });
+    expect(changes([1], [25, 49, 400])).toEqual({ send: ['1'], remove: ['400'] });
     expect(changes([1, 2, 3, 4], [5], 1000, true)).toEqual({ send: ['3', '2', '1'], remove: ['5'] });
+  });
+
+  it('include the newest three of any age, and those of an earlier installation (invariant 49)', () => {
+    expect(changes([1], [400, 424, 448, 2100])).toEqual({ send: ['1'], remove: ['448'] });
   });
 
   it('are not held up by one from a clock that was ahead', () => {

@@ -78,9 +78,17 @@ export const TUNNELS = {
 };
 
 export const BACKUPS = {
-  UMPIRE_BACKUP_DIR: z.string().min(1).optional().describe('Where regular backups go. Without it, none are made.'),
+  UMPIRE_BACKUP_DIR: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('Where regular backups go, by default `backups` in `UMPIRE_DATA`. With `off`, none are made.'),
   UMPIRE_BACKUP_EVERY_HOURS: z.string().default('24').pipe(whole(1, 744)).describe('How often, 1 to 744.'),
-  UMPIRE_BACKUP_DAYS: z.string().default('14').pipe(whole(1, 3_660)).describe('How long they are kept, 1 to 3660.'),
+  UMPIRE_BACKUP_DAYS: z
+    .string()
+    .default('14')
+    .pipe(whole(1, 3_660))
+    .describe('How long they are kept, 1 to 3660. The newest three always stay.'),
   UMPIRE_START_FROZEN: z
     .enum(['auto', 'yes', 'no'])
     .default('auto')

@@ -134,6 +134,7 @@ describe('the rules that apply', () => {
       'arbiter_unreachable',
       'arbiter_unproven',
       'disk_low',
+      'backup_failing',
       'signature_overdue',
       'arbiter_degraded',
       'standby_not_ready',

@@ -40,7 +40,8 @@ describe('the configuration', () => {
       arbiterTestsCron: '17 3 * * *',
       resumesJobs: true,
       startFrozen: 'auto',
-      backups: null,
+      backups: { directory: 'data/backups', everyHours: 24, days: 14 },
+      runsAs: 'program',
       adminToken: null,
       kekFile: 'data/kek',
       pkcs11: null,
@@ -110,6 +111,11 @@ describe('the configuration', () => {
 
   it('treats an empty value as unset', () => {
     expect(config({ UMPIRE_DATA: '', DATABASE_URL: '', UMPIRE_ADMIN_TOKEN: '', UMPIRE_ROLE: '' })).toEqual(config({}));
+  });
+
+  it('makes no backups only if it is told so', () => {
+    expect(config({ UMPIRE_BACKUP_DIR: '' }).backups).not.toBeNull();
+    expect(config({ UMPIRE_BACKUP_DIR: 'off' }).backups).toBeNull();
   });
 
   it('keeps the key in the data directory by default', () => {
