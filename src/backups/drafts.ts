@@ -7,7 +7,7 @@ const PREFIX = '.umpire-draft-';
 /** Up to 1.2.0. A folder of the user could have such a name too, but has no draft in it. */
 const EARLIER_NAME = /^\.umpire-\w{6}$/;
 
-/** A folder for a backup that is being written. Nobody else can enter it, and its lock shows that its process is alive. */
+/** A folder for a backup that is being written or restored. Nobody else can enter it, and its lock shows that its process is alive. */
 export const createDraftFolder = (directory: string): Disposable & { readonly path: string } => {
   using stack = new DisposableStack();
   const { path } = stack.use(mkdtempDisposableSync(join(directory, PREFIX)));
@@ -15,7 +15,7 @@ export const createDraftFolder = (directory: string): Disposable & { readonly pa
   return Object.assign(stack.move(), { path });
 };
 
-/** Removes what killed backups have left. @returns whether there was anything */
+/** Removes what killed backups and restores have left. @returns whether there was anything */
 export const removeDeadDrafts = async (directory: string): Promise<boolean> => {
   let isFound = false;
   for (const name of await readdir(directory).catch(() => [])) {

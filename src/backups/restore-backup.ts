@@ -7,6 +7,7 @@ import { plus, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { openDatabase } from '../platform/database/open-database.ts';
 import { copyToPostgres } from '../platform/database/postgres-copies.ts';
 import { checkBackup, type BackupToCheck } from './check-backup.ts';
+import { createDraftFolder, removeDeadDrafts } from './drafts.ts';
 import { flush, writeBackup, type DatabasePlace } from './make-backup.ts';
 import { takeOverTunnelKeys, type RestoreContext } from './newer-tunnel-keys.ts';
 import { noteLaterAccess, type Previous } from './read-later-access.ts';
@@ -26,7 +27,8 @@ export const drill = async (backup: BackupToCheck): Promise<string[]> => {
 export const restoreBackup = async (restoring: Restoring, now: Instant): Promise<string[]> => {
   const { dataDirectory, databaseUrl } = restoring;
   await using after = await requireStopped(restoring, now);
-  const scratch = after.use(await mkdtempDisposable(join(dataDirectory, '.restore-')));
+  await removeDeadDrafts(dataDirectory);
+  const scratch = after.use(createDraftFolder(dataDirectory));
   const lines = await checkBackup(restoring, scratch.path);
   const previous = freeName(dataDirectory, now);
   const checked = sqliteFileIn(scratch.path);

@@ -18,7 +18,7 @@ const STEPS = {
   'has enabled a qnetd': '[ -L /etc/systemd/system/multi-user.target.wants/umpire-qnetd@5410.service ]',
   'has started a qnetd': '[ -e /run/umpire-qnetd/5410/qnetd.sock ]',
   'has installed the key file': 'cmp -s /root/kek /etc/umpire-kek',
-  'checks the backup': 'ls -d /var/lib/umpire/.restore-*',
+  'checks the backup': 'ls -d /var/lib/umpire/.umpire-draft-*',
   'has restored it': `[ ! -e ${COPY} ]`,
   'has started Umpire': 'systemctl -q is-active umpire',
 };
