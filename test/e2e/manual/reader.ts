@@ -88,7 +88,7 @@ export class Reader {
     await meanwhile?.(running);
     const ran = await running.ended();
     expect(ran.exitCode, `${command}\n${ran.out}${ran.err}`).toBe(exitCode);
-    if (/^(sudo )?umpire /.test(command)) await this.#expectNoSecretIn(ran.out, command);
+    if (/^(sudo )?umpire /.test(command)) await this.#expectNoSecretIn(ran.out + ran.err, command);
     return ran.out;
   }
 
