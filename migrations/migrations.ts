@@ -82,6 +82,7 @@ import { HaWindows1764000102500 } from './1764000102500-ha-windows.ts';
 import { ReasonsAndConfirmations1764000103500 } from './1764000103500-reasons-and-confirmations.ts';
 import { TimesWithFourDigits1764000114000 } from './1764000114000-times-with-four-digits.ts';
 import { SuspendedTokens1764000116000 } from './1764000116000-suspended-tokens.ts';
+import { OwnWords1764000117000 } from './1764000117000-own-words.ts';
 import { SharedCredentials1764000118000 } from './1764000118000-shared-credentials.ts';
 import { Workers1764000119000 } from './1764000119000-workers.ts';
 
@@ -171,6 +172,7 @@ export const MIGRATIONS = [
   ReasonsAndConfirmations1764000103500,
   TimesWithFourDigits1764000114000,
   SuspendedTokens1764000116000,
+  OwnWords1764000117000,
   SharedCredentials1764000118000,
   Workers1764000119000,
 ];

@@ -1948,7 +1948,7 @@ export type NewMaintenanceWindow = {
      */
     to: string;
     /**
-     * What work is planned, for readers of the history.
+     * What work is planned, for readers of the history. No customer reads the provider’s.
      */
     reason: string;
 };
@@ -1975,6 +1975,9 @@ export type MaintenanceWindow = {
     arbiterName: string | null;
     from: string;
     to: string;
+    /**
+     * For a customer’s token, "Set by the provider" in place of the provider’s words.
+     */
     reason: string;
     /**
      * Set if Umpire has opened it, because this node is in HA’s maintenance mode.
@@ -2321,7 +2324,7 @@ export type GuestPrediction = {
 
 export type NewFreeze = {
     /**
-     * The reason, shown to everyone whose request is refused in the meantime.
+     * Why, for your colleagues. No customer reads it.
      */
     reason: string;
 };
@@ -2329,7 +2332,7 @@ export type NewFreeze = {
 export type Freeze = {
     frozen: boolean;
     /**
-     * null without a change freeze.
+     * null without a change freeze, and for customers’ tokens.
      */
     reason: string | null;
     since: string | null;
@@ -2431,7 +2434,7 @@ export type Party = {
 
 export type Rejection = {
     /**
-     * Why, for the person who requested the job.
+     * Why, for the person who requested the job. No customer reads the provider’s.
      */
     reason: string;
 };
@@ -4146,7 +4149,7 @@ export type NewRotationSchedule = {
      */
     durationMinutes: number;
     /**
-     * Why at this time, for other readers.
+     * Why at this time, for other readers. No customer reads the provider’s.
      */
     reason: string;
 };
@@ -4184,7 +4187,7 @@ export type RotationSchedule = {
      */
     durationMinutes: number;
     /**
-     * Why at this time, for other readers.
+     * For a customer’s token, "Set by the provider" in place of the provider’s words.
      */
     reason: string;
     /**
@@ -4745,7 +4748,14 @@ export type Alert = {
      */
     takenBy: Actor | null;
     takenAt: string | null;
+    /**
+     * The provider’s note; for a customer’s token, the customer’s.
+     */
     note: string | null;
+    /**
+     * The customer’s note, for the provider; null for a customer’s token.
+     */
+    customerNote: string | null;
     mutedUntil: string | null;
     version: number;
 };
@@ -4768,7 +4778,7 @@ export type AlertChange = {
      */
     taken?: boolean;
     /**
-     * Visible to everybody who can see the alert.
+     * The provider and the customer each have their own. No customer reads the provider’s.
      */
     note?: string | null;
     /**
@@ -4935,7 +4945,14 @@ export type Incident = {
      */
     takenBy: Actor | null;
     takenAt: string | null;
+    /**
+     * The provider’s note; for a customer’s token, the customer’s.
+     */
     note: string | null;
+    /**
+     * The customer’s note, for the provider; null for a customer’s token.
+     */
+    customerNote: string | null;
     mutedUntil: string | null;
     version: number;
 };

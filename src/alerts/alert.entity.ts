@@ -57,7 +57,9 @@ export const Alert = table('alerts', {
   /** Who is working on it. */
   takenBy: json<Actor>().nullable(),
   takenAt: instant().nullable(),
+  /** The provider's, which no customer reads. */
   note: text().nullable(),
+  customerNote: text().nullable().optional(),
   /** No update is sent before this. */
   mutedUntil: instant().nullable(),
   version: count(),

@@ -34,7 +34,7 @@ export class AlertsController {
   async list(@TheCaller() { scope }: Caller, @Query({ schema: alertQuery }) query: z.output<typeof alertQuery>) {
     const { limit, cursor, ...filter } = query;
     const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
-    return presentPage(mapPage(page, presentAlert));
+    return presentPage(mapPage(page, (alert) => presentAlert(scope, alert)));
   }
 
   @Get(':id')
@@ -42,7 +42,7 @@ export class AlertsController {
   @Requires('read')
   @Answers(200, 'The alert.', alertSchema)
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return presentAlert(await this.alerts.get(caller, id));
+    return presentAlert(caller.scope, await this.alerts.get(caller, id));
   }
 
   @Patch(':id')
@@ -59,7 +59,7 @@ export class AlertsController {
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: alertNotes }) change: AlertNotes,
   ) {
-    return presentAlert(await this.alerts.change(caller, id, ifMatch, change));
+    return presentAlert(caller.scope, await this.alerts.change(caller, id, ifMatch, change));
   }
 
   @Post(':id/resolve')
@@ -71,6 +71,6 @@ export class AlertsController {
   @Requires('operate')
   @Answers(200, 'The resolved alert.', alertSchema)
   async resolve(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return presentAlert(await this.alerts.resolve(caller, id));
+    return presentAlert(caller.scope, await this.alerts.resolve(caller, id));
   }
 }

@@ -6,6 +6,8 @@ import { findingSchema, idList, label, time, uuid } from '../platform/http/schem
 import type { Alert } from './alert.entity.ts';
 import { resource } from '../platform/http/resource.ts';
 import { actorSchema } from '../audit/audit.schema.ts';
+import type { Scope } from '../kernel/scope.ts';
+import { notesFor } from './rules/notes.ts';
 
 export const ruleName = z.enum(ALERT_RULE_NAMES);
 export const severity = z.enum(ALERT_SEVERITIES);
@@ -36,7 +38,13 @@ export const alertNotes = z
   .strictObject({
     ticket: ticket.nullable().describe('The ticket for this alert; null removes the link.'),
     taken: z.boolean().describe('true: you are working on it; false: nobody is.'),
-    note: z.string().trim().min(1).max(2_000).nullable().describe('Visible to everybody who can see the alert.'),
+    note: z
+      .string()
+      .trim()
+      .min(1)
+      .max(2_000)
+      .nullable()
+      .describe('The provider and the customer each have their own. No customer reads the provider’s.'),
     mutedUntil: time
       .nullable()
       .describe('No update is sent before this. The notice that it is resolved is always sent.'),
@@ -81,13 +89,15 @@ export const alertSchema = resource('Alert', {
   ticket: ticket.nullable(),
   takenBy: actorSchema.nullable().describe('Who is working on it.'),
   takenAt: time.nullable(),
-  note: z.string().nullable(),
+  note: z.string().nullable().describe('The provider’s note; for a customer’s token, the customer’s.'),
+  customerNote: z.string().nullable().describe('The customer’s note, for the provider; null for a customer’s token.'),
   mutedUntil: time.nullable(),
   version: z.int(),
 });
 export const alertPageSchema = pageOf(alertSchema);
 
-export const presentAlert = (alert: Alert) => ({
+export const presentAlert = (scope: Scope, alert: Alert) => ({
   ...withIsoTimes(alert, 'since', 'openedAt', 'updatedAt', 'clearedAt', 'resolvedAt', 'takenAt', 'mutedUntil'),
+  ...notesFor(scope, alert),
   subject: { kind: alert.subjectKind, id: alert.subjectId },
 });

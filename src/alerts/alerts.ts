@@ -58,7 +58,7 @@ export class Alerts implements OnModuleInit {
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
       requireMatch(ifMatch, before.version);
-      const notes = notesOf(change, caller.actor, this.clock.now());
+      const notes = notesOf(change, caller, this.clock.now());
       const after = { ...before, ...notes, version: before.version + 1 };
       requireWritten(await this.alerts.update(tx, after, before.version));
       for (const listener of this.listeners) await listener(tx, before, notes);

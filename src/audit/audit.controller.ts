@@ -28,6 +28,6 @@ export class AuditController {
   async list(@TheCaller() caller: Caller, @Query({ schema: auditQuery }) query: z.output<typeof auditQuery>) {
     const filter = { ...query, from: timeBound(query.from), to: timeBound(query.to) };
     const page = await this.audit.page(this.database.read, caller.scope, filter, pageRequest(query));
-    return presentPage(mapPage(page, presentAuditEvent));
+    return presentPage(mapPage(page, (event) => presentAuditEvent(caller.scope, event)));
   }
 }

@@ -5,6 +5,8 @@ import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { AuditEventRow } from './audit-event.entity.ts';
 import { resource, withNames } from '../platform/http/resource.ts';
+import type { Scope } from '../kernel/scope.ts';
+import { eventFor } from './rules/withheld.ts';
 
 const kinds = z.enum(AUDIT_KINDS);
 
@@ -55,7 +57,7 @@ export const auditEventSchema = resource('AuditEvent', {
 
 export const auditPageSchema = pageOf(auditEventSchema);
 
-export const presentAuditEvent = (row: AuditEventRow) => ({ ...row, at: iso(row.at) });
+export const presentAuditEvent = (scope: Scope, row: AuditEventRow) => ({ ...eventFor(scope, row), at: iso(row.at) });
 
 /** A bound of a time filter, which may be missing. */
 export const timeBound = (text: string | undefined): Instant | undefined => parseInstant(text ?? '') ?? undefined;

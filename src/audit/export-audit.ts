@@ -11,7 +11,7 @@ import { AuditTreeStore, type HeadOf, type InTurn } from './audit-tree.store.ts'
 import { AuditStore, type StoredEvent } from './audit.store.ts';
 import { AuditCheckpoints, type SignedHead } from './checkpoints.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
-import { cefEvent, csvEvent, CSV_HEAD, leafOf } from './export-rows.ts';
+import { cefEvent, csvEvent, CSV_HEAD, leafOf, storedEventFor } from './export-rows.ts';
 import type { AuditFilter } from './event-pages.store.ts';
 
 export const EXPORT_FORMATS = ['ndjson', 'csv', 'cef'] as const;
@@ -85,7 +85,8 @@ export class ExportAudit {
 
   private async *rows(size: number, shown: Shown, print: (event: StoredEvent) => string, first: string) {
     yield first;
-    for await (const { events } of this.pages(size, shown)) yield events.map(print).join('');
+    for await (const { events } of this.pages(size, shown))
+      yield events.map((event) => print(storedEventFor(shown.scope, event))).join('');
   }
 
   private async *ndjson({ size, text }: SignedHead, shown: Shown): AsyncGenerator<string> {
@@ -95,8 +96,10 @@ export class ExportAudit {
     for await (const page of this.pages(size, shown)) {
       const checkpoints = await this.inTurn(() => this.kept.between(this.database.read, page.from + 1, page.to));
       kept += checkpoints.length;
+      // A changed leaf would not verify, so such an event appears as its hash.
+      const events = page.events.filter((event) => storedEventFor(shown.scope, event) === event);
       const lines: string[] = [];
-      for (const { after, shows, line } of stopsOf(page.events, checkpoints)) {
+      for (const { after, shows, line } of stopsOf(events, checkpoints)) {
         lines.push(...(await hiddenLines(headOf, { from: done, to: after })), line);
         done = after + shows;
       }

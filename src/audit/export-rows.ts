@@ -1,10 +1,12 @@
-import type { TokenActor } from '../kernel/actor.ts';
+import type { Actor, TokenActor } from '../kernel/actor.ts';
 import { instant, iso } from '../kernel/time.ts';
 import { cefLine } from './rules/export/cef.ts';
 import { csvRecord } from './rules/export/csv.ts';
-import { hashedOf, leafText } from './rules/leaf.ts';
+import { canonicalJson, hashedOf, leafText } from './rules/leaf.ts';
 import { sha256Base64 } from '../platform/crypto/digest.ts';
 import type { StoredEvent } from './audit.store.ts';
+import type { Scope } from '../kernel/scope.ts';
+import { eventFor, mayBeWithheld } from './rules/withheld.ts';
 
 /** The leaf of an event, computed from its row. */
 export const leafOf = ({ seq, id, at, kind, customer_id: customerId, actor, data }: StoredEvent): string =>
@@ -18,6 +20,18 @@ export const isAsWritten = (event: StoredEvent): boolean => {
     // The time is invalid.
     return false;
   }
+};
+
+/** @returns the same object if the reader may see all of it */
+export const storedEventFor = (scope: Scope, event: StoredEvent): StoredEvent => {
+  if (!mayBeWithheld(scope, event.kind)) return event;
+  const whole = {
+    kind: event.kind,
+    actor: JSON.parse(event.actor) as Actor,
+    data: JSON.parse(event.data) as Record<string, unknown>,
+  };
+  const shown = eventFor(scope, whole);
+  return shown === whole ? event : { ...event, actor: canonicalJson(shown.actor), data: canonicalJson(shown.data) };
 };
 
 type ActorFields = Partial<Record<keyof TokenActor | 'jobId', string>>;

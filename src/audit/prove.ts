@@ -4,10 +4,11 @@ import { canonicalJson, leafText } from './rules/leaf.ts';
 import { consistencyRanges, inclusionRanges, type LeafRange } from './rules/merkle.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Scope } from '../kernel/scope.ts';
-import { invalid, notFound } from '../kernel/refusal.ts';
+import { invalid, notFound, forbidden } from '../kernel/refusal.ts';
 import { AuditStore } from './audit.store.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';
 import { AuditCheckpoints } from './checkpoints.ts';
+import { isWithheld } from './rules/withheld.ts';
 
 /** Proves that an event is in the log, and that the log has only grown. */
 @Injectable()
@@ -21,11 +22,15 @@ export class Prove {
 
   /**
    * @param asked the size of the tree; by default that of the log
-   * @throws a problem: 404 for an event outside the scope, 400 for a size that does not include it
+   * @throws a problem: 404 for an event outside the scope, 403 for one that quotes the provider, 400 for a size that does not include it
    */
   async inclusion(scope: Scope, eventId: string, asked: number | undefined) {
     const event = await this.audit.find(this.database.read, scope, eventId);
     if (!event) throw notFound('event');
+    if (isWithheld(scope, event))
+      throw forbidden('forbidden', {
+        detail: 'This event has a reason that only the provider can read. Its proof would show it.',
+      });
     const size = await this.sizeOf(asked, event.seq + 1);
     const actor = canonicalJson(event.actor);
     const data = canonicalJson(event.data);

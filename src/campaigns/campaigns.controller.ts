@@ -63,7 +63,7 @@ export class CampaignsController {
     }
     if (asked.kind === 'approval') {
       response.status(201).setHeader('Location', `/v1/approvals/${asked.approval.id}`);
-      return presentApproval(asked.approval, this.clock.now());
+      return presentApproval(caller.scope, asked.approval, this.clock.now());
     }
     const { campaign } = asked;
     response.status(202).setHeader('Location', `/v1/campaigns/${campaign.id}`);

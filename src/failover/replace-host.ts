@@ -194,8 +194,7 @@ export class ReplaceHost {
   }
 
   private async requireUnfrozen(): Promise<void> {
-    const freeze = await this.freezes.find(this.database.read);
-    if (freeze.frozen) throw refusedByFreeze(freeze);
+    if ((await this.freezes.find(this.database.read)).frozen) throw refusedByFreeze();
   }
 
   private async hostOf(arbiter: Arbiter): Promise<Required<ArbiterHostChange>> {

@@ -50,7 +50,9 @@ export const Incident = table('incidents', {
   ticket: json<Ticket>().nullable(),
   takenBy: json<Actor>().nullable(),
   takenAt: instant().nullable(),
+  /** The provider's, which no customer reads. */
   note: text().nullable(),
+  customerNote: text().nullable().optional(),
   /** No update is sent before this, unless the severity rises. */
   mutedUntil: instant().nullable(),
   version: count(),

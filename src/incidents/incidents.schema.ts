@@ -6,7 +6,7 @@ import { time, uuid } from '../platform/http/schemas.ts';
 import { guestRecoverySchema } from '../votes/serve/events/cluster-events.schema.ts';
 import { alertSchema, severity } from '../alerts/alerts.schema.ts';
 
-const { state, ticket, takenBy, takenAt, note, mutedUntil } = alertSchema.shape;
+const { state, ticket, takenBy, takenAt, note, customerNote, mutedUntil } = alertSchema.shape;
 
 export const incidentQuery = pageQuery.extend({
   state: state.optional(),
@@ -71,6 +71,7 @@ export const incidentSchema = resource('Incident', {
   takenBy,
   takenAt,
   note,
+  customerNote,
   mutedUntil,
   version: z.int(),
 });

@@ -16,7 +16,7 @@ import { Database, type Session, type Transaction } from '../platform/database/d
 import { presentRecoveries } from '../votes/serve/events/cluster-events.schema.ts';
 import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { AlertNotes } from '../alerts/alerts.schema.ts';
-import { eventsOfNotes, NO_NOTES, notesOf, type Notes } from '../alerts/rules/notes.ts';
+import { eventsOfNotes, NO_NOTES, notesFor, notesOf, type Notes } from '../alerts/rules/notes.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsStore } from './incidents.store.ts';
@@ -60,6 +60,7 @@ export class Incidents implements OnModuleInit {
     const shown = {
       ...incident,
       ...(remaining && { clearedAt: null }),
+      ...notesFor(scope, incident),
       // What the provider has noted on its own incident is not for the customers that it affects.
       ...(!covers(scope, incident.customerId) && NO_NOTES),
     };
@@ -84,7 +85,7 @@ export class Incidents implements OnModuleInit {
           detail: 'This incident is the provider’s, so only the provider can change it.',
         });
       requireMatch(ifMatch, before.version);
-      const notes = notesOf(change, caller.actor, this.clock.now());
+      const notes = notesOf(change, caller, this.clock.now());
       const after = { ...before, ...notes, version: before.version + 1 };
       requireWritten(await this.incidents.change(tx, before, notes));
       // Customers see their alerts, so those of the provider's incidents get only the mute.

@@ -98,7 +98,7 @@ export class FollowChanges {
     const things = new Map(votes.map((thing) => [`${thing.type} ${thing.id}`, thing]));
     for (const row of logged) {
       if (types.includes('audit') && covers(scope, row.customerId))
-        yield { event: 'audit', data: presentAuditEvent(row) };
+        yield { event: 'audit', data: presentAuditEvent(scope, row) };
       const thing = concernedBy(row.kind, row.data);
       if (!thing || !types.includes(thing.type)) continue;
       if (isDeletion(row.kind)) yield { event: 'deleted', data: thing };

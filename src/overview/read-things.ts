@@ -57,7 +57,7 @@ export class ReadThings {
       }
       case 'alert': {
         const alert = await this.alerts.find(session, scope, id);
-        return alert && presentAlert(alert);
+        return alert && presentAlert(scope, alert);
       }
       case 'incident': {
         const incident = await this.incidentRows.find(session, scope, id);
@@ -65,7 +65,7 @@ export class ReadThings {
       }
       case 'approval': {
         const approval = await this.approvals.find(session, scope, id);
-        return approval && presentApproval(approval, this.clock.now());
+        return approval && presentApproval(scope, approval, this.clock.now());
       }
       case 'freeze':
         return presentFreeze(await this.freezes.find(session), scope);

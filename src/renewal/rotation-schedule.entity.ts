@@ -1,4 +1,4 @@
-import { count, id, instant, text, word } from '../platform/database/columns.ts';
+import { count, flag, id, instant, text, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
 
 /** When automatic rotations may begin: for one cluster, one arbiter, all clusters of a customer, or everything. */
@@ -9,6 +9,8 @@ export const RotationSchedule = table('rotation_schedules', {
   clusterId: id().nullable().indexed(),
   arbiterId: id().nullable().indexed(),
   reason: text(),
+  /** A customer's token has written the reason. */
+  byCustomer: flag().nullable().optional(),
   cron: word(),
   timeZone: word(),
   durationMinutes: count(),

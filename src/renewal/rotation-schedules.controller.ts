@@ -47,7 +47,7 @@ export class RotationSchedulesController {
   @LocatedIn('/v1/rotation-schedules')
   async create(@TheCaller() caller: Caller, @Body({ schema: newSchedule }) body: NewSchedule) {
     const schedule = await this.schedules.create(caller, body);
-    return presentSchedule(schedule, this.clock.now());
+    return presentSchedule(caller.scope, schedule, this.clock.now());
   }
 
   @Get()
@@ -57,7 +57,7 @@ export class RotationSchedulesController {
   async list(@TheCaller() { scope }: Caller, @Query({ schema: scheduleQuery }) query: z.output<typeof scheduleQuery>) {
     const { limit, cursor, ...filter } = query;
     const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
-    return presentPage(mapPage(page, (schedule) => presentSchedule(schedule, this.clock.now())));
+    return presentPage(mapPage(page, (schedule) => presentSchedule(scope, schedule, this.clock.now())));
   }
 
   @Get(':id')
@@ -67,7 +67,7 @@ export class RotationSchedulesController {
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const schedule = await this.store.find(this.database.read, scope, id);
     if (!schedule) throw notFound('rotation schedule');
-    return presentSchedule(schedule, this.clock.now());
+    return presentSchedule(scope, schedule, this.clock.now());
   }
 
   @Delete(':id')

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { subjects, countSubjects } from '../inventory/maintenance/maintenance.schema.ts';
+import { subjects, countSubjects, shownReason } from '../inventory/maintenance/maintenance.schema.ts';
 import { nextOpening } from '../kernel/schedule.ts';
 import { iso, type Instant } from '../kernel/time.ts';
 import { readSchedule } from '../platform/clock/cron.ts';
@@ -7,6 +7,8 @@ import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { RotationSchedule } from './rotation-schedule.entity.ts';
 import { resource } from '../platform/http/resource.ts';
+import { reasonFor } from '../kernel/own-words.ts';
+import type { Scope } from '../kernel/scope.ts';
 
 const fields = {
   cron: z
@@ -20,7 +22,12 @@ const fields = {
       'An IANA time zone such as Europe/Paris. A time that daylight saving skips begins right after the gap; a time that occurs twice begins once.',
     ),
   durationMinutes: z.int().describe('For how long renewals may begin each time: 15 minutes to a week.'),
-  reason: z.string().trim().min(1).max(500).describe('Why at this time, for other readers.'),
+  reason: z
+    .string()
+    .trim()
+    .min(1)
+    .max(500)
+    .describe('Why at this time, for other readers. No customer reads the provider’s.'),
 };
 
 export const newSchedule = z
@@ -42,15 +49,21 @@ export const scheduleSchema = resource('RotationSchedule', {
   clusterId: uuid.nullable(),
   arbiterId: uuid.nullable(),
   ...fields,
+  reason: shownReason,
   nextAt: time.nullable().describe('When renewals may next begin.'),
   version: z.int(),
   createdAt: time,
 });
 export const schedulePageSchema = pageOf(scheduleSchema);
 
-export const presentSchedule = (schedule: RotationSchedule, now: Instant) => {
+export const presentSchedule = (scope: Scope, schedule: RotationSchedule, now: Instant) => {
   const read = readSchedule(schedule);
   const { durationMinutes } = schedule;
   const nextAt = read.ok ? nextOpening([{ recurrence: read.value, durationMinutes }], now) : null;
-  return { ...schedule, nextAt: nextAt === null ? null : iso(nextAt), createdAt: iso(schedule.createdAt) };
+  return {
+    ...schedule,
+    reason: reasonFor(scope, schedule),
+    nextAt: nextAt === null ? null : iso(nextAt),
+    createdAt: iso(schedule.createdAt),
+  };
 };

@@ -16,6 +16,7 @@ import type { RotationSchedule } from './rotation-schedule.entity.ts';
 import type { NewSchedule } from './rotation-schedules.schema.ts';
 import { RotationSchedulesStore } from './rotation-schedules.store.ts';
 import type { Hours } from './rules/begin.ts';
+import { authorIn } from '../kernel/own-words.ts';
 
 /** Nothing is planned further ahead. */
 const AHEAD_MS = 400 * DAY_MS;
@@ -48,6 +49,7 @@ export class RotationSchedules {
         timeZone,
         durationMinutes,
         reason,
+        ...authorIn(caller.scope),
         version: 1,
         createdAt,
       };

@@ -65,8 +65,7 @@ export class AddStandby {
     const arbiter = await this.own.localArbiter();
     if (!arbiter || (await this.settings.read()) === null) throw conflict('no_local_arbiter');
     if (this.config.backups === null) throw conflict('backups_off');
-    const freeze = await this.freezes.find(this.database.read);
-    if (freeze.frozen) throw refusedByFreeze(freeze);
+    if ((await this.freezes.find(this.database.read)).frozen) throw refusedByFreeze();
     const present = await this.presentStandby(arbiter, host);
     const data = { arbiterId: arbiter.id, address: host.address, copiesKey };
     await this.database.write((tx) =>

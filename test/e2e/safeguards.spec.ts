@@ -8,7 +8,7 @@ import { startWebServer } from '../unit/platform/webhook/web-server.ts';
 import { campaignDone } from './arbiter-life.ts';
 import { expectDone } from './as-before.ts';
 import { campaignOnce } from './campaign.ts';
-import type { JobView } from './client.ts';
+import { Client, type JobView } from './client.ts';
 import { eventually } from './eventually.ts';
 import { addLine, onEach, rewrite, untilItSees } from './hand-edits.ts';
 import { Inventory } from './inventory.ts';
@@ -297,6 +297,24 @@ describeWorld('When something goes wrong, Umpire', PAUSABLE, (world) => {
       proofs.map(({ finding }) => finding?.code),
       stepsOf(job),
     ).toEqual(['refusal_not_proven', 'refusal_not_proven']);
+  });
+
+  it('shows a customer a job that a change freeze has stopped, but not why (invariant 51)', async () => {
+    const { client } = world();
+    const { customerId } = await client.get<{ customerId: string }>(`/v1/clusters/${ids.pair}`);
+    const asked = { name: 'of the customer', scopes: ['operate'], customerId };
+    const customer = new Client(client.url, (await client.post<{ token: string }>('/v1/tokens', asked)).token);
+    const rotation = { kind: 'rotate', clusterId: ids.pair };
+    const reason = 'a breach at another customer';
+    const freeze = () => client.post('/v1/freeze', { reason });
+    const id = await beginWith(world(), rotation, 'request-key', freeze);
+    expect(await client.jobEnd(id)).toMatchObject({ state: 'frozen', finding: { code: 'service_frozen' } });
+    const paths = ['freeze', `jobs/${id}`, `jobs/${id}/transcript`, 'alerts', 'incidents', 'audit/events?limit=500'];
+    const answers = await Promise.all(paths.map((path) => customer.get(`/v1/${path}`)));
+    const refusal = await customer.ask('POST', '/v1/jobs', rotation);
+    expect(refusal.body).toMatchObject({ code: 'service_frozen' });
+    expect(JSON.stringify([answers, refusal.body])).not.toContain(reason);
+    expect(await client.get('/v1/freeze')).toMatchObject({ reason });
   });
 
   it('has restarted no corosync in all these jobs', async () => {

@@ -2,6 +2,7 @@ import { FILES } from './files.ts';
 import { HOSTS } from './hosts.ts';
 import { JOBS } from './jobs.ts';
 import { KEYS } from './keys.ts';
+import { PRIVACY } from './privacy.ts';
 import { QUORUM } from './quorum.ts';
 import { RECOVERY } from './recovery.ts';
 import { SAFEGUARDS } from './safeguards.ts';
@@ -14,4 +15,5 @@ export const PROMISES_BY_SUBJECT = {
   "Other customers' hosts": HOSTS,
   'Keys and certificates': KEYS,
   Votes: VOTES,
+  Privacy: PRIVACY,
 };

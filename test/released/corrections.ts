@@ -39,6 +39,11 @@ const CORRECTIONS: readonly Correction[] = [
     reason: 'The path of a URL is often the credential. data.spec.ts compares the whole URL with `urlDigest`.',
   },
   {
+    releases: ['v0.1.0', 'v1.0.0'],
+    difference: /^GET \/v1\/(jobs|alerts)\S*: body\S*\.finding(s\[0\])?\.params\.reason is missing$/,
+    reason: 'The finding `service_frozen` told customers the provider’s reason for a change freeze.',
+  },
+  {
     releases: ['v0.2.0'],
     difference:
       /^GET \/v1\/clusters\/01a2b31b-2399-7fac-88bb-690e97a4e8c6\/what-if\S*: body\.(quorate|outcomes|reasons)\b/,

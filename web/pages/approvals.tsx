@@ -11,7 +11,7 @@ import { List, Table } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
 import { me } from '../service/session.ts';
 import { umpire, type Approval, type Plan, type Rejection, type Waves } from '../service/umpire.ts';
-import { fullNameOf } from '../words/format.ts';
+import { fullNameOf, reasonOf } from '../words/format.ts';
 import { CHANGE_KINDS } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
 import { Effects, Steps } from './jobs/steps.tsx';
@@ -107,7 +107,7 @@ export const ApprovalPage = ({ id }: { id: string }) => {
                 [t('When'), <When at={approval.askedAt} />],
                 [t('Expires'), state === 'awaiting' && <When at={approval.expiresAt} />],
                 [t('Decided by'), decidedBy && fullNameOf(decidedBy)],
-                [t('Reason'), approval.reason],
+                [t('Reason'), reasonOf(approval)],
               ]}
             />
           </Section>

@@ -2,7 +2,7 @@ import { useLive } from '../service/live.ts';
 import { isMsp } from '../service/session.ts';
 import { serviceNow } from '../service/time.ts';
 import { umpire, type Cluster, type MaintenanceWindow } from '../service/umpire.ts';
-import { dayAndTime, iso } from '../words/format.ts';
+import { dayAndTime, iso, reasonOf } from '../words/format.ts';
 import { t } from '../words/translate.ts';
 import { Action } from './action.tsx';
 
@@ -39,7 +39,7 @@ export const OpenWindows = ({ of: windows, subjectId }: { of: readonly Maintenan
     {windows.map((window) => (
       <p class="sheet call busy bar">
         <strong>
-          {t('Maintenance until {time}: {reason}.', { time: dayAndTime(window.to), reason: window.reason })}
+          {t('Maintenance until {time}: {reason}.', { time: dayAndTime(window.to), reason: reasonOf(window) })}
         </strong>
         {t('Until then, even lost quorum raises no alert.')}
         {(window.clusterId ?? window.arbiterId) === subjectId && (

@@ -71,3 +71,7 @@ export const quoted = (text: string): string =>
 /** As OpenSSH writes it. */
 export const hostLabel = ({ address, sshPort }: { address: string; sshPort: number }): string =>
   sshPort === 22 ? address : `[${address}]:${sshPort}`;
+
+/** In place of the provider's reason, a customer gets a fixed text, which is translated. */
+export const reasonOf = ({ reason }: { reason: string | null }): string =>
+  reason === 'Set by the provider' ? t('Set by the provider') : (reason ?? '');

@@ -32,7 +32,7 @@ export class ApprovalsController {
     const { limit, cursor, ...filter } = query;
     const now = this.clock.now();
     const page = await this.approvals.page(this.database.read, scope, filter, now, pageRequest({ limit, cursor }));
-    return presentPage(mapPage(page, (approval) => presentApproval(approval, now)));
+    return presentPage(mapPage(page, (approval) => presentApproval(scope, approval, now)));
   }
 
   @Get(':id')
@@ -42,7 +42,7 @@ export class ApprovalsController {
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const approval = await this.approvals.find(this.database.read, scope, id);
     if (!approval) throw notFound('approval');
-    return presentApproval(approval, this.clock.now());
+    return presentApproval(scope, approval, this.clock.now());
   }
 
   @Post(':id/approve')
@@ -54,7 +54,7 @@ export class ApprovalsController {
     approvalSchema,
   )
   async approve(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return presentApproval(await this.decideApproval.approve(caller, id), this.clock.now());
+    return presentApproval(caller.scope, await this.decideApproval.approve(caller, id), this.clock.now());
   }
 
   @Post(':id/reject')
@@ -66,6 +66,6 @@ export class ApprovalsController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Body({ schema: rejection }) { reason }: z.output<typeof rejection>,
   ) {
-    return presentApproval(await this.decideApproval.reject(caller, id, reason), this.clock.now());
+    return presentApproval(caller.scope, await this.decideApproval.reject(caller, id, reason), this.clock.now());
   }
 }

@@ -5,6 +5,8 @@ import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { Approval, Party } from './approval.entity.ts';
 import { resource } from '../../platform/http/resource.ts';
+import { WITHHELD } from '../../kernel/own-words.ts';
+import type { Scope } from '../../kernel/scope.ts';
 
 const state = z.enum([...APPROVAL_STATES, 'expired']);
 
@@ -12,7 +14,12 @@ export const approvalQuery = pageQuery.extend({ state: state.optional(), custome
 
 export const rejection = z
   .strictObject({
-    reason: z.string().trim().min(1).max(500).describe('Why, for the person who requested the job.'),
+    reason: z
+      .string()
+      .trim()
+      .min(1)
+      .max(500)
+      .describe('Why, for the person who requested the job. No customer reads the provider’s.'),
   })
   .meta({ id: 'Rejection' });
 
@@ -62,12 +69,18 @@ const presentParty = ({ actor: { tokenId, issuer, subject, userName, requestId, 
   remoteAddress,
 });
 
-export const presentApproval = ({ askedBy, decidedBy, ...approval }: Approval, now: Instant) => ({
+/** As in the audit log, the id of the request is withheld together with the reason. */
+const rejectionFor = (scope: Scope, { reason, decidedBy }: Approval) =>
+  scope.kind === 'customer' && reason !== null && decidedBy?.customerId === null
+    ? { reason: WITHHELD, decidedBy: { ...presentParty(decidedBy), requestId: '' } }
+    : { reason, decidedBy: decidedBy && presentParty(decidedBy) };
+
+export const presentApproval = (scope: Scope, approval: Approval, now: Instant) => ({
   ...approval,
+  ...rejectionFor(scope, approval),
   state: stateAt(approval.state, approval.expiresAt, now),
-  askedBy: presentParty(askedBy),
+  askedBy: presentParty(approval.askedBy),
   askedAt: iso(approval.askedAt),
   expiresAt: iso(approval.expiresAt),
-  decidedBy: decidedBy && presentParty(decidedBy),
   decidedAt: approval.decidedAt === null ? null : iso(approval.decidedAt),
 });

@@ -14,6 +14,7 @@ import type { Approval, Party } from './approval.entity.ts';
 import { ApprovalsStore } from './approvals.store.ts';
 import { ApprovableChanges } from './approvable-change.ts';
 import { partyOf } from './request-approval.ts';
+import { authorIn } from '../../kernel/own-words.ts';
 
 type Outcome = Partial<Pick<Approval, 'reason' | 'resultId' | 'finding' | 'decidedBy' | 'decidedAt'>>;
 
@@ -113,9 +114,10 @@ export class DecideApproval {
       if (!(await this.approvals.update(tx, after, before.version))) throw conflict('approval_decided');
       if (caller) {
         const { id: approvalId, kind: approvalKind, subject, digest, reason, finding, customerId } = after;
+        const note = reason === null ? noteOf(finding?.code) : { note: reason, ...authorIn(caller.scope) };
         await this.audit.record(tx, caller.actor, customerId, {
           kind: `approval.${state === 'awaiting' ? 'asked' : state}`,
-          data: { approvalId, approvalKind, subject, digest, ...noteOf(reason ?? finding?.code) },
+          data: { approvalId, approvalKind, subject, digest, ...note },
         });
       }
       return after;

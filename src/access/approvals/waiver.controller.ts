@@ -32,6 +32,6 @@ export class WaiverController {
   @LocatedIn('/v1/approvals')
   async waive(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const approval = await this.waiveApprovals.ask(caller, id);
-    return presentApproval(approval, this.clock.now());
+    return presentApproval(caller.scope, approval, this.clock.now());
   }
 }

@@ -2,17 +2,28 @@ import type { AuditEvent } from '../../audit/rules/event.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { parseInstant, type Instant } from '../../kernel/time.ts';
 import type { Ticket } from './notice.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import type { Scope } from '../../kernel/scope.ts';
 
 /** What people note on an alert or an incident. */
 export interface Notes {
   readonly ticket: Ticket | null;
   readonly takenBy: Actor | null;
   readonly takenAt: Instant | null;
+  /** The provider and the customer each have a note, so that neither can replace the other's. */
   readonly note: string | null;
+  readonly customerNote?: string | null;
   readonly mutedUntil: Instant | null;
 }
 
-export const NO_NOTES: Notes = { ticket: null, takenBy: null, takenAt: null, note: null, mutedUntil: null };
+export const NO_NOTES: Notes = {
+  ticket: null,
+  takenBy: null,
+  takenAt: null,
+  note: null,
+  customerNote: null,
+  mutedUntil: null,
+};
 
 interface Asked {
   readonly ticket?: Ticket | null | undefined;
@@ -22,12 +33,23 @@ interface Asked {
 }
 
 /** @returns only those that the request changes */
-export const notesOf = ({ ticket, taken, note, mutedUntil }: Asked, actor: Actor, now: Instant): Partial<Notes> => ({
+export const notesOf = (
+  { ticket, taken, note, mutedUntil }: Asked,
+  { actor, scope }: Caller,
+  now: Instant,
+): Partial<Notes> => ({
   ...(ticket !== undefined && { ticket }),
   ...(taken !== undefined && { takenBy: taken ? actor : null, takenAt: taken ? now : null }),
-  ...(note !== undefined && { note }),
+  ...(note !== undefined && (scope.kind === 'all' ? { note } : { customerNote: note })),
   ...(mutedUntil !== undefined && { mutedUntil: parseInstant(mutedUntil ?? '') }),
 });
+
+/** `note` is always the reader's own. Only the provider reads the other side's too. */
+export const notesFor = (
+  scope: Scope,
+  { note, customerNote = null }: Notes,
+): Pick<Required<Notes>, 'note' | 'customerNote'> =>
+  scope.kind === 'all' ? { note, customerNote } : { note: customerNote, customerNote: null };
 
 /** The text of a note stays out of the audit log, from which it could never be erased. */
 export const eventsOfNotes = (

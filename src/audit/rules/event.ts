@@ -7,7 +7,9 @@ import { ROTATION_EVENTS } from './rotation-event.ts';
 type Token = { tokenId: string; name: string };
 type Cluster = { clusterId: string; name: string };
 type Job = { jobId: string; jobKind: string };
-type Maintenance = { windowId: string; clusterId: string | null; arbiterId: string | null; reason: string };
+/** Marks a reason that a customer's token has written: see `withheld.ts`. */
+type Author = { byCustomer?: true };
+type Maintenance = Author & { windowId: string; clusterId: string | null; arbiterId: string | null; reason: string };
 type Customer = { customerId: string; name: string };
 type Tunnel = { tunnelId: string; name: string; fingerprint: string };
 
@@ -37,14 +39,16 @@ const EVENTS = [
     subject: string;
     reason: string;
   }>(),
-  events('approval.asked', 'approval.approved', 'approval.rejected', 'approval.refused').with<{
-    approvalId: string;
-    approvalKind: string;
-    subject: string;
-    digest: string;
-    /** Why it was rejected, or the code of the error. */
-    note?: string;
-  }>(),
+  events('approval.asked', 'approval.approved', 'approval.rejected', 'approval.refused').with<
+    Author & {
+      approvalId: string;
+      approvalKind: string;
+      subject: string;
+      digest: string;
+      /** Why it was rejected, or the code of the error. */
+      note?: string;
+    }
+  >(),
   events('agent-token.created', 'agent-token.revoked').with<{ tokenId: string; clusterId: string; nodeId: string }>(),
   events('ssh-credential.created').with<{
     credentialId: string;

@@ -81,7 +81,7 @@ export class JobsController {
     if (requested.kind === 'approval') {
       const { approval } = requested;
       response.status(201).setHeader('Location', `/v1/approvals/${approval.id}`);
-      return presentApproval(approval, this.clock.now());
+      return presentApproval(caller.scope, approval, this.clock.now());
     }
     response.setHeader('Location', `/v1/jobs/${requested.job.id}`);
     return presentJob(requested.job, requested.steps);

@@ -42,7 +42,7 @@ export class FreezeSwitch {
       await this.freezes.update(tx, freeze);
       await this.audit.record(tx, by, null, { kind: 'freeze.set', data: { reason } });
     }
-    tx.afterCommit(() => this.watch.stopAll(freeze));
+    tx.afterCommit(() => this.watch.stopAll());
     return freeze;
   }
 

@@ -1,7 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { Repeat } from '../../platform/clock/repeat.ts';
 import { Database } from '../../platform/database/database.ts';
-import type { Freeze } from './freeze.entity.ts';
 import { FreezeStore } from './freeze.store.ts';
 import { ServiceFrozen } from './service-frozen.ts';
 
@@ -40,13 +39,13 @@ export class FreezeWatch {
   async requireNone(): Promise<void> {
     const freeze = await this.freezes.find(this.database.read);
     if (!freeze.frozen) return;
-    this.stopAll(freeze);
-    throw new ServiceFrozen(freeze);
+    this.stopAll();
+    throw new ServiceFrozen();
   }
 
   /** Stops all work of this process. */
-  stopAll(freeze: Freeze): void {
-    for (const control of this.guarded) control.abort(new ServiceFrozen(freeze));
+  stopAll(): void {
+    for (const control of this.guarded) control.abort(new ServiceFrozen());
   }
 
   /** Listeners hear only of releases in this process. Other processes notice at their next sweep, or are woken by the queue. */

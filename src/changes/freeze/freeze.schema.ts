@@ -7,12 +7,7 @@ import { resource, withNames } from '../../platform/http/resource.ts';
 
 export const newFreeze = z
   .strictObject({
-    reason: z
-      .string()
-      .trim()
-      .min(1)
-      .max(500)
-      .describe('The reason, shown to everyone whose request is refused in the meantime.'),
+    reason: z.string().trim().min(1).max(500).describe('Why, for your colleagues. No customer reads it.'),
   })
   .meta({ id: 'NewFreeze' });
 export type NewFreeze = z.output<typeof newFreeze>;
@@ -21,7 +16,7 @@ const nullUnlessMsp = 'null without a change freeze, and for customers’ tokens
 
 export const freezeSchema = resource('Freeze', {
   frozen: z.boolean(),
-  reason: z.string().nullable().describe('null without a change freeze.'),
+  reason: z.string().nullable().describe(nullUnlessMsp),
   since: time.nullable(),
   by: withNames({
     tokenId: z.string(),
@@ -35,10 +30,10 @@ export const freezeSchema = resource('Freeze', {
   version: z.int(),
 });
 
-/** Customers do not see who froze the service: that would disclose the MSP's tokens. */
+/** Customers do not see why the service is frozen, or by whom: that would disclose the MSP's tokens. */
 export const presentFreeze = ({ frozen, reason, since, by, version }: Freeze, scope: Scope) => ({
   frozen,
-  reason,
+  reason: scope.kind === 'all' ? reason : null,
   since: since === null ? null : iso(since),
   by:
     scope.kind === 'customer' || by?.kind !== 'token'

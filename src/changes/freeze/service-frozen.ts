@@ -1,16 +1,12 @@
 import { error } from '../../kernel/finding.ts';
 import { conflict, type Refusal } from '../../kernel/refusal.ts';
-import type { Freeze } from './freeze.entity.ts';
 
 /** Aborts work on hosts. */
 export class ServiceFrozen extends Error {
-  readonly reason: string;
-
-  constructor({ reason }: Pick<Freeze, 'reason'>) {
+  constructor() {
     super('a change freeze is in force');
-    this.reason = reason ?? '';
   }
 }
 
-export const refusedByFreeze = ({ reason }: Pick<Freeze, 'reason'>): Refusal =>
-  conflict(error('service_frozen', 'service', { detail: reason ?? '' }));
+/** No finding has the reason for the freeze, because findings are stored where customers read them. */
+export const refusedByFreeze = (): Refusal => conflict(error('service_frozen', 'service', {}));

@@ -68,7 +68,9 @@ const headline = (unwell: readonly ClusterWithVote[], summary: FleetSummary, ope
 
 /** What has no incident yet, or none at all. */
 const otherTrouble = ({ arbiters, jobs }: FleetSummary, freeze: Freeze, keys: ReadonlySet<string>): string[] => [
-  ...(freeze.frozen ? [`Change freeze: ${freeze.reason ?? ''}`] : []),
+  ...(freeze.frozen
+    ? [`Change freeze: ${freeze.reason ?? 'your provider has stopped all jobs. The votes continue.'}`]
+    : []),
   ...(arbiters?.notOk ?? [])
     .filter(({ arbiterId }) => !keys.has(`arbiter:${arbiterId}`) && !keys.has('umpire'))
     .map(

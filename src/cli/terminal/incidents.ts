@@ -50,7 +50,7 @@ const waitingText = ({ notifyAt }: Incident): string[] =>
   notifyAt ? [`No message yet. One is due in ${duration(Date.parse(notifyAt) - Date.now())} if this lasts.`] : [];
 
 export const incidentText = (incident: Incident): string => {
-  const { severity, diagnosis, takenBy, since, clearedAt, note } = incident;
+  const { severity, diagnosis, takenBy, since, clearedAt, note, customerNote } = incident;
   const subject = subjectText(incident);
   if (clearedAt !== null) return `${subject}  resolved ${age(clearedAt)} ago. It was: ${diagnosis.what}`;
   const handling = `${takenBy?.kind === 'token' ? 'taken by ' : ''}${handlingOf(incident)}`;
@@ -61,6 +61,7 @@ export const incidentText = (incident: Incident): string => {
     ...affectedText(incident),
     ...waitingText(incident),
     ...(note ? [`Note: ${note}`] : []),
+    ...(customerNote ? [`Customer's note: ${customerNote}`] : []),
   ];
   return `${subject}  ${severity}  for ${age(since)}${handling && `  (${handling})`}\n${indented(body.join('\n'))}`;
 };

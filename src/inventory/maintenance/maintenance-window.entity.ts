@@ -1,4 +1,4 @@
-import { count, id, instant, text, word } from '../../platform/database/columns.ts';
+import { count, flag, id, instant, text, word } from '../../platform/database/columns.ts';
 import { table, type Row } from '../../platform/database/table.ts';
 
 /** A maintenance window for exactly one of: a cluster, all clusters of a customer, all clusters of an arbiter. */
@@ -12,6 +12,8 @@ export const MaintenanceWindowRow = table('maintenance_windows', {
   /** Exclusive. Ending a window early moves this. */
   to: instant().named('to_at').indexed(),
   reason: text(),
+  /** A customer's token has written the reason. */
+  byCustomer: flag().nullable().optional(),
   version: count(),
   createdAt: instant(),
   /** The name of the node for whose maintenance mode in HA Umpire has opened it. */

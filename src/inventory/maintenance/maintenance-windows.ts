@@ -13,6 +13,7 @@ import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 import type { NewWindow } from './maintenance.schema.ts';
 import { MaintenanceStore } from './maintenance.store.ts';
 import { LONGEST_WINDOW_MS } from './rules/window.ts';
+import { authorIn } from '../../kernel/own-words.ts';
 
 @Injectable()
 export class MaintenanceWindows {
@@ -40,6 +41,7 @@ export class MaintenanceWindows {
         ...(await this.findSubject.run(tx, caller, asked)),
         ...periodOf(asked, createdAt),
         reason,
+        ...authorIn(caller.scope),
         version: 1,
         createdAt,
         haNode: null,
@@ -47,7 +49,7 @@ export class MaintenanceWindows {
       };
       await this.windows.insert(tx, window);
       const { id: windowId, customerId, clusterId, arbiterId } = window;
-      const data = { windowId, clusterId, arbiterId, from, to, reason };
+      const data = { windowId, clusterId, arbiterId, from, to, reason, ...authorIn(caller.scope) };
       await this.audit.record(tx, caller.actor, customerId, { kind: 'maintenance.planned', data });
       return window;
     });
@@ -68,10 +70,10 @@ export class MaintenanceWindows {
       if (window.haRequest)
         requireWritten(await this.haWindows.change(tx, window, { to: now, haRequest: 'dismissed' }));
       else requireWritten(hasBegun ? await this.windows.end(tx, window, now) : await this.windows.delete(tx, window));
-      const { customerId, clusterId, arbiterId, reason } = window;
+      const { customerId, clusterId, arbiterId, reason, byCustomer } = window;
       await this.audit.record(tx, caller.actor, customerId, {
         kind: hasBegun ? 'maintenance.ended' : 'maintenance.cancelled',
-        data: { windowId, clusterId, arbiterId, reason },
+        data: { windowId, clusterId, arbiterId, reason, ...(byCustomer && { byCustomer }) },
       });
     });
   }

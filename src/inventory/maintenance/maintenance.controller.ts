@@ -40,7 +40,7 @@ export class MaintenanceController {
   @LocatedIn('/v1/maintenance-windows')
   async create(@TheCaller() caller: Caller, @Body({ schema: newWindow }) body: NewWindow) {
     const window = await this.windows.plan(caller, body);
-    return presentWindow(window);
+    return presentWindow(caller.scope, window);
   }
 
   @Get()
@@ -50,7 +50,7 @@ export class MaintenanceController {
   async list(@TheCaller() { scope }: Caller, @Query({ schema: windowQuery }) query: z.output<typeof windowQuery>) {
     const { limit, cursor, ...filter } = query;
     const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
-    return presentPage(mapPage(page, presentWindow));
+    return presentPage(mapPage(page, (window) => presentWindow(scope, window)));
   }
 
   @Get(':id')
@@ -60,7 +60,7 @@ export class MaintenanceController {
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const window = await this.store.find(this.database.read, scope, id);
     if (!window) throw notFound('maintenance window');
-    return presentWindow(window);
+    return presentWindow(scope, window);
   }
 
   @Delete(':id')

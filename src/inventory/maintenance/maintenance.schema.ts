@@ -5,6 +5,8 @@ import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Subject } from './find-subject.ts';
 import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 import { resource } from '../../platform/http/resource.ts';
+import { reasonFor, WITHHELD } from '../../kernel/own-words.ts';
+import type { Scope } from '../../kernel/scope.ts';
 
 export const subjects = { customerId: uuid.optional(), clusterId: uuid.optional(), arbiterId: uuid.optional() };
 
@@ -16,13 +18,22 @@ export const newWindow = z
     ...subjects,
     from: time,
     to: time.describe('Exclusive; at most 30 days after `from`, and in the future.'),
-    reason: z.string().trim().min(1).max(500).describe('What work is planned, for readers of the history.'),
+    reason: z
+      .string()
+      .trim()
+      .min(1)
+      .max(500)
+      .describe('What work is planned, for readers of the history. No customer reads the provider’s.'),
   })
   .refine((body) => countSubjects(body) === 1, 'must name exactly one of customerId, clusterId and arbiterId')
   .meta({ id: 'NewMaintenanceWindow' });
 export type NewWindow = z.output<typeof newWindow>;
 
 export const windowQuery = pageQuery.extend(subjects);
+
+export const shownReason = z
+  .string()
+  .describe(`For a customer’s token, "${WITHHELD}" in place of the provider’s words.`);
 
 export const windowSchema = resource('MaintenanceWindow', {
   id: uuid,
@@ -33,12 +44,15 @@ export const windowSchema = resource('MaintenanceWindow', {
   arbiterId: uuid.nullable(),
   from: time,
   to: time,
-  reason: z.string(),
+  reason: shownReason,
   haNode: z.string().nullable().describe('Set if Umpire has opened it, because this node is in HA’s maintenance mode.'),
   version: z.int(),
   createdAt: time.describe('The maintenance window excuses only outages that began after this.'),
 });
 export const windowPageSchema = pageOf(windowSchema);
 
-export const presentWindow = ({ haRequest: _, ...window }: MaintenanceWindowRow) =>
-  withIsoTimes(window, 'from', 'to', 'createdAt');
+export const presentWindow = (scope: Scope, { haRequest: _, ...window }: MaintenanceWindowRow) => ({
+  ...withIsoTimes(window, 'from', 'to', 'createdAt'),
+  // Umpire itself has written the reason of a window for HA's maintenance mode.
+  reason: window.haNode === null ? reasonFor(scope, window) : window.reason,
+});

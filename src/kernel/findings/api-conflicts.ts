@@ -209,14 +209,14 @@ export const API_CONFLICTS = {
     remedy: 'Only a frozen job can be retried or undone. Request a new one.',
   },
   service_frozen: {
-    message: (_subject: string, freeze: { detail: string } | { reason: string; steps: readonly string[] }) => {
-      if ('detail' in freeze)
-        return `A change freeze is in force (${freeze.detail}). Try again once it has ended ("umpire unfreeze"). Dry runs and vote monitoring continue.`;
-      const { reason, steps } = freeze;
+    message: (_subject: string, { steps }: { steps?: readonly string[] }) => {
+      if (!steps)
+        return 'A change freeze is in force. Try again once it has ended ("umpire unfreeze"). Dry runs and vote monitoring continue.';
       const when = steps.length === 0 ? 'between two steps' : `during ${steps.join(', ')}`;
-      return `A change freeze began (${reason}) ${when}. The job stays frozen after "umpire unfreeze".`;
+      return `A change freeze began ${when}. The job stays frozen after "umpire unfreeze".`;
     },
-    remedy: 'Somebody started a change freeze. If that still lasts, find out why before you run `umpire unfreeze`.',
+    remedy:
+      'Somebody started a change freeze. If that still lasts, read why in `umpire status` before you run `umpire unfreeze`.',
     see: ['how-to/jobs.md#stop-everything-now'],
   },
   kek_not_everywhere: {

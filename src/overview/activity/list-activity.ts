@@ -41,7 +41,7 @@ export class ListActivity {
     for (const event of page.items) {
       const about = jobs.find(({ id }) => id === jobIdOf(event)) ?? (await this.alertOrIncidentOf(scope, event));
       items.push({
-        ...presentAuditEvent(event),
+        ...presentAuditEvent(scope, event),
         jobId: idIn(event, 'jobId'),
         clusterId: about?.clusterId ?? idIn(event, 'clusterId'),
         arbiterId: about?.arbiterId ?? idIn(event, 'arbiterId'),

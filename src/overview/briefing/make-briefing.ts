@@ -41,7 +41,7 @@ export class MakeBriefing {
       days: DAYS,
       notified: await this.ended(scope, since, true),
       silent: await this.ended(scope, since, false),
-      maintenance: { total: windows.total, first: windows.first.map(presentWindow) },
+      maintenance: { total: windows.total, first: windows.first.map((window) => presentWindow(scope, window)) },
       renewals: await this.store.renewals(session, scope, until),
       backups: isMsp ? presentBackups(await this.backups.status()) : null,
       watcher: isMsp ? this.watcher(now) : null,

@@ -136,6 +136,6 @@ export class ForgetController {
     const outcome = await this.forget.run(caller, request);
     if ('allowed' in outcome) return outcome;
     response.status(201).setHeader('Location', `/v1/approvals/${outcome.id}`);
-    return presentApproval(outcome, this.clock.now());
+    return presentApproval(caller.scope, outcome, this.clock.now());
   }
 }

@@ -65,8 +65,7 @@ export class KeyRotations {
   /** Begins a rotation, or has the one that is under way try again at the next `wake`. */
   async beginIn(tx: Transaction, actor: Actor, held: SshCredential, isSeparating = false): Promise<SshCredential> {
     const { id, rotation } = held;
-    const freeze = await this.freezes.find(tx);
-    if (freeze.frozen) throw refusedByFreeze(freeze);
+    if ((await this.freezes.find(tx)).frozen) throw refusedByFreeze();
     if (rotation)
       return this.hosts.changeCredential(tx, held, { rotation: { ...rotation, nextAttemptAt: this.clock.now() } });
     const pair = await generateSshKey(commentFor(id));

@@ -44,8 +44,7 @@ export class AddressChange {
   request(actor: Actor, server: Endpoint, customerId: string | undefined): Promise<void> {
     const address = endpointText(server);
     return this.database.write(async (tx) => {
-      const freeze = await this.freezes.find(tx);
-      if (freeze.frozen) throw refusedByFreeze(freeze);
+      if ((await this.freezes.find(tx)).frozen) throw refusedByFreeze();
       for (const tunnel of await this.store.notCalling(tx, address)) {
         if (tunnel.customerId !== (customerId ?? tunnel.customerId)) continue;
         await this.records.update(tx, tunnel.id, { wantedAddress: address, addressFailure: null });

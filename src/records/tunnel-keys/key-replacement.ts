@@ -97,8 +97,7 @@ export class KeyReplacement {
 
   private change(work: (tx: Transaction, keys: KeySet) => Promise<void>): Promise<void> {
     return this.database.write(async (tx) => {
-      const freeze = await this.freezes.find(tx);
-      if (freeze.frozen) throw refusedByFreeze(freeze);
+      if ((await this.freezes.find(tx)).frozen) throw refusedByFreeze();
       await work(tx, await this.keys.hold(tx));
     });
   }

@@ -6,6 +6,7 @@ import { JobsOnRecord } from '../jobs-on-record.ts';
 import { KnownActors } from '../known-actors.ts';
 import type { ReportQuestion, ReportSource, Names } from '../report-source.ts';
 import { ReportSourcesStore } from '../report-sources.store.ts';
+import { eventFor } from '../../audit/rules/withheld.ts';
 
 @Injectable()
 export class ChangesSource implements ReportSource {
@@ -21,7 +22,7 @@ export class ChangesSource implements ReportSource {
     const events: AuditEventRow[] = [];
     for await (const event of this.sources.events(question, CHANGE_KINDS)) {
       pace.take(1);
-      events.push(event);
+      events.push(eventFor(question.scope, event));
     }
     const actors = events.map(({ actor }) => actor);
     const nameOf = await this.actors.namesOf(question, actors);

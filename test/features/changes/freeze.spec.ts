@@ -118,7 +118,7 @@ describe('a freeze', () => {
     const asked = { kind: 'onboard', clusterId: app.clusterId };
     const refused = await app.admin.post('/v1/jobs').send(asked).expect(409);
     expect(refused.body).toMatchObject({ code: 'service_frozen', findings: [{ code: 'service_frozen' }] });
-    expect((refused.body as { detail: string }).detail).toContain('a person says stop');
+    expect((refused.body as { detail: string }).detail).toMatch(/^A change freeze is in force\. .*umpire unfreeze/);
     expect(app.hosts.calls).toEqual([]);
     expect(await jobsOnRecord(app)).toBe(0);
     const plan = await app.admin

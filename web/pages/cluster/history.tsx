@@ -10,7 +10,18 @@ import { useOpenIncidents } from '../../service/fleet.tsx';
 import { useLive } from '../../service/live.ts';
 import { serviceNow } from '../../service/time.ts';
 import { umpire, type Availability, type Cluster, type ClusterEvent, type Vote } from '../../service/umpire.ts';
-import { clock, DAY_MS, dayAndTime, duration, HOUR_MS, iso, number, percent, shortDay } from '../../words/format.ts';
+import {
+  clock,
+  DAY_MS,
+  dayAndTime,
+  duration,
+  HOUR_MS,
+  iso,
+  number,
+  percent,
+  shortDay,
+  reasonOf,
+} from '../../words/format.ts';
 import { EVENT_TONES, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { HistoryList } from './history-list.tsx';
@@ -118,7 +129,7 @@ export const History = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => 
           [t('Arbiter’s vote'), laneOf('no_vote')],
           ...ofNodes,
           ...(others.length > 0 ? [[t('Other incidents'), others] as const] : []),
-          [t('Maintenance'), windows.map((window) => spanOf(window.from, window.to, 'hatched', window.reason))],
+          [t('Maintenance'), windows.map((window) => spanOf(window.from, window.to, 'hatched', reasonOf(window)))],
         ]}
       />
       <Figures of={availability} />

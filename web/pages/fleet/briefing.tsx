@@ -12,6 +12,7 @@ import type { StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { incidentColumns } from '../incidents/incident-columns.tsx';
 import { Standby } from './standby-copy.tsx';
+import { reasonOf } from '../../words/format.ts';
 
 const WATCHERS: Readonly<Record<Watcher['state'], readonly [StateName, string]>> = {
   heartbeat: ['ok', t('A watcher gets Umpire’s heartbeat.')],
@@ -55,7 +56,7 @@ const Due = ({
     )}
     {maintenance.first.map((window) => (
       <p>
-        <SubjectLink of={window} />: {window.reason}
+        <SubjectLink of={window} />: {reasonOf(window)}
         <small>
           <When at={window.from} /> – <When at={window.to} />
         </small>

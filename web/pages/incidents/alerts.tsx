@@ -52,7 +52,7 @@ export const AlertPage = ({ id }: { id: string }) => {
     if (incidentId) go(`/incidents/${incidentId}`, 'replaceState');
   }, [incidentId]);
   if (!alert || incidentId) return <Waiting error={error} />;
-  const { rule, since, resolvedAt, note, findings } = alert;
+  const { rule, since, resolvedAt, note, customerNote, findings } = alert;
   const when = resolvedAt
     ? t('Resolved on {time}.', { time: dayAndTime(resolvedAt) })
     : t('Since {time} ({age}).', { time: dayAndTime(since), age: age(since) });
@@ -63,7 +63,7 @@ export const AlertPage = ({ id }: { id: string }) => {
         above={(alert.clusterName ?? alert.arbiterName) && <SubjectLink of={{ ...alert, customerName: null }} />}
         state={stateOf(alert)}
         title={ALERT_TITLES[rule]}
-        lead={`${when} ${note ?? ''}`}
+        lead={[when, note, customerNote && `${t('Customer’s note')}: ${customerNote}`].filter(Boolean).join(' ')}
       />
       <FoldedFindings of={findings} isOpen />
     </>

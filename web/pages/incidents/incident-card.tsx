@@ -12,7 +12,7 @@ import { silenceOf, whoHas } from './incident-state.ts';
 
 /** What is broken, what that means, what to do, and for whom. */
 export const IncidentCard = ({ of: incident }: { of: Incident }) => {
-  const { id, severity, diagnosis, since, note } = incident;
+  const { id, severity, diagnosis, since, note, customerNote } = incident;
   const { meaning } = sentencesOf(diagnosis);
   return (
     <article class={`sheet section incident ${STATES[severity][0]}`} data-row>
@@ -28,7 +28,14 @@ export const IncidentCard = ({ of: incident }: { of: Incident }) => {
         <State is={severity} />
         <span class="soft">
           <Age of={since} /> ·{' '}
-          {[silenceOf(incident), whoHas(incident) || t('unassigned'), note].filter(Boolean).join(' · ')}
+          {[
+            silenceOf(incident),
+            whoHas(incident) || t('unassigned'),
+            note,
+            customerNote && `${t('Customer’s note')}: ${customerNote}`,
+          ]
+            .filter(Boolean)
+            .join(' · ')}
         </span>
         <IncidentActions of={incident} />
       </footer>

@@ -36,7 +36,7 @@ const leadOf = ({ diagnosis, clearedAt, resolvedAt, resolution }: Incident): str
 };
 
 const IncidentFacts = ({ of: incident }: { of: Incident }) => {
-  const { since, clearedAt, resolvedAt, ticket, note, clusterId, arbiterName, customerId } = incident;
+  const { since, clearedAt, resolvedAt, ticket, note, customerNote, clusterId, arbiterName, customerId } = incident;
   const endedAt = clearedAt ?? resolvedAt;
   return (
     <Section title={t('Facts')}>
@@ -56,6 +56,7 @@ const IncidentFacts = ({ of: incident }: { of: Incident }) => {
             ),
           ],
           [t('Note'), note],
+          [t('Customer’s note'), customerNote],
         ]}
       />
     </Section>

@@ -7,7 +7,7 @@ import { List } from '../../parts/table.tsx';
 import { isMsp, may } from '../../service/session.ts';
 import { serviceNow } from '../../service/time.ts';
 import { umpire, type NewMaintenanceWindow, type NewRotationSchedule } from '../../service/umpire.ts';
-import { duration, HOUR_MS, iso } from '../../words/format.ts';
+import { duration, HOUR_MS, iso, reasonOf } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
 export const cronFields = (value: string): Field[] => [
@@ -52,7 +52,7 @@ export const MaintenanceWindows = () => (
         [t('Where'), (window) => <SubjectLink of={window} />],
         [t('From'), ({ from }) => <When at={from} />],
         [t('Until'), ({ to }) => <When at={to} />, 'wide'],
-        [t('Reason'), ({ reason }) => reason, 'wide'],
+        [t('Reason'), reasonOf, 'wide'],
         may('operate') && [
           t('Actions'),
           (window) =>
@@ -93,7 +93,7 @@ export const RotationSchedules = () => (
         [t('Where'), (schedule) => <SubjectLink of={schedule} />],
         [t('Next'), ({ nextAt }) => <When at={nextAt} />],
         [t('Duration'), ({ durationMinutes }) => duration(60_000 * durationMinutes), 'wide'],
-        [t('Reason'), ({ reason }) => reason, 'wide'],
+        [t('Reason'), reasonOf, 'wide'],
         may('operate') && [
           t('Actions'),
           (schedule) => <Action run={() => umpire.rotationSchedules.delete(schedule)}>{t('Delete')}</Action>,

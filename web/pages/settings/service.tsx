@@ -25,15 +25,20 @@ export const Backups = () => {
   );
 };
 
-export const FreezeSwitch = () => (
-  <Section title={t('Start a change freeze')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
-    <Form<NewFreeze>
-      fields={[REASON]}
-      button={t('Start a change freeze')}
-      submit={(freeze) => umpire.freeze.set(freeze)}
-    />
-  </Section>
-);
+/** During a change freeze, the first reason would stay. The bar above the page ends it. */
+export const FreezeSwitch = () => {
+  const { value: freeze } = useLive(() => umpire.freeze.get(), [], { on: ['freeze'] });
+  if (freeze?.frozen) return null;
+  return (
+    <Section title={t('Start a change freeze')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
+      <Form<NewFreeze>
+        fields={[REASON]}
+        button={t('Start a change freeze')}
+        submit={(asked) => umpire.freeze.set(asked)}
+      />
+    </Section>
+  );
+};
 
 export const SealingKeys = () => {
   const { value: sealing, error } = useLive(() => umpire.sealing.get(), []);

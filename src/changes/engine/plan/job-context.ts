@@ -38,8 +38,7 @@ export class JobContext {
 
   /** @throws a refusal: 409 while the service is frozen */
   async requireUnfrozen(session: Session = this.database.read): Promise<void> {
-    const freeze = await this.freezes.find(session);
-    if (freeze.frozen) throw refusedByFreeze(freeze);
+    if ((await this.freezes.find(session)).frozen) throw refusedByFreeze();
   }
 
   async target(caller: Caller, kind: JobKind, asked: NewJob): Promise<JobTarget> {

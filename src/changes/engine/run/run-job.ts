@@ -114,7 +114,7 @@ export class RunJob implements OnModuleInit {
       const { reason } = sessions.signal as { reason: unknown };
       if (reason instanceof CutOff) throw reason;
       if (!(reason instanceof ServiceFrozen)) throw thrown;
-      await halt(journal, reason);
+      await halt(journal);
     }
   }
 
@@ -197,8 +197,8 @@ const firstFinding = (steps: readonly JobStep[], state: JobStep['state']) =>
   steps.find((step) => step.state === state)?.finding ?? null;
 
 /** A running job now waits for a person. A job that had not begun just waits for the freeze to be released. */
-const halt = async (journal: Journal, { reason }: ServiceFrozen): Promise<void> => {
-  if (journal.job.state === 'running') await journal.turn({ kind: 'halted' }, stoppedByFreeze(journal.status, reason));
+const halt = async (journal: Journal): Promise<void> => {
+  if (journal.job.state === 'running') await journal.turn({ kind: 'halted' }, stoppedByFreeze(journal.status));
 };
 
 /** Without its target, the job can neither continue nor be undone. */

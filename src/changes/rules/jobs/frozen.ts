@@ -94,10 +94,10 @@ export const targetGone = (job: ReportedJob): Finding => {
 };
 
 /** A person froze the service while the job was running. The interrupted steps may or may not have taken effect. */
-export const stoppedByFreeze = (job: ReportedJob, reason: string): Finding => {
+export const stoppedByFreeze = (job: ReportedJob): Finding => {
   const interrupted = job.steps.filter(({ state }) => state === 'running' || state === 'undoing');
   const names = interrupted.map(({ name, subject }) => `"${name}" on ${subject}`);
-  return withWaysOut(job, error('service_frozen', interrupted[0]?.subject ?? 'job', { reason, steps: names }));
+  return withWaysOut(job, error('service_frozen', interrupted[0]?.subject ?? 'job', { steps: names }));
 };
 
 /** For a job whose target is forgotten or replaced, which leaves nothing to repair. */

@@ -69,7 +69,7 @@ onEachDatabase('the freeze switch', (start) => {
     expect((await stands()).body).toMatchObject({ frozen: false });
   });
 
-  it('can be seen by all readers, but customers cannot see who set it', async () => {
+  it('can be seen by all readers, but customers cannot see who set it, or why', async () => {
     const customerId = await app.customer('One of many');
     const operate = (await app.tokenFor({ scopes: ['operate'] })).agent;
     const theirs = (await app.tokenFor({ scopes: ['admin'], customerId })).agent;
@@ -80,7 +80,7 @@ onEachDatabase('the freeze switch', (start) => {
     });
     expect((await theirs.get('/v1/freeze').expect(200)).body).toMatchObject({
       frozen: true,
-      reason: 'maintenance',
+      reason: null,
       by: null,
     });
     await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);

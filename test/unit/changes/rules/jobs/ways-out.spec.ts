@@ -62,7 +62,7 @@ function* statesOf({ kind, shape, lastingFrom, choices: numbers }: Life): Genera
     const chosen = events[Math.floor(number / 7) % events.length];
     if (!chosen) continue;
     const after = withProgress(now, chosen.next, CAUSES[number % CAUSES.length] ?? '');
-    const halted = number % 5 === 0 ? targetGone(after) : stoppedByFreeze(after, 'a test');
+    const halted = number % 5 === 0 ? targetGone(after) : stoppedByFreeze(after);
     const why = chosen.event.kind === 'halted' ? halted : stuck(after);
     now = { ...after, finding: after.state === 'frozen' ? why : null };
   }
