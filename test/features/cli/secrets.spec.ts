@@ -27,7 +27,7 @@ const LINES =
   take $C; ticket $C psa:1; mute $C 1h; resolve $C; maintenance $C 1h; maintenance list; maintenance cancel $C
   onboard $C --plan --no-ssh; import clusters.csv --check; export; apply fleet.yaml --plan; apply fleet.yaml --yes; apply broken.yaml
   add customer Other; invite --customer Other --no-wait; invitations; invitations keep; invitations revoke Other; tunnels; tunnels delete none
-  tunnels replace-keys --status; tunnels move; reconcile $C; start-device $C; move $C --to north; keys; keys confirm $C
+  tunnels replace-keys --status; tunnels move; reconcile $C; start-device $C; move $C --to north; keys; keys confirm $C; keys separate
   agent install $C --report-to $UMPIRE_URL; agent remove $C; restrict $C; window; remove $C; offboard $C; forget $C; retire north --customer Other; erase Other
   add arbiter $HOST; add standby $HOST; add cluster $HOST --customer Other; add jump-host $HOST; add login own --key key.pem
   rename north north; jump-hosts; prepare north; vote-address north; firewall north; redirect north --customer Other; test-arbiter north
