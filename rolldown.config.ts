@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { defineConfig, type OutputChunk, type Plugin } from 'rolldown';
 import { noticesOf, packagesOf } from './scripts/licences.ts';
 import { ROUTINE_DIGESTS } from './src/corosync/scripts.ts';
@@ -13,6 +14,7 @@ const holderOf = ({ fileName, code }: OutputChunk): string =>
   `'./${fileName}': () => {\n//${inAscii(JSON.stringify(code))}\n},`;
 
 const loaderOf = (chunks: readonly OutputChunk[]): string => `#!/usr/bin/env node
+${readFileSync('scripts/require-node.cjs', 'utf8')}
 const holders = {
 ${chunks.map(holderOf).join('\n')}
 };
@@ -43,11 +45,11 @@ const oneFile: Plugin = {
   },
 };
 
-/** CommonJS, because Node 20 reads a downloaded file without an extension as that. */
+/** CommonJS, so that an older Node can read the downloaded file, and say that it is too old. */
 export default defineConfig({
   input: 'src/cli/main.ts',
   platform: 'node',
-  transform: { target: 'node20', define: { BUNDLED_ROUTINE_DIGESTS: JSON.stringify(ROUTINE_DIGESTS) } },
+  transform: { target: 'node26', define: { BUNDLED_ROUTINE_DIGESTS: JSON.stringify(ROUTINE_DIGESTS) } },
   plugins: [oneFile],
   output: { dir: 'dist', entryFileNames: FILE, format: 'cjs', dynamicImportInCjs: false, minify: true },
 });

@@ -1,20 +1,22 @@
 #!/bin/sh
-# Builds umpire_VERSION_ARCHITECTURE.deb. It needs dpkg-deb, but no root.
-# Usage: npm run deb -- [amd64 | arm64] [DIRECTORY]
+# Builds umpire_VERSION_ARCHITECTURE.deb for this kind of machine, with the Node that runs the build. It needs dpkg-deb, but no root.
+# Usage: npm run deb -- [DIRECTORY]
 set -eu
 umask 022
-target=$(cd "${INIT_CWD:-.}" && realpath -m "${2:-.}")
+target=$(cd "${INIT_CWD:-.}" && realpath -m "${1:-.}")
 cd "$(dirname "$0")/.."
 # shellcheck source=scripts/installation.sh
 . scripts/installation.sh
 
 command -v dpkg-deb >/dev/null || fail 'This needs dpkg-deb, which Debian and Ubuntu have.'
-architecture=${1:-$(dpkg --print-architecture)}
-case $architecture in
-  amd64) machine=x86_64 node_architecture=x64 ;;
-  arm64) machine=aarch64 node_architecture=arm64 ;;
-  *) fail 'Usage: npm run deb -- [amd64 | arm64] [DIRECTORY]' ;;
-esac
+architecture=$(dpkg --print-architecture)
+case ${1:-} in amd64 | arm64) fail "The package is built for this machine, which is $architecture. Usage: npm run deb -- [DIRECTORY]" ;; esac
+
+# Another build would need libraries that the server lacks. The second place is that of NodeSource's packages.
+licence=$(node --print 'path.resolve(process.execPath, "../../LICENSE")')
+[ -e "$licence" ] || licence=/usr/share/doc/nodejs/LICENSE
+[ -e "$licence" ] && [ "$(node --print 'process.config.variables.node_shared_openssl')" = false ] ||
+  fail 'The package brings the Node that builds it, which must be a build of nodejs.org with its file LICENSE.'
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -24,18 +26,11 @@ release=$root$DEB_RELEASE
 documents=$root/usr/share/doc/umpire
 maintainer="${DEBFULLNAME:-The Umpire authors} <${DEBEMAIL:-umpire@localhost}>"
 
-run() { sh scripts/node.sh "$@"; }
-
 # Argument: a path in the package. Its content is the input.
 put() { install -D -m 644 /dev/stdin "$root/$1"; }
 
 add_release() {
-  run --download "$work/node" "$machine" "$DEB_RELEASE/node_modules/.node"
-  if [ "$machine" = "$(uname -m)" ]; then
-    "$work/node/bin/node" dist/scripts/copy-release.js --with-node . "$release"
-  else
-    run dist/scripts/copy-release.js --node "$work/node/bin/node" --arch "$node_architecture" . "$release"
-  fi
+  node dist/scripts/copy-release.js --with-node . "$release"
   # Debian has glibc.
   find "$release" -path '*/prebuilds/linuxmusl*' -delete
   # Everything else is started through Node or sh.
@@ -44,19 +39,19 @@ add_release() {
 }
 
 add_completion() {
-  run dist/umpire.cjs completion bash | put usr/share/bash-completion/completions/umpire
-  run dist/umpire.cjs completion zsh | put usr/share/zsh/vendor-completions/_umpire
-  run dist/umpire.cjs completion fish | put usr/share/fish/vendor_completions.d/umpire.fish
+  node dist/umpire.cjs completion bash | put usr/share/bash-completion/completions/umpire
+  node dist/umpire.cjs completion zsh | put usr/share/zsh/vendor-completions/_umpire
+  node dist/umpire.cjs completion fish | put usr/share/fish/vendor_completions.d/umpire.fish
 }
 
 add_documents() {
   mkdir -p "$documents" "$root/usr/share/man/man1"
   cp -R README.md CHANGELOG.md SECURITY.md docs "$documents"
-  run debian-package/copyright.ts "$release" "$work/node" >"$documents/copyright"
+  node debian-package/copyright.ts "$release" "$licence" >"$documents/copyright"
   # That of the build lacks Node.
   rm "$release/dist/sbom.cdx.json"
-  run debian-package/sbom.ts "$release" "$work/node" >"$documents/sbom.cdx.json"
-  run debian-package/man-page.ts >"$root/usr/share/man/man1/umpire.1"
+  node debian-package/sbom.ts >"$documents/sbom.cdx.json"
+  node debian-package/man-page.ts >"$root/usr/share/man/man1/umpire.1"
   printf 'umpire (%s) stable; urgency=medium\n\n  * See CHANGELOG.md.\n\n -- %s  %s\n' "$version" "$maintainer" "$(date -R)" \
     >"$documents/changelog"
   gzip -9n "$documents/changelog" "$root/usr/share/man/man1/umpire.1"
@@ -83,7 +78,7 @@ add_control() {
 }
 
 sh scripts/is-built.sh || sh scripts/build.sh
-version=$(run dist/umpire.cjs --version)
+version=$(node dist/umpire.cjs --version)
 echo "Building the package of Umpire $version for $architecture" >&2
 add_release
 add_completion

@@ -1,31 +1,13 @@
-import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shippedPackages } from '../scripts/dependencies.ts';
 import { noticeOf, noticesOf } from '../scripts/licences.ts';
-import { bundledCondaPackages, type CondaPackage } from './conda-packages.ts';
 
-/* Prints the licences of Umpire and of everything that the package bundles. In the project's root: copyright.ts RELEASE NODE */
+/* Prints the licences of Umpire and of everything that the package bundles. In the project's root: copyright.ts RELEASE LICENSE-OF-NODE */
 
-const [release = '', node = ''] = process.argv.slice(2);
+const [release = '', licenceOfNode = ''] = process.argv.slice(2);
 
 const textOf = (path: string): string => readFileSync(path, 'utf8');
-
-const noticeOfCondaPackage = ({ name, version, license, url, extracted_package_dir }: CondaPackage): string => {
-  const files = globSync(join(extracted_package_dir, '{info,share}/licenses/**')).filter((path) =>
-    statSync(path).isFile(),
-  );
-  const build = url.slice(url.lastIndexOf('/') + 1);
-  return noticeOf(
-    `${name} - ${version} (${license})\n\nconda-forge's build ${build}, whose recipe names its source.`,
-    files,
-  );
-};
-
-/** The build of nodejs.org has its libraries inside, and one file with all their licences. */
-const noticesOfNode = (): string =>
-  existsSync(join(node, 'LICENSE'))
-    ? noticeOf('Node.js', [join(node, 'LICENSE')])
-    : bundledCondaPackages(release, node).map(noticeOfCondaPackage).join('\n');
 
 const PARTS: Readonly<Record<string, string>> = {
   Umpire: `${textOf(join(release, 'LICENSE'))}
@@ -33,7 +15,7 @@ The parts below belong to others. The whole texts of the Apache License 2.0 and
 of the GPL 3 are in /usr/share/common-licenses/Apache-2.0 and
 /usr/share/common-licenses/GPL-3.
 `,
-  'Node.js and its libraries': noticesOfNode(),
+  'Node.js and its libraries': noticeOf('Node.js', [licenceOfNode]),
   'Inside the command, umpire.cjs': textOf(join(release, 'dist/licenses.md')),
   'Inside the dashboard and the manual': textOf(join(release, 'dist/web/licenses.md')).replace(/^[^]*?(?=^## )/m, ''),
   // From the clone: the release has no README files, and a few packages state their licence only there.

@@ -1,5 +1,5 @@
 # Build from the project's root: docker build --file docker/Dockerfile --tag umpire .
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts
@@ -13,7 +13,7 @@ COPY src src
 # Copied files keep the modes of the clone. They belong to root, and the service must read them whatever the umask was.
 RUN npm run build && node dist/scripts/copy-release.js . release && chmod -R u=rwX,go=rX release
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 ENV NODE_ENV=production UMPIRE_DATA=/data UMPIRE_BACKUP_DIR=/data/backups UMPIRE_LISTEN=0.0.0.0:8750
 # For the umpire command. Its sign-in outlives the container.
 ENV UMPIRE_IN_CONTAINER=yes XDG_CONFIG_HOME=/data/config

@@ -2,6 +2,7 @@
 # Builds the service, the client, the command, the dashboard and the manual into dist.
 set -eu
 cd "$(dirname "$0")/.."
+node scripts/require-node.cjs
 
 case ${npm_config_global:-}:$PWD in
   true:*/git-clone*) from_git=true ;;
@@ -21,10 +22,10 @@ fi
 # Three are optional parts of native add-ons, and one reports downloads. npm has no setting that leaves a package out.
 rm -rf node_modules/cpu-features node_modules/nan node_modules/msgpackr-extract node_modules/@scarf
 
-run() { sh scripts/node.sh "$@" >&2; }
+run() { node "$@" >&2; }
 build_others() {
   run node_modules/@typescript/native/bin/tsc --project client
-  sh scripts/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
+  node node_modules/rolldown/bin/cli.mjs --config >/dev/null
   run node_modules/vite/bin/vite.js build web
   run scripts/manual/build.ts
   run scripts/sbom.ts

@@ -336,7 +336,8 @@ require_root 'umpire install'
 [ "${1:-}" = --rollback ] || require_usable_accounts
 lock_installation
 
-node=$(sh "$package/scripts/node.sh" --print process.execPath)
+# A release has its own Node. For a package from npm, the command names the one that runs it.
+if [ -e "$package/node" ]; then node=$(realpath "$package/node"); else node=$NODE; fi
 if [ "${1:-}" = --rollback ]; then
   [ -e "$BASE/previous" ] || fail 'There is no previous version to return to.'
   release=$(readlink "$BASE/current")

@@ -4,6 +4,6 @@ set -eu
 cd "$(dirname "$0")/.."
 
 # The path is spelled out because TypeScript 6, which the Nest command needs, also has a tsc.
-tsc() { sh scripts/node.sh node_modules/@typescript/native/bin/tsc "$@"; }
+tsc() { node node_modules/@typescript/native/bin/tsc "$@"; }
 tsc --noEmit
 tsc --project web

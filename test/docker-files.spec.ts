@@ -30,7 +30,7 @@ const ROLES = ['api', 'worker'] as const;
 
 describe('the Dockerfile', () => {
   it('builds on the Node that the service is tested on', () => {
-    const major = /^MAJOR=(\d+)$/m.exec(textOf('../scripts/node.sh'))?.[1];
+    const major = /\d+/.exec(JSON.parse(textOf('../package.json')).engines.node)?.[0];
     expect(textOf('Dockerfile').match(/(?<=^FROM )[^-]+/gm)).toEqual([`node:${major}`, `node:${major}`]);
   });
 });

@@ -18,8 +18,8 @@ jobs:
     # It takes up to an hour on two cores.
     timeout-minutes: 120
     container:
-      # The lab needs Debian and root, and Node 20 is the oldest on which the command must run.
-      image: node:20-bookworm
+      # The lab needs Debian and root.
+      image: node:26-bookworm
       # The lab creates namespaces, mounts and cgroups, and its hosts leave processes that PID 1 must reap.
       options: --privileged --cgroupns=host --init --shm-size=1g
       # The container's own files are an overlay, and the kernel stacks only two of those.
@@ -44,7 +44,7 @@ jobs:
   simulation:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    container: node:20-bookworm
+    container: node:26-bookworm
     steps:
       - uses: actions/checkout@v5
         with:

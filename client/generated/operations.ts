@@ -756,7 +756,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.Hits>('GET', '/v1/search', { ...options, query }),
   },
   service: {
-    /** Download the umpire command. One file of the same version as the server. It runs on Node 20 or newer. Needs no token. */
+    /** Download the umpire command. One file of the same version as the server. It runs on Node 26. Needs no token. */
     cli: (options?: CallOptions) =>
       connection.send('GET', '/cli', { ...options }),
     /** Check that the process is alive. Answers as long as the process runs, and names its version. Use it as a liveness probe, and in a load balancer. Needs no token. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { base64, fromBase64 } from './rules/base64.ts';
+import { fromBase64 } from './rules/base64.ts';
 import { GrowingTree } from './rules/growing-tree.ts';
 import { foldSubtrees, leavesOf, subtreesOf, type LeafRange, type Subtree } from './rules/merkle.ts';
 import type { Instant } from '../kernel/time.ts';
@@ -76,7 +76,7 @@ export class AuditTreeStore {
     if (first === end) return;
     const rows: (string | number)[][] = [];
     for (let position = first; position < end; position += 1)
-      rows.push([tier + 1, position, base64(headOver(await this.tile(tx, tier, position * TILE_WIDTH)))]);
+      rows.push([tier + 1, position, headOver(await this.tile(tx, tier, position * TILE_WIDTH)).toBase64()]);
     await insertMany(tx, INSERT_NODES, rows);
     await this.complete(tx, first, end, tier + 1);
   }
@@ -101,7 +101,8 @@ export class AuditTreeStore {
     const index = end / TILE_WIDTH - 1;
     const made = headOver(await this.tile(session, tier, index * TILE_WIDTH));
     const kept = await this.heads(session)({ level: (tier + 1) * LEVELS, index });
-    if (base64(made) !== base64(kept)) throw damaged(`hash ${index} of tier ${tier + 1} does not match its events`);
+    if (made.toBase64() !== kept.toBase64())
+      throw damaged(`hash ${index} of tier ${tier + 1} does not match its events`);
     await this.verify(session, end / TILE_WIDTH, tier + 1);
   }
 

@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { base64 } from './rules/base64.ts';
 import { checkpointBody, signedNote, type TreeHead } from './rules/signed-note.ts';
 import { ed25519Pem } from '../platform/crypto/ed25519.ts';
 import { Database } from '../platform/database/database.ts';
@@ -82,7 +81,7 @@ export class AuditCheckpoints {
   }
 
   private async signed(size: number): Promise<SignedHead> {
-    const rootHash = base64(await this.tree.head(this.database.read, { from: 0, to: size }));
+    const rootHash = (await this.tree.head(this.database.read, { from: 0, to: size })).toBase64();
     const { name: origin } = await this.key.verifier();
     const head = { origin, size, rootHash };
     const body = checkpointBody(head);
@@ -99,6 +98,6 @@ export class AuditCheckpoints {
     const head = Buffer.from(bytes.subarray(0, Buffer.byteLength(`${origin}\n`))).toString();
     if (head === `${origin}\n`) throw new Error('refusing to sign bytes that begin like a checkpoint');
     const { signature, verifier } = await this.key.sign(bytes);
-    return { signature: base64(signature), keyId: verifier.id, publicKey: ed25519Pem(verifier.publicKey) };
+    return { signature: signature.toBase64(), keyId: verifier.id, publicKey: ed25519Pem(verifier.publicKey) };
   }
 }

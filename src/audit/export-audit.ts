@@ -1,6 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
-import { base64 } from './rules/base64.ts';
 import { printLine } from './rules/export-line.ts';
 import { leavesOf, subtreesOf, type LeafRange } from './rules/merkle.ts';
 import { Database } from '../platform/database/database.ts';
@@ -150,7 +149,7 @@ const eventLine = (event: StoredEvent): string =>
 const hiddenLines = async (headOf: HeadOf, range: LeafRange): Promise<string[]> => {
   const lines: string[] = [];
   for (const { level, index } of subtreesOf(range)) {
-    const hash = base64(await headOf({ level, index }));
+    const hash = (await headOf({ level, index })).toBase64();
     lines.push(printLine({ kind: 'hidden', seq: index * leavesOf(level), level, hash }));
   }
   return lines;

@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
-import { base64, fromBase64 } from './rules/base64.ts';
+import { fromBase64 } from './rules/base64.ts';
 import { verifierKey, type VerifierKey } from './rules/signed-note.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -67,7 +67,7 @@ export const generateLogKey = (
 ): { readonly row: AuditLogKeyRow; readonly privateKeyPem: Secret } => {
   const { privateKeyPem, publicKey } = generateEd25519();
   const sealedPrivateKey = seal(privateKeyPem, PLACE, keyring);
-  return { row: { key: 'this', origin, publicKey: base64(publicKey), sealedPrivateKey, createdAt }, privateKeyPem };
+  return { row: { key: 'this', origin, publicKey: publicKey.toBase64(), sealedPrivateKey, createdAt }, privateKeyPem };
 };
 
 export const verifierOf = ({ origin, publicKey }: AuditLogKeyRow): VerifierKey =>

@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { base64 } from './rules/base64.ts';
 import { canonicalJson, leafText } from './rules/leaf.ts';
 import { consistencyRanges, inclusionRanges, type LeafRange } from './rules/merkle.ts';
 import { Database } from '../platform/database/database.ts';
@@ -71,7 +70,7 @@ export class Prove {
 
   private async heads(ranges: readonly LeafRange[]): Promise<string[]> {
     const heads: string[] = [];
-    for (const range of ranges) heads.push(base64(await this.tree.head(this.database.read, range)));
+    for (const range of ranges) heads.push((await this.tree.head(this.database.read, range)).toBase64());
     return heads;
   }
 }

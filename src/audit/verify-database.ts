@@ -1,5 +1,5 @@
 import { sha256Bytes } from '../platform/crypto/digest.ts';
-import { base64, fromBase64 } from './rules/base64.ts';
+import { fromBase64 } from './rules/base64.ts';
 import { LogCheck, type Bad, type LogCheckOptions } from './rules/check-log.ts';
 import { GrowingTree } from './rules/growing-tree.ts';
 import { canonicalJson } from './rules/leaf.ts';
@@ -28,7 +28,7 @@ class Tiers {
     if (tree.size < TILE_WIDTH) return [];
     const position = Math.floor(at / TILE_WIDTH);
     this.open[tier] = new GrowingTree(sha256Bytes);
-    return [{ tier: tier + 1, position, hash: base64(tree.root) }, ...this.add(tree.root, position, tier + 1)];
+    return [{ tier: tier + 1, position, hash: tree.root.toBase64() }, ...this.add(tree.root, position, tier + 1)];
   }
 }
 

@@ -51,9 +51,3 @@ export const several = (text: string, earlier: readonly string[] = []): string[]
   ...earlier,
   ...text.split(',').flatMap((value) => value.trim() || []),
 ];
-
-export const collect = async <Item>(items: AsyncIterable<Item>): Promise<Item[]> => {
-  const all: Item[] = [];
-  for await (const item of items) all.push(item);
-  return all;
-};

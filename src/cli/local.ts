@@ -49,7 +49,6 @@ const LOCAL: Readonly<Record<string, LocalCommand>> = {
     },
   },
 };
-const SHELL = '/bin/sh';
 const INSTALLED_SETTINGS = '/etc/umpire.env';
 
 /** For the help and for completion. `runLocal` gets their arguments unparsed. */
@@ -85,8 +84,7 @@ const isReadable = (path: string): boolean => {
 };
 
 interface Launch {
-  /** For the shell. */
-  readonly args: readonly string[];
+  readonly argv: readonly [string, ...string[]];
   readonly env: NodeJS.ProcessEnv;
 }
 
@@ -94,8 +92,8 @@ interface Launch {
 const launchOf = (root: string, args: readonly string[]): Launch => {
   const { env, execPath } = process;
   const [name, ...rest] = args;
-  if (name === 'install' || name === 'uninstall') return { args: [join(root, `scripts/${name}.sh`), ...rest], env };
-  const node = [join(root, 'scripts/node.sh'), '--prefer', execPath];
+  if (name === 'install' || name === 'uninstall')
+    return { argv: ['/bin/sh', join(root, `scripts/${name}.sh`), ...rest], env: { ...env, NODE: execPath } };
   const program =
     name === 'serve'
       ? [join(root, 'dist/src/main.js'), '--stop-with-input']
@@ -104,11 +102,11 @@ const launchOf = (root: string, args: readonly string[]): Launch => {
   const isHere = !isNamed && existsSync('data/umpire.sqlite');
   if (name !== 'serve' && !isHere && isReadable(INSTALLED_SETTINGS)) {
     const withSettings = [join(root, 'dist/src/with-settings.js'), 'command', INSTALLED_SETTINGS];
-    return { args: [...node, ...withSettings, SHELL, ...node, ...program], env };
+    return { argv: [execPath, ...withSettings, execPath, ...program], env };
   }
-  if (isNamed || isHere) return { args: [...node, ...program], env };
+  if (isNamed || isHere) return { argv: [execPath, ...program], env };
   const ownData = join(env['XDG_DATA_HOME'] || join(homedir(), '.local/share'), 'umpire');
-  return { args: [...node, ...program], env: { ...env, UMPIRE_DATA: ownData } };
+  return { argv: [execPath, ...program], env: { ...env, UMPIRE_DATA: ownData } };
 };
 
 /** Passes on what the service prints, and saves the token that its first start shows. */
@@ -146,12 +144,15 @@ export const runLocal = async (args: readonly string[]): Promise<number> => {
     process.stdout.write(`${SERVE_USAGE}\n`);
     return 0;
   }
-  const launch = launchOf(packageRoot(), args);
+  const {
+    argv: [program, ...rest],
+    env,
+  } = launchOf(packageRoot(), args);
   // Listen before the child starts. Otherwise a signal could end this process and leave the child running.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => child.kill(signal));
   // The service's input ends with this process, even after kill -9.
   const streams = name === 'serve' ? 'pipe' : 'inherit';
-  const child = spawn(SHELL, launch.args, { env: launch.env, stdio: [streams, streams, 'inherit'] });
+  const child = spawn(program, rest, { env, stdio: [streams, streams, 'inherit'] });
   if (child.stdout) signInFrom(child.stdout);
   const [exitCode] = (await once(child, 'close')) as [number | null];
   return exitCode ?? 1;

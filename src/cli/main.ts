@@ -3,7 +3,7 @@ import { runCheck } from './check/plugin.ts';
 import { usualCheckIn } from './check/usual-check.ts';
 
 /*
- * The entry of `dist/umpire.cjs`: the whole command in one file, for Node 20 and newer. Every check pays for what is imported from here
+ * The entry of `dist/umpire.cjs`: the whole command in one file. Every check pays for what is imported from here
  * without `import()`: `npm run bench -- check` measures it.
  */
 

@@ -85,7 +85,7 @@ export class HealthController {
   @Operation(
     'service.cli',
     'Download the umpire command',
-    'One file of the same version as the server. It runs on Node 20 or newer.',
+    'One file of the same version as the server. It runs on Node 26.',
   )
   @OpenToAll()
   @AnswersWithFile('The program. Make it executable.', 'text/javascript')

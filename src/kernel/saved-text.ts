@@ -7,13 +7,6 @@ export const savedText = (bytes: Uint8Array): string => {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    return fromWindows1252(bytes);
+    return new TextDecoder('windows-1252').decode(bytes);
   }
 };
-
-/** Some releases of Node decode this encoding as Latin-1. */
-export const fromWindows1252 = (bytes: Uint8Array): string =>
-  Array.from(bytes, (byte) => WINDOWS_1252[byte - 0x80] ?? String.fromCharCode(byte)).join('');
-
-/** The characters from 0x80 to 0x9f. */
-const WINDOWS_1252 = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ';

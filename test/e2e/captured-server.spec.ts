@@ -180,7 +180,7 @@ describe.skipIf(labObstacle() !== null)('A captured server (invariant 41)', { ti
       };
       for (const [name, routine] of Object.entries(ROUTINE_SCRIPTS)) {
         const request = requestFor(Object.values(SCRIPTS).find((script) => script.name === name)!);
-        const { permitted, damaged } = hostileCalls(routine, known, repeats(40));
+        const { permitted, damaged } = await hostileCalls(routine, known, repeats(40));
         for (const call of permitted)
           expect((await login.send({ ...request, ...call })).stdout, `${name} ${call.arguments}`).toContain(
             'script-begins',

@@ -7,14 +7,14 @@ import { copyRelease } from '../package/package.ts';
 import { releasedTree, type ReleasedVersion } from '../package/released-tree.ts';
 
 export const PACKAGE = '/run/umpire-lab/package';
-export const INSTALL = `${PACKAGE}/node_modules/.bin/node ${PACKAGE}/dist/umpire.cjs install`;
+export const INSTALL = `${PACKAGE}/node ${PACKAGE}/dist/umpire.cjs install`;
 
 /** Every host of the lab has a login account named `umpire`, which the installer refuses. */
 export const deleteLoginAccount = async (host: LabHost): Promise<void> => {
   await host.run('[ ! -e /etc/sudoers.d/umpire ] || { userdel umpire && rm /etc/sudoers.d/umpire; }');
 };
 
-/** Makes a host ready for `INSTALL`. It has no network, so it also gets the Node that it would otherwise download. */
+/** Makes a host ready for `INSTALL`. It has no Node, so the package brings one. */
 export const unpackPackage = async (host: LabHost): Promise<void> => {
   await deleteLoginAccount(host);
   await copyRelease(PROJECT, join(host.shared, 'package'));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import type { ArbiterKind, ClusterSpec, PlannedHost } from './plan.ts';
@@ -104,8 +104,8 @@ describe('the address plan', () => {
     ]);
   });
 
-  it('never assigns a name, an address or a hardware address twice', () => {
-    fc.assert(
+  it('never assigns a name, an address or a hardware address twice', async () => {
+    await fc.assert(
       fc.property(specs, (wanted) => {
         const hosts = [arbiterHost(), spareArbiterHost(), ...placeClusters(wanted).flatMap(hostsOf)];
         for (const key of [nameOf, addressOf, hardwareOf]) expect(new Set(hosts.map(key)).size).toBe(hosts.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import type { NodeSamples, Sample } from './record.ts';
@@ -87,8 +87,8 @@ describe('intervals', () => {
     expect(() => record.inquorate('duo-3')).toThrow('duo-3 was not watched');
   });
 
-  it('cover exactly the bad samples', () => {
-    fc.assert(
+  it('cover exactly the bad samples', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[qn\-x]{1,40}$/), (pattern) => {
         const intervals = recordOf({ 'duo-1': `${pattern}q` }).inquorate();
         const covered = [...pattern].map((_, index) =>
@@ -193,8 +193,8 @@ describe('the assertion that no node was ever inquorate', () => {
     }).toThrow('looked at 0 times');
   });
 
-  it('fails if any sample shows a loss', () => {
-    fc.assert(
+  it('fails if any sample shows a loss', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 40 }), fc.constantFrom('-', 'x'), (place, mark) => {
         const pattern = [...'q'.repeat(41)].map((look, index) => (index === place ? mark : look)).join('');
         expect(() => {

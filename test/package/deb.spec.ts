@@ -1,10 +1,6 @@
 /** @module-tag deb */
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { once } from 'node:events';
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -12,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../src/platform/version.ts';
 import { PROJECT } from '../machine/build.ts';
 import { debianPackage } from './debian-package.ts';
-import { copySources, listedIn, OUTSIDE_NPM, packagesIn } from './package.ts';
+import { listedIn, OUTSIDE_NPM, packagesIn } from './package.ts';
 
 const RELEASE = 'usr/lib/umpire';
 const SBOM = 'usr/share/doc/umpire/sbom.cdx.json';
@@ -43,9 +39,17 @@ describe('the Debian package', () => {
     expect(entries.filter((line) => !/^(l\S+|[d-]rw(xr-xr-x|-r--r--)) root\/root /.test(line))).toEqual([]);
   });
 
-  it('has a Node that looks for its configuration only in the package, and no path of the clone', async () => {
-    const ownFiles = `${RELEASE}/node_modules/.node`;
-    expect(await run(`grep -rlaE '${tmpdir()}/tmp\\.[[:alnum:]]{10}' ${ownFiles} || :`)).toBe('');
+  it('depends on every library that its Node loads', async () => {
+    const libraries = (await run(`ldd ${RELEASE}/node`)).match(/\S+(?= => )/g) ?? [];
+    const packages = await run(
+      `dpkg-query --search ${libraries.map((name) => `'*-linux-gnu/${name}'`).join(' ')} | cut -d: -f1`,
+    );
+    const depends = (await run(`dpkg-deb --field ${file} Depends`)).split(/[\s,]+/);
+    expect(libraries).toContain('libc.so.6');
+    expect(depends).toEqual(expect.arrayContaining(packages.trim().split('\n')));
+  });
+
+  it('has no path of the clone', async () => {
     expect(await run(`grep -rlaF '${PROJECT}/' . || :`)).toBe('');
   });
 
@@ -103,42 +107,5 @@ describe('the Debian package', () => {
 
   it('has no error that lintian finds, apart from those that it explains', { tags: 'thorough' }, async () => {
     expect(await run(`lintian --fail-on none ${file}`)).not.toMatch(/^E: /m);
-  });
-
-  it('is built for the other kind of machine, with the Node of nodejs.org', { tags: 'thorough' }, async () => {
-    const [other, arch] = process.arch === 'x64' ? ['arm64', 'arm64'] : ['amd64', 'x64'];
-    const clone = join(directory, 'clone');
-    copySources(clone);
-    symlinkSync(join(PROJECT, 'node_modules'), join(clone, 'node_modules'));
-    const script = readFileSync(join(clone, 'scripts/node.sh'), 'utf8');
-    // The archive has the layout of the official one, but no real program, so the clone must know its digest.
-    const name = `node-v${/^RELEASE=(.+)$/m.exec(script)?.[1]}-linux-${arch}`;
-    await run(
-      `mkdir -p ${name}/bin; echo program >${name}/bin/node; echo Its licence >${name}/LICENSE; tar -czf archive ${name}`,
-      {},
-      directory,
-    );
-    const archive = readFileSync(join(directory, 'archive'));
-    const digest = createHash('sha256').update(archive).digest('hex');
-    writeFileSync(join(clone, 'scripts/node.sh'), script.replace(/^(SHA256_\w+)=.+$/gm, `$1=${digest}`));
-    await using mirror = createServer(({ url }, response) => response.end(url?.includes(name) ? archive : ''));
-    await once(mirror.listen(0, '127.0.0.1'), 'listening');
-
-    const env = {
-      NODEJS_ORG_MIRROR: `http://127.0.0.1:${(mirror.address() as AddressInfo).port}`,
-      https_proxy: '',
-      HTTPS_PROXY: '',
-      DPKG_DEB_COMPRESSOR_TYPE: 'none',
-    };
-    await run(`cp -R ${PROJECT}/dist .; touch dist/.built; npm run deb -- ${other}`, env, clone);
-    const built = `umpire_${VERSION}_${other}.deb`;
-    const found = await run(
-      `dpkg-deb --field ${built} Architecture; dpkg-deb --extract ${built} root; cd root
-      cat ${RELEASE}/node; find . -type f -name '*.node' -printf '%f\\n'; grep -x 'Its licence' usr/share/doc/umpire/copyright`,
-      {},
-      clone,
-    );
-    expect(found).toBe(`${other}\nprogram\nlinux-${arch}.node\nIts licence\n`);
-    expect(listedIn(join(clone, 'root', SBOM))).toEqual([`nodejs@${name.split('-')[1]?.slice(1)}`]);
   });
 });

@@ -8,7 +8,7 @@ export const debianPackage = async (): Promise<string> => {
   const inputs = ['dist/.built', ...globSync('debian-package/**', { cwd: PROJECT })];
   const changedAt = Math.max(...inputs.map((path) => Math.round(statSync(join(PROJECT, path)).mtimeMs)));
   // The default level takes two minutes of processor time, and only makes the file smaller.
-  const build = 'umask 077; DPKG_DEB_COMPRESSOR_LEVEL=1 npm run --silent deb -- "$(dpkg --print-architecture)" "$1"';
+  const build = 'umask 077; DPKG_DEB_COMPRESSOR_LEVEL=1 npm run --silent deb -- "$1"';
   const directory = await builtOnce('debian-package', String(changedAt), build);
   return join(directory, readdirSync(directory)[0] ?? '');
 };

@@ -19,7 +19,7 @@ describe('the package, on a machine without a compiler', () => {
   const run = (program: string, args: string[], cwd = directory) => promisify(execFile)(program, args, { env, cwd });
 
   beforeAll(() => {
-    // The machine's own programs, with its own Node.
+    // The machine's own programs.
     mkdirSync(bin);
     for (const from of (process.env['PATH'] ?? '')
       .split(':')
@@ -93,9 +93,6 @@ describe('the package, on a machine without a compiler', () => {
       await git('init', '--quiet');
       await git('add', '--all');
       await git('commit', '--quiet', '--message', 'A copy');
-      // The other test covers a machine whose Node is too old.
-      rmSync(join(bin, 'node'));
-      symlinkSync(process.execPath, join(bin, 'node'));
       const prefix = join(directory, 'from-git');
       const installed = await install(`git+file://${repository}`, prefix);
       expect((await run(join(prefix, 'bin/umpire'), ['--version'])).stdout).toBe(`${VERSION}\n`);

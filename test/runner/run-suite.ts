@@ -1,7 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
-import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { finished } from 'node:stream/promises';
 import { PROJECT } from '../machine/build.ts';
@@ -74,10 +73,9 @@ const launch = ({ argv, needs }: Suite, slice: string): ChildProcess => {
 
 let launched = 0;
 
-/** Node 24 first in the path, no colours in the logs, and a lab name that clashes with no other suite or demo. */
+/** No colours in the logs, and a lab name that clashes with no other suite or demo. */
 const environment = (): NodeJS.ProcessEnv => ({
   ...process.env,
-  PATH: `${join(PROJECT, 'node_modules/.bin')}:${process.env['PATH'] ?? ''}`,
   FORCE_COLOR: undefined,
   NO_COLOR: '1',
   UMPIRE_LAB: `once${process.pid}l${(launched++).toString(36)}`,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { runsEverything } from './selection.ts';
 
 /* Only `npm run test:all` makes other random trials in each run. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sideBySide } from './side-by-side.ts';
 
@@ -15,7 +15,7 @@ const anyRoom = fc.integer({ min: 1, max: 20 });
 describe('Tasks that run side by side', () => {
   it('are each done once, never more at once than there is room for', () =>
     fc.assert(
-      fc.asyncProperty(anyWorks, anyRoom, async (works, room) => {
+      fc.property(anyWorks, anyRoom, async (works, room) => {
         const underWay: Work[] = [];
         const begun: Work[] = [];
         const results = await sideBySide(

@@ -1,15 +1,9 @@
-/** Bytes as base64 writes them (RFC 4648, section 4), with padding. */
-export const base64 = (bytes: Uint8Array): string => btoa(String.fromCharCode(...bytes));
-
-const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
-
-/** @returns the bytes, or null for any text that `base64` would not write */
+/** @returns the bytes, or null for any text that `toBase64` would not write, such as one with blanks or unused bits */
 export const fromBase64 = (text: string): Uint8Array | null => {
-  if (!BASE64.test(text)) return null;
-  const characters = atob(text);
-  // Several texts decode to the same bytes, because the last digit has unused bits.
-  if (btoa(characters) !== text) return null;
-  const bytes = new Uint8Array(characters.length);
-  for (let at = 0; at < bytes.length; at += 1) bytes[at] = characters.charCodeAt(at);
-  return bytes;
+  try {
+    const bytes = Uint8Array.fromBase64(text);
+    return bytes.toBase64() === text ? bytes : null;
+  } catch {
+    return null;
+  }
 };

@@ -1,4 +1,4 @@
-import { base64, fromBase64 } from './base64.ts';
+import { fromBase64 } from './base64.ts';
 import { GrowingTree } from './growing-tree.ts';
 import { hashedOf } from './leaf.ts';
 import { leavesOf, type Sha256 } from './merkle.ts';
@@ -49,7 +49,7 @@ export class LogCheck {
 
   /** Of the entries so far, in base64. */
   get rootHash(): string {
-    return base64(this.tree.root);
+    return this.tree.root.toBase64();
   }
 
   /** The next entry. @returns what is wrong, or null */

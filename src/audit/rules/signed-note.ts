@@ -1,4 +1,4 @@
-import { base64, fromBase64 } from './base64.ts';
+import { fromBase64 } from './base64.ts';
 import type { Sha256 } from './merkle.ts';
 
 /*
@@ -47,7 +47,8 @@ export const verifierKey = (sha256: Sha256, name: string, publicKey: Uint8Array)
 };
 
 /** The key in the format of Go's `sumdb/note`: `name+id+base64`. */
-export const vkeyText = ({ name, id, publicKey }: VerifierKey): string => `${name}+${id}+${base64(typed(publicKey))}`;
+export const vkeyText = ({ name, id, publicKey }: VerifierKey): string =>
+  `${name}+${id}+${typed(publicKey).toBase64()}`;
 
 /** @returns the key, or null if the text is not a key, or its id does not match */
 export const readVkey = (sha256: Sha256, text: string): VerifierKey | null => {
@@ -62,7 +63,7 @@ export const readVkey = (sha256: Sha256, text: string): VerifierKey | null => {
 export const checkpointBody = ({ origin, size, rootHash }: TreeHead): string => `${origin}\n${size}\n${rootHash}\n`;
 
 export const signedNote = (body: string, { name, id }: VerifierKey, signature: Uint8Array): string =>
-  `${body}\n\u2014 ${name} ${base64(Uint8Array.of(...fromHex(id), ...signature))}\n`;
+  `${body}\n\u2014 ${name} ${Uint8Array.of(...fromHex(id), ...signature).toBase64()}\n`;
 
 /** Verifies nothing. @returns null if the text is not a checkpoint */
 export const readCheckpoint = (text: string): Checkpoint | null => {

@@ -1,5 +1,3 @@
-import { hex } from './bytes.ts';
-
 /** Tags of ITU-T X.690 that certificates use, as encoded in DER: class, form and number in one byte. */
 export const Tag = {
   boolean: 0x01,
@@ -81,7 +79,7 @@ export class DerReader {
   /** The next value's content as hexadecimal digits. */
   hex(tag: number): string {
     const start = this.#open(tag);
-    return hex(this.#bytes, start, this.#at);
+    return this.#bytes.subarray(start, this.#at).toHex();
   }
 
   /** An object identifier as dotted text (X.690, 8.19). */
@@ -111,7 +109,7 @@ export class DerReader {
     const secondIsHigh = (this.#bytes[start + 1] ?? 0) >= 0x80;
     const isPadded = length > 1 && ((first === 0 && !secondIsHigh) || (first === 0xff && secondIsHigh));
     if (length === 0 || isPadded) throw new DerError('an empty or padded integer');
-    return hex(this.#bytes, first === 0 && length > 1 ? start + 1 : start, this.#at);
+    return this.#bytes.subarray(first === 0 && length > 1 ? start + 1 : start, this.#at).toHex();
   }
 
   /** Throws if anything is left to read. */

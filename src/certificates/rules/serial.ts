@@ -1,5 +1,4 @@
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
-import { hex } from './bytes.ts';
 
 /** A certificate's serial number: positive, in lower-case hexadecimal, two digits per byte, without superfluous zeros. */
 export type SerialNumber = string & { readonly __brand: 'SerialNumber' };
@@ -18,7 +17,7 @@ export const serialNumber = (bytes: Uint8Array): Result<SerialNumber> => {
   const longEnough = bytes.length >= MIN_SERIAL_BYTES && bytes.length <= MAX_SERIAL_BYTES;
   if (!longEnough || first === 0 || first > 0x7f)
     return fail(error('invalid_serial', 'serial', { bytes: bytes.length }));
-  return succeed(hex(bytes) as SerialNumber);
+  return succeed(bytes.toHex() as SerialNumber);
 };
 
 /** Reads a serial number back from its hexadecimal form, for example from a database row. */

@@ -1,4 +1,4 @@
-import { generateKeyPair, type KeyPairKeyObjectResult } from 'node:crypto';
+import { generateKeyPair, type KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
 import type { SubjectKey } from '../rules/order.ts';
 import { acceptPublicKey } from './public-key.ts';
@@ -26,7 +26,7 @@ export const generateKeys = async (kind: KeyKind): Promise<KeyPair> => {
   return { privateKeyPem: new Secret(pem.toString()), publicKey: accepted.value };
 };
 
-const GENERATORS: Readonly<Record<KeyKind, () => Promise<KeyPairKeyObjectResult>>> = {
+const GENERATORS: Readonly<Record<KeyKind, () => Promise<Record<'publicKey' | 'privateKey', KeyObject>>>> = {
   p256: () => generate('ec', { namedCurve: 'prime256v1' }),
   p384: () => generate('ec', { namedCurve: 'secp384r1' }),
   rsa2048: () => generate('rsa', { modulusLength: 2_048 }),

@@ -1,12 +1,12 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { UmpireError, type Umpire } from '../../../client/umpire.ts';
-import { base64, fromBase64 } from '../../audit/rules/base64.ts';
+import { fromBase64 } from '../../audit/rules/base64.ts';
 import { verifyExport, type Verified } from '../../audit/rules/check-export.ts';
 import { describeBad, type LogCheckOptions } from '../../audit/rules/check-log.ts';
 import { readGiven, type Cryptography } from '../../audit/rules/given-checkpoints.ts';
 import { rootsOfConsistency } from '../../audit/rules/merkle.ts';
 import type { TreeHead } from '../../audit/rules/signed-note.ts';
+import { sha256Base64, sha256Bytes } from '../../platform/crypto/digest.ts';
 import { verifyEd25519 } from '../../platform/crypto/ed25519.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { failureText } from '../failure.ts';
@@ -28,12 +28,7 @@ interface Result {
 
 const EXITS = { intact: EXIT.yes, tampered: EXIT.no, unchecked: EXIT.usage } as const;
 
-/** Not those of `platform/crypto/digest.ts`, which need Node 20.12. */
-const CRYPTOGRAPHY: Cryptography = {
-  sha256: (bytes) => createHash('sha256').update(bytes).digest(),
-  sha256Base64: (text) => createHash('sha256').update(text).digest('base64'),
-  verify: verifyEd25519,
-};
+const CRYPTOGRAPHY: Cryptography = { sha256: sha256Bytes, sha256Base64, verify: verifyEd25519 };
 
 const tampered = (why: string, ...notes: readonly string[]): Result => ({
   verdict: 'tampered',
@@ -53,7 +48,7 @@ const isContinuedBy = async (umpire: Umpire, { size, rootHash }: TreeHead, log: 
     log.size,
     hashes.map(bytesOf),
   );
-  return roots !== null && base64(roots.older) === rootHash && base64(roots.newer) === log.rootHash;
+  return roots !== null && roots.older.toBase64() === rootHash && roots.newer.toBase64() === log.rootHash;
 };
 
 /** @returns what was verified, or what is wrong */

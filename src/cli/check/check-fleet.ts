@@ -1,5 +1,4 @@
 import type { ClusterWithVote, Incident, VoteState } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { idOf } from '../find.ts';
 import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
@@ -46,7 +45,7 @@ const otherTrouble = async (
   if (votesOnly && isSelection) return [];
   const [unready, incidents] = await Promise.all([
     isSelection ? [] : readinessTrouble(session),
-    collect(session.umpire.incidents.all({ ...filter, state: 'open', limit: 500 })),
+    Array.fromAsync(session.umpire.incidents.all({ ...filter, state: 'open', limit: 500 })),
   ]);
   if (unready.length > 0) return unready;
   const shown = new Set(unwell.map(({ vote }) => vote?.diagnosis?.key));
@@ -70,7 +69,9 @@ export const checkFleet = async (
     customerId: await idOf(session, customer, 'customer'),
   };
   const { total } = await session.umpire.clusters.list({ ...filter, state: 'onboarded', limit: 1 });
-  const items = await collect(session.umpire.clusters.all({ ...filter, state: 'not-ok', sort: 'trouble', limit: 500 }));
+  const items = await Array.fromAsync(
+    session.umpire.clusters.all({ ...filter, state: 'not-ok', sort: 'trouble', limit: 500 }),
+  );
   const count = (state: VoteState): number => items.filter(({ vote }) => vote?.state === state).length;
   const found = WORST_FIRST.filter((state) => count(state) > 0);
   const trouble = await otherTrouble(session, filter, items, votesOnly);

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Alert, AlertChange, Incident } from '../../../client/umpire.ts';
-import { action, collect, milliseconds } from '../command.ts';
+import { action, milliseconds } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
 import { find, findCluster, findToShow, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
@@ -13,7 +13,7 @@ const SEVERITIES: readonly Alert['severity'][] = ['critical', 'error', 'warning'
 
 const list = async (session: Session, name: string | undefined) => {
   const subject = name === undefined ? {} : subjectOf(await findToShow(session, name));
-  const open = await collect(session.umpire.alerts.all({ ...subject, state: 'open', limit: 500 }));
+  const open = await Array.fromAsync(session.umpire.alerts.all({ ...subject, state: 'open', limit: 500 }));
   const items = open.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
   session.terminal.show({
     json: { items },
@@ -70,18 +70,19 @@ const widerIncidentText = (incident: Incident, [verb, ...rest]: Change['typed'])
 /** Changes the open incidents of a cluster, of an arbiter itself, of a customer's site, or of Umpire, together with their alerts. */
 const change = async (session: Session, name: string, { body, note = {}, done, typed }: Change): Promise<void> => {
   const { alerts, incidents } = session.umpire;
-  const open = await collect(incidents.all({ state: 'open', limit: 500 }));
+  const open = await Array.fromAsync(incidents.all({ state: 'open', limit: 500 }));
   const isUmpire = name.toLowerCase() === 'umpire' && open.some((one) => subjectIdOf(one) === null);
   const hit = isUmpire ? null : await findSubject(session, name);
   const own = open.filter((one) => subjectIdOf(one) === (hit?.id ?? null));
   const ownAlerts =
     hit && hit.type !== 'customer'
-      ? (await collect(alerts.all({ ...subjectOf(hit), state: 'open' }))).filter(
+      ? (await Array.fromAsync(alerts.all({ ...subjectOf(hit), state: 'open' }))).filter(
           ({ clusterId }) => hit.type === 'cluster' || clusterId === null,
         )
       : [];
   const subject = hit ? fullName(hit) : 'Umpire';
-  const affecting = hit?.type === 'cluster' ? await collect(incidents.all({ state: 'open', clusterId: hit.id })) : [];
+  const affecting =
+    hit?.type === 'cluster' ? await Array.fromAsync(incidents.all({ state: 'open', clusterId: hit.id })) : [];
   const wider = affecting.filter(({ clusterId }) => clusterId === null).map((one) => widerIncidentText(one, typed));
   if (own.length + ownAlerts.length === 0)
     throw new Stop(EXIT.no, 'no_alert', [`${subject} has no open incident.`, ...wider].join('\n'));

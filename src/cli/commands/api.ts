@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Command } from 'commander';
 import { parseJson } from '../../kernel/json.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
 import type { Session } from '../session.ts';
@@ -35,7 +35,8 @@ const request = async (
   if (!METHODS.includes(method)) throw wrongUsage(`The method is one of ${METHODS.join(', ')}.`);
   const fields = { ...(flags.input ? bodyIn(flags.input) : {}), ...Object.fromEntries(texts.map(fieldIn)) };
   const { connection } = session.umpire;
-  if (flags.all) return session.terminal.json({ items: await collect(connection.all(path, { query: fields })) });
+  if (flags.all)
+    return session.terminal.json({ items: await Array.fromAsync(connection.all(path, { query: fields })) });
   const call = method === 'GET' || method === 'DELETE' ? { query: fields } : { body: fields };
   const response = await connection.send(method, path, { ...call, ifMatch: flags.ifMatch ?? '*' });
   if (response.headers.get('Content-Type')?.startsWith('application/json'))

@@ -3,7 +3,7 @@ import type { Approval, NewCampaign, NewJob, Plan, Waves } from '../../../client
 import { tokenLabel } from '../../kernel/bearer.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
 import { folded } from '../../kernel/folded.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { pathOf } from '../find.ts';
 import { planDetails, planSummary, wavesText } from '../jobs/plan-text.ts';
@@ -18,7 +18,7 @@ const askerOf = (approval: Approval): string => tokenLabel(storedAskerOf(approva
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
 
 export const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
-  collect(umpire.approvals.all({ state: 'awaiting' }));
+  Array.fromAsync(umpire.approvals.all({ state: 'awaiting' }));
 
 export const approvalLine = (approval: Approval): string =>
   oneLine(

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Activity, Actor, AuditEvent, AuditListData } from '../../../client/umpire.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
-import { action, collect, milliseconds } from '../command.ts';
+import { action, milliseconds } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
@@ -68,7 +68,7 @@ interface AuditFlags extends Pick<NonNullable<AuditListData['query']>, 'kind'> {
 /** From the log, which still has the tokens that were revoked. */
 const tokenCalled = async ({ umpire }: Session, name: string): Promise<string> => {
   if (/^[\da-f-]{36}$/i.test(name)) return name.toLowerCase();
-  const created = (await collect(umpire.audit.all({ kind: 'token.created' }))).filter(
+  const created = (await Array.fromAsync(umpire.audit.all({ kind: 'token.created' }))).filter(
     ({ data }) => nameKey(String(data['name'])) === nameKey(name),
   );
   const ids = created.map(({ data }) => String(data['tokenId']));
@@ -94,12 +94,14 @@ const show = async (session: Session, { kind, customer, by, since, follow }: Aud
   const past = async (): Promise<AuditEvent[]> =>
     (since === undefined
       ? (await umpire.audit.list(query)).items
-      : await collect(umpire.audit.all(query))
+      : await Array.fromAsync(umpire.audit.all(query))
     ).toReversed();
   if (!follow && terminal.format === 'text') {
     const ofAll = { ...query, by: 'all' } as const;
     const newestFirst =
-      since === undefined ? (await umpire.audit.activity(ofAll)).items : await collect(umpire.audit.allActivity(ofAll));
+      since === undefined
+        ? (await umpire.audit.activity(ofAll)).items
+        : await Array.fromAsync(umpire.audit.allActivity(ofAll));
     const rows = newestFirst.toReversed();
     return terminal.show({ json: { items: rows }, rows, columns: TEXT_COLUMNS });
   }

@@ -9,7 +9,7 @@ import {
   type Waves,
 } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { idOf } from '../find.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
@@ -147,7 +147,7 @@ const start = async (
 const current = async ({ umpire }: Session, text = ''): Promise<CampaignSummary> => {
   const open = (
     await Promise.all(
-      (['running', 'paused', 'stopped'] as const).map((state) => collect(umpire.campaigns.all({ state }))),
+      (['running', 'paused', 'stopped'] as const).map((state) => Array.fromAsync(umpire.campaigns.all({ state }))),
     )
   ).flat();
   const fitting = open.filter(

@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import type { Renewal } from '../../../client/umpire.ts';
 import { DAY_MS } from '../../kernel/time.ts';
-import { action, collect, milliseconds } from '../command.ts';
+import { action, milliseconds } from '../command.ts';
 import { yesIf } from '../exit.ts';
 import { idOf } from '../find.ts';
 import type { Session } from '../session.ts';
@@ -15,7 +15,9 @@ const obstacleTo = ({ endsAt, failures, finding }: Renewal, isFrozen: boolean): 
 
 const list = async (session: Session, { endsWithin, customer }: { endsWithin: number; customer?: string }) => {
   const { umpire, terminal } = session;
-  const all = await collect(umpire.renewals.all({ customerId: await idOf(session, customer, 'customer'), limit: 500 }));
+  const all = await Array.fromAsync(
+    umpire.renewals.all({ customerId: await idOf(session, customer, 'customer'), limit: 500 }),
+  );
   const items = all
     .filter(({ endsAt }) => Date.parse(endsAt ?? '') <= Date.now() + endsWithin)
     .toSorted((a, b) => Date.parse(a.endsAt ?? '') - Date.parse(b.endsAt ?? ''));

@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import type { Token } from '../../../client/umpire.ts';
 import { nameKey } from '../../kernel/folded.ts';
 import { TOKEN_SCOPES, type TokenScope } from '../../kernel/token-scopes.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
 import { isInContainer } from '../in-container.ts';
@@ -13,7 +13,7 @@ import { age } from '../terminal/text.ts';
 const isColleague = ({ origin }: Token): boolean => origin === 'colleague';
 
 const list = async ({ umpire, terminal }: Session): Promise<void> => {
-  const items = (await collect(umpire.tokens.all())).filter(isColleague);
+  const items = (await Array.fromAsync(umpire.tokens.all())).filter(isColleague);
   terminal.show({
     json: { items },
     rows: items,
@@ -60,7 +60,7 @@ const findColleague = (tokens: readonly Token[], name: string): Token => {
 
 /** The tokens that a colleague could go on using. That of the caller stays valid, or nobody might be left to replace the others. */
 const seenBy = async ({ umpire }: Session, { id }: Token): Promise<{ others: Token[]; own: Token[] }> => {
-  const [seen, me] = await Promise.all([collect(umpire.tokens.all({ seenBy: id })), umpire.me.get()]);
+  const [seen, me] = await Promise.all([Array.fromAsync(umpire.tokens.all({ seenBy: id })), umpire.me.get()]);
   return { others: seen.filter((token) => token.id !== me.id), own: seen.filter((token) => token.id === me.id) };
 };
 
@@ -68,7 +68,7 @@ const namesOf = (tokens: readonly Token[]): string => tokens.map(pathOf).join(',
 
 const remove = async (session: Session, name: string, { keepTokens }: { keepTokens?: boolean }): Promise<void> => {
   const { umpire, terminal } = session;
-  const colleague = findColleague(await collect(umpire.tokens.all()), name);
+  const colleague = findColleague(await Array.fromAsync(umpire.tokens.all()), name);
   const { others, own } = await seenBy(session, colleague);
   const [revoked, stillValid] = keepTokens ? [[], [...others, ...own]] : [others, own];
   if (revoked.length > 0)

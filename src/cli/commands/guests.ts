@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Cluster, ClusterGuests, GuestTally } from '../../../client/umpire.ts';
-import { action, collect, several } from '../command.ts';
+import { action, several } from '../command.ts';
 import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
 import { findCluster, idOf } from '../find.ts';
 import type { Session } from '../session.ts';
@@ -32,7 +32,7 @@ const FLEET_COLUMNS: Columns<ClusterGuests> = {
 
 const showFleet = async (session: Session, customer: string | undefined): Promise<ExitCode> => {
   const customerId = await idOf(session, customer, 'customer');
-  const rows = await collect(session.umpire.fleet.allGuests({ customerId, limit: 500 }));
+  const rows = await Array.fromAsync(session.umpire.fleet.allGuests({ customerId, limit: 500 }));
   const none = 'No onboarded Proxmox VE cluster has a guest that would not restart.';
   session.terminal.show({ json: { items: rows }, rows, columns: FLEET_COLUMNS, isCustomerFirst: true, none });
   return GUEST_EXITS[rows[0]?.verdict ?? 'protected'];

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Invitation } from '../../../client/umpire.ts';
 import { tokenLabel } from '../../kernel/bearer.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { find, idOf, quoted } from '../find.ts';
 import { suspendedText } from '../keep-suspended.ts';
@@ -15,7 +15,9 @@ const timeLeft = ({ state, expiresAt }: Invitation): string =>
 
 const list = async (session: Session, customer: string | undefined): Promise<void> => {
   const { umpire, terminal } = session;
-  const items = await collect(umpire.invitations.all({ customerId: await idOf(session, customer, 'customer') }));
+  const items = await Array.fromAsync(
+    umpire.invitations.all({ customerId: await idOf(session, customer, 'customer') }),
+  );
   // CSV keeps its released headings.
   const isCsv = terminal.format === 'csv';
   terminal.show({
@@ -46,7 +48,7 @@ export const stillWorks = ({ state, reusable, expiresAt }: Invitation): boolean 
 
 /** The invitation with this id, or the open ones of the customer with this name. */
 const findInvitations = async (session: Session, text: string): Promise<Invitation[]> => {
-  const all = await collect(session.umpire.invitations.all());
+  const all = await Array.fromAsync(session.umpire.invitations.all());
   const named = all.find(({ id }) => id === text.toLowerCase());
   if (named) return [named];
   const customer = await find(session, text, 'customer');

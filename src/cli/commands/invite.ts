@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Onboarding } from '../../../client/umpire.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
 import { find, idOf, pathOf, quoted } from '../find.ts';
 import { Trust } from '../hosts/trust.ts';
@@ -40,7 +40,8 @@ const inviteAll = async (session: Session, flags: InviteFlags): Promise<ExitCode
   const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
   const customer = (await Records.of(umpire)).customer(name);
   const revokeEarlier = !flags.new;
-  const earlier = customer && revokeEarlier ? await collect(umpire.invitations.all({ customerId: customer.id })) : [];
+  const earlier =
+    customer && revokeEarlier ? await Array.fromAsync(umpire.invitations.all({ customerId: customer.id })) : [];
   const whose = customer ? { customerId: customer.id } : { customer: name };
   const invitation = await umpire.invitations.create({ ...whose, ...reusableRequest(flags, arbiterId), revokeEarlier });
   if (!customer && terminal.format !== 'names') terminal.say(`Added the customer ${name}.`);
@@ -56,7 +57,8 @@ const begin = async (session: Session, flags: InviteFlags): Promise<Onboarding> 
   const name = customerIn(flags);
   const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
   const customer = (await Records.of(umpire)).customer(name);
-  const earlier = customer && !flags.new ? await collect(umpire.onboardings.all({ customerId: customer.id })) : [];
+  const earlier =
+    customer && !flags.new ? await Array.fromAsync(umpire.onboardings.all({ customerId: customer.id })) : [];
   const unfinished = unfinishedInvitations(earlier)[0];
   if (!unfinished) {
     const whose = customer ? { customerId: customer.id } : { customer: name };
@@ -85,7 +87,7 @@ const cancel = async (session: Session, customerName: string | undefined): Promi
   const { umpire, terminal } = session;
   if (customerName === undefined) throw wrongUsage("Name the invitation's customer with --customer.");
   const { id: customerId, name } = await find(session, customerName, 'customer');
-  const [latest] = unfinishedInvitations(await collect(umpire.onboardings.all({ customerId })));
+  const [latest] = unfinishedInvitations(await Array.fromAsync(umpire.onboardings.all({ customerId })));
   if (!latest) throw new Stop(EXIT.no, 'no_invitation', `${name} has no unfinished invitation.`);
   await umpire.onboardings.delete(latest);
   terminal.done([`Gave up the invitation of ${latest.name ?? name}.`, ...leftoversOf(latest)].join('\n'), latest);

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Credential, Customer } from '../../../client/umpire.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
@@ -30,7 +30,7 @@ export const through = async (
   customerId: string | null,
   login: HostLogin,
 ): Promise<HostLogin> => {
-  const all = await collect(session.umpire.jumpHosts.all());
+  const all = await Array.fromAsync(session.umpire.jumpHosts.all());
   const found = all.find((one) => one.customerId === customerId && nameKey(one.name) === nameKey(name));
   if (!found) throw wrongUsage(`There is no jump host "${name}" for this host. Add it with "umpire add jump-host".`);
   return { ...login, via: found.id, jump: (await jumpLoginOf(session, found.id)) ?? undefined };
@@ -63,7 +63,7 @@ const addJumpHost = async (
 };
 
 const listJumpHosts = async ({ umpire, terminal }: Session): Promise<void> => {
-  const items = await collect(umpire.jumpHosts.all());
+  const items = await Array.fromAsync(umpire.jumpHosts.all());
   terminal.show({
     json: { items },
     rows: items,

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Hit, MaintenanceWindow } from '../../../client/umpire.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
-import { action, collect, milliseconds } from '../command.ts';
+import { action, milliseconds } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { findPreferring, pathOf, quoted, subjectOf } from '../find.ts';
 import { localTime, parseTime } from '../parse-time.ts';
@@ -66,7 +66,7 @@ const announce = async (session: Session, name: string, time: string, words: str
 
 /** Those that are not over, the earliest first. */
 const windowsOf = async (session: Session, hit: Hit | null, now: number): Promise<MaintenanceWindow[]> => {
-  const all = await collect(session.umpire.maintenanceWindows.all({ ...(hit && subjectOf(hit)), limit: 500 }));
+  const all = await Array.fromAsync(session.umpire.maintenanceWindows.all({ ...(hit && subjectOf(hit)), limit: 500 }));
   // The time of the service is known only to the second, and a window may have been ended within it.
   const isOver = ({ to }: MaintenanceWindow): boolean => Date.parse(to) < now + 1_000;
   return all.filter((window) => !isOver(window)).toSorted((a, b) => Date.parse(a.from) - Date.parse(b.from));

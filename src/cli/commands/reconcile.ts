@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Cluster } from '../../../client/umpire.ts';
-import { action, collect, several } from '../command.ts';
+import { action, several } from '../command.ts';
 import { wrongUsage, type ExitCode } from '../exit.ts';
 import { findCluster } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
@@ -23,8 +23,8 @@ interface ReconcileFlags extends JobFlags {
 
 const routeCalled = async ({ umpire }: Session, { customerId }: Cluster, text: string): Promise<string | null> => {
   if (text === 'direct') return null;
-  const jumpHosts = await collect(umpire.jumpHosts.all({ customerId }));
-  const tunnels = await collect(umpire.tunnels.all({ customerId }));
+  const jumpHosts = await Array.fromAsync(umpire.jumpHosts.all({ customerId }));
+  const tunnels = await Array.fromAsync(umpire.tunnels.all({ customerId }));
   const routes = [...jumpHosts, ...tunnels.map(({ id, hostname: name }) => ({ id, name }))];
   const [route, another] = routes.filter(({ id, name }) => id === text || nameKey(name) === nameKey(text));
   if (another) throw wrongUsage(`Several routes are called "${text}". Give the id of one.`);

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Arbiter, Customer, HostKey } from '../../../client/umpire.ts';
-import { action, collect, several } from '../command.ts';
+import { action, several } from '../command.ts';
 import { EXIT, Stop, yesIf, type ExitCode } from '../exit.ts';
 import { find, idOf, pathOf, quoted } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
@@ -64,7 +64,7 @@ const labelOf = ({ address, port }: HostKey): string => hostLabel({ address, ssh
 /** Those of a cluster or an arbiter; without a name, all that are unconfirmed or have changed. */
 const keysOf = async (session: Session, name: string | undefined): Promise<HostKey[]> => {
   const { hostKeys, clusters, arbiters } = session.umpire;
-  if (name === undefined) return collect(hostKeys.all({ status: 'unconfirmed' }));
+  if (name === undefined) return Array.fromAsync(hostKeys.all({ status: 'unconfirmed' }));
   const { type, id } = await find(session, name, 'cluster', 'arbiter');
   const hosts = type === 'cluster' ? (await clusters.get(id)).nodes : [await arbiters.get(id)];
   return Promise.all(hosts.map(({ hostKeyId }) => hostKeys.get(hostKeyId)));
@@ -176,7 +176,7 @@ export const addRecords = (program: Command): void => {
     .description('list customers')
     .action(
       action(async ({ umpire, terminal }) => {
-        const items = await collect(umpire.customers.all());
+        const items = await Array.fromAsync(umpire.customers.all());
         terminal.show({
           json: { items },
           rows: items,
@@ -189,7 +189,7 @@ export const addRecords = (program: Command): void => {
     .description('list arbiters')
     .action(
       action(async ({ umpire, terminal }) => {
-        const items = await collect(umpire.arbiters.all());
+        const items = await Array.fromAsync(umpire.arbiters.all());
         const qnetds = ({ instances }: Arbiter) => instances.filter(({ state }) => state === 'prepared').length;
         terminal.show({
           json: { items },

@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import type { NewReport, ReportSchedule } from '../../../client/umpire.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { localTime } from '../parse-time.ts';
@@ -21,7 +21,7 @@ const audienceOf = ({ customerName, forEachCustomer }: ReportSchedule): string =
 const nameOf = (schedule: ReportSchedule): string => `the ${schedule.kind} report for ${audienceOf(schedule)}`;
 
 const allSchedules = ({ umpire }: Session): Promise<ReportSchedule[]> =>
-  collect(umpire.reportSchedules.all({ limit: 500 }));
+  Array.fromAsync(umpire.reportSchedules.all({ limit: 500 }));
 
 const list = async (session: Session): Promise<void> => {
   const items = await allSchedules(session);

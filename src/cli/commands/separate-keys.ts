@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Command } from 'commander';
 import type { Credential } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
@@ -17,7 +17,7 @@ const follow = async ({ umpire }: Session, begun: readonly Credential[]): Promis
   const hasSettled = ({ id, version, rotation }: Credential): boolean =>
     rotation === null || (rotation.findings.length > 0 && version !== versions.get(id));
   for (; ; await pause(SECOND_MS)) {
-    const items = (await collect(umpire.credentials.all({ limit: 500 }))).filter(({ id }) => versions.has(id));
+    const items = (await Array.fromAsync(umpire.credentials.all({ limit: 500 }))).filter(({ id }) => versions.has(id));
     if (items.every(hasSettled) || (await umpire.freeze.get()).frozen) return items;
   }
 };

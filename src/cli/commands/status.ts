@@ -8,7 +8,7 @@ import {
   type Incident,
   type WaitingCluster,
 } from '../../../client/umpire.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
 import { clustersInMaintenance } from '../in-maintenance.ts';
@@ -107,8 +107,8 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
   const [summary, freeze, clusters, open, unready, onboardings, inMaintenance, waiting, approvals] = await Promise.all([
     umpire.fleet.summary(),
     umpire.freeze.get(),
-    collect(umpire.clusters.all({ state: 'not-ok', sort: 'trouble', limit: 500 })),
-    collect(umpire.incidents.all({ state: 'open', limit: 500 })),
+    Array.fromAsync(umpire.clusters.all({ state: 'not-ok', sort: 'trouble', limit: 500 })),
+    Array.fromAsync(umpire.incidents.all({ state: 'open', limit: 500 })),
     readinessTrouble(session),
     umpire.onboardings.list({ limit: RECENT_ONBOARDINGS }),
     clustersInMaintenance(session),
@@ -119,8 +119,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
   const lasting = new Map(
     incidents.filter(({ clearedAt }) => clearedAt === null).map((one) => [one.diagnosis.key, one]),
   );
-  const byKey = new Map<string, ClusterWithVote[]>();
-  for (const cluster of clusters) byKey.set(keyOf(cluster), [...(byKey.get(keyOf(cluster)) ?? []), cluster]);
+  const byKey = Map.groupBy(clusters, keyOf);
   const withoutIncident = [...byKey]
     .filter(([key]) => !lasting.has(key))
     .map(([, alike]) => troubleText(alike, inMaintenance));
@@ -208,7 +207,7 @@ export const addStatus = (program: Command): void => {
         ) => {
           const customerId = await idOf(session, customer, 'customer');
           const arbiterId = await idOf(session, arbiter, 'arbiter');
-          const items = await collect(
+          const items = await Array.fromAsync(
             session.umpire.clusters.all({ q: words.join(' '), state, sort, customerId, arbiterId, limit: 500 }),
           );
           const columns = { ...COLUMNS, arbiter: ({ arbiterName }: ClusterWithVote) => arbiterName };

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Tunnel } from '../../../client/umpire.ts';
 import { onHostOfTunnel } from '../../kernel/guarded-commands.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
@@ -10,7 +10,7 @@ import { addMoveTunnels } from './move-tunnels.ts';
 import { addReplaceTunnelKeys } from './replace-tunnel-keys.ts';
 
 const tunnelsOf = async (session: Session, customer: string | undefined): Promise<Tunnel[]> =>
-  collect(session.umpire.tunnels.all({ customerId: await idOf(session, customer, 'customer') }));
+  Array.fromAsync(session.umpire.tunnels.all({ customerId: await idOf(session, customer, 'customer') }));
 
 const nameOf = ({ hostname: name, customerName }: Tunnel): string => fullName({ name, customerName });
 

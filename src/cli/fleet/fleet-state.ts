@@ -7,7 +7,6 @@ import {
   type Umpire,
   type Webhook,
 } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { Records } from '../onboarding/records.ts';
 
 /** Everything that a fleet file describes, as the service has it now. */
@@ -26,11 +25,11 @@ export const readFleetState = async (umpire: Umpire): Promise<FleetState> => {
   const limit = 500;
   const [records, clusters, jumpHosts, hostKeys, windows, webhooks] = await Promise.all([
     Records.of(umpire),
-    collect(umpire.clusters.all({ limit })),
-    collect(umpire.jumpHosts.all({ limit })),
-    collect(umpire.hostKeys.all({ limit })),
-    collect(umpire.maintenanceWindows.all({ limit })),
-    collect(umpire.webhooks.all({ limit })).catch((thrown: unknown) => {
+    Array.fromAsync(umpire.clusters.all({ limit })),
+    Array.fromAsync(umpire.jumpHosts.all({ limit })),
+    Array.fromAsync(umpire.hostKeys.all({ limit })),
+    Array.fromAsync(umpire.maintenanceWindows.all({ limit })),
+    Array.fromAsync(umpire.webhooks.all({ limit })).catch((thrown: unknown) => {
       if (thrown instanceof UmpireError && thrown.code === 'missing_scope') return null;
       throw thrown;
     }),

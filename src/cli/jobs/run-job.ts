@@ -8,7 +8,6 @@ import {
   type Plan,
 } from '../../../client/umpire.ts';
 import { parseJson } from '../../kernel/json.ts';
-import { collect } from '../command.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
 import { find, pathOf, quoted, subjectOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
@@ -75,7 +74,7 @@ export const awaitJobs = async (
   isRelevant = (_: JobSummary): boolean => true,
 ): Promise<void> => {
   for (const state of ['queued', 'running'] as const)
-    for (const job of (await collect(umpire.jobs.all({ ...filter, state }))).filter(isRelevant)) {
+    for (const job of (await Array.fromAsync(umpire.jobs.all({ ...filter, state }))).filter(isRelevant)) {
       terminal.say(`Waiting for a job on ${fullName(targetOf(job))}…`);
       await umpire.jobs.follow(job);
     }

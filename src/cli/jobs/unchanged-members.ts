@@ -1,5 +1,4 @@
 import type { Campaign, CampaignMember } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { fullName } from '../terminal/text.ts';
@@ -21,5 +20,7 @@ export const unchangedOf = async ({ umpire }: Session, campaign: Campaign): Prom
   if (campaign.state === 'running') return [];
   const isIncomplete = campaign.stoppedBecause?.code === 'failover_incomplete';
   const states = isIncomplete ? (['failed', 'refused', 'waiting'] as const) : (['refused'] as const);
-  return (await Promise.all(states.map((state) => collect(umpire.campaigns.allMembers(campaign, { state }))))).flat();
+  return (
+    await Promise.all(states.map((state) => Array.fromAsync(umpire.campaigns.allMembers(campaign, { state }))))
+  ).flat();
 };

@@ -1,5 +1,4 @@
 import type { Credential } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { find, pathOf, quoted } from '../find.ts';
 import { addKey, replaceKey } from '../hosts/authorized-keys.ts';
@@ -35,13 +34,13 @@ const hostsOf = async (session: Session, name: string | undefined): Promise<Host
   const { umpire } = session;
   const chosen = name === undefined ? null : await find(session, name, 'cluster', 'arbiter');
   const isChosen = ({ id }: { id: string }): boolean => id === (chosen?.id ?? id);
-  const arbiters = (await collect(umpire.arbiters.all())).filter(isChosen);
-  const clusters = (await collect(umpire.clusters.all())).filter(isChosen);
+  const arbiters = (await Array.fromAsync(umpire.arbiters.all())).filter(isChosen);
+  const clusters = (await Array.fromAsync(umpire.clusters.all())).filter(isChosen);
   const hosts = [
     ...arbiters.map((arbiter) => ({ ...arbiter, of: arbiter.name })),
     ...clusters.flatMap((cluster) => cluster.nodes.map((node) => ({ ...node, of: pathOf(cluster) }))),
   ];
-  const jumpHosts = (await collect(umpire.jumpHosts.all())).filter(
+  const jumpHosts = (await Array.fromAsync(umpire.jumpHosts.all())).filter(
     ({ id }) => chosen === null || hosts.some(({ via }) => via === id),
   );
   return [jumpHosts.map((jumpHost) => ({ ...jumpHost, of: jumpHost.name })), hosts];

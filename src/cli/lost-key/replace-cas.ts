@@ -1,7 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { UmpireError, type CampaignSummary, type Umpire } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
-import { collect } from '../command.ts';
 import { EXIT, Stop, type ExitCode } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { counted, oneLine } from '../terminal/text.ts';
@@ -15,9 +14,9 @@ interface Qnetd {
 }
 
 const qnetdsThatCannotIssue = async (umpire: Umpire): Promise<Qnetd[]> => {
-  const authorities = await collect(umpire.authorities.all());
+  const authorities = await Array.fromAsync(umpire.authorities.all());
   const keyless = authorities.filter(({ keyLost, issuingSince, retiringAt }) => keyLost && issuingSince && !retiringAt);
-  return (await collect(umpire.arbiters.all())).flatMap(({ id: arbiterId, name, instances }) =>
+  return (await Array.fromAsync(umpire.arbiters.all())).flatMap(({ id: arbiterId, name, instances }) =>
     instances
       .filter(({ id, state }) => state === 'prepared' && keyless.some(({ instanceId }) => instanceId === id))
       .map(({ port, customerId }) => ({ label: `${name}:${port}`, arbiterId, customerId: customerId ?? undefined })),
@@ -35,7 +34,7 @@ const start = async ({ umpire, terminal }: Session, { label, arbiterId, customer
 };
 
 const rollovers = async (umpire: Umpire, state: CampaignSummary['state']): Promise<CampaignSummary[]> =>
-  (await collect(umpire.campaigns.all({ state }))).filter(({ kind }) => kind === 'ca-rollover');
+  (await Array.fromAsync(umpire.campaigns.all({ state }))).filter(({ kind }) => kind === 'ca-rollover');
 
 /** A rollover leaves no cluster behind, so one that waits for a host would otherwise look as if it hung. */
 const awaitRollovers = async ({ umpire, terminal }: Session): Promise<void> => {

@@ -1,6 +1,5 @@
 import { appendFileSync, closeSync, existsSync, openSync } from 'node:fs';
 import type { Customer, IssuedInvitation } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
@@ -74,7 +73,7 @@ export const inviteCustomers = async (
     customer: survey.customerOf(rows[0]),
     arbiterId: arbiterIdOf(records, rows),
   }));
-  const earlier = flags.replace ? [] : await collect(umpire.invitations.all({ limit: 500 }));
+  const earlier = flags.replace ? [] : await Array.fromAsync(umpire.invitations.all({ limit: 500 }));
   const open = earlier.filter(({ reusable, state, suspended }) => reusable && state === 'open' && !suspended);
   const invitees = all.filter(({ customer }) => !open.some(({ customerId }) => customerId === customer?.id));
   const skipped = all.length - invitees.length;

@@ -1,6 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Cluster, Invitation, NewJob, Tunnel } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { EXIT, Stop, type ExitCode } from '../exit.ts';
 import { findCluster, pathOf, quoted } from '../find.ts';
 import { runJob } from '../jobs/run-job.ts';
@@ -48,8 +47,8 @@ const reconciliation = (
 
 /** The customer's nodes that have connected, and belong neither to a cluster nor to an onboarding yet. One that waits may be a stranger's. */
 const calledInBefore = async ({ umpire }: Session, { customerId, nodes }: Cluster): Promise<Tunnel[]> => {
-  const tunnels = await collect(umpire.tunnels.all({ customerId }));
-  const onboardings = await collect(umpire.onboardings.all({ customerId }));
+  const tunnels = await Array.fromAsync(umpire.tunnels.all({ customerId }));
+  const onboardings = await Array.fromAsync(umpire.onboardings.all({ customerId }));
   const taken = [...nodes, ...onboardings.flatMap((onboarding) => onboarding.nodes)].map(({ via }) => via);
   return tunnels.filter(
     ({ id, state, wasUsed, waits }) => state === 'connected' && !wasUsed && !waits && !taken.includes(id),

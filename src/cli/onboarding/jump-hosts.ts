@@ -1,5 +1,4 @@
 import type { Customer, JumpHost } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { quoted } from '../find.ts';
 import { hostLabel, placeOf, type JumpLogin, type HostLogin } from '../hosts/login.ts';
@@ -32,7 +31,7 @@ export class JumpHosts {
   async of(wanted: Wanted, customer: Customer | undefined, isPlan: boolean): Promise<NamedJumpHost | null> {
     const { via: text } = wanted;
     if (text === undefined) return null;
-    const all = await (this.recorded ??= collect(this.session.umpire.jumpHosts.all()));
+    const all = await (this.recorded ??= Array.fromAsync(this.session.umpire.jumpHosts.all()));
     const own = all.filter(({ customerId }) => customerId === customer?.id);
     const login = configuredLoginIn(text);
     const known =

@@ -1,6 +1,5 @@
 import type { Arbiter, Credential, Customer, Umpire } from '../../../client/umpire.ts';
 import { nameKey } from '../../kernel/folded.ts';
-import { collect } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { loginIn } from '../hosts/login.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
@@ -33,7 +32,11 @@ export class Records {
 
   static async of({ customers, arbiters, credentials }: Umpire): Promise<Records> {
     return new Records(
-      ...(await Promise.all([collect(customers.all()), collect(arbiters.all()), collect(credentials.all())])),
+      ...(await Promise.all([
+        Array.fromAsync(customers.all()),
+        Array.fromAsync(arbiters.all()),
+        Array.fromAsync(credentials.all()),
+      ])),
     );
   }
 

@@ -1,5 +1,4 @@
 import type { NewMailRecipient } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
@@ -31,14 +30,14 @@ export const addSummaryRecipients = async (session: Session, trust: Trust, rows:
       missing.set(keyOf(recipient), recipient);
     }
   }
-  for (const known of await collect(umpire.mailRecipients.all({ limit: 500 }))) missing.delete(keyOf(known));
+  for (const known of await Array.fromAsync(umpire.mailRecipients.all({ limit: 500 }))) missing.delete(keyOf(known));
   if (missing.size === 0) return;
   terminal.say(table([...missing.values()], COLUMNS));
   await session.confirm(`Add ${counted(missing.size, 'recipient')} of the monthly summary?`);
   for (const { address, customerId } of missing.values())
     await umpire.mailRecipients.create({ address, customerId, events: ['report.ready'] });
   terminal.say(`Added ${counted(missing.size, 'recipient')}.`);
-  const schedules = await collect(umpire.reportSchedules.all({ limit: 500 }));
+  const schedules = await Array.fromAsync(umpire.reportSchedules.all({ limit: 500 }));
   if (!schedules.some(({ kind, forEachCustomer }) => kind === 'summary' && forEachCustomer))
     terminal.say('To send them the summary: umpire schedules add summary --each-customer');
 };

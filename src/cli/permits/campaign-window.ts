@@ -1,5 +1,4 @@
 import type { Campaign } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import type { Session } from '../session.ts';
 import { canOfferWindow, needsIn, offerAwaitedWindow } from './offer-window.ts';
 
@@ -14,7 +13,7 @@ export const offerCampaignWindow = async (session: Session, campaign: Campaign, 
   const { campaigns, restrictions } = session.umpire;
   const [need] = [...needsIn(campaign.waitsFor), ...(campaign.kind === 'move' ? [FOR_A_MOVE] : [])];
   if (!need || !canOfferWindow(session)) return;
-  const members = await collect(campaigns.allMembers(campaign));
+  const members = await Array.fromAsync(campaigns.allMembers(campaign));
   const left = members.filter(({ state }) => state === 'waiting' || state === 'under-way');
   const needs = (await restrictions.get()).clusters
     .filter(({ clusterId }) => left.some((member) => member.clusterId === clusterId))

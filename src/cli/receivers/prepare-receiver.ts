@@ -1,5 +1,4 @@
 import type { NewMailRecipient, Webhook, WebhookChange } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
@@ -43,7 +42,7 @@ const CREDENTIAL_QUESTIONS: Partial<Record<ReceiverFormat, string>> = {
 
 const storeMailRecipient = async ({ umpire }: Session, wanted: NewMailRecipient): Promise<Stored> => {
   const { address, customerId } = wanted;
-  const all = await collect(umpire.mailRecipients.all({ limit: 500 }));
+  const all = await Array.fromAsync(umpire.mailRecipients.all({ limit: 500 }));
   const known = all.find(
     (one) => one.address.toLowerCase() === address.toLowerCase() && one.customerId === (customerId ?? null),
   );
@@ -92,7 +91,7 @@ const prepareWebhook = async (
   ask: Ask,
 ): Promise<Prepared['store']> => {
   const { umpire, terminal } = session;
-  const all = await collect(umpire.webhooks.all({ limit: 500 }));
+  const all = await Array.fromAsync(umpire.webhooks.all({ limit: 500 }));
   const known = all.find(
     (one) => hasUrl(one, url.href) && one.customerId === (customerId ?? null) && one.name === (flags.name ?? one.name),
   );

@@ -1,6 +1,5 @@
 import { hash } from 'node:crypto';
 import type { FleetSummary, MailRecipient, Webhook } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
@@ -19,8 +18,8 @@ export const routesOf = ({ umpire }: Session, receiver: ListedReceiver) =>
   isWebhook(receiver) ? umpire.webhooks : umpire.mailRecipients;
 
 export const allReceivers = async ({ umpire }: Session): Promise<ListedReceiver[]> => [
-  ...(await collect(umpire.webhooks.all({ limit: 500 }))),
-  ...(await collect(umpire.mailRecipients.all({ limit: 500 }))),
+  ...(await Array.fromAsync(umpire.webhooks.all({ limit: 500 }))),
+  ...(await Array.fromAsync(umpire.mailRecipients.all({ limit: 500 }))),
 ];
 
 /** By its name, its mail address or its id. */

@@ -1,5 +1,4 @@
 import type { Umpire } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { stillWorks } from '../commands/invitations.ts';
 
 interface Owned {
@@ -47,7 +46,7 @@ export const accessOf = async (umpire: Umpire, customerId: string): Promise<Acce
   if ((await umpire.customers.statusPage(customerId)).sharedAt !== null)
     access.push({ noun: 'status page', remove: () => umpire.customers.withdrawStatus(customerId, ANY_VERSION) });
   for (const [noun, collection] of Object.entries(collectionsOf(umpire, customerId)))
-    for (const { id, customerId: owner } of await collect(collection.all()))
+    for (const { id, customerId: owner } of await Array.fromAsync(collection.all()))
       if (owner === customerId) access.push({ noun, remove: () => collection.delete(id, ANY_VERSION) });
   return access;
 };

@@ -1,5 +1,4 @@
 import type { Arbiter, Cluster, Finding, NewJob, Plan } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { offboarding, type OffboardFlags } from '../commands/cluster-jobs.ts';
 import { planDetails, planSummary } from '../jobs/plan-text.ts';
 import type { Session } from '../session.ts';
@@ -37,7 +36,7 @@ const planCluster = async ({ umpire }: Session, id: string, flags: OffboardFlags
 };
 
 export const arbitersOf = async ({ umpire }: Session, customerId: string): Promise<Arbiter[]> =>
-  (await collect(umpire.arbiters.all())).filter(({ instances }) =>
+  (await Array.fromAsync(umpire.arbiters.all())).filter(({ instances }) =>
     instances.some((instance) => instance.customerId === customerId && instance.state === 'prepared'),
   );
 
@@ -45,7 +44,7 @@ export const planCustomer = async (session: Session, id: string, flags: Offboard
   const byNoun = new Map<string, number>();
   for (const { noun } of await accessOf(session.umpire, id)) byNoun.set(noun, (byNoun.get(noun) ?? 0) + 1);
   const clusters: ClusterPlan[] = [];
-  for (const cluster of await collect(session.umpire.clusters.all({ customerId: id, sort: 'name' })))
+  for (const cluster of await Array.fromAsync(session.umpire.clusters.all({ customerId: id, sort: 'name' })))
     clusters.push(await planCluster(session, cluster.id, flags));
   return {
     allowed: clusters.every(({ allowed }) => allowed),

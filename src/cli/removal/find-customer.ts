@@ -1,6 +1,5 @@
 import { exactHits } from '../../kernel/exact-hits.ts';
 import { folded } from '../../kernel/folded.ts';
-import { collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { find } from '../find.ts';
 import type { Session } from '../session.ts';
@@ -15,7 +14,7 @@ export interface LeavingCustomer {
 
 /** Only the audit log still knows such customers. The one that went last comes first. */
 const findGone = async ({ umpire }: Session, text: string, how: 'deleted' | 'erased'): Promise<LeavingCustomer[]> =>
-  (await collect(umpire.audit.all({ kind: `customer.${how}` })))
+  (await Array.fromAsync(umpire.audit.all({ kind: `customer.${how}` })))
     .map(({ data }) => ({ id: String(data['customerId']), name: String(data['name']), isDeleted: true }))
     .filter(({ id, name }) => [id, name].map(folded).includes(folded(text)));
 

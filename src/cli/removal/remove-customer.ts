@@ -1,5 +1,4 @@
 import { AwaitsApproval, UmpireError, type Approval, type Finding, type NewJob } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
 import { retirement } from '../commands/arbiter-jobs.ts';
 import type { OffboardFlags } from '../commands/cluster-jobs.ts';
 import { leftOnHost } from '../commands/tunnels.ts';
@@ -24,7 +23,8 @@ export interface CustomerFlags extends OffboardFlags {
 export const KEPT_BY_ERASURE =
   'The audit log, the issued certificates and reports about all customers still name it. For all that stays, see /manual/how-to/remove.';
 
-const awaiting = ({ umpire }: Session): Promise<Approval[]> => collect(umpire.approvals.all({ state: 'awaiting' }));
+const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
+  Array.fromAsync(umpire.approvals.all({ state: 'awaiting' }));
 
 /** What a request for a job is about. */
 const subjectOf = (request: object): string => {
@@ -84,8 +84,8 @@ const requireApprovalsWaived = async (session: Session, customerId: string): Pro
 
 const removeAccess = async ({ umpire, terminal }: Session, customerId: string): Promise<void> => {
   // No cluster is left, so these are hosts that Umpire has never been allowed to change.
-  for (const tunnel of await collect(umpire.tunnels.all({ customerId }))) terminal.say(leftOnHost(tunnel));
-  for (const { name, customerId: owner } of await collect(umpire.jumpHosts.all()))
+  for (const tunnel of await Array.fromAsync(umpire.tunnels.all({ customerId }))) terminal.say(leftOnHost(tunnel));
+  for (const { name, customerId: owner } of await Array.fromAsync(umpire.jumpHosts.all()))
     if (owner === customerId)
       terminal.say(oneLine(`Umpire's SSH key stays in authorized_keys on the jump host ${name}.`));
   for (const access of await accessOf(umpire, customerId))

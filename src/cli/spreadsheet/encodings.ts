@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { fromWindows1252, savedText } from '../../kernel/saved-text.ts';
+import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage, type Stop } from '../exit.ts';
 
 /** The characters from 0x80 on in Excel's "CSV (MS-DOS)", which Node cannot decode. */
@@ -40,8 +40,7 @@ const decode = (bytes: Uint8Array, encoding: string): string => {
   if (/^(cp|ibm)-?850$/i.test(encoding))
     return Array.from(bytes, (byte) => CP850[byte - 0x80] ?? String.fromCharCode(byte)).join('');
   try {
-    const decoder = new TextDecoder(encoding);
-    return decoder.encoding === 'windows-1252' ? fromWindows1252(bytes) : decoder.decode(bytes);
+    return new TextDecoder(encoding).decode(bytes);
   } catch {
     throw wrongUsage(`"${encoding}" is not a known encoding. Usual ones are utf-8, ${USUAL_ENCODINGS.join(', ')}.`);
   }
@@ -63,7 +62,9 @@ export const decoded = (bytes: Uint8Array, encoding: string | undefined): Decode
 export const isWestern = (text: string): boolean =>
   !/[^\0-\x7f]/.test(text.replace(WESTERN, '')) && !/[À-ÿ]{4}/.test(text);
 
-const BYTE_OF = new Map(Array.from({ length: 256 }, (_, byte) => [fromWindows1252(Uint8Array.of(byte)), byte]));
+const BYTE_OF = new Map(
+  Array.from({ length: 256 }, (_, byte) => [new TextDecoder('windows-1252').decode(Uint8Array.of(byte)), byte]),
+);
 
 /** @param text what a cell says if the file is Windows-1252 */
 export const unknownEncoding = (text: string, where: string): Stop => {

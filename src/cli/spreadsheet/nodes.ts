@@ -74,7 +74,7 @@ const byNode = (cells: readonly AddressCell[]): AddressCell[][] => {
     const repetition = (seen.get(heading) ?? 0) + 1;
     seen.set(heading, repetition);
     const node = isChosen ? `${heading} ${repetition}` : (nodeNumberOf(heading) ?? String(repetition));
-    nodes.set(node, [...(nodes.get(node) ?? []), cell]);
+    nodes.getOrInsert(node, []).push(cell);
   }
   return [...nodes.values()];
 };

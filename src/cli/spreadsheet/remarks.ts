@@ -7,7 +7,7 @@ export class Remarks {
   constructor(private readonly unit: string) {}
 
   add(line: number, remark: string): void {
-    this.lines.set(remark, (this.lines.get(remark) ?? new Set<number>()).add(line));
+    this.lines.getOrInsert(remark, new Set()).add(line);
   }
 
   get sentences(): string[] {

@@ -1,3 +1,4 @@
+import { styleText } from 'node:util';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { stringify } from 'csv-stringify/sync';
@@ -28,19 +29,14 @@ export interface Result<Row> {
   readonly none?: string;
 }
 
-/** The codes of ANSI. `util.styleText` knows them too, but only from Node 20.12 on. */
-const COLOUR_CODES = { red: 31, green: 32, yellow: 33 };
-
-const COLOURS: readonly (readonly [RegExp, keyof typeof COLOUR_CODES])[] = [
+const COLOURS: readonly (readonly [RegExp, 'red' | 'green' | 'yellow'])[] = [
   [/(?<=^| {2})[●*] ok\b/gm, 'green'],
   [/(?<=^| {2})[▲!] at risk\b/gm, 'yellow'],
   [/(?<=^| {2})[✖x] lost\b/gm, 'red'],
 ];
 
-const coloured = (text: string, { isTTY }: NodeJS.WriteStream): string =>
-  isTTY && !process.env['NO_COLOR']
-    ? COLOURS.reduce((all, [words, colour]) => all.replace(words, `\u001b[${COLOUR_CODES[colour]}m$&\u001b[39m`), text)
-    : text;
+const coloured = (text: string, stream: NodeJS.WriteStream): string =>
+  COLOURS.reduce((all, [words, colour]) => all.replace(words, (found) => styleText(colour, found, { stream })), text);
 
 /** Results go to standard output; messages and questions go to standard error. */
 export class Terminal {

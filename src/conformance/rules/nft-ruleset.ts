@@ -73,7 +73,7 @@ export const readRuleset = (text: string): Ruleset | null => {
       const rule = statementsOf(value['expr']);
       if (!place || !rule) return null;
       const key = placeIn(...place);
-      rules.set(key, [...(rules.get(key) ?? []), rule]);
+      rules.getOrInsert(key, []).push(rule);
     }
     if (kind === 'set') {
       const place = placeOf(value, value['name']);

@@ -84,7 +84,7 @@ const withoutOutdated = (watched: Watched, { assessments }: Facts): Watched =>
 
 const sightingsAfter = (facts: Facts): Pick<Round, 'sightings' | 'moves'> => {
   const ids = new Map([...facts.open].map(([key, { id }]) => [key, id]));
-  const idOf = (key: string): string => ids.get(key) ?? ids.set(key, facts.newId()).get(key) ?? '';
+  const idOf = (key: string): string => ids.getOrInsertComputed(key, () => facts.newId());
   const moves = new Map<MemberAlert, Sighting>();
   const sightings = facts.watched.flatMap((stored) => {
     const watched = withoutOutdated(stored, facts);

@@ -8,7 +8,7 @@ import {
   type CounterConfiguration,
   type GaugeConfiguration,
   type HistogramConfiguration,
-} from 'prom-client';
+} from '@prometheus-io/client';
 import type { Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 
@@ -18,7 +18,7 @@ export type Source = () => Promise<readonly Buffer[]>;
 export type FleetSource = (scope: Scope) => Promise<readonly Buffer[]>;
 
 /**
- * Node's own metrics. prom-client cannot stop the timer and the observer that collect them, so a process has them once. Otherwise each
+ * Node's own metrics. The library cannot stop the timer and the observer that collect them, so a process has them once. Otherwise each
  * service that a test has closed would stay in memory and keep measuring.
  */
 let ofNode: Registry | undefined;

@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import type { Counter, Gauge, Histogram } from 'prom-client';
+import type { Counter, Gauge, Histogram } from '@prometheus-io/client';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import type { Command } from './command.ts';

@@ -1,4 +1,3 @@
-import { base64 } from '../../../src/audit/rules/base64.ts';
 import { GrowingTree } from '../../../src/audit/rules/growing-tree.ts';
 import { hashedOf, leafText, type LoggedEvent } from '../../../src/audit/rules/leaf.ts';
 import { checkpointBody, signedNote, verifierKey } from '../../../src/audit/rules/signed-note.ts';
@@ -29,7 +28,7 @@ export class AgedLog {
     insert('audit_log_key', {
       key: 'this',
       origin: this.verifier.name,
-      public_key: base64(this.key.publicKey),
+      public_key: this.key.publicKey.toBase64(),
       sealed_private_key: seal(this.key.privateKeyPem, KEY_PLACE, keyring),
       created_at: 0,
     });
@@ -42,7 +41,7 @@ export class AgedLog {
   append(row: Row): void {
     const event = { ...row, seq: this.size, customerId: row['customer_id'] } as unknown as LoggedEvent;
     const hash = sha256Bytes(Buffer.from(hashedOf(leafText(event))));
-    this.insert('audit_events', { ...row, seq: event.seq, leaf_hash: base64(hash) });
+    this.insert('audit_events', { ...row, seq: event.seq, leaf_hash: hash.toBase64() });
     this.tree.add(hash);
     this.addToTile(0, hash);
     if (event.at >= this.signedAt + HOUR_MS) this.sign(event.at);
@@ -53,13 +52,13 @@ export class AgedLog {
     tile.add(hash);
     if (tile.size < TILE_WIDTH) return;
     const position = this.size / TILE_WIDTH ** (tier + 1) - 1;
-    this.insert('audit_nodes', { tier: tier + 1, position, hash: base64(tile.root) });
+    this.insert('audit_nodes', { tier: tier + 1, position, hash: tile.root.toBase64() });
     this.tiles[tier] = new GrowingTree(sha256Bytes);
     this.addToTile(tier + 1, tile.root);
   }
 
   private sign(at: number): void {
-    const rootHash = base64(this.tree.root);
+    const rootHash = this.tree.root.toBase64();
     const body = checkpointBody({ origin: this.verifier.name, size: this.size, rootHash });
     const text = signedNote(body, this.verifier, signEd25519(this.key.privateKeyPem, Buffer.from(body)));
     this.insert('audit_checkpoints', {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eventsOf, type StreamedEvent } from './event-stream.ts';
 
@@ -41,7 +41,7 @@ describe('A stream of events', () => {
     const whole = await read([stream]);
     const cuts = fc.array(fc.nat(stream.length), { maxLength: 10 });
     await fc.assert(
-      fc.asyncProperty(cuts, async (places) => {
+      fc.property(cuts, async (places) => {
         const borders = [0, ...places.sort((a, b) => a - b), stream.length];
         const pieces = borders.slice(1).map((end, index) => stream.slice(borders[index], end));
         expect(await read(pieces)).toEqual(whole);

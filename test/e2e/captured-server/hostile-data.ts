@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Routine } from '../../../src/platform/ssh/script.ts';
 import { INTRUSION } from './stolen-login.ts';
 
@@ -49,7 +49,10 @@ export interface Known {
 /** Arguments that the gate lets through, with the right installation and a fence that no later call falls behind. */
 const permitted = ({ arguments: pattern }: Routine, { installation, ids }: Known): fc.Arbitrary<string> =>
   fc
-    .tuple(fc.stringMatching(new RegExp(`^(?:${pattern})$`)), fc.infiniteStream(fc.constantFrom(...ids)))
+    .tuple(
+      fc.stringMatching(new RegExp(`^(?:${pattern})$`)),
+      fc.iterator(fc.constantFrom(...ids), { minLength: Infinity }),
+    )
     .map(([text, picks]) =>
       text
         .replaceAll(new RegExp(`(?<=umpire-)${ID.source}`, 'g'), () => picks.next().value as string)
@@ -84,12 +87,15 @@ const data = ({ certificates }: Known): fc.Arbitrary<string> => {
 };
 
 /** `count` calls that the gate has to let through, and as many that it may refuse. */
-export const hostileCalls = (
+export const hostileCalls = async (
   routine: Routine,
   known: Known,
   count: number,
-): Record<'permitted' | 'damaged', HostileCall[]> => {
-  const sample = (args: fc.Arbitrary<string>): HostileCall[] =>
+): Promise<Record<'permitted' | 'damaged', HostileCall[]>> => {
+  const sample = (args: fc.Arbitrary<string>): Promise<HostileCall[]> =>
     fc.sample(fc.record({ arguments: args, data: data(known) }), { seed: 41, numRuns: count });
-  return { permitted: sample(permitted(routine, known)), damaged: sample(damaged(permitted(routine, known))) };
+  return {
+    permitted: await sample(permitted(routine, known)),
+    damaged: await sample(damaged(permitted(routine, known))),
+  };
 };

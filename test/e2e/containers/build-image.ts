@@ -34,7 +34,7 @@ const npm = async (...args: string[]): Promise<string> =>
     })
   ).stdout.trim();
 
-/** The Node that runs this, and the npm that comes with Node 24. conda-forge's Node loads its libraries from beside its directory. */
+/** The Node that runs this, and the npm that comes with it. conda-forge's Node loads its libraries from beside its directory. */
 const installNode = async (prefix: string): Promise<void> => {
   const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
   await npm('install', '--global', '--prefix', prefix, '--no-audit', 'npm@11');
@@ -82,7 +82,7 @@ await runOnline(host, [
 const added = join(host.shared, 'node');
 await installNode(join(added, 'usr/local'));
 const nodeFiles = ['-C', node, '.', '-C', added, ...globSync('usr/local/*/*', { cwd: added })];
-await importImage(host, 'node:24-bookworm-slim', nodeFiles, 'node');
+await importImage(host, 'node:26-bookworm-slim', nodeFiles, 'node');
 await importImage(host, 'postgres:17-bookworm', ['-C', postgres, '.'], 'start-postgres');
 
 // Only Docker's format has a health check.

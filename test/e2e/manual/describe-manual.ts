@@ -26,7 +26,7 @@ export class Manual {
   /** As `npm install -g` does. */
   async linkCommand(): Promise<void> {
     await unpackPackage(this.server);
-    await this.server.run(['ln', '-s', `${PACKAGE}/node_modules/.bin/node`, '/usr/local/bin/node']);
+    await this.server.run(['ln', '-s', `${PACKAGE}/node`, '/usr/local/bin/node']);
     await this.server.run(['ln', '-s', `${PACKAGE}/dist/umpire.cjs`, '/usr/local/bin/umpire']);
   }
 

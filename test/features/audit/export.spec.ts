@@ -6,7 +6,6 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { LogKey } from '../../../src/audit/log-key.ts';
 import { runVerify } from '../../../src/audit/verify-command.ts';
-import { base64 } from '../../../src/audit/rules/base64.ts';
 import { checkpointBody, signedNote } from '../../../src/audit/rules/signed-note.ts';
 import { sha256Bytes } from '../../../src/platform/crypto/digest.ts';
 import type { TestApp } from '../app.ts';
@@ -138,7 +137,11 @@ onEachDatabase('an export of the audit log', (start) => {
     const one = put('one', await text(77));
     // What a rewritten or forked log would have signed.
     const [origin = '', size = ''] = (await text(77)).split('\n');
-    const body = checkpointBody({ origin, size: Number(size), rootHash: base64(sha256Bytes(Buffer.from('another'))) });
+    const body = checkpointBody({
+      origin,
+      size: Number(size),
+      rootHash: sha256Bytes(Buffer.from('another')).toBase64(),
+    });
     const { signature, verifier } = await app.umpire.app.get(LogKey).sign(Buffer.from(body));
     const other = put('other', signedNote(body, verifier, signature));
     const hidden = put('hidden.ndjson', await exported(app.admin, `from=2030-01-01T00:00:00Z`));

@@ -1,5 +1,4 @@
 import type { DataSource, EntityManager } from 'typeorm';
-import { base64 } from '../../../src/audit/rules/base64.ts';
 import { GrowingTree } from '../../../src/audit/rules/growing-tree.ts';
 import { canonicalJson, hashedOf, leafText } from '../../../src/audit/rules/leaf.ts';
 import { instant } from '../../../src/kernel/time.ts';
@@ -31,12 +30,12 @@ export const recomputed = async (source: DataSource | EntityManager) => {
     const [actor, data] = [row.actor, row.data].map((text) => canonicalJson(JSON.parse(text))) as [string, string];
     const text = leafText({ seq: index, id, at: instant(Number(row.at)), kind, customerId, actor, data });
     const hash = sha256Bytes(Buffer.from(hashedOf(text), 'utf8'));
-    if (Number(row.seq) !== index || base64(hash) !== row.leaf_hash || actor !== row.actor || data !== row.data)
+    if (Number(row.seq) !== index || hash.toBase64() !== row.leaf_hash || actor !== row.actor || data !== row.data)
       wrong.push(index);
     tree.add(hash);
     hashes.push(hash);
   }
-  return { size: tree.size, root: base64(tree.root), tiers: tiersOver(hashes), wrong };
+  return { size: tree.size, root: tree.root.toBase64(), tiers: tiersOver(hashes), wrong };
 };
 
 /** The root hashes of each 256 leaves, and of each 256 of those. */
@@ -48,7 +47,7 @@ const tiersOver = (leaves: readonly Uint8Array[]): Map<string, string> => {
     for (let at = 0; at + 256 <= below.length; at += 256) {
       const tree = new GrowingTree(sha256Bytes);
       for (const hash of below.slice(at, at + 256)) tree.add(hash);
-      tiers.set(`${tier} ${heads.length}`, base64(tree.root));
+      tiers.set(`${tier} ${heads.length}`, tree.root.toBase64());
       heads.push(tree.root);
     }
     below = heads;

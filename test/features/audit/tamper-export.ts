@@ -1,4 +1,3 @@
-import { base64 } from '../../../src/audit/rules/base64.ts';
 import type { LogCheckOptions } from '../../../src/audit/rules/check-log.ts';
 import { printLine, readLine } from '../../../src/audit/rules/export-line.ts';
 import { GrowingTree } from '../../../src/audit/rules/growing-tree.ts';
@@ -48,7 +47,7 @@ const resigned = (lines: Lines): string[] => {
     if (line?.kind === 'hidden') tree.add(Buffer.from(line.hash, 'base64'), line.level);
     if (line?.kind !== 'checkpoint') return text;
     const origin = readCheckpoint(line.text)?.origin ?? '';
-    const body = checkpointBody({ origin, size: tree.size, rootHash: base64(tree.root) });
+    const body = checkpointBody({ origin, size: tree.size, rootHash: tree.root.toBase64() });
     const key = verifierKey(sha256Bytes, origin, publicKey);
     return printLine({ ...line, text: signedNote(body, key, signEd25519(privateKeyPem, Buffer.from(body))) });
   });

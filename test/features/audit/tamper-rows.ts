@@ -1,7 +1,6 @@
 import type Sqlite from 'better-sqlite3';
 import type { StoredEvent } from '../../../src/audit/audit.store.ts';
 import { leafOf } from '../../../src/audit/export-rows.ts';
-import { base64 } from '../../../src/audit/rules/base64.ts';
 import { GrowingTree } from '../../../src/audit/rules/growing-tree.ts';
 import { hashedOf } from '../../../src/audit/rules/leaf.ts';
 import { sha256Base64, sha256Bytes } from '../../../src/platform/crypto/digest.ts';
@@ -39,7 +38,7 @@ const renode = (database: Database): void => {
     const tree = new GrowingTree(sha256Bytes);
     for (const { leaf_hash: hash } of eventsFrom(database, position * 256, (position + 1) * 256))
       tree.add(Buffer.from(hash, 'base64'));
-    database.prepare('INSERT INTO audit_nodes VALUES (1, ?, ?)').run(position, base64(tree.root));
+    database.prepare('INSERT INTO audit_nodes VALUES (1, ?, ?)').run(position, tree.root.toBase64());
   }
 };
 

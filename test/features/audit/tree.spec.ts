@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { AuditTreeStore } from '../../../src/audit/audit-tree.store.ts';
-import { base64 } from '../../../src/audit/rules/base64.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import type { AuditEvent } from '../../../src/audit/rules/event.ts';
 import type { TestApp } from '../app.ts';
@@ -67,7 +66,7 @@ onEachDatabase('the tree over the audit log', (start) => {
     expect(wrong).toEqual([]);
     expect(size).toBeGreaterThan(900);
     expect(await tree.size(app.database.read)).toBe(size);
-    expect(base64(await tree.head(app.database.read, { from: 0, to: size }))).toBe(root);
+    expect((await tree.head(app.database.read, { from: 0, to: size })).toBase64()).toBe(root);
     const nodes =
       await manager().query<{ tier: number; position: number; hash: string }[]>('SELECT * FROM audit_nodes');
     expect(new Map(nodes.map(({ tier, position, hash }) => [`${tier} ${position}`, hash]))).toEqual(tiers);

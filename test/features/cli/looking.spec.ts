@@ -42,14 +42,15 @@ describe('the umpire command on a small fleet', () => {
     await app.vote('Spedition Krüger/lager-nord', 'ok');
   });
 
-  it('runs in a terminal on Node 20.0, which lacks some functions of later releases', async () => {
-    const older = user.file(
-      'node-20.0.cjs',
-      "delete AbortSignal.any; delete require('node:util').styleText; delete require('node:util').parseEnv;",
+  it.each(['24.16.0', '26.0.0', '27.0.0'])('says in one sentence that it does not run on Node %s', async (version) => {
+    const other = user.file(
+      'other-node.cjs',
+      `Object.defineProperty(process.versions, 'node', { value: '${version}' });`,
     );
-    using onOlder = new User({ ...user.env, NODE_OPTIONS: `--require ${older}` });
-    expect((await onOlder.type('status').ended()).out).toMatch(/2 of 4 clusters need attention[^]*lost/);
-    expect((await onOlder.run('check')).out).toBe((await user.run('check')).out);
+    using onOther = new User({ ...user.env, NODE_OPTIONS: `--require ${other}` });
+    const err = `Umpire needs Node.js 26 (26.1 or later), but this is ${version}.
+`;
+    expect(await onOther.run('status')).toMatchObject({ exitCode: 3, out: '', err });
   });
 
   it('clusters filters, and prints names, CSV or JSON', async () => {

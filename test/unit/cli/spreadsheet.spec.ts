@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Stop } from '../../../src/cli/exit.ts';
 import { meaningOf } from '../../../src/cli/spreadsheet/headings.ts';
@@ -65,7 +65,7 @@ describe('a list of clusters', () => {
       namesSeparator: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         ways,
         async ({
           headings,
@@ -182,7 +182,7 @@ describe('a list of clusters', () => {
       { maxLength: 6 },
     );
     await fc.assert(
-      fc.asyncProperty(damage, async (bytes) => {
+      fc.property(damage, async (bytes) => {
         const file = Buffer.from(clean);
         for (const [at, byte] of bytes) file[at] = byte;
         try {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { readEvents } from '../../../client/read-events.ts';
 import { configChangesIn } from '../../../src/changes/engine/config/config-diff.ts';
@@ -71,7 +71,7 @@ describe('a plan', () => {
 it('a stream of events is read the same wherever its chunks end', async () => {
   const bytes = Buffer.from(': hello\r\n\r\nid: 1\r\nevent: vote\r\ndata: ä\r\ndata:■\r\n\r\nid: 2\n\ndata: cut off');
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.nat(bytes.length)), async (cuts) => {
+    fc.property(fc.array(fc.nat(bytes.length)), async (cuts) => {
       const ends = [...cuts.toSorted((a, b) => a - b), bytes.length];
       const chunks = ReadableStream.from(ends.map((end, at) => bytes.subarray(ends[at - 1] ?? 0, end)));
       const blocks = [];
@@ -98,11 +98,11 @@ describe('a fleet file that was copied from elsewhere', () => {
   ])('is refused with the cause', (broken, cause) => expect(() => readFleet(broken)).toThrow(cause));
 });
 
-it('a damaged fleet file is read or refused with a message, and never crashes', () => {
+it('a damaged fleet file is read or refused with a message, and never crashes', async () => {
   const clean =
     'customers:\n  - name: A\n    clusters:\n      - { name: a, arbiter: n, kind: pve, nodes: [10.0.0.1, 10.0.0.2] }\n';
   expect(readFleet(clean).customers[0]?.clusters[0]?.nodes).toEqual([{ address: '10.0.0.1' }, { address: '10.0.0.2' }]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(clean.length),
       fc.nat(8),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import { writeOds, type Cell, type WriteSheet } from 'hucre';
 import { describe, expect, it } from 'vitest';
@@ -180,7 +180,7 @@ describe('a workbook', () => {
       maxLength: 3,
     });
     await fc.assert(
-      fc.asyncProperty(parts, changes, async (part, all) => {
+      fc.property(parts, changes, async (part, all) => {
         const damage = (whole: string): string =>
           all.reduce(
             (text, [at, by]) => text.slice(0, at % text.length) + by + text.slice((at % text.length) + 1),

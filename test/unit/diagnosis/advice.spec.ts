@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AlertRuleName } from '../../../src/alerts/rules/rule.ts';
 import { assessCluster } from '../../../src/diagnosis/rules/assess-cluster.ts';
@@ -149,22 +149,22 @@ const situations = fc.integer({ min: 2, max: 4 }).chain((nodeCount) => {
 
 // Ten times the trials take over four minutes on a busy machine.
 describe('in generated situations', { timeout: 900_000 }, () => {
-  it('no job is offered that the real gates refuse, and each kind is offered in some', () => {
+  it('no job is offered that the real gates refuse, and each kind is offered in some', async () => {
     const offered: JobKind[] = [];
     const property = fc.property(situations, ({ views, isRefused }) => {
       const facts = factsOf(views);
       offered.push(...expectAllowed(views, { ...facts, nodes: facts.nodes.map((node) => ({ ...node, isRefused })) }));
       expectExplained(facts);
     });
-    fc.assert(property, { seed: SEED, numRuns: repeats(10_000) });
+    await fc.assert(property, { seed: SEED, numRuns: repeats(10_000) });
     expect(new Set(offered)).toEqual(new Set(JOB_KINDS));
   });
 
-  it('no remedy is hidden, whatever the views contradict', () => {
+  it('no remedy is hidden, whatever the views contradict', async () => {
     const property = fc.property(fc.shuffledSubarray([...singleFaults], { minLength: 1, maxLength: 3 }), (chosen) =>
       expectExplained(factsOf(w.faults(...chosen.map(({ fault }) => fault))(w.world({ nodeCount: 4 })))),
     );
-    fc.assert(property, { seed: SEED, numRuns: repeats(10_000) });
+    await fc.assert(property, { seed: SEED, numRuns: repeats(10_000) });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KEYS, type Assessment, type Cause, type CauseCode } from '../../../src/diagnosis/rules/cause.ts';
 import type { MemberAlert } from '../../../src/incidents/rules/alert-cause.ts';
@@ -99,8 +99,8 @@ describe('four faults of one cluster, in any order (invariant 48)', () => {
       }),
     );
 
-  it('are each reported when they have outlasted their grace period, and never before', () => {
-    forAny((faults, { told }) => {
+  it('are each reported when they have outlasted their grace period, and never before', async () => {
+    await forAny((faults, { told }) => {
       for (const {
         cause: { code },
         grace,
@@ -115,8 +115,8 @@ describe('four faults of one cluster, in any order (invariant 48)', () => {
     });
   });
 
-  it('keep their incidents open once they are reported, and leave none open afterwards', () => {
-    forAny((faults, { told, ended }) => {
+  it('keep their incidents open once they are reported, and leave none open afterwards', async () => {
+    await forAny((faults, { told, ended }) => {
       for (const {
         cause: { code, key },
         to,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   intersection,
@@ -18,8 +18,8 @@ const all = Array.from({ length: MOST + 10 }, (_, address) => BigInt(address));
 const inside = (some: AddressRanges): bigint[] => all.filter((address) => contains(some, address));
 
 describe('ranges of addresses', () => {
-  it('behave like sets of addresses, using as few ranges as possible', () => {
-    fc.assert(
+  it('behave like sets of addresses, using as few ranges as possible', async () => {
+    await fc.assert(
       fc.property(ranges, ranges, (one, other) => {
         for (const [made, expected] of [
           [union(one, other), all.filter((address) => contains(one, address) || contains(other, address))],

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   error,
@@ -84,8 +84,8 @@ describe('a finding', () => {
 });
 
 describe('a list of findings', () => {
-  it('has an error exactly when any of them is an error', () => {
-    fc.assert(
+  it('has an error exactly when any of them is an error', async () => {
+    await fc.assert(
       fc.property(fc.array(anyFinding), (findings) => {
         expect(hasError(findings)).toBe(findings.map(({ severity }) => severity).includes('error'));
       }),

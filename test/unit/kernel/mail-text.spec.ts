@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { mailAddress, subjectLine } from '../../../src/kernel/mail-text.ts';
 import { repeats } from '../../runner/selection.ts';
@@ -42,8 +42,8 @@ describe('an e-mail address', () => {
     expect(mailAddress(text)).toMatchObject({ ok: false, findings: [{ code: 'invalid_mail_address' }] });
   });
 
-  it('never contains anything that could end a line or a command', () => {
-    fc.assert(
+  it('never contains anything that could end a line or a command', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: 'binary', maxLength: 40 }),
         fc.string({ unit: 'binary', maxLength: 20 }),
@@ -58,10 +58,10 @@ describe('an e-mail address', () => {
 });
 
 describe('a subject', () => {
-  it('is one line, whatever it contains', () => {
+  it('is one line, whatever it contains', async () => {
     expect(subjectLine('Lost\r\nBcc: all@msp.example')).toBe('Lost Bcc: all@msp.example');
     expect(subjectLine('a\u2028b\u0085c\0d\u202ee')).toBe('a b c d e');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(subjectLine(text)).not.toMatch(/[\r\n\v\f\u0085\u2028\u2029]/);
         expect(subjectLine(text).length).toBeLessThanOrEqual(200);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isIPv4, isIPv6 } from 'node:net';
 import { describe, expect, it } from 'vitest';
 import {
@@ -30,8 +30,8 @@ describe('a cluster name', () => {
     expect(clusterName(text)).toMatchObject({ ok: false, findings: [{ code: 'invalid_cluster_name' }] });
   });
 
-  it('has no character that is special in a shell, a path, a wildcard or a certificate', () => {
-    fc.assert(
+  it('has no character that is special in a shell, a path, a wildcard or a certificate', async () => {
+    await fc.assert(
       fc.property(withMetacharacter(''), (text) => {
         expect(clusterName(text).ok).toBe(false);
       }),
@@ -51,16 +51,16 @@ describe('a cluster name', () => {
 });
 
 describe('a host’s address', () => {
-  it('may be any IPv4 address', () => {
-    fc.assert(
+  it('may be any IPv4 address', async () => {
+    await fc.assert(
       fc.property(fc.ipV4(), (text) => {
         expect(hostAddress(text)).toMatchObject({ ok: true, value: text });
       }),
     );
   });
 
-  it('may be any IPv6 address, and is kept in lower case', () => {
-    fc.assert(
+  it('may be any IPv6 address, and is kept in lower case', async () => {
+    await fc.assert(
       fc.property(fc.ipV6(), (text) => {
         expect(hostAddress(text)).toMatchObject({ ok: true, value: text.toLowerCase() });
       }),
@@ -103,16 +103,16 @@ describe('a host’s address', () => {
     expect(hostAddress(text)).toMatchObject({ ok: false, findings: [{ code: 'invalid_address' }] });
   });
 
-  it('has no character that is special to a shell or to ssh', () => {
-    fc.assert(
+  it('has no character that is special to a shell or to ssh', async () => {
+    await fc.assert(
       fc.property(withMetacharacter('.:'), (text) => {
         expect(hostAddress(text).ok).toBe(false);
       }),
     );
   });
 
-  it('made of digits and colons is accepted only if the system accepts it', () => {
-    fc.assert(
+  it('made of digits and colons is accepted only if the system accepts it', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[0-9a-f:.]{1,20}$/), (text) => {
         const looksLikeOne = /^[\d.]+$/.test(text) || text.includes(':');
         if (looksLikeOne) expect(hostAddress(text).ok).toBe(isIPv4(text) || isIPv6(text));
@@ -136,8 +136,8 @@ describe('a login name', () => {
 });
 
 describe('a host key’s fingerprint', () => {
-  it('is SHA256 and 43 characters of base64, as ssh-keygen -lf prints it', () => {
-    fc.assert(
+  it('is SHA256 and 43 characters of base64, as ssh-keygen -lf prints it', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), (digest) => {
         const text = `SHA256:${Buffer.from(digest).toString('base64').replace(/=+$/, '')}`;
         expect(hostKeyFingerprint(text)).toMatchObject({ ok: true, value: text });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DAY_MS, instant, iso, parseInstant, plus, monthName, monthOf } from '../../../src/kernel/time.ts';
 
@@ -8,8 +8,8 @@ const anyInstant = fc
   .map(instant);
 
 describe('a moment', () => {
-  it('is written as UTC with milliseconds, and read back as the same moment', () => {
-    fc.assert(
+  it('is written as UTC with milliseconds, and read back as the same moment', async () => {
+    await fc.assert(
       fc.property(anyInstant, (at) => {
         expect(parseInstant(iso(at))).toBe(at);
       }),

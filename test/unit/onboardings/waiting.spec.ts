@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MINUTE_MS, type Instant } from '../../../src/kernel/time.ts';
 import { groupHosts, isComplete, type WaitingHost } from '../../../src/onboardings/waiting/rules/groups.ts';
@@ -41,7 +41,7 @@ const states = (hosts: readonly WaitingHost[], recorded: readonly RecordedNode[]
 };
 
 describe('hosts that wait', () => {
-  it('form their own clusters in any order, whatever strangers claim (invariant 33)', () => {
+  it('form their own clusters in any order, whatever strangers claim (invariant 33)', async () => {
     const sites = [site('a', 'north'), site('b', 'north'), site('c', 'south', 3)];
     const keys = [...sites.flat().map(({ id }) => id), 'x0', 'x1', 'x2'];
     const claim = fc.tuple(
@@ -53,7 +53,7 @@ describe('hosts that wait', () => {
       const all = [...sites.flat(), ...claims.map((one, at) => host(`x${at}`, ...one))];
       return fc.shuffledSubarray(all, { minLength: all.length });
     });
-    fc.assert(
+    await fc.assert(
       fc.property(callers, (hosts) => {
         const real = groupHosts(hosts).filter((group) => group.hosts.some(({ id }) => !id.startsWith('x')));
         const ids = real.map((group) => group.hosts.map(({ id }) => id).toSorted());

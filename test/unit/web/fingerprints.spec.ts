@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { printedKeysIn, verdictOn } from '../../../web/pages/onboarding/fingerprints.ts';
 import { hostIn } from '../../../web/pages/onboarding/host-in.ts';
@@ -24,11 +24,11 @@ describe('pasted host keys', () => {
     ]);
   });
 
-  it('matches exactly when the whole fingerprint is in the text', () => {
+  it('matches exactly when the whole fingerprint is in the text', async () => {
     const noise = fc.string({
       unit: fc.constantFrom(' ', '\n', '(', ')', '@', 'x', 'SHA256:', B, A.slice(0, -1) + '.'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(noise, noise, fc.boolean(), (before, after, isThere) => {
         const text = `${before} ${isThere ? A : `${A}a`} ${after}`;
         expect(verdictOn(A, null, printedKeysIn(text)).is === 'matches').toBe(isThere);

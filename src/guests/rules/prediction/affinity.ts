@@ -15,7 +15,7 @@ type Groups = (guestId: number) => readonly number[];
 /** Joins rules that have a guest in common. All guests of a group get the same list. */
 const groupsIn = (rules: readonly HaRule[]): Groups => {
   const groups = new Map<number, number[]>();
-  const groupOf = (id: number): number[] => groups.get(id) ?? groups.set(id, [id]).get(id) ?? [];
+  const groupOf = (id: number): number[] => groups.getOrInsert(id, [id]);
   for (const { guestIds } of rules) {
     const [largest = [], ...others] = [...new Set(guestIds.map(groupOf))].toSorted((a, b) => b.length - a.length);
     for (const id of others.flat()) {

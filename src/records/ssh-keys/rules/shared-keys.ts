@@ -15,7 +15,7 @@ export type CustomerKeyUse = KeyUse & { readonly customerId: string; readonly cu
 export const sharedUnasked = (uses: readonly KeyUse[]): CustomerKeyUse[] => {
   const owners = new Map<string, Set<string | null>>();
   for (const { customerId, fingerprints } of uses)
-    for (const key of fingerprints) owners.set(key, (owners.get(key) ?? new Set<string | null>()).add(customerId));
+    for (const key of fingerprints) owners.getOrInsert(key, new Set()).add(customerId);
   return uses.filter(
     (use): use is CustomerKeyUse =>
       use.customerId !== null && !use.isShared && use.fingerprints.some((key) => owners.get(key)!.size > 1),

@@ -217,7 +217,7 @@ describe('promtool', { tags: 'prometheus' }, () => {
     await app.ended(await app.onboard());
     const { text } = await app.nobody.get('/metrics').expect(200);
     const { stdout, stderr } = spawnSync('promtool', ['check', 'metrics'], { input: text, encoding: 'utf8' });
-    // promtool also lints names. prom-client names the process metrics, and certificate lifetimes are usually given in days.
+    // promtool also lints names. Prometheus’ client names the process metrics, and certificate lifetimes are usually given in days.
     const complaints = (stdout + stderr).split('\n').filter((line) => /umpire_|error while/.test(line));
     expect(complaints.filter((line) => !line.startsWith('umpire_certificate_days_left use base unit'))).toEqual([]);
     await app.close();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { judgeAlert, UPDATE_EVERY_MS } from '../../../../src/alerts/rules/judge.ts';
 import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/rules/window.ts';
@@ -48,8 +48,8 @@ const windows = fc.array(window, { maxLength: 4 });
 const RUNS = { numRuns: repeats(400) };
 
 describe('in any sequence of events', () => {
-  it('no alert stays open or pending after everything was healthy long enough', () => {
-    fc.assert(
+  it('no alert stays open or pending after everything was healthy long enough', async () => {
+    await fc.assert(
       fc.property(phasesOf(verdict, 200), rule, windows, (phases, inForce, quiet) => {
         const last = phases.at(-1)?.from ?? 0;
         const healthy = [...phases, { from: last + 200, verdict: 'fine' as const }];
@@ -60,8 +60,8 @@ describe('in any sequence of events', () => {
     );
   });
 
-  it('every problem that lasts long enough outside maintenance gets an alert, but not too early', () => {
-    fc.assert(
+  it('every problem that lasts long enough outside maintenance gets an alert, but not too early', async () => {
+    await fc.assert(
       fc.property(phasesOf(verdict, 200), rule, (phases, inForce) => {
         const begins = (phases.at(-1)?.from ?? 0) + 200;
         const worse = [
@@ -80,8 +80,8 @@ describe('in any sequence of events', () => {
     );
   });
 
-  it('evaluating again at the same time changes nothing', () => {
-    fc.assert(
+  it('evaluating again at the same time changes nothing', async () => {
+    await fc.assert(
       fc.property(phasesOf(verdict, 200), rule, windows, verdict, codes, (phases, inForce, quiet, kind, found) => {
         const { record } = live({ phases, until: UNTIL, rule: inForce, windows: quiet });
         const now = at(UNTIL);
@@ -98,8 +98,8 @@ describe('in any sequence of events', () => {
     );
   });
 
-  it('evaluating only when due gives the same notices as evaluating every second', () => {
-    fc.assert(
+  it('evaluating only when due gives the same notices as evaluating every second', async () => {
+    await fc.assert(
       fc.property(phasesOf(verdict, 200), rule, (phases, inForce) => {
         const world = { phases, until: UNTIL, rule: inForce };
         expect(live(world).written).toEqual(live({ ...world, eachSecond: true }).written);
@@ -108,8 +108,8 @@ describe('in any sequence of events', () => {
     );
   });
 
-  it('the end of a maintenance window causes no extra delay', () => {
-    fc.assert(
+  it('the end of a maintenance window causes no extra delay', async () => {
+    await fc.assert(
       fc.property(phasesOf(verdict, 200), rule, window, (phases, inForce, quiet) => {
         const world = { phases, until: UNTIL, rule: inForce, windows: [quiet] };
         expect(noticesIn(live(world).written)).toEqual(noticesIn(live({ ...world, eachSecond: true }).written));
@@ -138,8 +138,8 @@ describe('when the state flaps faster than the delays', () => {
         });
       });
 
-  it('there is one alert with few updates', () => {
-    fc.assert(
+  it('there is one alert with few updates', async () => {
+    await fc.assert(
       fc.property(flapping(60), fc.integer({ min: 0, max: 120 }), windows, (phases, afterSeconds, quiet) => {
         const until = phases.at(-1)?.from ?? 0;
         const { written } = live({
@@ -160,8 +160,8 @@ describe('when the state flaps faster than the delays', () => {
 });
 
 describe('maintenance announced after the outage', () => {
-  it('changes nothing', () => {
-    fc.assert(
+  it('changes nothing', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 500 }), rule, windows, (begins, inForce, quiet) => {
         const phases: Phase[] = [
           { from: 0, verdict: 'fine' },
@@ -177,8 +177,8 @@ describe('maintenance announced after the outage', () => {
 });
 
 describe('a disabled rule', () => {
-  it('never opens an alert', () => {
-    fc.assert(
+  it('never opens an alert', async () => {
+    await fc.assert(
       fc.property(phasesOf(verdict, 200), windows, (phases, quiet) => {
         expect(live({ phases, until: UNTIL, rule: ruleWith({ enabled: false }), windows: quiet }).written).toEqual([]);
       }),
@@ -188,8 +188,8 @@ describe('a disabled rule', () => {
 });
 
 describe('when nothing can be checked any more (invariant 21)', () => {
-  it('every open alert stays open', () => {
-    fc.assert(
+  it('every open alert stays open', async () => {
+    await fc.assert(
       fc.property(phasesOf(verdict, 200), rule, (phases, inForce) => {
         const last = (phases.at(-1)?.from ?? 0) + 1;
         const before = live({ phases, until: last, rule: inForce });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SymptomVerdict } from '../../../../src/alerts/rules/symptom.ts';
 import { voteSymptoms, type JudgedVote } from '../../../../src/alerts/rules/vote-symptoms.ts';
@@ -202,8 +202,8 @@ describe('for any state and findings', () => {
     })
     .map(({ state, presence, codes }) => vote({ state, presence, findings: found(...codes) }));
 
-  it('a bad state always gives a bad verdict, and a good one only with findings', () => {
-    fc.assert(
+  it('a bad state always gives a bad verdict, and a good one only with findings', async () => {
+    await fc.assert(
       fc.property(judged, (one) => {
         const isBad = voteSymptoms(one).some(({ verdict }) => verdict === 'bad');
         if (one.state !== 'ok') expect(isBad).toBe(true);
@@ -215,8 +215,8 @@ describe('for any state and findings', () => {
     );
   });
 
-  it('an unknown state gives no good verdict (invariant 21)', () => {
-    fc.assert(
+  it('an unknown state gives no good verdict (invariant 21)', async () => {
+    await fc.assert(
       fc.property(judged, (one) => {
         const verdicts = voteSymptoms({ ...one, state: 'unknown' }).map(({ verdict }) => verdict);
         expect(verdicts).not.toContain('fine');

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonicalJson, hashedOf, leafText } from '../../../../src/audit/rules/leaf.ts';
 import { instant } from '../../../../src/kernel/time.ts';
@@ -27,8 +27,8 @@ describe('canonical JSON', () => {
     ]);
   });
 
-  it('preserves the value, and does not depend on key order', () => {
-    fc.assert(
+  it('preserves the value, and does not depend on key order', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const text = canonicalJson(value);
         expect(JSON.parse(text)).toEqual(JSON.parse(JSON.stringify(value)));

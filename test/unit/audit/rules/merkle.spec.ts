@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { GrowingTree } from '../../../../src/audit/rules/growing-tree.ts';
 import {
@@ -94,8 +94,8 @@ const sizes = fc.integer({ min: 1, max: 300 });
 const entriesOf = (size: number): Uint8Array[] => Array.from({ length: size }, (_, i) => Buffer.from(`entry ${i}`));
 
 describe('the Merkle tree, against the definition of RFC 6962', () => {
-  it('grows to the root that the definition gives', () => {
-    fc.assert(
+  it('grows to the root that the definition gives', async () => {
+    await fc.assert(
       fc.property(sizes, (size) => {
         const tree = new GrowingTree(sha256);
         for (const entry of entriesOf(size)) tree.add(leafHash(sha256, entry));
@@ -105,8 +105,8 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
     );
   });
 
-  it('reaches the same root from whole subtrees, and refuses misaligned ones', () => {
-    fc.assert(
+  it('reaches the same root from whole subtrees, and refuses misaligned ones', async () => {
+    await fc.assert(
       fc.property(sizes, sizes, (one, other) => {
         const from = Math.min(one, other);
         const to = Math.max(one, other);
@@ -123,8 +123,8 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
     );
   });
 
-  it('proves each leaf, and the proof fails for any other leaf, position, size or root', () => {
-    fc.assert(
+  it('proves each leaf, and the proof fails for any other leaf, position, size or root', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat(), fc.nat(), (size, anywhere, elsewhere) => {
         const entries = entriesOf(size);
         const seq = anywhere % size;
@@ -145,8 +145,8 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
     );
   });
 
-  it('proves consistency, and a modified proof fails', () => {
-    fc.assert(
+  it('proves consistency, and a modified proof fails', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat(), fc.nat(), (newer, anywhere, elsewhere) => {
         const entries = entriesOf(newer);
         const older = 1 + (anywhere % newer);

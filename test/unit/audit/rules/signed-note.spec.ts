@@ -1,7 +1,7 @@
 import { hash, verify, createPublicKey } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { base64, fromBase64 } from '../../../../src/audit/rules/base64.ts';
+import { fromBase64 } from '../../../../src/audit/rules/base64.ts';
 import {
   checkpointBody,
   isSignedBy,
@@ -22,11 +22,11 @@ const GO_TEXT = "If you think cryptography is the answer to your problem,\nthen 
 const GO_SIGNATURE = 'x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=';
 
 describe('base64', () => {
-  it('is accepted only in canonical form', () => {
-    fc.assert(
+  it('is accepted only in canonical form', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
-        expect(base64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
-        expect(fromBase64(base64(bytes))).toEqual(Uint8Array.from(bytes));
+        expect(bytes.toBase64()).toBe(Buffer.from(bytes).toString('base64'));
+        expect(fromBase64(bytes.toBase64())).toEqual(Uint8Array.from(bytes));
       }),
     );
     for (const wrong of ['AB==', 'AAA', 'A A=', 'AAB=', 'AA==\n', '-_8=', 'AA==AA=='])
@@ -85,13 +85,13 @@ describe('a checkpoint', () => {
   it('verifies even alongside other signatures, but not under another name', () => {
     expect(readCheckpoint(note())).toMatchObject(head);
     expect(isGood(note())).toBe(true);
-    expect(isGood(`${note()}— witness.example/w ${base64(new Uint8Array(80))}\n`)).toBe(true);
+    expect(isGood(`${note()}— witness.example/w ${new Uint8Array(80).toBase64()}\n`)).toBe(true);
     expect(isGood(note('umpire/b'))).toBe(false);
     expect(isGood(note().replace('— umpire/a', '— umpire/b'))).toBe(false);
   });
 
-  it('fails verification if any byte is changed, removed or added', () => {
-    fc.assert(
+  it('fails verification if any byte is changed, removed or added', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(),
         fc.integer({ min: 0, max: 127 }),

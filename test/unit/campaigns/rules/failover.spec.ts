@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isOver, REBUILD_PACE, type MemberFacts } from '../../../../src/campaigns/rules/campaign.ts';
 import { nextFailoverMove, withRetry, type FailoverSituation } from '../../../../src/campaigns/rules/failover.ts';
@@ -79,8 +79,8 @@ describe('the next move of a failover', () => {
     expect(moveOf([withRetry({ ...third, state: 'failed' }, NOON)])).toMatchObject(stopFor(1, 0));
   });
 
-  it('moves every cluster whose qnetd starts, and no other, in any order of events (invariant 32)', () => {
-    fc.assert(
+  it('moves every cluster whose qnetd starts, and no other, in any order of events (invariant 32)', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 20 }), fc.gen(), (starts, chance) => {
         const ids = customers(starts.length);
         let members = [...ids.map((id) => qnetd(id)), ...ids.map((id) => cluster(id))];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { USUAL_PACE, type MemberFacts, type CampaignPace } from '../../../../src/campaigns/rules/campaign.ts';
 import { intoWaves } from '../../../../src/campaigns/rules/waves.ts';
 import type { InFlight } from '../../../../src/campaigns/rules/in-flight.ts';

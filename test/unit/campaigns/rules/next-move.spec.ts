@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { USUAL_PACE, type MemberFacts, type CampaignPace } from '../../../../src/campaigns/rules/campaign.ts';
 import type { InFlight } from '../../../../src/campaigns/rules/in-flight.ts';
@@ -110,8 +110,8 @@ const games = anyPace.chain((pace) =>
 );
 
 describe('any campaign', () => {
-  it('never has more under way at once than its pace allows', () => {
-    fc.assert(
+  it('never has more under way at once than its pace allows', async () => {
+    await fc.assert(
       fc.property(games, ([pace, fleet]) => {
         play(fleet, pace, new Set(), (members) => {
           const most = (of: (flight: InFlight) => string | null): number =>
@@ -124,8 +124,8 @@ describe('any campaign', () => {
     );
   });
 
-  it('changes everything when nothing fails', () => {
-    fc.assert(
+  it('changes everything when nothing fails', async () => {
+    await fc.assert(
       fc.property(games, ([pace, fleet]) => {
         const { members, end } = play(fleet, pace, new Set(), () => undefined);
         expect(end.kind).toBe('complete');
@@ -135,8 +135,8 @@ describe('any campaign', () => {
     );
   });
 
-  it('starts no later wave after a failure', () => {
-    fc.assert(
+  it('starts no later wave after a failure', async () => {
+    await fc.assert(
       fc.property(games, ([pace, fleet, bad]) => {
         const badIds = new Set(bad.map((index) => `c${index}`).filter((id) => fleet.some((one) => one.id === id)));
         const { members, end } = play(fleet, pace, badIds, () => undefined);

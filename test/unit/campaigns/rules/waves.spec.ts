@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { USUAL_PACE } from '../../../../src/campaigns/rules/campaign.ts';
 import { intoWaves, waveSizes } from '../../../../src/campaigns/rules/waves.ts';
@@ -15,8 +15,8 @@ describe('the waves of a campaign', () => {
     expect(waveSizes(count, USUAL_PACE)).toEqual(sizes);
   });
 
-  it('contain every target once, in the given order, and only the last one can be smaller', () => {
-    fc.assert(
+  it('contain every target once, in the given order, and only the last one can be smaller', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 500 }), anyPace, (count, pace) => {
         const targets = Array.from({ length: count }, (_, index) => index);
         const waves = intoWaves(targets, pace);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   commonNameOf,
@@ -107,9 +107,9 @@ describe('readCertificate', () => {
     expect(readCertificate(new Uint8Array(70_000), 'x').ok).toBe(false);
   });
 
-  it('never throws, whatever byte of a certificate is changed', () => {
+  it('never throws, whatever byte of a certificate is changed', async () => {
     const whole = stockCa();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length - 1), fc.integer({ min: 0, max: 255 }), (at, byte) => {
         expect(typeof readCertificate(whole.with(at, byte), 'x').ok).toBe('boolean');
       }),
@@ -117,8 +117,8 @@ describe('readCertificate', () => {
     );
   });
 
-  it('never throws, whatever the bytes', () => {
-    fc.assert(
+  it('never throws, whatever the bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => {
         expect(readCertificate(bytes, 'x').ok).toBe(false);
       }),

@@ -1,6 +1,6 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hex, sameBytes } from '../../../../src/certificates/rules/bytes.ts';
+import { sameBytes } from '../../../../src/certificates/rules/bytes.ts';
 import { DerError, DerReader, Tag } from '../../../../src/certificates/rules/der.ts';
 import { repeats } from '../../../runner/selection.ts';
 
@@ -16,7 +16,7 @@ describe('DerReader', () => {
   });
 
   it('returns a whole value with its tag and length', () => {
-    expect(hex(reader('3003020107ff').whole(Tag.sequence))).toBe('3003020107');
+    expect(reader('3003020107ff').whole(Tag.sequence).toHex()).toBe('3003020107');
   });
 
   it('does not consume a value whose tag differs from the optional one', () => {
@@ -89,7 +89,7 @@ describe('DerReader', () => {
     expect(() => reader(text).integer()).toThrow(DerError);
   });
 
-  it('throws nothing but DerError, whatever the bytes', () => {
+  it('throws nothing but DerError, whatever the bytes', async () => {
     const walk = (values: DerReader, depth: number): void => {
       while (!values.isAtEnd) {
         const tag = values.nextTag ?? 0;
@@ -99,7 +99,7 @@ describe('DerReader', () => {
         else values.skip(tag);
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (bytes) => {
         try {
           walk(new DerReader(bytes), 0);
@@ -113,16 +113,16 @@ describe('DerReader', () => {
 });
 
 describe('bytes', () => {
-  it('are formatted in hexadecimal as Node formats them', () => {
-    fc.assert(
+  it('are formatted in hexadecimal as Node formats them', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
-        expect(hex(bytes)).toBe(Buffer.from(bytes).toString('hex'));
+        expect(bytes.toHex()).toBe(Buffer.from(bytes).toString('hex'));
       }),
     );
   });
 
-  it('are equal only if every byte is equal', () => {
-    fc.assert(
+  it('are equal only if every byte is equal', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1 }), fc.nat(), (bytes, at) => {
         const changed = bytes.with(at % bytes.length, (bytes[at % bytes.length] ?? 0) ^ 1);
         expect(sameBytes(bytes, Uint8Array.from(bytes))).toBe(true);

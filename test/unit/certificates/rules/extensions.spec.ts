@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DerError, DerReader } from '../../../../src/certificates/rules/der.ts';
 import {
@@ -63,8 +63,8 @@ describe('readExtensions', () => {
     expect(read(extension(ID.keyUsage, der('03', bits))).keyUsage?.usages).toEqual(usages);
   });
 
-  it('reads each of the nine key usages by its own bit (RFC 5280, 4.2.1.3)', () => {
-    fc.assert(
+  it('reads each of the nine key usages by its own bit (RFC 5280, 4.2.1.3)', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.integer({ min: 0, max: 8 })), (positions) => {
         const flags = positions.reduce((bits, position) => bits | (0x8000 >> position), 0);
         const bits = `07${flags.toString(16).padStart(4, '0')}`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   certificateProfile,
@@ -22,10 +22,10 @@ describe('certificateProfile', () => {
     }
   });
 
-  it.each(KINDS)('refuses a %s validity that is out of bounds, and reports the bounds', (kind) => {
+  it.each(KINDS)('refuses a %s validity that is out of bounds, and reports the bounds', async (kind) => {
     const [min, max] = bounds[kind];
     const outside = fc.oneof(fc.integer({ max: min - 1 }), fc.integer({ min: max + 1 }));
-    fc.assert(
+    await fc.assert(
       fc.property(outside, (validityMinutes) => {
         const refused = certificateProfile({ kind, validityMinutes });
         expect(refused).toMatchObject({

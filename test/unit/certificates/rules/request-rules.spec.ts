@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   judgePublicKey,
@@ -64,9 +64,9 @@ describe('judgePublicKey', () => {
     },
   );
 
-  it('refuses every RSA length outside 2048 to 4096', () => {
+  it('refuses every RSA length outside 2048 to 4096', async () => {
     const outside = fc.oneof(fc.integer({ min: 0, max: 2_047 }), fc.integer({ min: 4_097, max: 1_000_000 }));
-    fc.assert(
+    await fc.assert(
       fc.property(outside, (modulusBits) => {
         expect(keyRefusal({ ...rsa, modulusBits })).toBe(
           modulusBits < 2_048 ? 'rsa_key_too_short' : 'rsa_key_too_long',

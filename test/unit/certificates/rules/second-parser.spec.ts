@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { commonNameOf, readCertificate } from '../../../../src/certificates/rules/certificate-reading.ts';
 import { stockCa, stockServer } from './stock-certificates.ts';
@@ -20,9 +20,9 @@ describe('two parsers of certificates', () => {
   it.each([
     ["Debian's CA", stockCa()],
     ["Debian's server certificate", stockServer()],
-  ])('never disagree about %s, however it is damaged', (_, whole) => {
+  ])('never disagree about %s, however it is damaged', async (_, whole) => {
     let bothRead = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(whole.length - 1), fc.integer({ min: 0, max: 255 }), (at, byte) => {
         const damaged = whole.with(at, byte);
         const ours = readCertificate(damaged, 'x');

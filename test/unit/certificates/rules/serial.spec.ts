@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseSerialNumber, serialNumber } from '../../../../src/certificates/rules/serial.ts';
 
@@ -30,9 +30,9 @@ describe('serialNumber', () => {
 });
 
 describe('parseSerialNumber', () => {
-  it('reads back whatever serialNumber wrote', () => {
+  it('reads back whatever serialNumber wrote', async () => {
     const valid = fc.tuple(fc.integer({ min: 1, max: 0x7f }), fc.uint8Array({ minLength: 15, maxLength: 18 }));
-    fc.assert(
+    await fc.assert(
       fc.property(valid, ([first, rest]) => {
         const made = serialNumber(Uint8Array.from([first, ...rest]));
         expect(made.ok && parseSerialNumber(made.value)).toEqual(made);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { certificateProfile, defaultProfile, type Profile } from '../../../../src/certificates/rules/profile.ts';
 import { lifeStage, renewalTime, validityAt, type Validity } from '../../../../src/certificates/rules/validity.ts';
@@ -20,8 +20,8 @@ const valid = (profile: Profile, now: Instant, issuer: Validity | null): Validit
 };
 
 describe('validityAt', () => {
-  it('begins an hour ago and never in the future, in whole seconds', () => {
-    fc.assert(
+  it('begins an hour ago and never in the future, in whole seconds', async () => {
+    await fc.assert(
       fc.property(moments, (now) => {
         const { notBefore, notAfter } = valid(defaultProfile('client'), now, null);
         expect(now - notBefore).toBeGreaterThanOrEqual(HOUR_MS);
@@ -36,10 +36,10 @@ describe('validityAt', () => {
     expect(notAfter + SECOND_MS - notBefore).toBe(30 * DAY_MS);
   });
 
-  it('never ends after its issuer nor begins before it (invariant 18)', () => {
+  it('never ends after its issuer nor begins before it (invariant 18)', async () => {
     const issuer = valid(days('ca', 365), NOW, null);
     const within = fc.integer({ min: issuer.notBefore, max: issuer.notAfter - 1 }).map(instant);
-    fc.assert(
+    await fc.assert(
       fc.property(within, (now) => {
         const { notBefore, notAfter } = valid(days('client', 200), now, issuer);
         expect(notBefore).toBeGreaterThanOrEqual(issuer.notBefore);

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { commonNameOf, readCertificate } from '../../../../src/certificates/rules/certificate-reading.ts';
 import { readRequest } from '../../../../src/certificates/x509/request.ts';
@@ -87,10 +87,10 @@ describe('a hostile request', () => {
 });
 
 describe('whatever the bytes', () => {
-  it('a request with one changed byte never gives another key', () => {
+  it('a request with one changed byte never gives another key', async () => {
     const good = request(honest);
     const spki = spkiOf(honest);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(good.length - 1), fc.integer({ min: 1, max: 255 }), (at, flip) => {
         const changed = Buffer.from(good);
         changed[at] = (changed[at] ?? 0) ^ flip;
@@ -101,13 +101,13 @@ describe('whatever the bytes', () => {
     );
   });
 
-  it('nothing is thrown', () => {
-    fc.assert(
+  it('nothing is thrown', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         expect(readRequest(bytes, 'lab1').ok).toBe(false);
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), (pem) => {
         expect(readRequest(pem, 'lab1').ok).toBe(false);
       }),

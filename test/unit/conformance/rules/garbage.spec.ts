@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ToolOutput } from '../../../../src/kernel/tool-output.ts';
 import {
@@ -45,14 +45,14 @@ const judged = (place: string, section: string, output: ToolOutput): Record<stri
 const SECTIONS = { arbiter: ARBITER_SECTIONS, instance: INSTANCE_SECTIONS, node: NODE_SECTIONS };
 
 describe('garbage', () => {
-  it.each(Object.entries(REST_ON))('in the section %s never meets a check', (name, codes) => {
+  it.each(Object.entries(REST_ON))('in the section %s never meets a check', async (name, codes) => {
     const [place = '', section = ''] = name.split(' ');
     const garbage = fc.oneof(
       fc.string({ maxLength: 200 }),
       fc.string({ unit: 'binary', maxLength: 200 }),
       fc.base64String({ maxLength: 200 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(garbage, fc.integer({ min: 0, max: 255 }), (stdout, exitCode) => {
         const found = judged(place, section, { exitCode, stdout, stderr: '' });
         for (const code of codes) expect(found[code], code).not.toBe('met');
@@ -71,11 +71,11 @@ describe('garbage', () => {
     }
   });
 
-  it('never causes an exception or unbounded evidence', () => {
+  it('never causes an exception or unbounded evidence', async () => {
     const all = Object.entries(SECTIONS).flatMap(([place, sections]) =>
       Object.keys(sections).map((section) => [place, section] as const),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...all),
         fc.string({ unit: 'binary', maxLength: 3_000 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { addressText, ipAddress, isAmong } from '../../../../src/kernel/ip-address.ts';
 import { contains } from '../../../../src/kernel/address-ranges.ts';
@@ -102,14 +102,14 @@ describe('the addresses that a rule set admits to a port', () => {
       expect(readRuleset(text)).toBeNull();
   });
 
-  it('include every address that an accepting rule could admit, whatever the other rules are', () => {
+  it('include every address that an accepting rule could admit, whatever the other rules are', async () => {
     const condition = fc.oneof(
       fc.constantFrom(port(5410), port(22), source('==', '10.0.0.1'), source('!=', { set: ASKED }), meta('iif', 'lo')),
       fc.record({ match: fc.anything() }),
       fc.constant({ limit: { rate: 3 } }),
     );
     const rule = fc.array(condition, { maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(rule, { maxLength: 6 }), (before) => {
         // Rules without a verdict affect no packet.
         const text = rulesetOf([...before, [port(5410), source('==', '10.0.0.2'), ACCEPT]], 'drop');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { supportState } from '../../../../src/corosync/facts/support-state.ts';
 import { nodeSeen, ofNode, output, unmet } from './seen.ts';
@@ -32,9 +32,9 @@ describe('the checks of the support files', () => {
     ],
   ])('for %s and %j', (host, support, expected) => expect(unmetWith(host, support)).toEqual(expected));
 
-  it('take nothing for present that the node has not printed as a line of its own', () => {
+  it('take nothing for present that the node has not printed as a line of its own', async () => {
     const piece = fc.oneof(fc.constantFrom(FILES, 'files none', 'alone', 'supervisor', 'name ', '\n'), fc.string());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), (pieces) => {
         const text = pieces.join('');
         const state = supportState(new Map([['support', output(text)]]));

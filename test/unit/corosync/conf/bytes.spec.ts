@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesOf } from '../../../../src/corosync/conf/bytes.ts';
 
@@ -10,8 +10,8 @@ describe('byte strings', () => {
     expect(bytesOf(byteString(all))).toEqual(all);
   });
 
-  it('round-trip any bytes, valid UTF-8 or not', () => {
-    fc.assert(
+  it('round-trip any bytes, valid UTF-8 or not', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 500 }), (bytes) => {
         const text = byteString(bytes);
         expect(text).toHaveLength(bytes.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deviceObstacles } from '../../../../src/corosync/conf/check.ts';
 import { addDevice } from '../../../../src/corosync/conf/edit.ts';
@@ -27,8 +27,8 @@ describe('obstacles to adding a quorum device (invariant 13)', () => {
     expect(codes(realFile('multi-link-4-nodes.conf'), { algorithm: 'ffsplit' })).toEqual([]);
   });
 
-  it('finds none in any generated cluster with an even number of nodes', () => {
-    fc.assert(
+  it('finds none in any generated cluster with an even number of nodes', async () => {
+    await fc.assert(
       fc.property(clusterFile, (text) => {
         expect(codes(text, { algorithm: 'ffsplit' })).toEqual([]);
       }),

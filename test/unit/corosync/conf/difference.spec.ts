@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { onlyAllowedDifference } from '../../../../src/corosync/conf/difference.ts';
 import { addDevice, withConfigVersion } from '../../../../src/corosync/conf/edit.ts';
@@ -68,9 +68,9 @@ describe('the only allowed difference (invariant 13)', () => {
     expect(JSON.stringify(findings)).not.toMatch(/topsecret|other"/);
   });
 
-  it('misses no byte: any change outside these is found', () => {
+  it('misses no byte: any change outside these is found', async () => {
     const withDevice = fc.constantFrom('', ...'abcxyz#: \t\u00e9');
-    fc.assert(
+    await fc.assert(
       fc.property(clusterFile, fc.nat(), withDevice, (text, position, inserted) => {
         const at = position % text.length;
         const damaged = text.slice(0, at) + inserted + text.slice(at + 1);

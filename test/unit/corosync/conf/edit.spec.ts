@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { onlyAllowedDifference } from '../../../../src/corosync/conf/difference.ts';
 import {
@@ -56,8 +56,8 @@ describe('adding a device', () => {
     );
   });
 
-  it('is read back as the device that was asked for, with nothing else changed', () => {
-    fc.assert(
+  it('is read back as the device that was asked for, with nothing else changed', async () => {
+    await fc.assert(
       fc.property(clusterFile, fc.constantFrom(ffsplit(), lms(), ffsplit(5404)), (text, device) => {
         const before = parsed(text);
         const after = parsed(print(add(text, device).conf));
@@ -109,8 +109,8 @@ describe('adding a device', () => {
 });
 
 describe('removing a device', () => {
-  it('gives back the file byte for byte after adding one, through a journal and a file (invariant 9)', () => {
-    fc.assert(
+  it('gives back the file byte for byte after adding one, through a journal and a file (invariant 9)', async () => {
+    await fc.assert(
       fc.property(clusterFile, fc.constantFrom(ffsplit(), lms(5404)), (text, device) => {
         const { conf, setAside } = add(text, device);
         const after = valueOf(removeDevice(parsed(print(conf)), stored(setAside)));
@@ -191,8 +191,8 @@ describe('removing a device', () => {
     expect(result.findings).toMatchObject([{ subject: 'quorum.expected_votes' }]);
   });
 
-  it('knows beforehand whether two_node will be on', () => {
-    fc.assert(
+  it('knows beforehand whether two_node will be on', async () => {
+    await fc.assert(
       fc.property(clusterFile, (text) => {
         expect(restoresTwoNode(add(text).setAside)).toBe(valueOf(readConf(parsed(text))).quorum.twoNode);
       }),
@@ -251,8 +251,8 @@ describe('a new config_version', () => {
     expect(refusal(bumped('quorum {\n}\n', 1))).toEqual(['config_version_missing']);
   });
 
-  it('is read back whatever the old value was, and is an allowed difference', () => {
-    fc.assert(
+  it('is read back whatever the old value was, and is an allowed difference', async () => {
+    await fc.assert(
       fc.property(clusterFile, fc.integer({ min: 1_000_001, max: Number.MAX_SAFE_INTEGER }), (text, version) => {
         const after = parsed(print(valueOf(bumped(text, version))));
         expect(valueOf(readConf(after)).configVersion).toBe(version);
@@ -280,8 +280,8 @@ describe('changing the port', () => {
     expect(print(valueOf(withDevicePort(parsed(text), 5403)))).toBe(text.replace(/.*5410.*\n/, ''));
   });
 
-  it('and changing it back restores the file byte for byte (invariant 9)', () => {
-    fc.assert(
+  it('and changing it back restores the file byte for byte (invariant 9)', async () => {
+    await fc.assert(
       fc.property(clusterFile, fc.integer({ min: 1, max: 65_535 }), (text, port) => {
         const { conf } = add(text, ffsplit());
         expect(print(valueOf(withDevicePort(valueOf(withDevicePort(conf, port)), 5403)))).toBe(print(conf));
@@ -289,8 +289,8 @@ describe('changing the port', () => {
     );
   });
 
-  it('changes only the device in any file (invariant 13), and the new port is read back', () => {
-    fc.assert(
+  it('changes only the device in any file (invariant 13), and the new port is read back', async () => {
+    await fc.assert(
       fc.property(
         clusterFile,
         fc.constantFrom(ffsplit(), lms(5404)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Nasty files that corosync nevertheless accepts: odd white space, stray bytes, repeated sections, CRLF, no last line feed. */
 

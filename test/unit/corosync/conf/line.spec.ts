@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { meaningOf } from '../../../../src/corosync/conf/line.ts';
 
@@ -51,8 +51,8 @@ describe('the meaning of a line', () => {
     }
   });
 
-  it('never throws, and gives the same result for any line ending', () => {
-    fc.assert(
+  it('never throws, and gives the same result for any line ending', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 80 }), (text) => {
         const line = text.replace(/[\r\n]/g, '');
         expect(meaningOf(`${line}\n`)).toEqual(meaningOf(line));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { numberInAnyBase, signedNumber, unsignedNumber } from '../../../../src/corosync/conf/number.ts';
 
@@ -36,13 +36,13 @@ describe('numbers as strtoll reads them', () => {
     expect(unsignedNumber('-18446744073709551615')).toBe(1n);
   });
 
-  it('reads back every printed number', () => {
-    fc.assert(
+  it('reads back every printed number', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (number) => {
         expect(signedNumber(String(number))).toBe(number);
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), (number) => {
         expect(unsignedNumber(String(number))).toBe(number);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_FILE_BYTES, MAX_FILE_LINES, parse } from '../../../../src/corosync/conf/parse.ts';
 import { print } from '../../../../src/corosync/conf/print.ts';
@@ -40,14 +40,14 @@ describe('parsing corosync.conf', () => {
     });
   });
 
-  it('never throws, whatever it is given, and prints back whatever it accepts', () => {
+  it('never throws, whatever it is given, and prints back whatever it accepts', async () => {
     const anything = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 300 }),
       fc
         .array(fc.constantFrom('{', '}', ':', '#', '\n', '\r', ' ', '\t', '\u00a0', '\0', 'a', 'totem', 'quorum'))
         .map((parts) => parts.join('')),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(anything, (text) => {
         const result = parse(text);
         if (result.ok) expect(print(result.value)).toBe(text);
@@ -57,14 +57,14 @@ describe('parsing corosync.conf', () => {
     );
   });
 
-  it('survives any damage to a real file', () => {
+  it('survives any damage to a real file', async () => {
     const damage = fc.tuple(
       fc.constantFrom(...realFiles),
       fc.nat(2_000),
       fc.nat(40),
       fc.string({ unit: fc.constantFrom('{', '}', ':', '\n', '#', '\0', 'x', '9', '\u00ff'), maxLength: 5 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(damage, ([name, at, cut, inserted]) => {
         const whole = realFile(name);
         const text = whole.slice(0, at) + inserted + whole.slice(at + cut);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { print } from '../../../../src/corosync/conf/print.ts';
 import { anyFile, clusterFile } from './generated-files.ts';
@@ -20,8 +20,8 @@ describe('printing what was parsed', () => {
     expect(print(parsed(text))).toBe(text);
   });
 
-  it('reproduces every generated file byte for byte (invariant 13)', () => {
-    fc.assert(
+  it('reproduces every generated file byte for byte (invariant 13)', async () => {
+    await fc.assert(
       fc.property(fc.oneof(anyFile, clusterFile), (text) => {
         expect(print(parsed(text))).toBe(text);
       }),

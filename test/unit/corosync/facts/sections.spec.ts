@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { answer, listing, readSections, section } from '../../../../src/corosync/facts/sections.ts';
 import { framed, NONCE, report, told } from './frames.ts';
@@ -23,8 +23,8 @@ const anyName = fc.stringMatching(/^[A-Za-z]{1,12}$/);
 const anyReport = fc.dictionary(anyName, anyOutput, { maxKeys: 6, noNullPrototype: true });
 
 describe('the sections of a script’s output', () => {
-  it('come back byte for byte, with both streams and the exit code of each', () => {
-    fc.assert(
+  it('come back byte for byte, with both streams and the exit code of each', async () => {
+    await fc.assert(
       fc.property(anyReport, (sections) => {
         expect(Object.fromEntries(readSections(report(sections), NONCE))).toEqual(sections);
       }),
@@ -57,8 +57,8 @@ describe('the sections of a script’s output', () => {
     }
   });
 
-  it('cannot be forged by anything that a command prints without the nonce', () => {
-    fc.assert(
+  it('cannot be forged by anything that a command prints without the nonce', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[0-9a-f]{32}$/), anyName, anyOutput, (guess, name, output) => {
         fc.pre(guess !== NONCE);
         const forged = `\n${framed(name, output, guess)}\n--${guess} end config\n`;

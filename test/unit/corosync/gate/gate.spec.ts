@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { mintToken } from '../../../../src/access/token-text.ts';
 import { permitText } from '../../../../src/kernel/permit.ts';
@@ -398,7 +398,7 @@ describe('the gate, without a permit', () => {
       minLength: 1,
       maxLength: 3,
     });
-    const property = fc.asyncProperty(damage, async (edits) => {
+    const property = fc.property(damage, async (edits) => {
       // Overwriting leaves the sizes right, so that the request gets further.
       const damaged = edits.reduce((text, [at, put]) => text.slice(0, at) + put + text.slice(at + put.length), request);
       await host.ask('env LC_ALL=C touch intruded', damaged);

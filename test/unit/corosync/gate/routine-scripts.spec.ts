@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ROUTINE_SCRIPTS } from '../../../../src/corosync/routine-scripts.ts';
 import { ROUTINE_DIGESTS, SCRIPTS } from '../../../../src/corosync/scripts.ts';
@@ -11,7 +11,7 @@ const ROUTINE = Object.values(SCRIPTS).filter(({ routine }) => routine);
 const PATH = /^\/etc\/corosync\/qdevice\/net\/nssdb(?:\.umpire-[0-9a-f-]{36})?$/;
 const WORD = /^(?:-|(?!-)[\w:.,-]+|-[0-9a-f-]{35}|Cluster Cert|QNet CA(?: \d+)?)$/;
 
-const samplesOf = (pattern: string): string[] =>
+const samplesOf = (pattern: string): Promise<string[]> =>
   fc.sample(fc.stringMatching(new RegExp(`^(?:${pattern})$`)), { seed: 41, numRuns: 20 });
 
 describe('the routine scripts', () => {
@@ -27,9 +27,9 @@ describe('the routine scripts', () => {
     }
   });
 
-  it.each(ROUTINE)('take only plain words and the paths of the device’s database: $name', (script) => {
+  it.each(ROUTINE)('take only plain words and the paths of the device’s database: $name', async (script) => {
     const pattern = script.routine!.arguments;
-    const samples = samplesOf(pattern);
+    const samples = await samplesOf(pattern);
     for (const word of samples.flatMap((line) => line.split(';')))
       expect(word).toMatch(word.includes('/') ? PATH : WORD);
     // The service and the gate must agree.
@@ -42,9 +42,9 @@ describe('the routine scripts', () => {
     expect(stdout.trimEnd().split('\n')).toEqual(lines.filter((line) => isRoutineCall(script, line.split(';'))));
   });
 
-  it('never put an argument with a line break into the header, where a shell would run it', () => {
+  it('never put an argument with a line break into the header, where a shell would run it', async () => {
     for (const script of ROUTINE) {
-      const args = `${samplesOf(script.routine!.arguments)[0]}\nreboot`.split(';');
+      const args = `${(await samplesOf(script.routine!.arguments))[0]}\nreboot`.split(';');
       expect(gateRequest(script, { args, timeoutMs: 1 })).not.toContain('\nreboot');
     }
   });

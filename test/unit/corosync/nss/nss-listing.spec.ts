@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readListing, type DatabaseSide } from '../../../../src/corosync/nss/nss-listing.ts';
 import { readSections } from '../../../../src/corosync/facts/sections.ts';
@@ -37,8 +37,8 @@ describe('the listing of an NSS database', () => {
     }
   });
 
-  it('replaces control characters in nicknames', () => {
-    fc.assert(
+  it('replaces control characters in nicknames', async () => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1, maxLength: 250, unit: 'binary' }), (nickname) => {
         const [only] = read(`${base64(nickname)} ,, ${DER}`) ?? [];
         expect(only?.nickname ?? '').not.toMatch(/\p{Cc}/u);

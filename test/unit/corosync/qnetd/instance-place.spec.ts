@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { freePort, placeOf, STOCK_INSTANCE } from '../../../../src/corosync/qnetd/instance-place.ts';
 
@@ -30,8 +30,8 @@ describe('the place of an instance', () => {
 describe('a free port', () => {
   const ports = fc.tuple(fc.integer({ min: 1024, max: 65_535 }), fc.integer({ min: 0, max: 40 }));
 
-  it('is the lowest unused port of the range, or null', () => {
-    fc.assert(
+  it('is the lowest unused port of the range, or null', async () => {
+    await fc.assert(
       fc.property(ports, fc.array(fc.integer({ min: 0, max: 60 })), ([first, width], offsets) => {
         const last = Math.min(first + width, 65_535);
         const taken = offsets.map((offset) => first + offset);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   messageLength,
@@ -108,9 +108,9 @@ describe('parsePreinitReply', () => {
     });
   });
 
-  it('never throws and never guesses, whatever the bytes', () => {
+  it('never throws and never guesses, whatever the bytes', async () => {
     const beginning = fc.constantFrom([], [0, 1], [0, 5], [0, 1, 0, 0, 0, 18]);
-    fc.assert(
+    await fc.assert(
       fc.property(beginning, fc.uint8Array({ maxLength: 60 }), (start, rest) => {
         const result = parsePreinitReply(Uint8Array.from([...start, ...rest]), 1);
         if (result.ok) expect(['off', 'on', 'required']).toContain(result.value.tls);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { qdeviceTool } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import { LIST_OUTPUT_LIMIT, qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
@@ -55,8 +55,8 @@ const anyMutation: fc.Arbitrary<Mutation> = fc
   );
 
 describe.each(SUBJECTS)('$name, corrupted', ({ tool, printed, print, forget }) => {
-  it('is unknown or matches the text exactly, and never guesses or throws', () => {
-    fc.assert(
+  it('is unknown or matches the text exactly, and never guesses or throws', async () => {
+    await fc.assert(
       fc.property(printed, fc.array(anyMutation, { minLength: 1, maxLength: 2 }), ({ text, exitCode }, mutations) => {
         const spoiled = mutations.reduce((current, mutate) => mutate(current), text);
         const reading = tool.parse({ exitCode, stdout: spoiled, stderr: '' }, 'duo-1');
@@ -148,8 +148,8 @@ describe.each(TOOLS.map(([tool, most]) => [tool.command.join(' '), tool, most] a
       if (reading.kind === 'unknown') expect(reading.finding.message.length).toBeLessThan(1000);
     });
 
-    it('never repeats a control character or a whole long line in its finding', () => {
-      fc.assert(
+    it('never repeats a control character or a whole long line in its finding', async () => {
+      await fc.assert(
         fc.property(fc.string({ unit: 'binary', maxLength: 300 }), fc.string({ unit: 'binary' }), (stdout, stderr) => {
           const reading = tool.parse({ exitCode: 0, stdout, stderr }, 'duo-1');
           if (reading.kind === 'known') return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { escaped, excerpt } from '../../../../src/corosync/tools/escaped-text.ts';
 import { LineReader, refuseWhole, Unreadable } from '../../../../src/corosync/tools/line-reader.ts';
@@ -65,8 +65,8 @@ describe('LineReader', () => {
     expect(faultOf(() => refuseWhole('both alike'))).toEqual({ expected: 'both alike', lineNumber: null, seen: null });
   });
 
-  it('returns arbitrary lines unchanged', () => {
-    fc.assert(
+  it('returns arbitrary lines unchanged', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string().map((text) => text.replaceAll('\n', ''))), (texts) => {
         const lines = new LineReader(texts.map((text) => `${text}\n`).join(''));
         expect(texts.map(() => lines.take('a line'))).toEqual(texts);
@@ -91,9 +91,9 @@ describe('escaped text', () => {
     expect(escaped(text, 100)).toBe(expected);
   });
 
-  it('is printable ASCII and different for different texts', () => {
+  it('is printable ASCII and different for different texts', async () => {
     const anyText = fc.string({ unit: 'binary', maxLength: 50 });
-    fc.assert(
+    await fc.assert(
       fc.property(anyText, anyText, (one, other) => {
         expect(escaped(one, 200)).toMatch(/^[ -~]*$/);
         expect(escaped(one, 200) === escaped(other, 200)).toBe(one === other);

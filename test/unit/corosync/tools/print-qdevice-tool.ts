@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { QdeviceStatus } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import type { Algorithm, Heuristics, TieBreaker } from '../../../../src/corosync/tools/qnetd-words.ts';
 import { anyNodeId, anyRingId } from './print-quorumtool.ts';

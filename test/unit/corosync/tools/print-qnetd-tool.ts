@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { QnetdClient, QnetdCluster, QnetdStatus, Vote } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import {
   ALGORITHM_WORDS,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import type { DeviceColumn, QuorumMember } from '../../../../src/corosync/tools/quorumtool-members.ts';
 import type { QuorumFlag, QuorumStatus } from '../../../../src/corosync/tools/quorumtool.ts';

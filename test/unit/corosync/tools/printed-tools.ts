@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { qdeviceTool } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import { qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import { quorumtool } from '../../../../src/corosync/tools/quorumtool.ts';

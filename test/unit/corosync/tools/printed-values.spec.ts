@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import * as printed from '../../../../src/corosync/tools/printed-values.ts';
 
@@ -47,8 +47,8 @@ describe('a number as printf writes it', () => {
       expect(value(text)).toBeUndefined();
   });
 
-  it('is read as what was printed', () => {
-    fc.assert(
+  it('is read as what was printed', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 0xffff_ffff }), (value) => {
         expect(printed.u32(`${value}`)).toBe(value);
         expect(printed.hexadecimalU32(`0x${value.toString(16).padStart(8, '0')}`)).toBe(value);
@@ -123,17 +123,17 @@ describe('words and names', () => {
 });
 
 describe('every reader of a value', () => {
-  it('returns a value or undefined for any text', () => {
-    fc.assert(
+  it('returns a value or undefined for any text', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         for (const value of EVERY) expect(() => value(text)).not.toThrow();
       }),
     );
   });
 
-  it('refuses a value with anything before or after it', () => {
+  it('refuses a value with anything before or after it', async () => {
     const samples = ['1', '0x00000001', '1.9', '1/9', 'Yes', '8000ms', '2025-11-23T01:02:03'];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...samples), fc.constantFrom(' ', '\n', '\u0000', '-'), (sample, dirt) => {
         for (const value of EVERY) {
           expect(value(`${sample}${dirt}`)).toBeUndefined();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { qdeviceTool } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import { valueOf } from './known-value.ts';
@@ -151,8 +151,8 @@ describe('corosync-qdevice-tool -sv', () => {
     expect(netOf(CONNECTED.replace('10.77.0.2:5403', 'fd00::2:5404'))).toMatchObject({ host: 'fd00::2', port: 5404 });
   });
 
-  it('reads every status that the daemon can print', () => {
-    fc.assert(
+  it('reads every status that the daemon can print', async () => {
+    await fc.assert(
       fc.property(anyQdeviceStatus, (status) => {
         expect(valueOf(read(printQdeviceStatus(status)))).toEqual(status);
       }),

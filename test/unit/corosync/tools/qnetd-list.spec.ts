@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listContradictsStatus } from '../../../../src/corosync/tools/qnetd-list.ts';
 import { qnetdListTool, type QnetdCluster, type QnetdStatus } from '../../../../src/corosync/tools/qnetd-tool.ts';
@@ -101,8 +101,8 @@ describe('corosync-qnetd-tool -l -v', () => {
     expect(valueOf(read(''))).toEqual([]);
   });
 
-  it('reads every list that qnetd can print', () => {
-    fc.assert(
+  it('reads every list that qnetd can print', async () => {
+    await fc.assert(
       fc.property(anyQnetdList, (clusters) => {
         expect(valueOf(read(printQnetdList(clusters)))).toEqual(clusters);
       }),
@@ -139,10 +139,10 @@ describe('the data from one cluster’s clients', () => {
     expect(valueOf(read(DUO.replace(from, to)))[0]?.clients.map(({ nodeId }) => nodeId)).toEqual(nodeIds);
   });
 
-  it('does not affect how other clusters are read (invariant 21)', () => {
+  it('does not affect how other clusters are read (invariant 21)', async () => {
     const clients = fc.array(anyQnetdClient, { minLength: 1, maxLength: 6 });
     const place = fc.nat({ max: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(anyQnetdList, place, clients, clients, (others, at, one, another) => {
         const listWith = (said: QnetdCluster['clients']) => {
           const list = others.map((cluster) => ({ ...cluster, name: `x${cluster.name}` }));
@@ -184,12 +184,12 @@ describe('a name that a hostile client chose', () => {
       expect(read(spoiled)).toMatchObject({ kind: 'unknown', finding: { code: 'qnetd_unreadable' } });
   });
 
-  it('never becomes a name that is allowed, and never hides the lines of another cluster', () => {
+  it('never becomes a name that is allowed, and never hides the lines of another cluster', async () => {
     const anyBytes = fc.string({
       unit: fc.constantFrom('a', 'Z', '"', ':', '\n', ' ', '\\', '\u0000', 'é'),
       maxLength: 40,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(anyBytes, anyQnetdCluster, anyQnetdCluster, (name, before, after) => {
         const reading = read(printQnetdList([before, named(name), after]));
         if (reading.kind !== 'known') return;
@@ -206,8 +206,8 @@ describe('a name that a hostile client chose', () => {
     return `x":\n${printQnetdList([duo]).split('\n').slice(1).join('\n')}${first}\n${rest.join('\n')}\nCluster "y`;
   };
 
-  it('cannot impersonate a connected cluster: the name then appears twice, and the list is unknown (invariant 21)', () => {
-    fc.assert(
+  it('cannot impersonate a connected cluster: the name then appears twice, and the list is unknown (invariant 21)', async () => {
+    await fc.assert(
       fc.property(anyQnetdCluster, anyQnetdCluster, fc.boolean(), (victim, lie, victimFirst) => {
         const liar = named(feigned({ ...lie, name: victim.name }));
         const reading = read(printQnetdList(victimFirst ? [victim, liar] : [liar, victim]));

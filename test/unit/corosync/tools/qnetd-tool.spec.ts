@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import { valueOf } from './known-value.ts';
@@ -54,8 +54,8 @@ describe('corosync-qnetd-tool -s -v', () => {
     expect(valueOf(read(text))).toMatchObject({ tls, clientCertificateRequired });
   });
 
-  it('reads every status that qnetd can print', () => {
-    fc.assert(
+  it('reads every status that qnetd can print', async () => {
+    await fc.assert(
       fc.property(anyQnetdStatus, (status) => {
         expect(valueOf(read(printQnetdStatus(status)))).toEqual(status);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { quorumtool } from '../../../../src/corosync/tools/quorumtool.ts';
 import { valueOf } from './known-value.ts';
@@ -156,8 +156,8 @@ describe('corosync-quorumtool -s', () => {
     expect(valueOf(read(HEALTHY.replace('1.9', printed), 0)).ringId).toEqual(ringId);
   });
 
-  it('reads every status that the tool can print, in the form of every version', () => {
-    fc.assert(
+  it('reads every status that the tool can print, in the form of every version', async () => {
+    await fc.assert(
       fc.property(anyQuorumStatus, anyQuorumtoolFormat, (status, format) => {
         const exitCode = quorumtoolExitCode(status.quorate, format);
         expect(valueOf(read(printQuorumStatus(status, format), exitCode))).toEqual(status);

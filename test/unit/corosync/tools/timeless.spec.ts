@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { qdeviceTool } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import { quorumtool } from '../../../../src/corosync/tools/quorumtool.ts';
@@ -39,7 +39,7 @@ describe('an output without its timestamps', () => {
     expect(withoutTimestamps(silent)).not.toBe(withoutTimestamps(device));
   });
 
-  it('never hides a parse error: outputs that differ only in timestamps are both known or both not', () => {
+  it('never hides a parse error: outputs that differ only in timestamps are both known or both not', async () => {
     const line = quorum.indexOf('Date:');
     const lineEnd = quorum.indexOf('\n', line);
     const damages = fc.record({
@@ -47,7 +47,7 @@ describe('an output without its timestamps', () => {
       with: fc.string({ unit: fc.constantFrom('0', '9', ' ', 'J', 'x', '\n'), maxLength: 3 }),
       cut: fc.nat(3),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(damages, ({ at, with: text, cut }) => {
         const damaged = quorum.slice(0, at) + text + quorum.slice(at + cut);
         fc.pre(withoutTimestamps(damaged) === withoutTimestamps(quorum));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fitted, inHtml, inMarkdown } from '../../../../src/delivery/rules/receivers/text.ts';
 import { ticketNewsIn } from '../../../../src/delivery/tickets/rules/ticket.ts';
@@ -9,7 +9,7 @@ const text = fc.string({
   size: 'medium',
 });
 
-it('cuts a text to its limit, and never inside a character or an escape', () => {
+it('cuts a text to its limit, and never inside a character or an escape', async () => {
   const property = fc.property(text, fc.integer({ min: 3, max: 120 }), (given, bytes) => {
     const html = fitted(given, bytes, inHtml);
     const markdown = fitted(given, bytes, inMarkdown);
@@ -19,10 +19,10 @@ it('cuts a text to its limit, and never inside a character or an escape', () => 
     expect(markdown.replace(/\\./g, '')).not.toMatch(/[\\*[<]|@(?!\u200b)/);
     if (Buffer.byteLength(given) <= bytes) expect(fitted(given, bytes)).toBe(given);
   });
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });
 
-it('reads any answer of a ticket system into something that can be stored and linked', () => {
+it('reads any answer of a ticket system into something that can be stored and linked', async () => {
   const field = fc.oneof(fc.jsonValue(), fc.string({ unit: 'binary' }), fc.constantFrom('..', 'https://psa.example/1'));
   const answer = fc.oneof(
     fc.jsonValue(),
@@ -33,5 +33,5 @@ it('reads any answer of a ticket system into something that can be stored and li
     for (const name of [foreignId, number ?? 'x']) expect(name).toMatch(/^[^.\0][^\0]{0,199}$/);
     expect(url ?? 'https://').toMatch(/^https?:\/\//);
   });
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { termsIn, type Term } from '../../../../src/overview/rules/filter-terms.ts';
 import { repeats } from '../../../runner/selection.ts';
@@ -20,7 +20,7 @@ describe('a filter', () => {
     expect(termsIn(filter).map(written).join(' ')).toBe(meaning);
   });
 
-  it('is read back as it was written', () => {
+  it('is read back as it was written', async () => {
     const text = fc.stringMatching(/^[a-z:-]([a-z: -]{0,8}[a-z])?$/);
     const term = fc.record({
       where: fc.constantFrom('anywhere', 'customer', 'arbiter'),
@@ -30,12 +30,12 @@ describe('a filter', () => {
     const property = fc.property(fc.array(term), (terms) => {
       expect(termsIn(terms.map(written).join(' '))).toEqual(terms);
     });
-    fc.assert(property, SEEDED);
+    await fc.assert(property, SEEDED);
   });
 
-  it('can be any text, and has no empty term', () => {
+  it('can be any text, and has no empty term', async () => {
     const piece = fc.oneof(fc.constantFrom('-', '"', '„', ' ', ':', 'customer:', 'ok'), fc.string({ unit: 'binary' }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), (pieces) => termsIn(pieces.join('')).every(({ text }) => text.trim() !== '')),
       SEEDED,
     );

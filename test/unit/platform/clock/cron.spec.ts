@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isOpenAt, opensWithinAYear } from '../../../../src/kernel/schedule.ts';
 import { instant, iso, parseInstant, plus, type Instant } from '../../../../src/kernel/time.ts';
@@ -138,12 +138,12 @@ describe('a schedule', () => {
     expect(readSchedule({ cron, timeZone: 'Europe/Paris', durationMinutes: 60 }).ok).toBe(true);
   });
 
-  it('accepts or refuses any text, and never throws', () => {
+  it('accepts or refuses any text, and never throws', async () => {
     const field = fc.stringMatching(/^[\d*,/\-a-zA-Z]{1,8}$/);
     const fields = fc.array(field, { minLength: 4, maxLength: 6 }).map((some) => some.join(' '));
     const zone = fc.oneof(fc.constantFrom('UTC', 'Europe/Paris', 'Etc/GMT+5'), fc.string({ maxLength: 70 }));
     const minutes = fc.oneof(fc.constant(60), fc.double());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fields, fc.string()), zone, minutes, (cron, timeZone, durationMinutes) => {
         const read = readSchedule({ cron, timeZone, durationMinutes });
         const next = read.ok ? read.value.next(at('2026-11-22T10:00:00Z')) : null;

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { readConfig } from '../../../../src/platform/config/config.ts';
 
@@ -27,12 +27,12 @@ it('takes a logo as PNG, and names the cause for any other file', () => {
   expect(readConfig({ UMPIRE_REPORTS_LOGO_FILE: directory })).toMatchObject(refusal('cannot be read'));
 });
 
-it('refuses a logo that is cut off or has a damaged byte', () => {
+it('refuses a logo that is cut off or has a damaged byte', async () => {
   const property = fc.property(fc.integer({ min: 8, max: PNG.length - 1 }), (at) => {
     for (const bytes of [PNG.subarray(0, at), PNG.with(at, PNG[at]! ^ 0x10)])
       expect(withLogo(bytes)).toMatchObject(refusal('damaged'));
   });
-  fc.assert(property, { seed: 19, numRuns: 100 });
+  await fc.assert(property, { seed: 19, numRuns: 100 });
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SETTING_NAMES } from '../../../../src/platform/config/config.ts';
 import { readSettingsFile } from '../../../../src/platform/config/settings-file.ts';
@@ -62,8 +62,8 @@ describe('the settings file', () => {
     expect(read('TZ=UTC\n'.repeat(1000))).toMatchObject({ settings: [], unusable: [{ line: 1000 }] });
   });
 
-  it('reads back any value in single quotes', () => {
-    fc.assert(
+  it('reads back any value in single quotes', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[ -&(-~äß€]*$/), (value) => {
         expect(read(`TZ='${value}'`).settings).toEqual([{ name: 'TZ', value, line: 1 }]);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodePem, encodePem } from '../../../../src/platform/crypto/pem.ts';
 
@@ -6,8 +6,8 @@ const LABELS = ['CERTIFICATE REQUEST', 'NEW CERTIFICATE REQUEST'];
 const block = encodePem('CERTIFICATE REQUEST', Buffer.alloc(100, 7));
 
 describe('PEM', () => {
-  it('reads back whatever it wrote', () => {
-    fc.assert(
+  it('reads back whatever it wrote', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 500 }), (bytes) => {
         const read = decodePem(encodePem('CERTIFICATE REQUEST', bytes), LABELS, 'x');
         expect(read.ok && Buffer.from(read.value).equals(bytes)).toBe(true);

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Keyring, loadKek, type Kek } from '../../../../src/platform/crypto/kek.ts';
 import { randomKek } from '../../../../src/platform/crypto/random.ts';
@@ -27,8 +27,8 @@ const opened = (text: string, at: SealedField = place, by: Keyring = keyring): s
 };
 
 describe('sealing', () => {
-  it('opens every text, whatever its length and characters', () => {
-    fc.assert(
+  it('opens every text, whatever its length and characters', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 300 }), (text) => {
         expect(opened(seal(new Secret(text), place, keyring))).toBe(text);
       }),

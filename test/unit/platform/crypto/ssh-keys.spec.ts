@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { execFileSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -153,7 +153,7 @@ describe('a generated key', () => {
 describe('a damaged key', () => {
   it('is either read or refused, and never causes an exception', async () => {
     const text = (await generateSshKey('umpire')).privateKey.reveal();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(text.length - 1), fc.string({ maxLength: 3 }), fc.nat(40), (at, inserted, cut) => {
         const damaged = new Secret(text.slice(0, at) + inserted + text.slice(at + cut));
         expect(() => readSshKey(damaged, 'privateKey')).not.toThrow();

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import type { Database } from '../../../../src/platform/database/database.ts';
 import { changeRows, eachRow } from '../../../../src/platform/database/each-row.ts';
@@ -75,7 +75,7 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
     const ids = newIds(23);
     for (const id of ids) await insert(opened.database, id);
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 30 }), async (limit) => {
+      fc.property(fc.integer({ min: 1, max: 30 }), async (limit) => {
         expect(await walk(opened.database, limit, () => Promise.resolve())).toEqual(ids.toReversed());
       }),
       { numRuns: 30 },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pageQuery, pageRequest, presentPage } from '../../../../src/platform/http/paging.ts';
 import { Refusal } from '../../../../src/kernel/refusal.ts';
@@ -12,8 +12,8 @@ describe('pages', () => {
     }
   });
 
-  it('a cursor continues after the last item of its page', () => {
-    fc.assert(
+  it('a cursor continues after the last item of its page', async () => {
+    await fc.assert(
       fc.property(fc.uuid(), (id) => {
         const { nextCursor } = presentPage({ items: [], next: id });
         expect(pageRequest({ limit: 10, cursor: nextCursor ?? '' })).toEqual({ limit: 10, after: id });
@@ -26,8 +26,8 @@ describe('pages', () => {
     expect(pageRequest({ limit: 10 })).toEqual({ limit: 10, after: null });
   });
 
-  it('any invalid cursor is refused', () => {
-    fc.assert(
+  it('any invalid cursor is refused', async () => {
+    await fc.assert(
       fc.property(fc.string(), (cursor) => {
         const decoded = Buffer.from(cursor, 'base64url').toString('latin1');
         fc.pre(!/^[0-9a-f-]{36}$/.test(decoded));

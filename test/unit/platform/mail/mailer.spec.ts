@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { SmtpConfig } from '../../../../src/platform/config/smtp-config.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
@@ -88,7 +88,7 @@ describe('an outgoing e-mail', () => {
   it('has only our headers, for any subject', async () => {
     const mailer = new Mailer(config());
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'binary', maxLength: 60 }), async (subject) => {
+      fc.property(fc.string({ unit: 'binary', maxLength: 60 }), async (subject) => {
         server.seen.length = 0;
         await mailer.send({ ...MESSAGE, subject: `a\r\nBcc: b@c.example\r\n${subject}` }, NEVER);
         expect(parts(server.seen[0]?.source ?? '').headers).toHaveLength(9);

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { command, commandLine, shown } from '../../../../src/platform/ssh/command.ts';
@@ -26,16 +26,16 @@ const throughShell = (shell: string, words: readonly string[]): string[] => {
 };
 
 describe('a quoted string', () => {
-  it.each(['sh', 'bash'])('comes out of a real %s byte for byte', (shell) => {
-    const words = fc.sample(anything, repeats(100_000));
+  it.each(['sh', 'bash'])('comes out of a real %s byte for byte', async (shell) => {
+    const words = await fc.sample(anything, { numRuns: repeats(100_000) });
     for (let from = 0; from < words.length; from += 1_000) {
       const batch = words.slice(from, from + 1_000);
       expect(throughShell(shell, batch)).toEqual(batch);
     }
   });
 
-  it('survives being quoted twice, as after `sh -c`', () => {
-    fc.assert(
+  it('survives being quoted twice, as after `sh -c`', async () => {
+    await fc.assert(
       fc.property(fc.array(anything, { minLength: 1, maxLength: 40 }), (words) => {
         const inner = `printf '%s\\0' ${words.map(quoted).join(' ')}`;
         const { stdout } = spawnSync('sh', ['-c', `sh -c ${quoted(inner)}`], { encoding: 'buffer' });
@@ -119,11 +119,11 @@ describe('the line for the login shell', () => {
   it.each(['sh', 'bash', 'zsh', 'fish', 'tcsh', 'bsd-csh'])(
     'gives a program its arguments byte for byte in %s',
     { tags: 'shells' },
-    (shell) => {
+    async (shell) => {
       const printable = fc.string({ unit: fc.constantFrom(...'\'"`$*?[]{}()<>|&;#~^=%+-,@: a0'), maxLength: 12 });
       for (const word of [printable, anything])
         for (let round = 0; round < 5; round += 1) {
-          const words = fc.sample(word, 8);
+          const words = await fc.sample(word, { numRuns: 8 });
           const line = commandLine(command('printf', '%s/end/', ...words), { timeoutMs: 60_000, sudo: false });
           const { stdout } = spawnSync(shell, ['-c', line], { encoding: 'utf8', env: { PATH: '/usr/bin:/bin' } });
           expect(stdout.split('/end/').slice(0, -1), line).toEqual(words);

@@ -164,7 +164,7 @@ export class StrangeListener implements AsyncDisposable {
     const server = createServer((socket) => {
       sockets.add(socket);
       socket.on('error', () => undefined);
-      socket.on('data', (chunk) => received.push(chunk));
+      socket.on('data', (chunk: Buffer) => received.push(chunk));
       onSocket(socket);
     });
     return new StrangeListener(server, await listen(server), sockets, received);

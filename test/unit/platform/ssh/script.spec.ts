@@ -3,7 +3,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { loadScript, scriptCommand, type Payload, type Script } from '../../../../src/platform/ssh/script.ts';
@@ -94,7 +94,7 @@ describe.each(['sh', 'bash'])('a script sent to %s', (shell) => {
   it('gets a payload byte for byte, whatever it holds', async () => {
     const text = fc.string({ unit: 'binary', maxLength: 300 }).filter((candidate) => !candidate.includes('\0'));
     await fc.assert(
-      fc.asyncProperty(text, text, async (one, two) => {
+      fc.property(text, text, async (one, two) => {
         const script = scriptOf(`printf '%s\\0%s\\0' "$PAYLOAD_ONE" "$PAYLOAD_TWO"`);
         const { stdout } = await runThrough(shell, script, [], { PAYLOAD_ONE: one, PAYLOAD_TWO: new Secret(two) });
         expect(stdout.split('\0')).toEqual([one, two, '']);

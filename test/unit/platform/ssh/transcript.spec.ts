@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { CapturedOutput } from '../../../../src/platform/ssh/captured-output.ts';
 import { masked } from '../../../../src/platform/ssh/transcript.ts';
 
 describe('a masked text', () => {
-  it('contains no secret, wherever and however often it appeared (invariant 16)', () => {
+  it('contains no secret, wherever and however often it appeared (invariant 16)', async () => {
     const secret = fc.string({ minLength: 1, maxLength: 30 }).filter((text) => !'[secret]'.includes(text));
-    fc.assert(
+    await fc.assert(
       fc.property(secret, fc.array(fc.string({ maxLength: 10 }), { maxLength: 6 }), (text, between) => {
         const hidden = masked(between.join(text) + text, [new Secret(text)]);
         expect(hidden.replaceAll('[secret]', '\0')).not.toContain(text);
@@ -39,9 +39,9 @@ describe('a masked text', () => {
 });
 
 describe('captured output', () => {
-  it('keeps every byte of both streams up to the bound, and never one more', () => {
+  it('keeps every byte of both streams up to the bound, and never one more', async () => {
     const chunk = fc.record({ err: fc.boolean(), bytes: fc.uint8Array({ maxLength: 20 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(chunk, { maxLength: 20 }), fc.nat(100), (chunks, bound) => {
         const output = new CapturedOutput(bound);
         let total = 0;

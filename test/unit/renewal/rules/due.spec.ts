@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lastCallAt, fractionOf, renewalDueAt, spreadFrom, spreadOf } from '../../../../src/renewal/rules/due.ts';
 import { lifeOf, windowFor } from '../../../../src/renewal/rules/policy.ts';
@@ -6,8 +6,8 @@ import { DAY_MS, instant, plus } from '../../../../src/kernel/time.ts';
 import { issuedNow, moments, NOW, policies, policyOf, serials } from './worlds.ts';
 
 describe('the renewal time', () => {
-  it('is never after the start of the window, which leaves the whole window for retries (invariant 17)', () => {
-    fc.assert(
+  it('is never after the start of the window, which leaves the whole window for retries (invariant 17)', async () => {
+    await fc.assert(
       fc.property(policies, moments, serials, (policy, at, serial) => {
         const certificate = issuedNow(policy, at, serial);
         const due = renewalDueAt(policy, certificate);
@@ -18,8 +18,8 @@ describe('the renewal time', () => {
     );
   });
 
-  it('is spread over at most a tenth of the validity, and is always after the time of issue', () => {
-    fc.assert(
+  it('is spread over at most a tenth of the validity, and is always after the time of issue', async () => {
+    await fc.assert(
       fc.property(policies, moments, serials, (policy, at, serial) => {
         const certificate = issuedNow(policy, at, serial);
         const spread = spreadOf(policy, certificate);
@@ -32,10 +32,10 @@ describe('the renewal time', () => {
     );
   });
 
-  it('is spread evenly for a thousand certificates that were issued at once', () => {
+  it('is spread evenly for a thousand certificates that were issued at once', async () => {
     const policy = policyOf(365 * 24 * 60);
     const tenths = Array.from({ length: 10 }, () => 0);
-    for (const serial of fc.sample(serials, { numRuns: 1_000, seed: 7 })) {
+    for (const serial of await fc.sample(serials, { numRuns: 1_000, seed: 7 })) {
       const certificate = issuedNow(policy, NOW, serial);
       const window = certificate.notAfter - windowFor(policy, certificate);
       const part = (window - renewalDueAt(policy, certificate)) / spreadOf(policy, certificate);
@@ -48,8 +48,8 @@ describe('the renewal time', () => {
     }
   });
 
-  it('is spread over a day, or an eighth of a short window, if the reason affects all certificates at once', () => {
-    fc.assert(
+  it('is spread over a day, or an eighth of a short window, if the reason affects all certificates at once', async () => {
+    await fc.assert(
       fc.property(policies, moments, serials, (policy, since, serial) => {
         const certificate = issuedNow(policy, NOW, serial);
         const from = spreadFrom(since, policy, certificate) - since;
@@ -59,8 +59,8 @@ describe('the renewal time', () => {
     );
   });
 
-  it('uses a fraction from 0 to below 1, even for a foreign serial', () => {
-    fc.assert(
+  it('uses a fraction from 0 to below 1, even for a foreign serial', async () => {
+    await fc.assert(
       fc.property(fc.oneof(serials, fc.string(), fc.constantFrom('0', 'f', 'ffffffffffffffff', '')), (serial) => {
         expect(fractionOf(serial)).toBeGreaterThanOrEqual(0);
         expect(fractionOf(serial)).toBeLessThan(1);
@@ -68,9 +68,9 @@ describe('the renewal time', () => {
     );
   });
 
-  it('of a one-year certificate is at 57 to 67 percent of its validity', () => {
+  it('of a one-year certificate is at 57 to 67 percent of its validity', async () => {
     const policy = policyOf(365 * 24 * 60);
-    fc.assert(
+    await fc.assert(
       fc.property(serials, (serial) => {
         const certificate = issuedNow(policy, NOW, serial);
         const part = (renewalDueAt(policy, certificate) - certificate.notBefore) / lifeOf(certificate);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   lifeOf,
@@ -48,8 +48,8 @@ describe('a renewal policy', () => {
     expect(RENEWED_KINDS.map((kind) => usualPolicy(kind).renewBeforeMs / DAY_MS)).toEqual([365 / 3, 275]);
   });
 
-  it('keeps the window within each certificate’s validity, whichever policy it was issued under', () => {
-    fc.assert(
+  it('keeps the window within each certificate’s validity, whichever policy it was issued under', async () => {
+    await fc.assert(
       fc.property(policies, policies, moments, serials, (then, today, at, serial) => {
         const certificate = issuedNow(then, at, serial);
         const window = windowFor(today, certificate);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   isUrgent,
@@ -108,8 +108,8 @@ describe('the reason to renew a certificate', () => {
     expect(reasonOf(inputOf(cut, YEAR, { ca: { ...ca('retiring'), notAfter: cut.notAfter } }))).toBe('ca_retiring');
   });
 
-  it('has a start time that is never in the future (invariant 17)', () => {
-    fc.assert(
+  it('has a start time that is never in the future (invariant 17)', async () => {
+    await fc.assert(
       fc.property(policies, moments, serials, fc.integer({ min: 0, max: 900 }), (policy, issued, serial, days) => {
         const now = plus(issued, days * DAY_MS);
         const need = whyRenew(inputOf(issuedNow(policy, issued, serial), policy), now);
@@ -121,8 +121,8 @@ describe('the reason to renew a certificate', () => {
     );
   });
 
-  it('never applies right after issuing, whatever the policy', () => {
-    fc.assert(
+  it('never applies right after issuing, whatever the policy', async () => {
+    await fc.assert(
       fc.property(policies, moments, serials, (policy, issued, serial) => {
         const input = inputOf(issuedNow(policy, issued, serial), policy, { policySince: issued });
         expect(whyRenew(input, issued)).toBeNull();
@@ -131,8 +131,8 @@ describe('the reason to renew a certificate', () => {
     );
   });
 
-  it('changes with time exactly at the predicted moment', () => {
-    fc.assert(
+  it('changes with time exactly at the predicted moment', async () => {
+    await fc.assert(
       fc.property(policies, moments, serials, (policy, issued, serial) => {
         const input = inputOf(issuedNow(policy, issued, serial), policy);
         const next = nextDue(input, issued);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { validityAt } from '../../../../src/certificates/rules/validity.ts';
 import { renewalPolicy, windowBounds, type RenewalPolicy } from '../../../../src/renewal/rules/policy.ts';
 import type { CaState, OnRecord, RenewalInput } from '../../../../src/renewal/rules/reasons.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { barsOf, PresenceBars } from '../../../../src/reports/rules/chart-bars.ts';
 import {
   availabilityBody,
@@ -116,12 +116,12 @@ describe('the bars of a chart', () => {
     expect(barsOf({ from: NOVEMBER, to: plus(NOVEMBER, 366 * DAY_MS) })).toHaveLength(53);
   });
 
-  it('add up to the totals of the period', () => {
+  it('add up to the totals of the period', async () => {
     const change = fc.record({
       days: fc.double({ min: -5, max: 35, noNaN: true }),
       presence: fc.constantFrom(...PRESENCES),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 40 }), fc.integer({ min: 1, max: 30 }), (some, days) => {
         const changes = some
           .toSorted((a, b) => a.days - b.days)

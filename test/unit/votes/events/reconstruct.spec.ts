@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { instant } from '../../../../src/kernel/time.ts';
 import { linesOf, reconstructed, seenEvent, type Told } from './accounts.ts';
@@ -16,7 +16,7 @@ const after = (act: (typeof ACTS)[number]): [Told, Told] => {
 const told = (...args: Parameters<typeof reconstructed>): string[] => linesOf(reconstructed(...args).events);
 
 describe('the record agrees with the nodes (invariant 44)', () => {
-  it('after any series of events that Umpire did not see, with any clocks', () => {
+  it('after any series of events that Umpire did not see, with any clocks', async () => {
     const episode = fc.record({
       act: fc.constantFrom(...ACTS),
       pause: fc.integer({ min: 40, max: 100_000 }),
@@ -24,7 +24,7 @@ describe('the record agrees with the nodes (invariant 44)', () => {
       index: fc.integer({ min: 0, max: 1 }),
     });
     const clockError = fc.integer({ min: -1e8, max: 1e8 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(episode, { maxLength: 8 }), fc.tuple(clockError, clockError), (episodes, clocks) => {
         const site = new ModelSite(clocks);
         let now = 0;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   deviceFor,
   figures,
@@ -13,8 +13,8 @@ import {
 const oneToSixteen = Array.from({ length: 16 }, (_, index) => index + 1);
 
 describe('quorumOf', () => {
-  it('is the smallest majority: two partitions can never both have it', () => {
-    fc.assert(
+  it('is the smallest majority: two partitions can never both have it', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 10_000 }), (expected) => {
         const quorum = quorumOf(expected);
         expect(2 * quorum).toBeGreaterThan(expected);
@@ -108,8 +108,8 @@ describe('survivable losses, checked one loss at a time', () => {
     arbiter: fc.constantFrom<('up' | 'down')[]>('up', 'down'),
   });
 
-  it('every number of losses up to the figure is survived, and one more is not', () => {
-    fc.assert(
+  it('every number of losses up to the figure is survived, and one more is not', async () => {
+    await fc.assert(
       fc.property(shapes, ({ nodeCount, device, arbiter }) => {
         const { quorum, nodeLossesSurvived } = figures({ nodeCount, device, twoNode: false, arbiter });
         const survives = (losses: number): boolean => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/rules/window.ts';
 import type { PresenceTimes } from '../../../../src/votes/rules/availability.ts';
@@ -223,8 +223,8 @@ describe('any history', () => {
   });
   const periods = fc.tuple(moment, moment).map(([a, b]) => between(Math.min(a, b), Math.max(a, b)));
 
-  it('accounts for every millisecond of the period once', () => {
-    fc.assert(
+  it('accounts for every millisecond of the period once', async () => {
+    await fc.assert(
       fc.property(histories, periods, (history, period) => {
         const { times, running } = availability({ ...history, period });
         expect(total(times)).toBe(period.to - period.from);
@@ -233,8 +233,8 @@ describe('any history', () => {
     );
   });
 
-  it('split anywhere adds up to the whole, maintenance too', () => {
-    fc.assert(
+  it('split anywhere adds up to the whole, maintenance too', async () => {
+    await fc.assert(
       fc.property(histories, periods, fc.double({ min: 0, max: 1, noNaN: true }), (history, period, where) => {
         const cut = Math.round(period.from + where * (period.to - period.from));
         const whole = availability({ ...history, period });
@@ -251,8 +251,8 @@ describe('any history', () => {
     );
   });
 
-  it('is present only if a change recorded that and fresh views backed it (invariant 21)', () => {
-    fc.assert(
+  it('is present only if a change recorded that and fresh views backed it (invariant 21)', async () => {
+    await fc.assert(
       fc.property(histories, periods, (history, period) => {
         const { changes, evidenceUntil, events } = history;
         const backed = Array.from({ length: period.to - period.from }, (_, index) => period.from + index).filter(
@@ -268,8 +268,8 @@ describe('any history', () => {
     );
   });
 
-  it('has each event in exactly one interruption, which together hold all the time in which the cluster had stopped', () => {
-    fc.assert(
+  it('has each event in exactly one interruption, which together hold all the time in which the cluster had stopped', async () => {
+    await fc.assert(
       fc.property(histories, ({ changes, events }) => {
         const watched = { changes: [change(-300, 'present'), ...changes], events, period: between(-200, 1200) };
         const { interruptions, running } = asked(watched);
@@ -281,8 +281,8 @@ describe('any history', () => {
     );
   });
 
-  it('counts maintenance only for time in which the vote was not present', () => {
-    fc.assert(
+  it('counts maintenance only for time in which the vote was not present', async () => {
+    await fc.assert(
       fc.property(histories, periods, (history, period) => {
         const { times, inMaintenance, interruptions } = availability({ ...history, period });
         expect(inMaintenance.present).toBe(0);
@@ -293,8 +293,8 @@ describe('any history', () => {
     );
   });
 
-  it('has disjoint, ordered interruptions that add up to the time without presence since the first reading', () => {
-    fc.assert(
+  it('has disjoint, ordered interruptions that add up to the time without presence since the first reading', async () => {
+    await fc.assert(
       fc.property(histories, periods, (history, period) => {
         const { times, interruptions } = availability({ ...history, period });
         const [first] = history.changes;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
@@ -74,8 +74,8 @@ const forged = troubles.chain((trouble) =>
 );
 
 describe('one source that lies', () => {
-  it('never makes an unhealthy cluster ok (invariant 21)', () => {
-    fc.assert(
+  it('never makes an unhealthy cluster ok (invariant 21)', async () => {
+    await fc.assert(
       fc.property(forged, ({ says, liar, seen }) => {
         expect(voteState(seen).state, `${says}, and ${liar} says that all is well`).not.toBe('ok');
       }),
@@ -88,8 +88,8 @@ describe('one source that lies', () => {
       for (const { forge } of lies(nodeCount)) expect(voteState(forge(world({ nodeCount }))).state).toBe('ok');
   });
 
-  it('never makes a cluster ok if its other views have expired', () => {
-    fc.assert(
+  it('never makes a cluster ok if its other views have expired', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(2, 4, 6), fc.nat(), (nodeCount, which) => {
         const healthy = world({ nodeCount });
         const { forge } = lies(nodeCount)[which % (nodeCount + 1)] ?? expect.fail('no such liar');

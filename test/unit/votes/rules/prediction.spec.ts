@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
@@ -231,8 +231,8 @@ describe('for any condition and any failure (invariant 35)', () => {
       .toSorted((a, b) => a - b);
   };
 
-  it('the answer is known and true if a node is quorate and all that run were read', () => {
-    fc.assert(
+  it('the answer is known and true if a node is quorate and all that run were read', async () => {
+    await fc.assert(
       fc.property(cases, ({ condition, failure }) => {
         fc.pre(quorateInTruth(condition, {}).length > 0);
         const { verdict, quorate } = ask(world(condition), failure);
@@ -243,8 +243,8 @@ describe('for any condition and any failure (invariant 35)', () => {
     );
   });
 
-  it('a missing view may make the answer unknown, but never calls a node quorate that would not be', () => {
-    fc.assert(
+  it('a missing view may make the answer unknown, but never calls a node quorate that would not be', async () => {
+    await fc.assert(
       fc.property(cases, ({ condition, failure, blindSpots }) => {
         const { quorate } = ask(faults(...blindSpots)(world(condition)), failure);
         expect(quorateInTruth(condition, failure)).toEqual(expect.arrayContaining([...quorate]));
@@ -253,8 +253,8 @@ describe('for any condition and any failure (invariant 35)', () => {
     );
   });
 
-  it('the figure is the most nodes that the quorate partition can lose, whichever they are', () => {
-    fc.assert(
+  it('the figure is the most nodes that the quorate partition can lose, whichever they are', async () => {
+    await fc.assert(
       fc.property(cases, ({ condition }) => {
         const [first] = quorateInTruth(condition, {});
         const partition = condition.partitions.find((one) => one.some((id) => id === first));
@@ -278,8 +278,8 @@ describe('for any condition and any failure (invariant 35)', () => {
     );
   });
 
-  it('the answer from a healthy cluster ignores the damage', () => {
-    fc.assert(
+  it('the answer from a healthy cluster ignores the damage', async () => {
+    await fc.assert(
       fc.property(cases, ({ condition, failure, blindSpots }) => {
         const healthy = ask(world({ nodeCount: condition.nodeCount }), failure);
         expect(ask(faults(...blindSpots)(world(condition)), failure, 'healthy').outcomes).toEqual(healthy.outcomes);
@@ -288,8 +288,8 @@ describe('for any condition and any failure (invariant 35)', () => {
     );
   });
 
-  it('agents that report a healthy cluster improve neither the answer nor the figure', () => {
-    fc.assert(
+  it('agents that report a healthy cluster improve neither the answer nor the figure', async () => {
+    await fc.assert(
       fc.property(cases, ({ condition, failure, blindSpots }) => {
         const polled = faults(...blindSpots)(world(condition));
         const pushes = world({ nodeCount: condition.nodeCount }).nodes.map((view) => ({

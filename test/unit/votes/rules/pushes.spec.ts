@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
 import type { NodeView, ClusterViews } from '../../../../src/votes/rules/views.ts';
@@ -80,8 +80,8 @@ const pushes: fc.Arbitrary<NodeView[]> = fc.array(
 );
 
 describe('a push can lower the state and never raise it (invariant 21)', () => {
-  it('no combination of pushes and readings improves the state or the presence of the vote', () => {
-    fc.assert(
+  it('no combination of pushes and readings improves the state or the presence of the vote', async () => {
+    await fc.assert(
       fc.property(looked, pushes, (evidence, pushed) => {
         const without = voteState(evidence);
         const beside = voteState({ ...evidence, nodes: [...evidence.nodes, ...pushed] });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readingsUrl, reportTarget } from '../../../../src/votes/rules/report-target.ts';
 import { repeats } from '../../../runner/selection.ts';
@@ -63,7 +63,7 @@ describe('the URL for agent reports', () => {
     expect(codesOf(text)).toEqual(['invalid_report_target']);
   });
 
-  it('accepts nothing that a curl configuration file would misinterpret', () => {
+  it('accepts nothing that a curl configuration file would misinterpret', async () => {
     const pieces = fc.constantFrom(
       'https://',
       'http://',
@@ -80,7 +80,7 @@ describe('the URL for agent reports', () => {
       ']',
       '10.0.0.1',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(pieces, { maxLength: 8 }), (parts) => {
         const url = urlOf(parts.join(''));
         if (url !== null) expect(readingsUrl({ url }, 'x')).toMatch(/^https?:\/\/[A-Za-z0-9._~:/[\]-]+$/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { deviceFor } from '../../../../src/votes/rules/arithmetic.ts';
@@ -58,7 +58,7 @@ describe('a cluster whose qnetd stops', () => {
     expect(impactIn(lost)).toMatchObject({ impact: 'lost', reason: { code: 'quorum_lost_already' } });
   });
 
-  it('stays quorate only if the vote arithmetic agrees (invariant 5)', () => {
+  it('stays quorate only if the vote arithmetic agrees (invariant 5)', async () => {
     const conditions = fc.integer({ min: 2, max: 7 }).chain((nodeCount) =>
       fc.record({
         nodeCount: fc.constant(nodeCount),
@@ -66,7 +66,7 @@ describe('a cluster whose qnetd stops', () => {
         arbiter: fc.constantFrom('up' as const, 'down' as const),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(conditions, (condition) => {
         const { impact } = impactIn(condition);
         const { nodeCount, down } = condition;

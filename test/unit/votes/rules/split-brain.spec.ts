@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { instant } from '../../../../src/kernel/time.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
@@ -133,9 +133,9 @@ describe('nodes on two qnetds', () => {
     expect(needsSecondReading(voteState(unchangedFor(25_000)(withClusters((all) => all.slice(1))(DUO))))).toBe(false);
   });
 
-  it('are never reported for a hand-over, however slow and late its readings are', () => {
+  it('are never reported for a hand-over, however slow and late its readings are', async () => {
     const ms = fc.nat(20_000);
-    fc.assert(
+    await fc.assert(
       fc.property(ms, ms, ms, ms, ms, (askedBefore, oldSince, arrivedAfter, repeatedAfter, delay) => {
         const handOver = NOW - 60_000;
         // Node 1 was last asked before the hand-over, even if its answer arrived after all others.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { forecast } from '../../../../src/votes/rules/arithmetic.ts';
 import { isUnproven } from '../../../../src/votes/rules/verdict.ts';
@@ -94,8 +94,8 @@ const quorateInTruth = ({ nodeCount, device, down = [], partitions, arbiter = 'u
 };
 
 describe('the state never claims more than is true (invariant 21)', () => {
-  it('lost means that no node is quorate; at-risk and ok mean that one is', () => {
-    fc.assert(
+  it('lost means that no node is quorate; at-risk and ok mean that one is', async () => {
+    await fc.assert(
       fc.property(blindWorlds, ({ condition, seen }) => {
         const { state } = voteState(seen);
         const quorate = quorateInTruth(condition).length > 0;
@@ -106,8 +106,8 @@ describe('the state never claims more than is true (invariant 21)', () => {
     );
   });
 
-  it('ok: every node up and together, the arbiter voting, and nothing hidden from us', () => {
-    fc.assert(
+  it('ok: every node up and together, the arbiter voting, and nothing hidden from us', async () => {
+    await fc.assert(
       fc.property(blindWorlds, ({ condition, seen }) => {
         const perfect =
           condition.device !== null &&
@@ -121,8 +121,8 @@ describe('the state never claims more than is true (invariant 21)', () => {
     );
   });
 
-  it('unknown despite a proven quorum means that a view is missing and the others show no fault', () => {
-    fc.assert(
+  it('unknown despite a proven quorum means that a view is missing and the others show no fault', async () => {
+    await fc.assert(
       fc.property(blindWorlds, ({ condition, seen }) => {
         const vote = voteState(seen);
         const complaints = vote.findings.filter(({ severity }) => severity !== 'info');
@@ -136,8 +136,8 @@ describe('the state never claims more than is true (invariant 21)', () => {
     );
   });
 
-  it('with every view fresh, the state matches reality: quorate or lost, never unknown', () => {
-    fc.assert(
+  it('with every view fresh, the state matches reality: quorate or lost, never unknown', async () => {
+    await fc.assert(
       fc.property(
         conditions.filter(({ down = [] }) => down.length === 0),
         (condition) => {
@@ -152,8 +152,8 @@ describe('the state never claims more than is true (invariant 21)', () => {
 });
 
 describe('adding a failure never raises the state', () => {
-  it('one more missing view, in any world', () => {
-    fc.assert(
+  it('one more missing view, in any world', async () => {
+    await fc.assert(
       fc.property(
         blindWorlds.chain((made) =>
           fc.tuple(fc.constant(made), fc.constantFrom(...blindnesses(made.condition.nodeCount))),
@@ -166,13 +166,13 @@ describe('adding a failure never raises the state', () => {
     );
   });
 
-  it('one more node down, in any undivided cluster', () => {
+  it('one more node down, in any undivided cluster', async () => {
     const undivided = fc.record({
       nodeCount: fc.integer({ min: 2, max: 8 }),
       arbiter: fc.constantFrom<('up' | 'down')[]>('up', 'down'),
       order: fc.shuffledSubarray([1, 2, 3, 4, 5, 6, 7, 8], { minLength: 8 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(undivided, ({ nodeCount, arbiter, order }) => {
         const falling = order.filter((id) => id <= nodeCount);
         const ranks = [0, ...falling].map((_id, count) =>
@@ -190,13 +190,13 @@ describe('adding a failure never raises the state', () => {
 });
 
 describe('a healthy cluster with missing views', () => {
-  it('is unknown whichever views are missing, and so is the presence of its vote (invariant 21)', () => {
+  it('is unknown whichever views are missing, and so is the presence of its vote (invariant 21)', async () => {
     const blind = fc
       .integer({ min: 2, max: 6 })
       .chain((nodeCount) =>
         fc.tuple(fc.constant(nodeCount), fc.subarray(blindnesses(nodeCount), { minLength: 1, maxLength: 8 })),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(blind, ([nodeCount, list]) => {
         const { state, presence } = voteState(list.reduce((seen, one) => one(seen), world({ nodeCount })));
         expect([state, presence]).toEqual(['unknown', 'unknown']);
@@ -212,8 +212,8 @@ describe('removing a source never yields ok', () => {
     for (const blind of blindnesses(nodeCount)) expect(voteState(blind(healthy)).state).not.toBe('ok');
   });
 
-  it('nor from any other world', () => {
-    fc.assert(
+  it('nor from any other world', async () => {
+    await fc.assert(
       fc.property(blindWorlds, ({ condition: { nodeCount, device }, seen }) => {
         fc.pre(device !== null);
         const removals = [withoutArbiter, ...Array.from({ length: nodeCount }, (_, index) => withoutView(index + 1))];
@@ -275,8 +275,8 @@ describe('the order of the inputs changes nothing', () => {
       }));
   };
 
-  it('in any world', () => {
-    fc.assert(
+  it('in any world', async () => {
+    await fc.assert(
       fc.property(
         blindWorlds.chain(({ seen }) => fc.tuple(fc.constant(seen), reordered(seen))),
         ([seen, other]) => {
@@ -287,9 +287,9 @@ describe('the order of the inputs changes nothing', () => {
     );
   });
 
-  it.each(singleFaults)('with: $world', ({ fault }) => {
+  it.each(singleFaults)('with: $world', async ({ fault }) => {
     const faulty = fault(world({ nodeCount: 4 }));
-    fc.assert(
+    await fc.assert(
       fc.property(reordered(faulty), (other) => {
         expect(voteState(other)).toEqual(voteState(faulty));
       }),
@@ -314,13 +314,13 @@ describe('the figures of the state are those of the plan', () => {
     });
   });
 
-  it('"one failure from loss" is reported exactly if one more simulated failure loses quorum', () => {
+  it('"one failure from loss" is reported exactly if one more simulated failure loses quorum', async () => {
     const undivided = fc.record({
       nodeCount: fc.integer({ min: 2, max: 7 }),
       lost: fc.integer({ min: 0, max: 6 }),
       arbiter: fc.constantFrom<('up' | 'down')[]>('up', 'down'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(undivided, ({ nodeCount, lost, arbiter }) => {
         const down = Array.from({ length: nodeCount }, (_, index) => nodeCount - index).slice(0, lost);
         const condition = { nodeCount, down, arbiter };
@@ -339,8 +339,8 @@ describe('the figures of the state are those of the plan', () => {
     );
   });
 
-  it('names each node once, whatever happens', () => {
-    fc.assert(
+  it('names each node once, whatever happens', async () => {
+    await fc.assert(
       fc.property(blindWorlds, ({ condition, seen }) => {
         expect(voteState(seen).nodes.map((node) => node.name)).toEqual(
           Array.from({ length: condition.nodeCount }, (_, index) => addressOf(index + 1)),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { TieBreaker } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { deviceFor, figures, quorumOf, type Device } from '../../../../src/votes/rules/arithmetic.ts';
@@ -181,8 +181,8 @@ describe('in every world', () => {
       return { nodes, down: at(0), partitions, tieBreaker, arbiter };
     });
 
-  it('no two partitions are quorate at once', () => {
-    fc.assert(
+  it('no two partitions are quorate at once', async () => {
+    await fc.assert(
       fc.property(worlds, (world) => {
         const quorate = asked(world).outcomes.filter((outcome) => outcome.quorate);
         expect(new Set(quorate.map((outcome) => outcome.partition.join())).size).toBeLessThanOrEqual(1);
@@ -191,8 +191,8 @@ describe('in every world', () => {
     );
   });
 
-  it('a quorate node has a majority of the expected votes', () => {
-    fc.assert(
+  it('a quorate node has a majority of the expected votes', async () => {
+    await fc.assert(
       fc.property(worlds, (world) => {
         const answer = asked(world);
         expect(answer.quorum).toBe(quorumOf(answer.expectedVotes));
@@ -204,8 +204,8 @@ describe('in every world', () => {
     );
   });
 
-  it('the order in which nodes and partitions are named changes nothing', () => {
-    fc.assert(
+  it('the order in which nodes and partitions are named changes nothing', async () => {
+    await fc.assert(
       fc.property(worlds, (world) => {
         const turned = asked({
           ...world,

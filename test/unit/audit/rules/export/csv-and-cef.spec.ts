@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cefHeader, cefLine, cefValue } from '../../../../../src/audit/rules/export/cef.ts';
 import { csvField, csvRecord } from '../../../../../src/audit/rules/export/csv.ts';
@@ -75,8 +75,8 @@ describe('a field of CSV', () => {
       expect(csvField(text)).toBe(`"${text.replaceAll('"', '""')}"`);
   });
 
-  it('is never a formula and never breaks its record', () => {
-    fc.assert(
+  it('is never a formula and never breaks its record', async () => {
+    await fc.assert(
       fc.property(fc.array(texts, { minLength: 1, maxLength: 12 }), (fields) => {
         const [record = [], ...more] = readCsv(csvRecord(fields));
         expect(more).toEqual([]);
@@ -94,8 +94,8 @@ describe('CEF', () => {
     expect(cefValue('a|b\\c=d\ne')).toBe('a|b\\\\c\\=d\\\\u000ae');
   });
 
-  it('is one line of seven header fields and the extension, whatever is in it', () => {
-    fc.assert(
+  it('is one line of seven header fields and the extension, whatever is in it', async () => {
+    await fc.assert(
       fc.property(texts, texts, (inHeader, inExtension) => {
         const line = cefLine({
           vendor: 'Umpire',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { GlancedNode } from '../../../../../src/changes/rules/gates/step-gates.ts';
 import { deviceFor, quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
@@ -53,14 +53,14 @@ describe('qnetd may be restarted with a connected cluster', () => {
     expect(codesOf(condition)).toEqual(codes);
   });
 
-  it('only if the online nodes have quorum on their own, for any node count (invariant 5)', () => {
+  it('only if the online nodes have quorum on their own, for any node count (invariant 5)', async () => {
     const conditions = fc.integer({ min: 2, max: 8 }).chain((nodeCount) =>
       fc.record({
         nodeCount: fc.constant(nodeCount),
         down: fc.uniqueArray(fc.integer({ min: 1, max: nodeCount }), { maxLength: nodeCount - 1 }),
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(conditions, ({ nodeCount, down }) => {
         const needed = quorumOf(nodeCount + deviceFor(nodeCount).votes);
         expect(codesOf({ nodeCount, down }).length === 0).toBe(nodeCount - down.length >= needed);

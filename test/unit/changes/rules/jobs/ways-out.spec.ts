@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { JOB_KINDS } from '../../../../../src/changes/engine/records/job-requests.schema.ts';
 import {
@@ -73,7 +73,7 @@ const offeredIn = (message: string): JobAction[] =>
     verb === 'stop' ? 'cancel' : (verb as JobAction),
   );
 
-const ALL = fc.sample(lives, SEEDED).flatMap((life) => [...statesOf(life)]);
+const ALL = (await fc.sample(lives, SEEDED)).flatMap((life) => [...statesOf(life)]);
 const FROZEN = ALL.filter(({ state }) => state === 'frozen');
 const OPEN = ALL.filter(({ state }) => ['queued', 'running', 'frozen'].includes(state));
 

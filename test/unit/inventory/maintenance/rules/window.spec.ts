@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   countsFor,
@@ -25,9 +25,9 @@ describe('a maintenance window', () => {
     expect([9, 10, 19, 20].map((at) => coversAt(made, instant(at)))).toEqual([false, true, true, false]);
   });
 
-  it('covers each moment once, however many overlap', () => {
+  it('covers each moment once, however many overlap', async () => {
     const stretches = fc.array(fc.tuple(fc.integer({ min: 0, max: 60 }), fc.integer({ min: 0, max: 60 })));
-    fc.assert(
+    await fc.assert(
       fc.property(
         stretches,
         fc.integer({ min: 0, max: 30 }),
