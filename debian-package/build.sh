@@ -15,8 +15,9 @@ case ${1:-} in amd64 | arm64) fail "The package is built for this machine, which
 # Another build would need libraries that the server lacks. The second place is that of NodeSource's packages.
 licence=$(node --print 'path.resolve(process.execPath, "../../LICENSE")')
 [ -e "$licence" ] || licence=/usr/share/doc/nodejs/LICENSE
-[ -e "$licence" ] && [ "$(node --print 'process.config.variables.node_shared_openssl')" = false ] ||
+if [ ! -e "$licence" ] || [ "$(node --print 'process.config.variables.node_shared_openssl')" != false ]; then
   fail 'The package brings the Node that builds it, which must be a build of nodejs.org with its file LICENSE.'
+fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

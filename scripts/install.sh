@@ -337,7 +337,7 @@ require_root 'umpire install'
 lock_installation
 
 # A release has its own Node. For a package from npm, the command names the one that runs it.
-if [ -e "$package/node" ]; then node=$(realpath "$package/node"); else node=$NODE; fi
+if [ -e "$package/node" ]; then node=$(realpath "$package/node"); else node=${COMMAND_NODE:?}; fi
 if [ "${1:-}" = --rollback ]; then
   [ -e "$BASE/previous" ] || fail 'There is no previous version to return to.'
   release=$(readlink "$BASE/current")

@@ -93,7 +93,7 @@ const launchOf = (root: string, args: readonly string[]): Launch => {
   const { env, execPath } = process;
   const [name, ...rest] = args;
   if (name === 'install' || name === 'uninstall')
-    return { argv: ['/bin/sh', join(root, `scripts/${name}.sh`), ...rest], env: { ...env, NODE: execPath } };
+    return { argv: ['/bin/sh', join(root, `scripts/${name}.sh`), ...rest], env: { ...env, COMMAND_NODE: execPath } };
   const program =
     name === 'serve'
       ? [join(root, 'dist/src/main.js'), '--stop-with-input']

@@ -63,7 +63,7 @@ const ORDER: readonly string[] = [
 const COMMAND = 'cli';
 
 /** Besides its version, it has the code that verifies the audit log, because it must not believe the service. */
-const SHARED_WITH_COMMAND = /^src\/(platform\/version\.ts|platform\/crypto\/ed25519\.ts|audit\/rules\/)/;
+const SHARED_WITH_COMMAND = /^src\/(platform\/version\.ts|platform\/crypto\/(digest|ed25519)\.ts|audit\/rules\/)/;
 
 /** Files that assemble the application and so belong to no room. */
 const BOOT = [

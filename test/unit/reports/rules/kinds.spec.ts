@@ -4,6 +4,7 @@ import { CHANGE_KINDS } from '../../../../src/reports/rules/kinds/changes.ts';
 import { ARBITER_CHECKS } from '../../../../src/conformance/rules/arbiter-checks.ts';
 import { INSTANCE_CHECKS } from '../../../../src/conformance/rules/instance-checks.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS } from '../../../../src/conformance/rules/node-checks.ts';
+import { TUNNEL_KEYS_ONLY } from '../../../../src/conformance/rules/tunnel-check.ts';
 import { RESTRICTION_CHECKS } from '../../../../src/conformance/rules/restriction-checks.ts';
 import { HOUR_MS } from '../../../../src/kernel/time.ts';
 import { AUDIT_KINDS } from '../../../../src/audit/rules/event.ts';
@@ -141,6 +142,7 @@ describe('a conformance report', () => {
       ...NODE_CHECKS,
       ...RESTRICTION_CHECKS,
       ...CLUSTER_CHECKS,
+      TUNNEL_KEYS_ONLY,
     ];
     expect(Object.keys(CHECK_NAMES[language]).toSorted()).toEqual([...new Set(all.map(({ code }) => code))].toSorted());
   });
