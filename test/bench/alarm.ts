@@ -6,7 +6,7 @@ import { withoutDelays } from '../e2e/watched-alerts.ts';
 import { startAlertmanager } from '../features/alerts/alertmanager.ts';
 import { Lab } from '../lab/lab.ts';
 import { startWebServer, type WebServer } from '../unit/platform/webhook/web-server.ts';
-import { done, inLab } from './vote-times/watched-rounds.ts';
+import { done, inLab } from './lab/in-lab.ts';
 
 /*
  * How long it takes until a phone's service is called: after qnetd is stopped, and after Umpire itself is killed. The first is shown

@@ -13,7 +13,7 @@ import { Service } from '../e2e/service.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab } from '../lab/lab.ts';
 import { eachOf, until } from '../lab/waiting.ts';
-import { done, inLab } from './vote-times/watched-rounds.ts';
+import { done, inLab } from './lab/in-lab.ts';
 
 /*
  * How long it takes until all clusters have their vote back after their arbiter has lost power for good. Compared with a plain reboot of

@@ -4,7 +4,7 @@ import { Inventory } from '../e2e/inventory.ts';
 import { Service } from '../e2e/service.ts';
 import { Lab } from '../lab/lab.ts';
 import type { SampleRecord } from '../lab/record.ts';
-import { done, inLab } from './vote-times/watched-rounds.ts';
+import { done, inLab } from './lab/in-lab.ts';
 
 /*
  * What fifty qnetd instances cost one arbiter, against one instance that all share, in memory and processor time while the service looks

@@ -6,7 +6,7 @@ import { Lab, type LabCluster } from '../lab/lab.ts';
 import type { Interval } from '../lab/record.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import { until } from '../lab/waiting.ts';
-import { inLab } from './vote-times/watched-rounds.ts';
+import { inLab } from './lab/in-lab.ts';
 
 /*
  * Which delay and loss the vote of a two-node cluster endures on its line to the arbiter. With corosync's default timers, it measures

@@ -9,7 +9,7 @@ import { NameServer } from '../lab/name-server.ts';
 import { unpackOn } from '../lab/packages.ts';
 import { PROJECT } from '../machine/build.ts';
 import { Signer } from '../unit/corosync/gate/signer.ts';
-import { done, inLab } from './vote-times/watched-rounds.ts';
+import { done, inLab } from './lab/in-lab.ts';
 
 /*
  * What a healthy node pays each day, with and without a gate, and how much memory a qnetd needs. The arbiter has a DNS name. Processor

@@ -4,7 +4,7 @@ import { Service } from '../e2e/service.ts';
 import { Lab } from '../lab/lab.ts';
 import { ONBOARDING_COSTS_FILE } from './fleet-failover/costs.ts';
 import { commandsOfJob, costsOf, timeLogin, type Command } from './fleet-failover/timed-scripts.ts';
-import { done, inLab } from './vote-times/watched-rounds.ts';
+import { done, inLab } from './lab/in-lab.ts';
 
 /*
  * How long each script of an onboarding takes on real hosts. One cluster is onboarded several times, each time for a new customer with a

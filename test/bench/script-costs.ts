@@ -7,7 +7,7 @@ import { Lab } from '../lab/lab.ts';
 import { until } from '../lab/waiting.ts';
 import { COSTS_FILE } from './fleet-failover/costs.ts';
 import { commandsOfJob, costsOf, timeLogin, type Command } from './fleet-failover/timed-scripts.ts';
-import { done, inLab } from './vote-times/watched-rounds.ts';
+import { done, inLab } from './lab/in-lab.ts';
 
 /*
  * How long each script of a failover takes on real hosts. One cluster follows its arbiter through a rebuild and several promotions, and the

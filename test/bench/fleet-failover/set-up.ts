@@ -5,7 +5,7 @@ import type { TestsView } from '../../e2e/arbiter-life.ts';
 import { CLUSTER_NAME } from '../../features/fake-cluster.ts';
 import { eachOf, until } from '../../lab/waiting.ts';
 import { startMeasured, type MeasuredService } from '../fleet-load/measured-service.ts';
-import { done } from '../vote-times/watched-rounds.ts';
+import { done } from '../lab/in-lab.ts';
 import { SimulatedFleet } from './fleet.ts';
 
 export const PATIENTLY = { withinMs: 3_600_000, everyMs: 1_000 };
