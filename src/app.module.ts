@@ -6,7 +6,8 @@ import { IncidentsModule } from './incidents/incidents.module.ts';
 import { JumpHostsModule } from './inventory/jump-hosts/jump-hosts.module.ts';
 import { ArbitersModule } from './inventory/arbiters/arbiters.module.ts';
 import { AuditModule } from './audit/audit.module.ts';
-import { RecordsModule } from './records/records.module.ts';
+import { KeyReplacementModule } from './key-replacement/key-replacement.module.ts';
+import { RemovalModule } from './removal/removal.module.ts';
 import { AvailabilityModule } from './votes/serve/availability/availability.module.ts';
 import { CampaignsModule } from './campaigns/campaigns.module.ts';
 import { CertificatesModule } from './certificates/certificates.module.ts';
@@ -70,7 +71,8 @@ const ROOMS = [
   IncidentsModule,
   DeliveryModule,
   HealthModule,
-  RecordsModule,
+  RemovalModule,
+  KeyReplacementModule,
   BackupsModule,
   StandbyModule,
   FleetModule,

@@ -84,7 +84,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   signers: { created_at: RECORD },
   permits: { issued_at: handled('inventory/permits/rules/stored-permits.ts'), ends_at: GIVEN, closed_at: RECORD },
   tunnels: { enrolled_at: past(), waits_until: limited(MAX_INVITATION_MS) },
-  tunnel_keys: { replaced_at: handled('records/tunnel-keys/rules/progress.ts') },
+  tunnel_keys: { replaced_at: handled('key-replacement/tunnel-keys/rules/progress.ts') },
 
   certificate_authorities: {
     created_at: RECORD,

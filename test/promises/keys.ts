@@ -47,7 +47,7 @@ export const KEYS: readonly SafetyPromise[] = [
       },
       {
         what: 'overlooks the same key in two credentials',
-        file: 'src/records/ssh-keys/shared-keys.store.ts',
+        file: 'src/key-replacement/ssh-keys/shared-keys.store.ts',
         from: ': [fingerprint];',
         to: ': [id];',
         first: ['features/records/shared-keys.spec.ts', 'are found by the fingerprint'],

@@ -37,7 +37,7 @@ export const openTunnelKey = (key: Pick<TunnelKey, 'name' | 'sealedPrivateKey'>,
 
 /**
  * The host keys of the tunnel server. They are created on first use and stored sealed, so all processes and every backup have them. Nodes
- * accept two, so that one can be given up with a setting. `records/tunnel-keys` replaces both.
+ * accept two, so that one can be given up with a setting. `key-replacement/tunnel-keys` replaces both.
  */
 @Injectable()
 export class TunnelKeys {

@@ -61,14 +61,14 @@ export const WORKER_LOOPS = {
   'repeat-incidents': { stage: 'deliveries', every: MINUTE_MS, runsIn: workers, log: 'notifications' },
   'test-receivers': { stage: 'deliveries', every: MINUTE_MS, runsIn: workers, log: 'notifications' },
   'share-stages': { stage: null, every: 5 * SECOND_MS, runsIn: workersIf(onPostgres), log: 'health' },
-  'rotate-ssh-keys': { stage: null, every: 10 * SECOND_MS, runsIn: workers, log: 'records' },
+  'rotate-ssh-keys': { stage: null, every: 10 * SECOND_MS, runsIn: workers, log: 'keys' },
   'replace-tunnel-keys': {
     stage: null,
     every: 10 * SECOND_MS,
     runsIn: workersIf((config) => !!config.tunnels),
-    log: 'records',
+    log: 'keys',
   },
-  'revoke-deleted-nodes': { stage: null, every: MINUTE_MS, runsIn: workers, log: 'records' },
+  'revoke-deleted-nodes': { stage: null, every: MINUTE_MS, runsIn: workers, log: 'removal' },
   'compare-restored-hosts': { stage: null, every: 10 * SECOND_MS, runsIn: workers, log: 'backups' },
   'update-standby-copy': { stage: null, every: MINUTE_MS, runsIn: workers, log: 'standby' },
 } as const satisfies Record<string, TimerEntry>;

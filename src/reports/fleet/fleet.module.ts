@@ -6,7 +6,7 @@ import { DeliveryModule } from '../../delivery/delivery.module.ts';
 import { FailoverModule } from '../../failover/failover.module.ts';
 import { GuestsModule } from '../../guests/guests.module.ts';
 import { IncidentsModule } from '../../incidents/incidents.module.ts';
-import { SharedKeysStore } from '../../records/ssh-keys/shared-keys.store.ts';
+import { SharedKeysStore } from '../../key-replacement/ssh-keys/shared-keys.store.ts';
 import { ExposureModule } from '../exposure/exposure.module.ts';
 import { AnnouncedStore } from './announced.store.ts';
 import { FleetController } from './fleet.controller.ts';

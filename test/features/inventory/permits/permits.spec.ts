@@ -11,7 +11,7 @@ import { PermitsStore } from '../../../../src/inventory/permits/permits.store.ts
 import type { Permit, RoutinePermit, SignedPermit, WindowPermit } from '../../../../src/kernel/permit.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS } from '../../../../src/kernel/time.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
-import { KeyRotations } from '../../../../src/records/ssh-keys/key-rotations.ts';
+import { KeyRotations } from '../../../../src/key-replacement/ssh-keys/key-rotations.ts';
 import { Signer } from '../../../unit/corosync/gate/signer.ts';
 import { created, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';

@@ -1,6 +1,6 @@
-import { error, info, warning, type Finding } from '../../../kernel/finding.ts';
-import { stillNeeded, type NamedNeed } from '../../../changes/steps/former-hosts/rules/needs.ts';
-import { abandoned } from '../../../changes/rules/jobs/frozen.ts';
+import { error, info, warning, type Finding } from '../../kernel/finding.ts';
+import { stillNeeded, type NamedNeed } from '../../changes/steps/former-hosts/rules/needs.ts';
+import { abandoned } from '../../changes/rules/jobs/frozen.ts';
 
 interface GoneNode {
   readonly id: string;

@@ -1,16 +1,16 @@
 import { Injectable } from '@nestjs/common';
-import { Departure } from '../../changes/steps/access/departure.ts';
-import { Nodes, type NodePath } from '../../inventory/clusters/nodes.ts';
-import type { Caller } from '../../kernel/caller.ts';
-import { onFormerNode } from '../../kernel/guarded-commands.ts';
-import { conflict } from '../../kernel/refusal.ts';
-import { Database } from '../../platform/database/database.ts';
-import { ConnectedNodes } from '../../renewal/connected-nodes.ts';
+import { Departure } from '../changes/steps/access/departure.ts';
+import { Nodes, type NodePath } from '../inventory/clusters/nodes.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { onFormerNode } from '../kernel/guarded-commands.ts';
+import { conflict } from '../kernel/refusal.ts';
+import { Database } from '../platform/database/database.ts';
+import { ConnectedNodes } from '../renewal/connected-nodes.ts';
 import type { RemovalReport } from './forget.schema.ts';
 import { ForgetStore } from './forget.store.ts';
 import { RefuseCertificates } from './refuse-certificates.ts';
 import { leftOnNode } from './rules/consequences.ts';
-import { SightingsStore } from '../../certificates/sightings.store.ts';
+import { SightingsStore } from '../certificates/sightings.store.ts';
 
 /** Removes one node from the records, and revokes its certificates. */
 @Injectable()

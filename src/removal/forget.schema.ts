@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { findingSchema, uuid } from '../../platform/http/schemas.ts';
-import { resource } from '../../platform/http/resource.ts';
+import { findingSchema, uuid } from '../platform/http/schemas.ts';
+import { resource } from '../platform/http/resource.ts';
 
 export const forgetCluster = z
   .strictObject({

@@ -1,7 +1,5 @@
 import { Module } from '@nestjs/common';
 import { ApprovalsModule } from '../access/approvals/approvals.module.ts';
-import { AlertsModule } from '../alerts/alerts.module.ts';
-import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
@@ -9,16 +7,7 @@ import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { JumpHostsModule } from '../inventory/jump-hosts/jump-hosts.module.ts';
 import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
-import { CampaignsModule } from '../campaigns/campaigns.module.ts';
-import { RenewalModule } from '../renewal/renewal.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
-import { DeleteNode } from './forget/delete-node.ts';
-import { ForgetController } from './forget/forget.controller.ts';
-import { ForgetStore } from './forget/forget.store.ts';
-import { Forget } from './forget/forget.ts';
-import { RefuseCertificates } from './forget/refuse-certificates.ts';
-import { Removals } from './forget/removals.ts';
-import { RemoveCluster } from './forget/remove-cluster.ts';
 import { ExchangeKeys } from './ssh-keys/exchange-keys.ts';
 import { KeyRotationController } from './ssh-keys/key-rotation.controller.ts';
 import { KeyRotations } from './ssh-keys/key-rotations.ts';
@@ -41,15 +30,11 @@ import { UpdateNode } from './tunnel-keys/update-node.ts';
     TunnelsModule,
     ArbitersModule,
     ClustersModule,
-    CertificatesModule,
     VotesModule,
     FreezeModule,
     JobsModule,
-    CampaignsModule,
-    RenewalModule,
-    AlertsModule,
   ],
-  controllers: [ForgetController, KeyRotationController, TunnelKeysController, TunnelAddressController],
+  controllers: [KeyRotationController, TunnelKeysController, TunnelAddressController],
   providers: [
     ProveGroup,
     ExchangeKeys,
@@ -61,12 +46,6 @@ import { UpdateNode } from './tunnel-keys/update-node.ts';
     UpdateNode,
     AddressChange,
     ContinueReplacement,
-    ForgetStore,
-    RefuseCertificates,
-    Removals,
-    Forget,
-    DeleteNode,
-    RemoveCluster,
   ],
 })
-export class RecordsModule {}
+export class KeyReplacementModule {}

@@ -1,15 +1,15 @@
 import { Body, Controller, Delete, Headers, Inject, Param, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
-import { approvalSchema, presentApproval } from '../../access/approvals/approvals.schema.ts';
-import { nodeParams } from '../../inventory/clusters/clusters.schema.ts';
-import type { NodePath } from '../../inventory/clusters/nodes.ts';
-import type { Caller } from '../../kernel/caller.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
-import { Answers, MayAlsoAnswer, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
-import { Requires } from '../../platform/http/requires.ts';
-import { idParam } from '../../platform/http/schemas.ts';
+import { approvalSchema, presentApproval } from '../access/approvals/approvals.schema.ts';
+import { nodeParams } from '../inventory/clusters/clusters.schema.ts';
+import type { NodePath } from '../inventory/clusters/nodes.ts';
+import type { Caller } from '../kernel/caller.ts';
+import type { Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { Answers, MayAlsoAnswer, Operation } from '../platform/http/answers.ts';
+import { TheCaller } from '../platform/http/caller.ts';
+import { Requires } from '../platform/http/requires.ts';
+import { idParam } from '../platform/http/schemas.ts';
 import { DeleteNode } from './delete-node.ts';
 import {
   forgetArbiter,
