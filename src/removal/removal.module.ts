@@ -35,13 +35,6 @@ import { RemoveCluster } from './remove-cluster.ts';
     AlertsModule,
   ],
   controllers: [ForgetController],
-  providers: [
-    ForgetStore,
-    RefuseCertificates,
-    Removals,
-    Forget,
-    DeleteNode,
-    RemoveCluster,
-  ],
+  providers: [ForgetStore, RefuseCertificates, Removals, Forget, DeleteNode, RemoveCluster],
 })
 export class RemovalModule {}

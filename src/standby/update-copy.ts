@@ -1,3 +1,8 @@
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
 import { Inject, Injectable, type BeforeApplicationShutdown } from '@nestjs/common';
 import { RegularBackups } from '../backups/regular-backups.ts';
 import { newestOf } from '../backups/rules/schedule.ts';
@@ -11,7 +16,7 @@ import { StandbyCopiesStore } from '../failover/standby-copies.store.ts';
 import type { StandbyCopy } from '../failover/standby-copy.entity.ts';
 import { TestResults } from '../failover/test-results.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
-import { HostRefusal } from '../inventory/hosts/host-session.ts';
+import { HostRefusal, type HostSession } from '../inventory/hosts/host-session.ts';
 import { HostsStore } from '../inventory/hosts/hosts.store.ts';
 import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
@@ -31,12 +36,39 @@ import { VERSION } from '../platform/version.ts';
 import { ConnectionPool } from '../votes/read/connection-pool.ts';
 import { CopyContents, type Contents } from './copy-contents.ts';
 import { backupChanges, isTestDue, type BackupChanges } from './rules/due.ts';
-import { sendBackup } from './send-backup.ts';
 
 const TEST_MS = 20 * MINUTE_MS;
 
 /** What a round has found out about the copy. */
 type Outcome = Partial<StandbyCopy>;
+
+/** Small enough for little memory on both sides, and for jobs to get their turn on the standby in between. */
+const PIECE_BYTES = 4 * 2 ** 20;
+const PIECE_MS = 5 * MINUTE_MS;
+
+const compress = promisify(gzip);
+
+/** It appears on the standby complete or not at all. @param replaced the backups that are deleted there afterwards */
+const sendBackup = async (
+  standby: HostSession,
+  directory: string,
+  name: string,
+  replaced: readonly string[],
+): Promise<void> => {
+  const digest = createHash('sha256');
+  let offset = 0;
+  const put = async (piece: Buffer, ...last: string[]): Promise<void> => {
+    const payload = { PAYLOAD_PIECE: (await compress(piece, { level: 1 })).toString('base64') };
+    await standby.change(SCRIPTS.putBackup, { args: [name, String(offset), ...last], payload, timeoutMs: PIECE_MS });
+    offset += piece.length;
+  };
+  const pieces: AsyncIterable<Buffer> = createReadStream(join(directory, name), { highWaterMark: PIECE_BYTES });
+  for await (const piece of pieces) {
+    digest.update(piece);
+    await put(piece);
+  }
+  await put(Buffer.alloc(0), digest.digest('hex'), ...replaced);
+};
 
 /** Brings the copy of Umpire on the standby up to date and tests it. While nothing is due, it only reads. */
 @Injectable()

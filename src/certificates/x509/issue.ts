@@ -1,20 +1,20 @@
-import { hash } from 'node:crypto';
+import { hash, createPublicKey, X509Certificate } from 'node:crypto';
 import { commonNameOf, readCertificate, type CertificateReading } from '../rules/certificate-reading.ts';
 import { sameBytes } from '../rules/bytes.ts';
 import type { RevocationListReading } from '../rules/revocation-list-reading.ts';
-import { lintCertificate, type ExpectedIssuer } from '../rules/lint.ts';
+import { lintCertificate, type ExpectedIssuer, type Witness } from '../rules/lint.ts';
 import { judgeOrder, type CertificateOrder } from '../rules/order.ts';
 import type { KeyFamily, Profile } from '../rules/profile.ts';
 import type { RevocationListOrder } from '../rules/revocation.ts';
 import type { SerialNumber } from '../rules/serial.ts';
 import type { Validity } from '../rules/validity.ts';
 import { error, fail, hasError, succeed, type Finding, type Result } from '../../kernel/finding.ts';
-import { CertificateTemplate } from './certificate-template.ts';
 import { encodePem } from '../../platform/crypto/pem.ts';
+import { instant } from '../../kernel/time.ts';
+import { CertificateTemplate } from './certificate-template.ts';
 import { SIGNATURE_OIDS } from './signature-algorithm.ts';
 import { SignerRefusal, type Signer } from './signer.ts';
 import { isSigned, signRevocationList, type SignedRevocationList } from './revocation-list.ts';
-import { isSignedBy, witnessOf } from './witness.ts';
 
 export interface IssuedCertificate {
   readonly der: Uint8Array;
@@ -24,6 +24,32 @@ export interface IssuedCertificate {
   readonly fingerprint: string;
   readonly validity: Validity;
 }
+
+/** How OpenSSL reads a certificate; null if it cannot. */
+const witnessOf = (der: Uint8Array): Witness | null => {
+  try {
+    const certificate = new X509Certificate(der);
+    return {
+      subject: certificate.subject,
+      validity: {
+        notBefore: instant(certificate.validFromDate.getTime()),
+        notAfter: instant(certificate.validToDate.getTime()),
+      },
+    };
+  } catch {
+    return null;
+  }
+};
+
+/** Whether the certificate is signed with this key (SubjectPublicKeyInfo in DER). */
+const isSignedBy = (der: Uint8Array, spki: Uint8Array): boolean => {
+  try {
+    const key = createPublicKey({ key: Buffer.from(spki), format: 'der', type: 'spki' });
+    return new X509Certificate(der).verify(key);
+  } catch {
+    return false;
+  }
+};
 
 /** A CA that is ready to sign: its certificate, and the signer with its key. */
 export class Issuer {

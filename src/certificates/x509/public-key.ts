@@ -1,9 +1,9 @@
-import { createPublicKey, type KeyObject } from 'node:crypto';
+import { createPublicKey, hash, type KeyObject } from 'node:crypto';
 import type { SubjectKey } from '../rules/order.ts';
 import { judgePublicKey, type PublicKeyReading } from '../rules/request-rules.ts';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
+import { DerReader, Tag } from '../rules/der.ts';
 import { decode, oidOf, partsOf, wholeBytesOf } from './asn1.ts';
-import { keyIdOf } from './key-id.ts';
 
 /** A public key as OpenSSL reads it, with its properties. */
 export interface ParsedPublicKey {
@@ -20,6 +20,18 @@ const CURVES: ReadonlyMap<string, string> = new Map([
   ['1.3.132.0.35', 'secp521r1'],
   ['1.3.132.0.10', 'secp256k1'],
 ]);
+
+/**
+ * A subject key identifier: the first 160 bits of the SHA-256 of the public key's bits (RFC 7093, 2, method 1).
+ * @param spki a SubjectPublicKeyInfo from OpenSSL
+ * @returns 40 lower-case hexadecimal digits
+ */
+const keyIdOf = (spki: Uint8Array): string => {
+  const parts = new DerReader(spki).inside(Tag.sequence);
+  parts.skip(Tag.sequence);
+  // The first byte of a BIT STRING counts its unused bits.
+  return hash('sha256', parts.content(Tag.bitString).subarray(1), 'hex').slice(0, 40);
+};
 
 /**
  * Reads a SubjectPublicKeyInfo in DER, without applying any rules for keys.

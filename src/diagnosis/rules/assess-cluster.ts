@@ -1,6 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { hasProbablyStopped, hasSilentLoneNode } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
+import { jobRequest, umpireCommand } from '../../kernel/action.ts';
 import { unseenHosts } from './access-causes.ts';
 import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
 import { advise } from './advice.ts';
@@ -12,6 +13,9 @@ import {
   has,
   ifWindowsForbidden,
   ofCluster,
+  nodesIn,
+  ofNodes,
+  pathOf,
   type CauseRule,
   type ClusterFacts,
   type Vote,
@@ -26,9 +30,22 @@ import {
   stoppedDevices,
   twoVotes,
 } from './node-causes.ts';
-import { renumberedNodes } from './renumbered-nodes.ts';
 import { uninvitedNodes } from './tunnel-causes.ts';
 import { outdatedNodes, silentLoneNode, waitingDevices } from './wait-causes.ts';
+import { unauthorisedClientsIn } from './strangers.ts';
+
+/** It has the key of unknown clients, so that their alert does not open a second incident. One that is certain comes first. */
+const renumberedNodes: CauseRule = (facts) => {
+  const found = findingsOf(facts, 'client_at_new_address');
+  if (unauthorisedClientsIn(facts.vote.findings).some((finding) => !found.includes(finding))) return [];
+  const addresses = found.map(({ params }) => String(params['address']));
+  const action = umpireCommand(
+    ['reconcile', pathOf(facts), '--address', addresses.join(',')],
+    jobRequest('reconcile', { clusterId: facts.id, options: { addresses } }),
+  );
+  const rest = { key: KEYS.clients(facts.id), detail: addresses.join(', '), action };
+  return ofNodes(facts, 'renumbered', nodesIn(facts, found), rest);
+};
 
 /** What costs votes comes before what only hides them. */
 const RULES: readonly CauseRule[] = [

@@ -5,9 +5,27 @@ import { withStart } from './cause-start.ts';
 import { begunWith, dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
 import type { Facts } from './facts.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
-import type { IncidentState, Notified, Reviewed } from './incident-state.ts';
+import type { IncidentState, Notified, Reviewed, Waiting } from './incident-state.ts';
 import { isRenamed, runningTimers, type Sighting, type Timer } from './sighting.ts';
-import { longestOf, waitingOf } from './waiting.ts';
+import { withBreaks } from './frequent-breaks.ts';
+
+/** Counts the current assessment too. */
+const longestOf = ({ assessment, changedAt, clearedAt, waiting }: Reviewed, now: Instant): Waiting['longest'] => {
+  const earlier = waiting?.longest ?? null;
+  const ms = now - changedAt;
+  return clearedAt === null && ms >= (earlier?.ms ?? 0) ? { assessment, ms } : earlier;
+};
+
+const waitingOf = (before: Reviewed, after: Reviewed, sightings: readonly Sighting[], now: Instant): Waiting => {
+  const newestFirst = sightings.flatMap(runningTimers).toSorted((a, b) => b.since - a.since);
+  const hasEnded = after.clearedAt !== null;
+  return {
+    timers: [...new Map(newestFirst.map((timer) => [topicOf(timer), timer])).values()],
+    longest:
+      hasEnded || after.changedAt !== before.changedAt ? longestOf(before, now) : (before.waiting?.longest ?? null),
+    breaks: withBreaks(before.waiting?.breaks ?? [], hasEnded ? (before.waiting?.timers ?? []) : [], now),
+  };
+};
 
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
 /** Faults that began together become due some seconds apart. */

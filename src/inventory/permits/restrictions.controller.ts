@@ -8,6 +8,7 @@ import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
+import { forbidden } from '../../kernel/refusal.ts';
 import { CloseWindows } from './close-windows.ts';
 import { DeliverClosing } from './deliver-closing.ts';
 import {
@@ -25,9 +26,14 @@ import {
   type WindowsToClose,
 } from './permits.schema.ts';
 import { ReadRestrictions } from './read-restrictions.ts';
-import { requireProvider } from './require-provider.ts';
 import { presentSigner, Signers } from './signers.ts';
 import { StorePermit } from './store-permit.ts';
+
+/** The signers are the provider's people, and are the same for all customers. */
+const requireProvider = ({ scope }: Caller): void => {
+  if (scope.kind === 'customer')
+    throw forbidden('forbidden', { detail: 'A customer’s token cannot manage signers, permits or access windows.' });
+};
 
 @Controller('v1/restrictions')
 export class RestrictionsController {

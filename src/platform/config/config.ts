@@ -1,11 +1,10 @@
 import { join } from 'node:path';
+import type { Cadence } from '../../kernel/cadence.ts';
 import type { AccessConfig } from './access-config.ts';
 import { readOidc, type OidcConfig } from './oidc-config.ts';
 import { readPkcs11, type Pkcs11Config } from './pkcs11-config.ts';
-import { roleProblems } from './role-config.ts';
 import type { SettingsResult } from './settings.ts';
 import { readSmtp, type SmtpConfig } from './smtp-config.ts';
-import type { Cadence } from '../../kernel/cadence.ts';
 import { environment } from './variables/all.ts';
 import { slipsIn, strangersIn } from './slips.ts';
 import { heartbeatOf, type HeartbeatConfig } from './heartbeat-config.ts';
@@ -77,6 +76,13 @@ export interface Config {
 }
 
 export type Role = 'all' | 'api' | 'worker';
+
+/** API and worker processes share a database, so they cannot use the embedded one. */
+const roleProblems = (given: Readonly<Record<string, string | undefined>>): string[] => {
+  const role = given['UMPIRE_ROLE'];
+  if ((role !== 'api' && role !== 'worker') || given['DATABASE_URL']) return [];
+  return [`DATABASE_URL must be set when UMPIRE_ROLE is "${role}": processes that work together share a database`];
+};
 
 /** Injection token: `@Inject(CONFIG) config: Config`. */
 export const CONFIG = Symbol('Config');

@@ -1,26 +1,26 @@
 import { Reflector } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
-import type { RequestHandler } from 'express';
+import type { RequestHandler, NextFunction, Request, Response } from 'express';
 import helmet from 'helmet';
 import type { ExceptionFilter, NestInterceptor } from '@nestjs/common';
+import compression from 'compression';
 import type { Role } from '../config/config.ts';
 import { measureRequests } from '../metrics/http-durations.ts';
 import { Metrics } from '../metrics/metrics.ts';
+import { MANUAL_PATH } from '../../kernel/manual.ts';
 import { AdmitRequest } from './admit-request.ts';
 import { AnswerCheck } from './answer-check.ts';
-import { compress } from './compress.ts';
 import type { ConnectionLimit } from './connection-limit.ts';
 import { dashboard } from './dashboard.ts';
 import { trustProxies } from './remote-address.ts';
 import { limitHeads } from './oversized-heads.ts';
-import { linkToManual } from './manual-link.ts';
 import { onlyHealth } from './only-health.ts';
 import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
-import { requireReadablePath } from './readable-path.ts';
 import { giveRequestId } from './request-id.ts';
 import { ResourceHeaders } from './resource-headers.ts';
 import { validationPipe } from './validation.ts';
+import { httpProblem } from './problem.ts';
 
 /**
  * Longer than the 60 s after which proxies drop an idle connection, so that the service does not close one that is just being reused.
@@ -42,6 +42,30 @@ export interface Around {
   readonly filter: ExceptionFilter;
   readonly detailedSchemas: DetailedSchemas;
 }
+
+/** Express only notices a broken escape in the parameters of a route that it knows. */
+const requireReadablePath = ({ path }: Request, _: Response, next: NextFunction): void => {
+  try {
+    decodeURIComponent(path);
+  } catch {
+    return next(httpProblem(400, 'bad_request', { reason: 'path-unreadable' }));
+  }
+  next();
+};
+
+/** Tells a client that comes by loopback, such as the command on the server, where people can read the manual (RFC 8288). */
+const linkToManual =
+  (publicUrl: string): RequestHandler =>
+  (_request, response, next) => {
+    response.setHeader('Link', `<${publicUrl}${MANUAL_PATH}>; rel="help"`);
+    next();
+  };
+
+/** Downloads are left alone, so that they keep their Content-Length. */
+const compress = (): RequestHandler =>
+  compression({
+    filter: (request, response) => !response.hasHeader('Content-Disposition') && compression.filter(request, response),
+  });
 
 /** Sets up everything that a request passes through, in order. */
 export const serveHttp = (app: NestExpressApplication, around: Around): void => {

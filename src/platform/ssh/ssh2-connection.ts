@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import type { Client } from 'ssh2';
+import type { Client, ClientChannel } from 'ssh2';
 import type { HostAddress, UserName } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
@@ -9,7 +9,6 @@ import { CapturedOutput } from './captured-output.ts';
 import { commandLine, shown, type Command } from './command.ts';
 import { within, type Limits } from './deadline.ts';
 import { exchange } from './exchange.ts';
-import { forward } from './forward.ts';
 import { isRefusedByGate, refusalByGate } from './gate-refusal.ts';
 import { gateRequest } from './gate-request.ts';
 import { excerpt, quoted, visible } from './quoting.ts';
@@ -20,6 +19,7 @@ import { SshFailure } from './ssh-failure.ts';
 import type { FinishedCommand, RunOptions, ScriptOptions, SshConnection } from './ssh.ts';
 import { refusalBySudo } from './sudo.ts';
 import { masked, type CommandObserver } from './transcript.ts';
+import { channelStream, isUsable } from './channel-stream.ts';
 
 const DEFAULT_MAX_OUTPUT_BYTES = 1024 * 1024;
 const GOODBYE_MS = 900;
@@ -43,6 +43,35 @@ interface Order {
   readonly limits: Limits;
   readonly maxOutputBytes: number;
 }
+
+/** RFC 4254, 5.1. With this reason, OpenSSH sends the text of the error that its `connect` got. */
+const CONNECT_FAILED = 2;
+
+interface Hop {
+  readonly client: Client;
+  readonly host: HostAddress;
+}
+
+/** Has a host open a TCP connection for us. @throws SshFailure */
+const forward = ({ client, host }: Hop, address: HostAddress, port: number): Promise<Duplex> =>
+  new Promise((resolve, reject) => {
+    const fail = ({ reason, message }: Error & { reason?: unknown }): void => {
+      if (typeof reason !== 'number') return reject(new SshFailure('ssh_connection_lost', host));
+      if (reason !== CONNECT_FAILED) return reject(new SshFailure('ssh_forwarding_refused', host, { address, port }));
+      const code = /refused/i.test(message) ? 'ssh_connection_refused' : 'ssh_unreachable';
+      reject(new SshFailure(code, address, { reason: excerpt(message) }));
+    };
+    const succeed = (channel: ClientChannel): void => {
+      if (isUsable(channel)) return resolve(channelStream(channel));
+      channel.close();
+      reject(new SshFailure('ssh_protocol_error', host));
+    };
+    try {
+      client.forwardOut('127.0.0.1', 0, address, port, (cause, channel) => (cause ? fail(cause) : succeed(channel)));
+    } catch (cause) {
+      fail(cause as Error);
+    }
+  });
 
 /** A login held by an ssh2 client that is past its handshake. */
 export class Ssh2Connection implements SshConnection {

@@ -1,6 +1,9 @@
 import ssh2, { type AuthHandlerMiddleware, type Client as Ssh2Client, type ServerHostKeyAlgorithm } from 'ssh2';
+import type { ParsedKey } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
+import type { Secret } from '../crypto/secret.ts';
+import { parseSshKey } from '../crypto/ssh-keys.ts';
 import { ALL_HOST_KEYS, otherHostKeys } from './algorithms.ts';
 import type { Limits } from './deadline.ts';
 import { handshake } from './handshake.ts';
@@ -9,7 +12,12 @@ import { LoginLines } from './login-lines.ts';
 import { Ssh2Connection } from './ssh2-connection.ts';
 import { SshFailure } from './ssh-failure.ts';
 import type { ConnectOptions, DialOptions, ScanOptions, Ssh, SshConnection, SshTarget } from './ssh.ts';
-import { parsedPrivateKey } from './user-key.ts';
+
+/** The private key in the driver's format, or undefined if it is invalid. */
+export const parsedPrivateKey = (privateKey: Secret): ParsedKey | undefined => {
+  const key = parseSshKey(privateKey.reveal().trim());
+  return key instanceof Error || !key.isPrivateKey() ? undefined : key;
+};
 
 /** SSH with the ssh2 library. It accepts any host key by default, so we always pass a verifier. */
 export class Ssh2Connector implements Ssh {

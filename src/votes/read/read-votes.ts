@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
@@ -18,16 +19,15 @@ import { HostRefusal, type HostSession, type ReadOptions } from '../../inventory
 import { StorePermit } from '../../inventory/permits/store-permit.ts';
 import { readingInstances, SCRIPTS } from '../../corosync/scripts.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
+import { SshFailure, type SshFailureCode } from '../../platform/ssh/ssh-failure.ts';
 import type { Script } from '../../platform/ssh/script.ts';
 import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import { ProcessReadings } from '../evaluate/process-readings.ts';
 import { withoutUptime, type RawReading } from '../store/raw-reading.ts';
+import { nodeSource, stockSource, type InstanceSource, type NewReading } from '../store/source.ts';
 import type { Answered } from './read-journals.ts';
 import { ReadingSessions } from './reading-sessions.ts';
-import { withSecondAttempt } from './second-attempt.ts';
-import { nodeSource, stockSource, type InstanceSource, type NewReading } from '../store/source.ts';
 
 /**
  * A healthy arbiter answers within tenths of a second, one whose qnetd hangs within three seconds (`look-arbiter.sh`). One that takes longer
@@ -49,6 +49,23 @@ interface AskedInstance {
   readonly source: InstanceSource;
   readonly key: InstancePlace['key'];
 }
+
+/** An open login has broken. That also happens to a healthy host, when a router forgets the connection or Umpire itself stalls. */
+const BROKEN: readonly string[] = ['ssh_connection_lost', 'ssh_command_timeout'] satisfies SshFailureCode[];
+/** Enough for a new login. A host that is really gone must not be known much later. */
+const SECOND_ATTEMPT_MS = 3 * SECOND_MS;
+
+const hasBroken = (reading: NewReading | undefined): boolean =>
+  reading !== undefined && 'unreachable' in reading.raw && BROKEN.includes(reading.raw.unreachable.code);
+
+/** Reads a host again at once if its login has broken, so that a single failure blames nobody. */
+const withSecondAttempt = async <Result>(
+  read: () => Promise<Result>,
+  readingOf: (result: Result) => NewReading | undefined,
+): Promise<Result> => {
+  const first = await read();
+  return hasBroken(readingOf(first)) ? Promise.race([read(), sleep(SECOND_ATTEMPT_MS, first, { ref: false })]) : first;
+};
 
 /** Reads arbiters and nodes over SSH, and stores what they print. */
 @Injectable()

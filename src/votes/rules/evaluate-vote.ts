@@ -1,8 +1,8 @@
 import type { NodeId } from '../../kernel/names.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
+import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { valueOf, evidenceIn, type NodeEvidence, type Evidence } from './evidence.ts';
-import { excessFindings } from './excess.ts';
 import { hasForcedVotes } from './forced-vote-rules.ts';
 import { findingsIn } from './healthy-cluster.ts';
 import { lossesSurvived } from './losses.ts';
@@ -17,8 +17,21 @@ import { isMissingView } from './view-rules.ts';
 import { hasTwoVotes } from './split-brain.ts';
 import { verdictOf } from './verdict.ts';
 import { ageMs, isFresh, type ClusterViews } from './views.ts';
-import type { VoteFinding } from './vote-finding.ts';
+import { voteInfo, type VoteFinding } from './vote-finding.ts';
 import type { ArbiterVote, SourceState, State, Votes, VoteState } from './vote-state.ts';
+
+/**
+ * Names the nodes that print more than is stored. During an outage the readings of healthy nodes keep changing too, so their rate counts
+ * only while the vote is `ok`.
+ */
+const excessFindings = ({ inventory, nodes, at, limits }: ClusterViews, state: State): VoteFinding[] =>
+  inventory.nodes.flatMap((node) => {
+    const kinds = nodes
+      .filter((view) => view.id === node.id && isFresh(view, at, limits.nodeFreshMs))
+      .map((view) => ('excess' in view ? view.excess : undefined));
+    const reason = kinds.includes('size') ? 'size' : kinds.includes('rate') && state === 'ok' ? 'rate' : null;
+    return reason ? [voteInfo('node_output_excessive', subjectOf(node, inventory.nodes), { reason })] : [];
+  });
 
 /** If either side denies the vote, it is absent: `present` needs proof. */
 export const presenceOf = ({ state, votes, arbiter }: Pick<VoteState, 'state' | 'votes' | 'arbiter'>): Presence => {

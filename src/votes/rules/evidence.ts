@@ -8,9 +8,9 @@ import { listContradictsStatus } from '../../corosync/tools/qnetd-list.ts';
 import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
+import type { QdeviceNet } from '../../corosync/tools/qdevice-tool-net.ts';
 import type { NodeDetails } from './node-details.ts';
 import { chooseReference } from './rings.ts';
-import { unrecordedQnetdOf, type UnrecordedQnetd } from './unrecorded-qnetd.ts';
 import {
   ageMs,
   isFresh,
@@ -19,6 +19,8 @@ import {
   type InventoryNode,
   type NodeView,
   type ClusterViews,
+  type FormerQnetd,
+  type OtherQnetd,
 } from './views.ts';
 
 /**
@@ -68,6 +70,27 @@ export interface Evidence {
   /** The fresh view of a node from which the figures are taken, preferably of a quorate node. */
   readonly reference: QuorumStatus | null;
 }
+
+/** A qnetd of this service that a cluster uses instead of the one on its record. */
+type UnrecordedQnetd = ({ readonly kind: 'former-host' } & FormerQnetd) | ({ readonly kind: 'move' } & OtherQnetd);
+
+/**
+ * @param devices those that run
+ * @param listed the clusters at the recorded qnetd
+ * @returns null unless all of these devices ask the same one
+ */
+const unrecordedQnetdOf = (
+  { clusterName, formerQnetds = [], otherQnetds = [] }: Inventory,
+  devices: readonly Pick<QdeviceNet, 'host' | 'port'>[],
+  listed: readonly QnetdCluster[],
+): UnrecordedQnetd | null => {
+  if (devices.length === 0) return null;
+  const former = formerQnetds.find(({ address }) => devices.every(({ host }) => host === address));
+  if (former) return { kind: 'former-host', ...former };
+  const other = otherQnetds.find((one) => devices.every(({ host, port }) => host === one.address && port === one.port));
+  // A client at the recorded qnetd may be a silent node, and then two qnetds vote.
+  return other && !listed.some(({ name }) => name === clusterName) ? { kind: 'move', ...other } : null;
+};
 
 /** The value; null unless it was read successfully and is fresh. */
 export const valueOf = <T>(tool: ToolEvidence<T>): T | null => (tool.kind === 'known' ? tool.value : null);

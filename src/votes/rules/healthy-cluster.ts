@@ -2,20 +2,44 @@ import * as firewall from './firewall/vote-rules.ts';
 import { isOnline } from './absence-rules.ts';
 import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
-import { type NodeEvidence, type Evidence } from './evidence.ts';
+import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { hasForcedVotes, hasLoneNode, votesAreAsConfigured, wasFirstAtArbiter } from './forced-vote-rules.ts';
-import { usesRecordedQnetd } from './former-host.ts';
 import { haIsArmed, hasNoFrozenGuests } from './ha-rules.ts';
-import { deviceIsNotHeld } from './hold-rules.ts';
 import * as onNode from './node-rules.ts';
 import { clientComesFromItsNode } from './origin-rules.ts';
 import { usesNoOtherQnetd } from './other-qnetd.ts';
 import * as risk from './risk-rules.ts';
-import { type ClusterRule, type NodeRule } from './rule.ts';
+import { withObstacle, type ClusterRule, type NodeRule } from './rule.ts';
 import * as view from './view-rules.ts';
 import { hasOneVote } from './split-brain-rules.ts';
 import { isProvenQuorate } from './verdict.ts';
-import type { VoteFinding } from './vote-finding.ts';
+import { voteError, voteWarning, type VoteFinding } from './vote-finding.ts';
+import { isConnected } from './opinion.ts';
+import { repairOf } from './repair.ts';
+
+/** No hand-over keeps the node's device from starting. Only Umpire may lift a hold, because only it knows which qnetd the others use. */
+const deviceIsNotHeld: NodeRule = ({ inventory }, node) => {
+  const { name, address, hold, device } = node;
+  if (hold === null) return null;
+  const held = { subject: address, called: name };
+  if (hold === 'brief') return voteWarning('device_in_hand_over', held);
+  return voteError('device_held', held, {
+    ...repairOf(inventory),
+    ...withObstacle(node),
+    isStopped: device.kind === 'down',
+  });
+};
+
+/** The devices have followed their qnetd to its present host, and the record of their cluster to its present qnetd. */
+const usesRecordedQnetd: ClusterRule = ({ unrecordedQnetd: qnetd, nodes, inventory }) => {
+  if (!qnetd) return null;
+  const daemons = nodes.flatMap((node) => valueOf(node.device) ?? []);
+  const params = { address: qnetd.address, unit: qnetd.unit, isConnected: daemons.some(isConnected) };
+  const finding = params.isConnected ? voteWarning : voteError;
+  return qnetd.kind === 'move'
+    ? finding('move_unfinished', inventory.clusterName, { ...params, port: qnetd.port, ...repairOf(inventory) })
+    : finding('uses_former_host', inventory.clusterName, params);
+};
 
 /** What is true of a healthy cluster, most important first. */
 const clusterRules: readonly ClusterRule[] = [

@@ -6,15 +6,14 @@ import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { LocalQueue } from '../../platform/queue/local-queue.ts';
 import type { WorkContext, WorkOutcome } from '../../platform/queue/queue.ts';
-import { WatchFirewalls } from './watch-firewalls.ts';
-import { MeasureLines } from './measure-lines.ts';
 import { ReadJournals } from '../read/read-journals.ts';
 import { ReadVotes } from '../read/read-votes.ts';
 import { ReadingSessions } from '../read/reading-sessions.ts';
-import { UnreachableHosts } from './unreachable-hosts.ts';
 import { VotesStore } from '../store/votes.store.ts';
-import { WatchRegistered } from './watch-registered.ts';
 import { Watchers } from '../store/watchers/watchers.ts';
+import { WatchFirewalls } from './watch-firewalls.ts';
+import { MeasureLines } from './measure-lines.ts';
+import { WatchRegistered } from './watch-registered.ts';
 
 const LOOK_AT_ARBITER = 'look-at-arbiter';
 const LOOK_AT_NODES = 'look-at-nodes';
@@ -26,6 +25,32 @@ const SCHEDULE = 'schedule-checks';
  */
 const ARBITERS_AT_ONCE = 200;
 const NODES_AT_ONCE = 500;
+
+/** A host that could not be reached this many times in a row is skipped every other time. */
+const MAX_FAILURES = 2;
+
+/**
+ * Decides which hosts to skip in a regular check. A host that drops packets costs ten seconds each time, so it is checked half as often.
+ * It must not be checked less often than that: otherwise the result "unreachable" would expire between two checks (`FreshnessLimits`).
+ */
+export class UnreachableHosts {
+  private readonly failed = new Map<string, { failures: number; skipNext: boolean }>();
+
+  /** @returns false if this check is to be skipped; the next one then is not */
+  isDue(hostId: string): boolean {
+    const host = this.failed.get(hostId);
+    if (!host?.skipNext) return true;
+    host.skipNext = false;
+    return false;
+  }
+
+  /** Records the outcome of a check. */
+  record(hostId: string, wasReached: boolean): void {
+    const failures = (this.failed.get(hostId)?.failures ?? 0) + 1;
+    if (wasReached) this.failed.delete(hostId);
+    else this.failed.set(hostId, { failures, skipNext: failures >= MAX_FAILURES });
+  }
+}
 
 /**
  * Regularly reads the arbiters that this process watches, with their prepared instances (by default every 5 s), and the nodes of their

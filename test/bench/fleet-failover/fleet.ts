@@ -1,7 +1,7 @@
 import { generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { Secret } from '../../../src/platform/crypto/secret.ts';
 import { offeredHostKey } from '../../../src/platform/ssh/host-key.ts';
-import { parsedPrivateKey } from '../../../src/platform/ssh/user-key.ts';
+import { parsedPrivateKey } from '../../../src/platform/ssh/ssh2-connector.ts';
 import { SimulatedArbiter, type ArbiterState } from './arbiter.ts';
 import { SimulatedCluster, type ClusterState, type Surroundings } from './cluster.ts';
 import type { Costs } from './costs.ts';

@@ -5,7 +5,7 @@ import { DAY_MS } from '../../../src/kernel/time.ts';
 import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
 import { generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { offeredHostKey } from '../../../src/platform/ssh/host-key.ts';
-import { parsedPrivateKey } from '../../../src/platform/ssh/user-key.ts';
+import { parsedPrivateKey } from '../../../src/platform/ssh/ssh2-connector.ts';
 import { report, told } from '../../unit/corosync/facts/frames.ts';
 import { linesOf } from '../../unit/corosync/tools/print-ss.ts';
 import { asScript } from '../../unit/platform/ssh/hostile-server.ts';

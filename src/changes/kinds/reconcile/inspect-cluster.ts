@@ -11,7 +11,7 @@ import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts
 import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
-import { fail, succeed, type Finding, type Result } from '../../../kernel/finding.ts';
+import { fail, succeed, error, warning, type Finding, type Result } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
@@ -21,15 +21,15 @@ import { clusterOf, type Destination, type PlanRequest } from '../../engine/job-
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
 import { databaseObstacle } from '../../rules/gates/database-gates.ts';
 import { seenArbiter, whyUnreachable, type ArbiterFound } from '../../rules/gates/situation.ts';
+import type { ReadConfig } from '../../rules/gates/node-config.ts';
+import { portsOf, votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+import { otherVoteOf } from '../../../votes/rules/other-qnetd.ts';
 import { FindNodes } from './find-nodes.ts';
 import type { ReachedNode } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { nameOf } from './rules/membership.ts';
 import { isClientOf } from './rules/rules.ts';
-import { takeBackFindings } from './take-back.ts';
 import type { ReconcilingSituation } from './rules/situation.ts';
-import type { ReadConfig } from '../../rules/gates/node-config.ts';
-import { portsOf, votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
 
 export interface Inspection {
   readonly situation: ReconcilingSituation;
@@ -42,6 +42,21 @@ export interface Inspection {
   /** Whether the cluster gets its vote from a qnetd on the arbiter that the stock tools have set up. */
   readonly usesStockQnetd: boolean;
 }
+
+/** For an onboarded cluster that no qnetd of this service lists. Somebody else may be meant to give its vote now. */
+const takeBackFindings = (
+  { target, options }: PlanRequest<ReconcileOptions>,
+  members: readonly ReachedNode[],
+): Finding[] => {
+  const { name, dependencies } = clusterOf(target);
+  const other = otherVoteOf(
+    { host: voteAddressOf(target.arbiter), ports: portsOf(target.instance) },
+    members.flatMap(({ facts: { device } }) => (device.kind === 'known' ? device.value.net : [])),
+  );
+  const isFormerHost = dependencies.some(({ address }) => address === other?.host);
+  const finding = options.takeBack ? warning : error;
+  return other && !isFormerHost ? [finding('takes_cluster_back', name, { ...other })] : [];
+};
 
 /** Gathers everything on which a reconciliation is decided. */
 @Injectable()

@@ -1,19 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import { clusterOf, type Destination, type JobKind, type JobTarget, type PlanRequest } from '../../engine/job-kind.ts';
-import { CheckDeparture } from './check-departure.ts';
-import { InspectCluster, type Inspection } from './inspect-cluster.ts';
-import { reconcileOptions, type ReconcileOptions } from './reconcile-options.ts';
-import { planRejoin } from './rejoin-step.ts';
-import { planRestore } from './restore-file.ts';
-import { retireStockQnetd } from './retire-stock-qnetd.ts';
-import { revocationStages, type Revocation } from './revocation-stages.ts';
-import { nodesToEnable } from './rules/boot.ts';
-import { decideReconciliation } from './rules/decide.ts';
-import { formerNodes, nodeLeft } from './rules/former-nodes.ts';
-import { stillConnected } from './rules/rules.ts';
-import { awaitsReplacement, nothingToDo, summaryOf, supportPlanned } from './rules/summary.ts';
-import { unrestrictedNodes } from './unrestricted-nodes.ts';
 import { gateFindings } from '../../rules/gates/gates.ts';
 import { noInstance } from '../../rules/gates/instance-rules.ts';
 import { seenNodes } from '../../rules/gates/situation.ts';
@@ -32,13 +19,41 @@ import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { watchdogsWithDevice } from '../../steps/watchdogs/watchdogs.ts';
 import { noteDevices } from '../../steps/note-unit.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
+import type { Node, Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 import { recordChanges, type FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
-import { fail, hasError, succeed, type Finding, type Result } from '../../../kernel/finding.ts';
+import { fail, hasError, succeed, warning, type Finding, type Result } from '../../../kernel/finding.ts';
 import { notFound } from '../../../kernel/refusal.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { adviceFor } from '../../../votes/rules/advice.ts';
+import { answer } from '../../../corosync/facts/sections.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { hostFailure } from '../../../inventory/hosts/host-session.ts';
+import { CheckDeparture } from './check-departure.ts';
+import { InspectCluster, type Inspection } from './inspect-cluster.ts';
+import { reconcileOptions, type ReconcileOptions } from './reconcile-options.ts';
+import { planRejoin } from './rejoin-step.ts';
+import { planRestore } from './restore-file.ts';
+import { retireStockQnetd } from './retire-stock-qnetd.ts';
+import { revocationStages, type Revocation } from './revocation-stages.ts';
+import { nodesToEnable } from './rules/boot.ts';
+import { decideReconciliation } from './rules/decide.ts';
+import { formerNodes, nodeLeft } from './rules/former-nodes.ts';
+import { stillConnected } from './rules/rules.ts';
+import { awaitsReplacement, nothingToDo, summaryOf, supportPlanned } from './rules/summary.ts';
+import type { ReachedNode } from './node-records.ts';
+
+/** Names the new and the reinstalled nodes of a restricted cluster, which have no gate yet. */
+const unrestrictedNodes = async ({ restriction }: Cluster, members: readonly ReachedNode[]): Promise<Finding[]> => {
+  if (!restriction) return [];
+  const findings = members.map(({ address, session }) =>
+    session.read(SCRIPTS.lookLogin).then(
+      (sections) => (answer(sections, 'gate') ? [] : [warning('node_not_restricted', address)]),
+      (thrown: unknown): Finding[] => [{ ...hostFailure(thrown), severity: 'warning' }],
+    ),
+  );
+  return (await Promise.all(findings)).flat();
+};
 
 @Injectable()
 export class Reconcile implements JobKind<ReconcileOptions> {

@@ -1,12 +1,38 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
-import { removeAgent } from './remove-agent-step.ts';
 import { inStages, type Plan } from '../../rules/jobs/plan.ts';
 import { revokeAgents } from '../../steps/revoke-agents.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import type { PassedOn, HostStepWork } from '../../engine/step.ts';
+import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { warning, type Finding } from '../../../kernel/finding.ts';
 
 const options = z.strictObject({});
 type Options = z.output<typeof options>;
+
+/**
+ * Removes the agent from a node. Its token is already revoked, so an agent that stays on an unreachable node does no harm: it only causes a
+ * warning, and another job can remove it.
+ */
+const removeAgent = hostStep({
+  name: 'remove-agent',
+  title: 'Remove the agent',
+  lasting: true,
+
+  do({ host, subject }: HostStepWork<object, PassedOn>): Promise<PassedOn> {
+    return deleteForGood(
+      () => host().change(SCRIPTS.removeAgent),
+      (cause) => left(subject, cause),
+    );
+  },
+
+  undo: null,
+});
+
+const left = (subject: string, cause: Finding): Finding =>
+  warning('agent_left_behind', subject, { cause: cause.code, detail: cause.message });
 
 @Injectable()
 export class RemoveAgentKind implements JobKind<Options> {

@@ -1,34 +1,61 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { clusterOf, clusterIdOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { AuthorizedKeys } from '../../steps/access/authorized-keys.ts';
 import { KeyUsersStore } from '../../steps/access/key-users.store.ts';
 import { keysOf } from '../../steps/access/rules/keys-on-node.ts';
-import { deleteGate, installGate, testGate, updateGate } from './gate-steps.ts';
-import { liftRestriction, proveRestriction, restrictKey } from './key-steps.ts';
-import { recordRestriction } from './record-restriction.ts';
-import { decideLift } from './rules/decide-lift.ts';
-import { decideRestriction, droppedSigners, usesGate } from './rules/decide.ts';
-import { seenAmong, type NodeAccess, type SeenAccess } from './rules/situation.ts';
 import { HostsStore } from '../../../inventory/hosts/hosts.store.ts';
 import { CustomersStore } from '../../../customers/customers.store.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { isSameRestriction } from '../../../inventory/clusters/restrictions.ts';
+import { isSameRestriction, Restrictions } from '../../../inventory/clusters/restrictions.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';
 import { findAccess } from '../../../inventory/hosts/read-access.ts';
 import { Permits } from '../../../inventory/permits/permits.ts';
-import { signersFile } from '../../../inventory/permits/rules/restriction.ts';
+import { signersFile, type Restriction } from '../../../inventory/permits/rules/restriction.ts';
 import { error, hasError, info, type Finding } from '../../../kernel/finding.ts';
 import { customerLabel } from '../../../kernel/permit.ts';
 import { notFound } from '../../../kernel/refusal.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
+import { jobStep } from '../../engine/declare-step.ts';
+import type { StepWork } from '../../engine/step.ts';
+import { theJob } from '../../../kernel/actor.ts';
+import { deleteGate, installGate, testGate, updateGate } from './gate-steps.ts';
+import { liftRestriction, proveRestriction, restrictKey } from './key-steps.ts';
+import { decideLift } from './rules/decide-lift.ts';
+import { decideRestriction, droppedSigners, usesGate } from './rules/decide.ts';
+import { seenAmong, type NodeAccess, type SeenAccess } from './rules/situation.ts';
 
 const options = z.strictObject({
   lift: z.boolean().default(false).describe('End the restriction, and remove the gate.'),
 });
 type Options = z.output<typeof options>;
+
+interface Input {
+  readonly before: Restriction | null;
+  readonly after: Restriction | null;
+}
+
+const storing =
+  (which: keyof Input) =>
+  async (
+    { job, input }: StepWork<Input>,
+    { database, restrictions }: { database: Database; restrictions: Restrictions },
+  ): Promise<void> => {
+    await database.write((tx) => restrictions.store(tx, theJob(job.id), clusterIdOf(job), input[which]));
+  };
+
+/** The record is there for as long as any node may be restricted, because a window is signed for the label in it. */
+const recordRestriction = jobStep({
+  name: 'record-restriction',
+  title: 'Record whether the cluster is restricted',
+  undoTitle: 'Restore the earlier record',
+  needsNoWindow: true,
+  uses: { database: Database, restrictions: Restrictions },
+  do: storing('after'),
+  undo: storing('before'),
+});
 
 /** It touches no daemon, so the cluster need not be onboarded. */
 @Injectable()

@@ -1,16 +1,35 @@
-import { NO_FINDINGS, type Gate } from './gate.ts';
-import { guestArbiterFindings } from './guest-arbiter.ts';
-import { seenArbiter, seenNodes, type ClusterSituation } from './situation.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
-import { error, type Finding } from '../../../kernel/finding.ts';
+import { error, warning, type Finding } from '../../../kernel/finding.ts';
 import { SECOND_MS } from '../../../kernel/time.ts';
 import { routerFindings } from '../../../votes/rules/guest-routers.ts';
+import { arbiterAmong } from '../../../corosync/facts/guests.ts';
+import { NO_FINDINGS, type Gate } from './gate.ts';
+import { seenArbiter, seenNodes, type ClusterSituation } from './situation.ts';
+import { configOf } from './node-config.ts';
 
 /** Conditions for changing a cluster, about the cluster as a whole and its arbiter. */
 export type ClusterGate = Gate<[situation: ClusterSituation]>;
 
 /** systemd's states of a unit that is changing (systemd(1), UNITS). */
 const CHANGING = ['activating', 'deactivating', 'reloading'];
+
+/** Reports an arbiter that is a guest of the cluster. If the cluster already uses it, only as a warning, so that it can still renew or leave. */
+const guestArbiterFindings = (situation: ClusterSituation): readonly Finding[] => {
+  const { nodes, arbiter } = situation;
+  const guests = seenNodes(nodes).flatMap(({ facts }) => facts.guests ?? []);
+  const guest = arbiterAmong(guests, seenArbiter(arbiter)?.hardwareIds ?? []);
+  if (guest === null) return NO_FINDINGS;
+  const report = usesArbiter(situation) ? warning : error;
+  return [report('arbiter_is_a_guest', arbiter.name, { guest })];
+};
+
+const usesArbiter = ({ cluster, nodes, arbiter }: ClusterSituation): boolean => {
+  const own = [arbiter.address, ...(seenArbiter(arbiter)?.addresses ?? [])];
+  const hosts = seenNodes(nodes)
+    .map(configOf)
+    .map((config) => config?.ok && config.value.view.quorum.device?.net?.host);
+  return (cluster.onboarded && !arbiter.isNext) || hosts.some((host) => host && own.includes(host.toLowerCase()));
+};
 
 /** The values that more than one host reports, with those hosts. */
 const shared = <T>(pairs: readonly (readonly [T, string])[]): readonly (readonly [T, readonly string[]])[] =>

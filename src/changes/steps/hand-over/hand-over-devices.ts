@@ -1,18 +1,19 @@
-import type { ConfigChange } from '../../engine/config/config-change.ts';
+import { votesToReload, type ConfigChange, type ConfigNode } from '../../engine/config/config-change.ts';
 import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { jobStep } from '../../engine/declare-step.ts';
 import { StepFailure, type StepWork } from '../../engine/step.ts';
-import { restoreConfig } from '../config/corosync-config.ts';
+import { restoreConfig, reload, swap, writtenOn } from '../config/corosync-config.ts';
 import { startDevice, stopDeviceAgain } from '../device/qdevice.ts';
-import { loadConfig } from './load-config.ts';
-import { sendOrder, type HandedNode } from './node-orders.ts';
-import type { Goal, Order, Side } from './rules/protocol.ts';
-import { changesQnetd, type Sides } from './rules/sides.ts';
-import { sendOrders } from './send-orders.ts';
 import { onEach } from '../on-each.ts';
 import { readPortTest } from '../../../corosync/qnetd/port-test.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { error } from '../../../kernel/finding.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
+import { ensureRunning } from '../../engine/config/running-config.ts';
+import { sendOrder, type HandedNode } from './node-orders.ts';
+import type { Goal, Order, Side } from './rules/protocol.ts';
+import { changesQnetd, type Sides } from './rules/sides.ts';
+import { sendOrders } from './send-orders.ts';
 
 interface Input {
   readonly nodes: readonly HandedNode[];
@@ -22,6 +23,21 @@ interface Input {
 }
 
 type Work = StepWork<Input, Order>;
+
+/** For each thing that happens while no device runs. If a node dies then, corosync on the others waits 30 s for their devices. */
+const IN_GAP_S = 7;
+
+/** Writes the file, reloads it and waits until every node runs it, all while no device runs. */
+const loadConfig = async (hostOf: (hostId: string) => HostSession, change: ConfigChange): Promise<void> => {
+  const { before, after, nodes } = change;
+  const timeoutMs = IN_GAP_S * 1000;
+  await onEach(writtenOn(change), ({ hostId }) =>
+    swap(hostOf(hostId), change, before.sha256, after, votesToReload(change), timeoutMs),
+  );
+  const reloadOn = ({ hostId }: ConfigNode): Promise<string> => reload(hostOf(hostId), change, timeoutMs);
+  if (!change.master) await onEach(nodes.slice(0, 1), reloadOn);
+  await onEach(nodes, (node) => ensureRunning(hostOf(node.hostId), after, () => reloadOn(node), IN_GAP_S));
+};
 
 /**
  * Replaces all devices of a cluster without losing their vote (docs/explanation/safety.md#the-hand-over). It is a single step, so that neither a cancellation nor a

@@ -1,6 +1,14 @@
-import type { Instant } from '../../../kernel/time.ts';
-import { isInUse, thingOf, type Guest, type Need, type NodeFacts } from '../evidence/evidence.ts';
-import type { Loss } from './loss.ts';
+import { DAY_MS, HOUR_MS, type Instant } from '../../../kernel/time.ts';
+import {
+  isInUse,
+  thingOf,
+  type Guest,
+  type Need,
+  type NodeFacts,
+  type Replica,
+  type ReplicationJob,
+} from '../evidence/evidence.ts';
+import type { Loss, Knowledge } from './loss.ts';
 import { processorReasons } from './processor.ts';
 import {
   because,
@@ -11,7 +19,6 @@ import {
   type GuestReason,
   type ReasonCode,
 } from './reasons.ts';
-import { replicationsIn, type Replication } from './replication.ts';
 import { DataSources, isAvailableOn, isOnlyMarked, isShared } from './storage.ts';
 
 /** What happens when a guest is started on another node. */
@@ -29,6 +36,37 @@ interface Move {
   readonly target: NodeFacts;
   readonly replication: Replication | null;
 }
+
+/** Proxmox VE tries again after 5, 10 and 15 minutes. */
+const TOLERATED_FAILURES = 3;
+
+/** A schedule with only minutes runs at least hourly, and one with only times of day at least daily (`pve-calendar-event`). */
+const longestAgeMs = (schedule: string | null): number => {
+  if (schedule === null || /^(?:[\d*/,.]+|\*:[\d*/,.]+|minutely|hourly)$/.test(schedule)) return 2 * HOUR_MS;
+  if (/^(?:[\d*/,.:]+|daily)$/.test(schedule)) return DAY_MS + 2 * HOUR_MS;
+  return /^(?:mon|tue|wed|thu|fri|sat|sun|weekly)(?!thly)/i.test(schedule) ? 8 * DAY_MS : 32 * DAY_MS;
+};
+
+/** The job that replicates a guest to a node. */
+interface Replication {
+  /** null until the job has succeeded. */
+  readonly replica: Replica | null;
+  readonly isLate: boolean;
+}
+
+const isLate = (job: ReplicationJob, replica: Replica, { readAt }: Knowledge): boolean =>
+  job.isDisabled || replica.failures > TOLERATED_FAILURES || readAt - replica.at > longestAgeMs(job.schedule);
+
+/** @returns a function that gives null if no job replicates that guest to that node */
+const replicationsIn = (knowledge: Knowledge): ((guestId: number, node: string) => Replication | null) => {
+  const jobs = Map.groupBy(knowledge.setup.jobs, ({ guestId }) => guestId);
+  const replicas = Map.groupBy(knowledge.replicas, ({ guestId }) => guestId);
+  return (guestId, node) => {
+    const job = jobs.get(guestId)?.find(({ nodes }) => nodes.includes(node));
+    const replica = replicas.get(guestId)?.find((one) => one.node === node) ?? null;
+    return job ? { replica, isLate: replica !== null && isLate(job, replica, knowledge) } : null;
+  };
+};
 
 const isFolder = ({ kind }: Need): boolean => kind === 'path' || kind === 'local' || kind === 'directory';
 const mappingOn = (node: string, { kind, name }: Pick<Need, 'kind' | 'name'>): string => `${node} ${kind} ${name}`;

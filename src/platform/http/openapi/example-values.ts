@@ -1,4 +1,3 @@
-import { DIAGNOSIS } from './example-diagnosis.ts';
 import { GUESTS } from './example-guests.ts';
 import {
   address,
@@ -29,6 +28,20 @@ const finding = {
   remedy: 'Start the node, or corosync on it.',
   action: null,
   params: { nodeId: 2 },
+};
+
+const sentences = (what: string, meaning: string, next: string) => ({ what, meaning, next });
+
+const DIAGNOSIS = {
+  cause: 'corosync_stopped',
+  reason: null,
+  culprits: ['pve-2'],
+  ...sentences('Corosync is not running on pve-2.', 'The cluster still has its quorum.', 'Start it.'),
+  action: { command: 'systemctl start corosync corosync-qdevice', hosts: ['pve-2'], request: null },
+  translations: {
+    de: sentences('Corosync läuft auf pve-2 nicht.', 'Der Cluster hat noch sein Quorum.', 'Starten Sie es.'),
+    fr: sentences('Corosync ne tourne pas sur pve-2.', 'Le cluster a toujours son quorum.', 'Démarrez-le.'),
+  },
 };
 
 const same = (value: unknown, ...fields: string[]) => Object.fromEntries(fields.map((field) => [field, value]));

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hostKeyFingerprint } from '../../../../src/kernel/names.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { generateSshKey, readSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
-import { parsedPrivateKey } from '../../../../src/platform/ssh/user-key.ts';
+import { parsedPrivateKey } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import { repeats } from '../../../runner/selection.ts';
 
 let directory = '';

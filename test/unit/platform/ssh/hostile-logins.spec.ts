@@ -4,7 +4,7 @@ import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { SshTarget } from '../../../../src/platform/ssh/ssh.ts';
 import { flood, HostileServer, StrangeListener, type Malice } from './hostile-server.ts';
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
-import { parsedPrivateKey } from '../../../../src/platform/ssh/user-key.ts';
+import { parsedPrivateKey } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import { eventually, failing, standingClock, type Failing } from './recording.ts';
 import { LOOPBACK, valid } from './sshd.ts';
 import { refuseInvalidNames } from '../../../machine/invalid-names.ts';

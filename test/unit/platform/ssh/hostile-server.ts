@@ -6,7 +6,7 @@ import { offeredHostKey } from '../../../../src/platform/ssh/host-key.ts';
 import { BEGINS } from '../../../../src/platform/ssh/script-output.ts';
 import type { SshTarget } from '../../../../src/platform/ssh/ssh.ts';
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
-import { parsedPrivateKey } from '../../../../src/platform/ssh/user-key.ts';
+import { parsedPrivateKey } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import { LOOPBACK, valid } from './sshd.ts';
 
 /** How the server handles a command line after the login. */

@@ -7,7 +7,7 @@ import { DIRECT, type Route } from '../../../../src/platform/ssh/route.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
-import { ReadingSession } from '../../../../src/votes/read/reading-session.ts';
+import { ReadingSession } from '../../../../src/votes/read/reading-sessions.ts';
 import { failing, standingClock } from '../../platform/ssh/recording.ts';
 import { Sshd } from '../../platform/ssh/sshd.ts';
 

@@ -1,10 +1,10 @@
 import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.ts';
 import { addDevice, type SetAside } from '../../../../corosync/conf/edit.ts';
 import { netDevice } from '../../../../corosync/conf/net-device.ts';
-import { succeed, type Result } from '../../../../kernel/finding.ts';
+import { succeed, error, type Result, type Finding } from '../../../../kernel/finding.ts';
 import { CONFIG_GATES, type ReadConfig } from '../../../rules/gates/config-gates.ts';
 import { decideConfig } from '../../../rules/gates/decide-config.ts';
-import { withoutNulls } from '../../../rules/gates/gate.ts';
+import { withoutNulls, type Gate } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
 import type { PlanResult } from '../../../rules/jobs/plan.ts';
@@ -12,8 +12,8 @@ import type { HostAddress } from '../../../../kernel/names.ts';
 import { adviceFor } from '../../../../votes/rules/advice.ts';
 import { deviceFor, forecast, quorumOf, type Device } from '../../../../votes/rules/arithmetic.ts';
 import { INSTANCE_RULES } from '../../../rules/gates/instance-rules.ts';
-import { CONFIG_RULES } from './config-rules.ts';
-import { NODE_RULES } from './node-rules.ts';
+import { deviceObstacles } from '../../../../corosync/conf/check.ts';
+import type { SeenNode } from '../../../rules/gates/situation.ts';
 import type { OnboardingSituation } from './situation.ts';
 
 export interface OnboardingDecision extends ConfTexts {
@@ -23,6 +23,37 @@ export interface OnboardingDecision extends ConfTexts {
   readonly votesAfter: number;
   readonly votesRestored: number;
 }
+
+const LIVE_DATABASE = /^\/etc\/corosync\/qdevice\/net\/nssdb/;
+
+/** Conditions for each node before its cluster gets a device, in addition to the gates of every change. */
+export const NODE_RULES: readonly Gate<[node: SeenNode], Finding | null>[] = [
+  {
+    because: 'Umpire must not replace a device that someone else set up',
+    check: ({ address, facts }) => {
+      const isActive = facts.units.get('corosync-qdevice.service')?.active === 'active';
+      if (facts.device.kind !== 'known' && !isActive) return null;
+      return error('device_already_there', address, { found: 'running' });
+    },
+  },
+  {
+    because: 'an NSS database that Umpire did not create may belong to another arbiter',
+    check: ({ address, facts }) => {
+      const path = facts.files.find((file) => LIVE_DATABASE.test(file));
+      if (path === undefined) return null;
+      return error('foreign_nss_database', address, { reason: 'not-created', path });
+    },
+  },
+];
+
+/** Conditions for adding a device to corosync.conf, in addition to the gates of every change. */
+export const CONFIG_RULES: readonly Gate<[config: ReadConfig, situation: OnboardingSituation]>[] = [
+  {
+    because:
+      'some options of corosync rule out a device, and for some of them corosync reports this only after a restart',
+    check: ({ conf }, { nodes }) => deviceObstacles(conf, { algorithm: deviceFor(nodes.length).algorithm }),
+  },
+];
 
 /** Decides what an onboarding will write, or why it is refused. */
 export const decideOnboarding = (situation: OnboardingSituation): PlanResult<OnboardingDecision> => {

@@ -1,15 +1,18 @@
-import { proofFor, type RotationProof } from './proof.ts';
-import type { RotationSituation } from './situation.ts';
 import { databaseFindings, votesWithoutDevices, forecastOf } from '../../../rules/gates/database-gates.ts';
-import { seenNodes } from '../../../rules/gates/situation.ts';
+import { seenNodes, type DeviceSituation } from '../../../rules/gates/situation.ts';
 import type { PlanResult } from '../../../rules/jobs/plan.ts';
 import { hasError } from '../../../../kernel/finding.ts';
+import { proofFor, type RotationProof, type ProofOption } from './proof.ts';
 
 export interface RotationDecision {
   /** How to prove each node's new certificate, by the node's inventory id. */
   readonly proofs: ReadonlyMap<string, RotationProof>;
   /** Node votes that must be online, so that the cluster keeps quorum whatever the devices do. */
   readonly votes: number;
+}
+
+export interface RotationSituation extends DeviceSituation {
+  readonly proof: ProofOption;
 }
 
 /** Decides how to rotate a cluster's certificates, or why this is refused. */

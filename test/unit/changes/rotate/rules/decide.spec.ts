@@ -4,7 +4,7 @@ import { seenNodes } from '../../../../../src/changes/rules/gates/situation.ts';
 import { quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
 import { serverFindings, type ServerSituation } from '../../../../../src/changes/kinds/rotate/rules/decide-server.ts';
 import { decideRotation } from '../../../../../src/changes/kinds/rotate/rules/decide.ts';
-import type { RotationSituation } from '../../../../../src/changes/kinds/rotate/rules/situation.ts';
+import type { RotationSituation } from '../../../../../src/changes/kinds/rotate/rules/decide.ts';
 import { anyError } from '../../../any-finding.ts';
 import { ARBITER, healthy } from '../../onboard/rules/situations.ts';
 import { onNodes, whole } from './situations.ts';

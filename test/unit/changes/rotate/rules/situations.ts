@@ -1,5 +1,5 @@
 import type { NodeFacts } from '../../../../../src/corosync/facts/node-facts.ts';
-import type { RotationSituation } from '../../../../../src/changes/kinds/rotate/rules/situation.ts';
+import type { RotationSituation } from '../../../../../src/changes/kinds/rotate/rules/decide.ts';
 import { onboarded, onEach, type OffboardingWish } from '../../offboard/rules/situations.ts';
 
 /** A freshly onboarded cluster, including its database, that can get new certificates. */
