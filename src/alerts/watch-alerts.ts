@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
+import type { TimerName } from '../platform/clock/loop-registry.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
@@ -29,9 +30,9 @@ export class WatchAlerts {
   }
 
   /** One loop for each source, so that a slow source does not hold up the others. */
-  watch(source: AlertSource): void {
+  watch(source: AlertSource, name: TimerName = 'evaluate-alerts'): void {
     let last: Instant | null = null;
-    const loop: Repeat = this.loops.add('evaluate-alerts', async () => {
+    const loop: Repeat = this.loops.add(name, async () => {
       const now = this.clock.now();
       const everyMs = loop.isFailing ? Math.min(source.everyMs, RETRY_MS) : source.everyMs;
       if (last !== null && !hasElapsed(last, everyMs, now)) return loop.noteSkipped();

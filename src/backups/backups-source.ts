@@ -4,14 +4,15 @@ import type { AlertRuleName } from '../alerts/rules/rule.ts';
 import type { AlertSubject, Symptom } from '../alerts/rules/symptom.ts';
 import { WatchAlerts } from '../alerts/watch-alerts.ts';
 import { Installation } from '../inventory/hosts/installation.ts';
-import { MINUTE_MS, type Instant } from '../kernel/time.ts';
+import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import { RegularBackups } from './regular-backups.ts';
 
 /** A backup that is missing or overdue is begun at once, so this goes by how that ends. The age of a file would also count downtime. */
 @Injectable()
 export class BackupsSource implements AlertSource {
-  readonly everyMs = MINUTE_MS;
+  /** At every round of its loop. */
+  readonly everyMs = 0;
   readonly rules: readonly AlertRuleName[] = ['backup_failing'];
 
   constructor(
@@ -19,7 +20,7 @@ export class BackupsSource implements AlertSource {
     private readonly installation: Installation,
     watcher: WatchAlerts,
   ) {
-    watcher.watch(this);
+    watcher.watch(this, 'watch-backups');
   }
 
   async due(): Promise<readonly AlertSubject[]> {

@@ -14,7 +14,8 @@ import { WorkersStore } from './workers.store.ts';
 /** Finds out whether an alarm would get from a reading to a receiver, in all processes that share the database. */
 @Injectable()
 export class AlarmPath {
-  private readonly id = randomUUIDv7();
+  /** Only a process that shares its database needs one. */
+  private readonly id: string;
   /** A worker may start a little after this process. */
   private readonly startedAt: number;
 
@@ -26,6 +27,7 @@ export class AlarmPath {
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {
+    this.id = database.isShared ? randomUUIDv7() : '';
     this.startedAt = loops.elapsedMs();
     loops.add('share-stages', () => database.write((tx) => store.put(tx, this.self(), this.lately())));
   }

@@ -38,6 +38,7 @@ const IN_WORKERS = {
   'test-receivers': 60,
   'rotate-ssh-keys': 10,
   'revoke-deleted-nodes': 60,
+  'watch-backups': 60,
   'compare-restored-hosts': 10,
   'update-standby-copy': 60,
   'sweep-jobs': 60,

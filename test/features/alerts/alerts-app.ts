@@ -165,7 +165,7 @@ export const handsOn = (
       }),
     pass: async (seconds = POLL_MS / SECOND_MS) => {
       app.clock.advance(seconds * SECOND_MS);
-      await app.tick('evaluate-alerts', 'update-incidents', 'report-outages');
+      await app.tick('evaluate-alerts', 'watch-backups', 'update-incidents', 'report-outages');
     },
     alerts: async (query = '') => {
       const { body } = await app.admin.get(`/v1/alerts${query}`).expect(200);

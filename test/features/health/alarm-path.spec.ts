@@ -1,6 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, inject, it, onTestFinished, vi } from 'vitest';
 import { CertificatesSource } from '../../../src/alerts/sources/certificates.ts';
 import { VotesSource } from '../../../src/alerts/sources/votes.ts';
+import { BackupsSource } from '../../../src/backups/backups-source.ts';
 import { DeliveriesStore } from '../../../src/delivery/deliveries.store.ts';
 import { WebhooksStore } from '../../../src/delivery/webhooks.store.ts';
 import { GuestsStore } from '../../../src/guests/guests.store.ts';
@@ -44,6 +45,7 @@ const NEEDS: Partial<Record<LoopName, readonly [{ readonly prototype: object }, 
   'divide-arbiters': [WatchersStore, 'leases'],
   'expire-views': [FreshnessStore, 'staleClusters'],
   'evaluate-alerts': [VotesSource, 'due'],
+  'watch-backups': [BackupsSource, 'due'],
   'update-incidents': [SightingsStore, 'open'],
   'report-outages': [ClusterEventsStore, 'stopsAndCrashes'],
   'send-digest': [SendDigest, 'run'],
