@@ -5039,6 +5039,10 @@ export type WebhookWithSecret = {
      * Why the receiver rejected the last message; null once it accepts one.
      */
     rejection: Finding | null;
+    /**
+     * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
+     */
+    lastFailure?: Finding;
     events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -5093,6 +5097,10 @@ export type Webhook = {
      * Why the receiver rejected the last message; null once it accepts one.
      */
     rejection: Finding | null;
+    /**
+     * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
+     */
+    lastFailure?: Finding;
     events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -5227,6 +5235,10 @@ export type MailRecipient = {
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
     monthlyTest: boolean;
+    /**
+     * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
+     */
+    lastFailure?: Finding;
     version: number;
     createdAt: string;
 };

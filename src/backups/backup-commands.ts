@@ -37,7 +37,7 @@ export const runRestore = (args: readonly string[], env: Environment, entities: 
     }
     const lines = await restoreBackup(backup, new SystemClock().now());
     const next = isKeyLost
-      ? 'Before you start Umpire, run "umpire lost-key reset".'
+      ? 'Before you start Umpire, run "umpire lost-key reset", with the same settings as this command.'
       : 'Umpire starts with a change freeze: "umpire unfreeze" shows what differs on the hosts, and then ends it.';
     return done(...lines, `Restored. ${next}`);
   });

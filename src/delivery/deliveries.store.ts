@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThan, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
+import type { Finding } from '../kernel/finding.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, marks } from '../platform/database/entity-rows.ts';
@@ -14,6 +15,9 @@ const EARLIER = `SELECT 1 FROM deliveries e
 /** The pace of the delivery, if it allows no attempt now. The id of the mail server's pace is its channel. */
 const EXHAUSTED_PACE = `SELECT 1 FROM paces p
   WHERE p.id IN (d.target_id, d.channel) AND (p.next_at > ? OR p.paused_until > ?)`;
+
+const LAST_ATTEMPT = `WHERE id = (SELECT a.id FROM deliveries d JOIN delivery_attempts a ON a.delivery_id = d.id
+  WHERE d.target_id = ? ORDER BY d.id DESC, a.id DESC LIMIT 1)`;
 
 /**
  * The outbox and its log. The methods take no scope: callers have found the target within their scope before, or deliver for all.
@@ -111,6 +115,16 @@ export class DeliveriesStore {
 
   async recordAttempt(tx: Transaction, attempt: DeliveryAttempt): Promise<void> {
     await insertRows(tx, DeliveryAttempt, attempt);
+  }
+
+  /** Why the last attempt at each of these targets has failed. Those whose last attempt has succeeded are missing. */
+  async lastFailures(session: Session, targetIds: readonly string[]): Promise<ReadonlyMap<string, Finding>> {
+    const failures = new Map<string, Finding>();
+    for (const targetId of targetIds) {
+      const [last] = await entityRows(session, DeliveryAttempt, LAST_ATTEMPT, [targetId]);
+      if (last?.finding) failures.set(targetId, last.finding);
+    }
+    return failures;
   }
 
   /** The attempts at one target that got an answer with a body. */

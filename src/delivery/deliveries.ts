@@ -2,11 +2,12 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import type { Caller } from '../kernel/caller.ts';
+import type { Finding } from '../kernel/finding.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
 import { plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
-import type { Page, PageRequest } from '../platform/database/page.ts';
+import { mapPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { DeliverNotices } from './deliver-notices.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Delivery, DeliveryAttempt } from './delivery.entity.ts';
@@ -44,6 +45,17 @@ export class Deliveries {
     private readonly deliverer: DeliverNotices,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  /** Adds to each receiver of a page why its last attempt has failed. */
+  async withLastFailures<Receiver extends { readonly id: string }>(
+    page: Page<Receiver>,
+  ): Promise<Page<Receiver & { readonly lastFailure: Finding | undefined }>> {
+    const failures = await this.deliveries.lastFailures(
+      this.database.read,
+      page.items.map(({ id }) => id),
+    );
+    return mapPage(page, (receiver) => ({ ...receiver, lastFailure: failures.get(receiver.id) }));
+  }
 
   async page(
     caller: Caller,

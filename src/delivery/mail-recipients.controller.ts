@@ -18,6 +18,7 @@ import {
   type MailRecipientChange,
   type NewMailRecipient,
 } from './mail-recipients.schema.ts';
+import { Deliveries } from './deliveries.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { MailRecipients } from './mail-recipients.ts';
 
@@ -28,6 +29,7 @@ export class MailRecipientsController {
     private readonly database: Database,
     private readonly store: MailRecipientsStore,
     private readonly recipients: MailRecipients,
+    private readonly deliveries: Deliveries,
   ) {}
 
   @Post()
@@ -48,7 +50,7 @@ export class MailRecipientsController {
   @Answers(200, 'The recipients, newest first.', mailRecipientPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
     const page = await this.store.page(this.database.read, scope, pageRequest(query));
-    return presentPage(mapPage(page, presentMailRecipient));
+    return presentPage(await this.deliveries.withLastFailures(mapPage(page, presentMailRecipient)));
   }
 
   @Get(':id')

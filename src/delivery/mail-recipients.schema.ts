@@ -7,7 +7,7 @@ import { named } from '../inventory/hosts/hosts.schema.ts';
 import { pageOf } from '../platform/http/paging.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
-import { chosenEvents, monthlyTest } from './webhooks.schema.ts';
+import { chosenEvents, lastFailure, monthlyTest } from './webhooks.schema.ts';
 import { resource } from '../platform/http/resource.ts';
 
 export const newMailRecipient = z
@@ -33,6 +33,7 @@ export const mailRecipientSchema = resource('MailRecipient', {
   events: z.array(z.enum(CHOSEN_EVENTS)).nullable(),
   language: z.enum(LANGUAGES),
   monthlyTest,
+  lastFailure,
   version: z.int(),
   createdAt: time,
 });

@@ -8,6 +8,7 @@ import { pageQuery, pageRequest, presentPage } from '../platform/http/paging.ts'
 import { Requires } from '../platform/http/requires.ts';
 import { LocatedIn } from '../platform/http/resource-headers.ts';
 import { idParam } from '../platform/http/schemas.ts';
+import { Deliveries } from './deliveries.ts';
 import {
   newWebhook,
   presentWebhook,
@@ -26,7 +27,10 @@ import { Webhooks } from './webhooks.ts';
 @Controller('v1/webhooks')
 @Requires('admin')
 export class WebhooksController {
-  constructor(private readonly webhooks: Webhooks) {}
+  constructor(
+    private readonly webhooks: Webhooks,
+    private readonly deliveries: Deliveries,
+  ) {}
 
   @Post()
   @Operation('webhooks.create', 'Add a webhook', 'Its requests are signed as Standard Webhooks describes.')
@@ -41,7 +45,8 @@ export class WebhooksController {
   @Operation('webhooks.list', 'List webhooks', 'A webhook without a customer gets the notices of all customers.')
   @Answers(200, 'The webhooks, newest first.', webhookPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    return presentPage(mapPage(await this.webhooks.page(caller, pageRequest(query)), presentWebhook));
+    const page = mapPage(await this.webhooks.page(caller, pageRequest(query)), presentWebhook);
+    return presentPage(await this.deliveries.withLastFailures(page));
   }
 
   @Get(':id')

@@ -97,6 +97,10 @@ export const secretRotation = z
   .meta({ id: 'SecretRotation' });
 export type SecretRotation = z.output<typeof secretRotation>;
 
+export const lastFailure = findingSchema
+  .optional()
+  .describe('Why the last attempt to send it a message has failed. Only in the list, and only if it has.');
+
 export const webhookSchema = resource('Webhook', {
   id: uuid,
   name: z.string(),
@@ -107,6 +111,7 @@ export const webhookSchema = resource('Webhook', {
   options,
   hasCredential: z.boolean(),
   rejection: findingSchema.nullable().describe('Why the receiver rejected the last message; null once it accepts one.'),
+  lastFailure,
   events: z.array(z.enum(CHOSEN_EVENTS)).nullable(),
   monthlyTest,
   state: z.enum(['active', 'disabled']),

@@ -8,7 +8,7 @@ export const NotReady = () => {
   const { error } = useLive((options) => umpire.service.readiness(options), [], { everyMs: 10_000 });
   if (!(error instanceof UmpireError) || error.code !== 'not_ready') return null;
   return (
-    <div class="sheet call risk" role="alert">
+    <div class="sheet section call risk" role="alert">
       <strong>{t('Umpire is not ready.')}</strong>
       <Findings of={error.findings} />
     </div>

@@ -23,7 +23,10 @@ const list = async ({ umpire, terminal }: Session): Promise<void> => {
       customer: ({ customerName }) => customerName ?? 'all',
       'last seen': ({ lastUsedAt }) => lastUsedAt,
     },
-    forPeople: { 'last seen': ({ lastUsedAt }) => (lastUsedAt === null ? 'never' : `${age(lastUsedAt)} ago`) },
+    forPeople: {
+      may: ({ scopes, suspended }) => (suspended ? 'nothing, until "umpire tokens keep"' : scopes.join(', ')),
+      'last seen': ({ lastUsedAt }) => (lastUsedAt === null ? 'never' : `${age(lastUsedAt)} ago`),
+    },
     none: 'There are no colleagues yet. Add one: umpire colleagues add NAME',
   });
 };

@@ -26,7 +26,7 @@ const COLUMNS: Columns<ListedReceiver> = {
   host: (one) => (isWebhook(one) && URL.canParse(one.url) ? new URL(one.url).host : ''),
   customer: ({ customerName }) => customerName ?? 'all',
   state: (one) => (isWebhook(one) ? one.state : 'active'),
-  problem: (one) => (isWebhook(one) ? (one.disabledBy ?? one.rejection)?.message : ''),
+  problem: (one) => ((isWebhook(one) ? one.disabledBy : null) ?? one.lastFailure)?.message,
   'monthly test': ({ monthlyTest }) => (monthlyTest ? 'on' : ''),
 };
 

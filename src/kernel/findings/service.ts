@@ -41,8 +41,7 @@ export const SERVICE = {
   },
   receivers_refuse: {
     message: () => 'No alarm would arrive, because the receivers refuse messages. See "umpire notify list".',
-    remedy:
-      '`umpire notify list` names the receiver, and `umpire notify test NAME` shows its answer. Repair it and test it again, or add another.',
+    remedy: 'Repair what the list names, and run `umpire notify test NAME`. Or add another receiver.',
     see: ['how-to/alerts.md#watch-umpire-itself'],
   },
   no_receiver: {

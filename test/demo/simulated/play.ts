@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { Client } from '../../e2e/client.ts';
 import { CLUSTERS } from '../../features/pictures/customers.ts';
 import { DAYS, daysAgo, playMonth } from '../../features/pictures/month.ts';
+import { GENEROUS } from '../../features/app.ts';
 import { SimulatedFleet, type Registered } from '../../features/pictures/simulated-fleet.ts';
 import { ask, ended } from '../../features/reports/reports-app.ts';
 import { dashboardAt, type Demo } from '../setting.ts';
@@ -50,7 +51,12 @@ export const play = async (demo: Demo, address: Address | null): Promise<void> =
   const { say, show, stop, cleanup } = demo;
   const front = cleanup.use(await Front.start(address));
   const adminToken = randomBytes(24).toString('base64url');
-  const config = { adminToken, publicUrl: front.url, reportsIssuer: PROVIDER };
+  const config = {
+    adminToken,
+    publicUrl: front.url,
+    reportsIssuer: PROVIDER,
+    access: { ...GENEROUS, metricsAllow: [] },
+  };
   say('starting Umpire');
   const fleet = cleanup.use(await SimulatedFleet.start(daysAgo(DAYS), config));
   say('onboarding six Proxmox VE clusters, and playing their past month');

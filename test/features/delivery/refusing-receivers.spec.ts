@@ -109,6 +109,8 @@ onEachDatabase('receivers that may have stopped working', (start) => {
       expect(await beat()).toEqual(['fail']);
       const { silence } = (await app.admin.get('/v1/fleet/summary').expect(200)).body.notifications;
       expect(silence).toMatchObject({ reason: 'failing', subject: 'ntfy' });
+      const [listed] = (await app.admin.get('/v1/webhooks').expect(200)).body.items;
+      expect(listed.lastFailure.message).toContain('busy (429)');
       statuses.set('ntfy', 200);
       await retry(MINUTE_MS);
       expect(await beat()).toEqual(['beat']);
