@@ -20,6 +20,10 @@ const TO_A_NODE = /^ssh:\/\/[^/]+|^https?:\/\/(?:[^/]+:8006(?=[/?#]|$)|(?:[\d.]+
 export const followingLink = (cell: AddressCell, remark: Remark): AddressCell => {
   const { text, link, column } = cell;
   if (text === '' || (link === undefined && !CAPTION.test(text))) return cell;
+  if (link === '')
+    throw wrongUsage(
+      `"${text}" in "${column.heading}" is a link that a formula makes. Write the node's address instead.`,
+    );
   const name = text.toLowerCase();
   const hasItsName = partsIn(link ?? '')
     .address.toLowerCase()

@@ -9,7 +9,7 @@ export interface Cell {
   readonly perhapsStruckBy?: string;
   /** A formula gives 0, as it does when it refers to an empty cell. */
   readonly isZero?: boolean;
-  /** Where it leads, if it is a link. Empty if that is not known. */
+  /** Where it leads, if it is a link. Empty if a formula decides that. */
   readonly link?: string;
   /** It only repeats the cell to its left, with which it is merged. */
   readonly isContinued?: boolean;

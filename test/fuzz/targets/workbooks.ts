@@ -8,37 +8,26 @@ import { mutatedBytes } from '../mutate-bytes.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
 import { below, firstViolation, pick, type Target } from '../target.ts';
 
-const FORMULAS = textSeeds(
+const INTACT = rawWorkbook(
   [
-    'AND( $D3 <> "" , $D3 + 30 < TODAY( ) , NOT( ISERROR( SEARCH( "gone" , A3 & "x" ) ) ) )',
-    `IF( COUNTIF( 'CRM data'!$A:$A , $A3 ) > 0 , MOD( ROW( ) , 2 ) = 1 , LEFT( A3 , -2 ) = "a""b" )`,
-  ],
-  ['(', '-', 'XFD1048576', 'A0', 'A:A', '$', '!', 'HYPERLINK('],
-);
-
-const workbookWith = (formula: string): Uint8Array =>
-  rawWorkbook(
+    ['Customer', 'Proxmox', '', 'Backup'],
+    ['', 'Hostname', 'IP', 'IP'],
     [
-      ['Customer', 'Proxmox', '', 'Backup'],
-      ['', 'Hostname', 'IP', 'IP'],
-      [
-        ['t="s"', '<v>0</v>'],
-        ['t="str"', '<f t="shared" si="0">HYPERLINK(C3)</f><v>a</v>'],
-        '192.0.2.11',
-        ['s="2"', '<v>4</v>'],
-      ],
-      [['t="b" s="1"', '<v>1</v>'], ['', '<f t="array" ref="B4:B5">A1</f><v>0</v>'], '192.0.2.21'],
+      ['t="s"', '<v>0</v>'],
+      ['t="str"', '<f t="shared" si="0">HYPERLINK(C3)</f><v>a</v>'],
+      '192.0.2.11',
+      ['s="2"', '<v>4</v>'],
     ],
-    {
-      after: `<mergeCells><mergeCell ref="B1:C1"/></mergeCells><hyperlinks><hyperlink ref="C3" r:id="r0"/></hyperlinks><conditionalFormatting sqref="A3:C9 D3"><cfRule type="expression" dxfId="0"><formula>${formula.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</formula></cfRule><cfRule type="duplicateValues" dxfId="0"/></conditionalFormatting>`,
-      texts: '<si><t>M&#252;ller </t><r><rPr><strike/></rPr><t><![CDATA[AG]]></t></r></si>',
-      styles: '<dxfs><dxf><font><strike/></font></dxf></dxfs>',
-      relations: [['hyperlink', 'https://pve.example:8006']],
-      other: [['gone']],
-    },
-  );
-
-const INTACT = workbookWith('$D3>1');
+    [['t="b" s="1"', '<v>1</v>'], ['', '<f t="array" ref="B4:B5">A1</f><v>0</v>'], '192.0.2.21'],
+  ],
+  {
+    after: `<mergeCells><mergeCell ref="B1:C1"/></mergeCells><hyperlinks><hyperlink ref="C3" r:id="r0"/></hyperlinks><conditionalFormatting sqref="A3:C9 D3"><cfRule type="expression" dxfId="0"><formula>$D3>1</formula></cfRule><cfRule type="duplicateValues" dxfId="0"/></conditionalFormatting>`,
+    texts: '<si><t>M&#252;ller </t><r><rPr><strike/></rPr><t><![CDATA[AG]]></t></r></si>',
+    styles: '<dxfs><dxf><font><strike/></font></dxf></dxfs>',
+    relations: [['hyperlink', 'https://pve.example:8006']],
+    other: [['gone']],
+  },
+);
 const PARTS = unzipSync(INTACT);
 /** With a line for each element, so that the mutations find them. */
 const XML = textSeeds(
@@ -50,10 +39,9 @@ const workbook: Target<Uint8Array, string[] | null> = {
   name: 'workbook',
   weight: 0.5,
   draw: (chance) => {
-    const way = below(4, chance);
+    const way = below(3, chance);
     if (way === 0) return mutatedBytes(INTACT, chance, [INTACT]);
-    if (way === 1) return workbookWith(mutatedText(pick(FORMULAS.texts, chance), chance, FORMULAS).slice(0, 2_000));
-    const name = way === 2 ? SHEET : pick(Object.keys(PARTS), chance);
+    const name = way === 1 ? SHEET : pick(Object.keys(PARTS), chance);
     const xml = mutatedText(XML.texts[Object.keys(PARTS).indexOf(name)] ?? '', chance, XML).slice(0, 20_000);
     return zipSync({ ...PARTS, [name]: strToU8(xml) }, { level: 0, mtime: SAVED_AT });
   },

@@ -156,16 +156,18 @@ describe('a link', () => {
     ]);
   });
 
-  it('may be a formula', async () => {
-    const formula = '<f>HYPERLINK("https://"&amp;C2&amp;":8006","Abrir")</f><v>Abrir</v>';
-    expect(
-      await read(
-        rawWorkbook([
-          ['Kunde', 'URL', 'Notes'],
-          ['A', ['t="str"', formula], '10.0.0.1'],
-        ]),
-      ),
-    ).toEqual(ONE);
+  it('that a formula makes is refused, unless it shows the address or another column has it', async () => {
+    const showing = (text: string): RawCell => ['t="str"', `<f>HYPERLINK("https://"&amp;C2,D2)</f><v>${text}</v>`];
+    const fileWith = (text: string, heading: string): Uint8Array =>
+      rawWorkbook([
+        ['Kunde', 'URL', heading],
+        ['A', showing(text), '10.0.0.1'],
+      ]);
+    await expect(read(fileWith('Abrir', 'Notes'))).rejects.toThrow(
+      /^row 2: "Abrir" in "URL" is a link that a formula makes. Write the node's address/,
+    );
+    expect(await read(fileWith('10.0.0.1', 'Notes'))).toEqual(ONE);
+    expect(await read(fileWith('Abrir', 'IP'))).toEqual(ONE);
   });
 
   it.each([

@@ -11,8 +11,8 @@ export interface Range {
   readonly last: CellPosition;
 }
 
-export const ALL_ROWS = 1_048_576;
-export const ALL_COLUMNS = 16_384;
+const ALL_ROWS = 1_048_576;
+const ALL_COLUMNS = 16_384;
 
 export const columnNumber = (letters: string): number =>
   Array.from(letters.toUpperCase()).reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0) - 1;

@@ -25,5 +25,5 @@ export const richTextOf = ({ children }: Element): RichText => {
   const text = runs.map((run) => run.text).join('');
   if (runs.every(({ font }) => !font)) return { text };
   const visible = runs.filter((run) => run.text.trim() !== '');
-  return { text, strikes: [...new Set(visible.map(({ font }) => font && (strikeOf(font) ?? false)))] };
+  return { text, strikes: [...new Set(visible.map(({ font }) => font && strikeOf(font)))] };
 };

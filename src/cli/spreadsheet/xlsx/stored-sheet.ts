@@ -6,11 +6,11 @@ import { plainText, richTextOf, type RichText } from './rich-text.ts';
 import { childOf, childrenOf, elementsIn, isSet, numberIn, type Element } from './xml.ts';
 
 const MAX_ROWS = 20_000;
-export const MAX_COLUMNS = 256;
+const MAX_COLUMNS = 256;
 /** A workbook stores a text once for all its cells, so a small file can have any number of characters. */
 const MAX_CHARACTERS = 32_000_000;
 
-export interface Formula {
+interface Formula {
   readonly text: string;
   /** Where it was written. Other cells can share it. */
   readonly origin: CellPosition;

@@ -10,8 +10,8 @@ export interface CellStyle {
 
 export interface Styles {
   readonly ofCells: readonly CellStyle[];
-  /** For each format that a rule can add, whether it strikes through. undefined leaves that as it is. */
-  readonly added: readonly (boolean | undefined)[];
+  /** For each format that a rule can add, whether it strikes through. */
+  readonly added: readonly boolean[];
   /** The names of the table styles that strike some of the data through. */
   readonly strikingTables: ReadonlySet<string>;
 }
@@ -19,22 +19,22 @@ export interface Styles {
 /** Excel allows no more. */
 const MAX_FORMAT_LENGTH = 255;
 
-export const strikeOf = (font: Element | undefined): boolean | undefined => {
+export const strikeOf = (font: Element | undefined): boolean => {
   const strike = childOf(font, 'strike');
-  return strike && !['0', 'false'].includes(strike.attributes.get('val') ?? '');
+  return strike !== undefined && !['0', 'false'].includes(strike.attributes.get('val') ?? '');
 };
 
 export const stylesIn = (xml: string): Styles => {
   const formats = new Map<number, string>();
   const fonts: boolean[] = [];
   const cells: { font: number; format: number }[] = [];
-  const added: (boolean | undefined)[] = [];
+  const added: boolean[] = [];
   const tables: Element[] = [];
   const wanted = ['numFmts/numFmt', 'fonts/font', 'cellXfs/xf', 'styleSheet/dxfs', 'tableStyles/tableStyle'];
   for (const element of elementsIn(xml, ...wanted)) {
     const { name, attributes, children } = element;
     if (name === 'numFmt') formats.set(numberIn(element, 'numFmtId'), attributes.get('formatCode') ?? '');
-    else if (name === 'font') fonts.push(strikeOf(element) ?? false);
+    else if (name === 'font') fonts.push(strikeOf(element));
     else if (name === 'xf')
       cells.push({ font: numberIn(element, 'fontId', 0), format: numberIn(element, 'numFmtId', 0) });
     else if (name === 'dxfs') for (const format of children) added.push(strikeOf(childOf(format, 'font')));

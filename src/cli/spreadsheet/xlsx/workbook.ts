@@ -1,13 +1,12 @@
 import { posix } from 'node:path';
-import { nameKey } from '../../../kernel/folded.ts';
 import { otherKind } from '../file-kinds.ts';
 import type { SheetTable } from '../table.ts';
 import { Archive } from './archive.ts';
 import { damaged } from './damaged.ts';
 import { richTextOf, type RichText } from './rich-text.ts';
-import { storedSheetIn, type StoredSheet } from './stored-sheet.ts';
+import { storedSheetIn } from './stored-sheet.ts';
 import { stylesIn, type Styles } from './styles.ts';
-import { DAY_MS, worksheetTable } from './worksheet.ts';
+import { worksheetTable } from './worksheet.ts';
 import { elementsIn, isSet, type Element } from './xml.ts';
 
 /** By a part that only they have. */
@@ -91,29 +90,15 @@ export class Workbook {
     this.epoch = says('date1904') ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30);
   }
 
-  storedIn({ name, part }: Tab): StoredSheet | undefined {
-    return part === undefined ? undefined : storedSheetIn(this.archive.textOf(part), name, this.texts);
-  }
-
-  tableOf(tab: Tab): SheetTable {
-    const { archive, styles, isStale, epoch } = this;
-    const sheet = this.storedIn(tab);
-    if (!sheet) return { unit: 'row', rows: [] };
-    const relations = relationsOf(archive, tab.part ?? '');
+  tableOf({ name, part }: Tab): SheetTable {
+    if (part === undefined) return { unit: 'row', rows: [] };
+    const { archive, texts, styles, isStale, epoch } = this;
+    const sheet = storedSheetIn(archive.textOf(part), name, texts);
+    const relations = relationsOf(archive, part);
     const tables = relations
       .filter(({ type, target }) => type === 'table' && archive.has(target))
       .flatMap(({ target }) => [...elementsIn(archive.textOf(target), '/table')]);
     const targets = new Map(relations.map(({ id, target }) => [id, target]));
-    const sheets = new Map<string, StoredSheet | undefined>([[tab.name, sheet]]);
-    const sheetNamed = (name = tab.name): StoredSheet | undefined => {
-      if (!sheets.has(name)) {
-        const other = this.tabs.find((one) => nameKey(one.name) === nameKey(name));
-        sheets.set(name, other && this.storedIn(other));
-      }
-      return sheets.get(name);
-    };
-    const today = new Date();
-    const now = (today.getTime() - today.getTimezoneOffset() * 60_000 - epoch) / DAY_MS;
-    return worksheetTable({ sheet, styles, tables, targets, around: { sheet: sheetNamed, now }, isStale, epoch });
+    return worksheetTable({ sheet, styles, tables, targets, isStale, epoch });
   }
 }

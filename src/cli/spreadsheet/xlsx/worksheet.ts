@@ -1,10 +1,10 @@
 import { formatValue } from 'hucre';
+import { DAY_MS } from '../../../kernel/time.ts';
 import { wrongUsage } from '../../exit.ts';
 import { clean, isFilled, type Cell, type SheetTable } from '../table.ts';
-import { calculationOf, type FormulaContext } from './formula.ts';
-import { columnNumber, rangeIn, type CellPosition } from './places.ts';
+import { columnNumber, isIn, rangeIn, type CellPosition } from './places.ts';
 import { cellsIn, type StoredCell, type StoredSheet } from './stored-sheet.ts';
-import { strikingOf, type Striking } from './striking-rules.ts';
+import { ruleOfFormat, ruleOfTable } from './striking-rules.ts';
 import type { CellStyle, Styles } from './styles.ts';
 import { numberIn, type Element } from './xml.ts';
 
@@ -15,14 +15,12 @@ export interface Worksheet {
   readonly tables: readonly Element[];
   /** Where its links lead, by their id. */
   readonly targets: ReadonlyMap<string, string>;
-  readonly around: FormulaContext;
   /** The workbook asks to be calculated when it is opened. */
   readonly isStale: boolean;
   /** When day 0 of the workbook begins. */
   readonly epoch: number;
 }
 
-export const DAY_MS = 86_400_000;
 const MAX_MERGED_CELLS = 10_000_000;
 /** Formats that add something to a number which belongs to it: 00000 or "K-"0. */
 const ADDS_TEXT = /^[^.;]*00|"[^"]*\w[^"]*"|\\\w/;
@@ -65,15 +63,18 @@ const contentOf = ({ value, type, formula }: StoredCell, style: CellStyle | unde
   return { text: clean(numberText(value, style?.format)) };
 };
 
-const withStrike = (cell: Cell, struck: readonly boolean[], byRule: ReturnType<Striking>): Cell => {
-  if (byRule === true || struck.every(Boolean)) return { ...cell, isStruck: true };
+const withStrike = (cell: Cell, struck: readonly boolean[], perhapsStruckBy: string | undefined): Cell => {
+  if (struck.every(Boolean)) return { ...cell, isStruck: true };
   if (struck.includes(true)) return { ...cell, flaw: 'is partly struck through. Delete what no longer holds' };
-  return byRule ? { ...cell, perhapsStruckBy: byRule } : cell;
+  return perhapsStruckBy ? { ...cell, perhapsStruckBy } : cell;
 };
 
 const shownCells = (worksheet: Worksheet): Cell[][] => {
-  const { sheet, styles, tables, around, epoch } = worksheet;
-  const striking = strikingOf(sheet, tables, styles, around);
+  const { sheet, styles, tables, epoch } = worksheet;
+  const rules = [
+    ...sheet.conditionalFormats.flatMap((format) => ruleOfFormat(format, styles) ?? []),
+    ...tables.flatMap((table) => ruleOfTable(table, styles) ?? []),
+  ];
   const isUncalculated = hasOnlyPlaceholders(worksheet);
   const cellOf = (stored: StoredCell | undefined, at: CellPosition): Cell => {
     if (!stored) return EMPTY;
@@ -82,10 +83,9 @@ const shownCells = (worksheet: Worksheet): Cell[][] => {
     const content = contentOf(formula && isUncalculated ? { ...stored, value: null } : stored, style, epoch);
     if (content.text === '') return EMPTY;
     const struck = strikes.map((strike) => strike ?? style?.isStruck ?? false);
-    const cell = withStrike(content, struck, striking(at));
-    if (!formula || !/\bHYPERLINK\(/i.test(formula.text)) return cell;
-    const target = calculationOf(formula, around)(at);
-    return { ...cell, link: typeof target === 'string' ? target : '' };
+    const rule = rules.find(({ ranges }) => ranges.some((range) => isIn(range, at)));
+    const cell = withStrike(content, struck, rule?.name);
+    return formula && /\bHYPERLINK\(/i.test(formula.text) ? { ...cell, link: '' } : cell;
   };
   return Array.from(sheet.cells, (stored = [], row) => {
     const cells = Array.from(stored, (cell, column) => cellOf(cell, { row, column }));
@@ -99,8 +99,8 @@ const addLinks = (grid: Cell[][], { sheet, targets }: Worksheet): void => {
     for (const [, { row, column }] of cellsIn(sheet, rangeIn(attributes.get('ref')))) {
       const cells = grid[row];
       const cell = cells?.[column];
-      const link = targets.get(attributes.get('id') ?? '') ?? attributes.get('location') ?? '';
-      if (cells && cell?.text) cells[column] = { ...cell, link };
+      const link = targets.get(attributes.get('id') ?? '') ?? attributes.get('location');
+      if (cells && cell?.text && link) cells[column] = { ...cell, link };
     }
 };
 
