@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { strToU8, zipSync } from 'fflate';
+import { strToU8, unzipSync, zipSync } from 'fflate';
 import { writeOds, type Cell, type WriteSheet } from 'hucre';
 import { describe, expect, it } from 'vitest';
 import { Stop } from '../../../src/cli/exit.ts';
@@ -160,6 +160,25 @@ describe('a workbook', () => {
     await expect(read(stating(50_000, file))).rejects.toThrow(/damaged/);
     await expect(read(stating(0, file))).rejects.toThrow(/damaged/);
   });
+
+  it('is refused if it has too many parts, or two of one name', async () => {
+    const parts = unzipSync(await workbook({ rows: TWO }));
+    const many = Object.fromEntries(Array.from({ length: 5_000 }, (_, at) => [`${at}.xml`, strToU8('<a/>')]));
+    await expect(read(zipSync({ ...parts, ...many }, { level: 0 }))).rejects.toThrow(/5,000 parts/);
+    await expect(read(zipSync({ ...parts, [SHEET.toUpperCase()]: strToU8('<a/>') }))).rejects.toThrow(/damaged/);
+  });
+
+  it.each<[string, (xml: string) => string]>([
+    ['ends early', (xml) => xml.slice(0, xml.lastIndexOf('<row'))],
+    ['is empty', () => ''],
+    ['is nested too deeply', (xml) => xml.replace('<sheetData>', `${'<a>'.repeat(100)}${'</a>'.repeat(100)}$&`)],
+    [
+      'defines an entity',
+      (xml) => xml.replace('<worksheet', '<!DOCTYPE worksheet [<!ENTITY a "1">]>$&').replace('<v>1<', '<v>&a;<'),
+    ],
+  ])('is refused if its worksheet %s', async (_, edit) =>
+    expect(read(edited(await workbook({ rows: TWO }), SHEET, edit))).rejects.toThrow(/damaged/),
+  );
 
   it.each<[string, () => Uint8Array | Promise<Uint8Array>]>([
     ['(.xls)', () => Buffer.from('d0cf11e0a1b11ae1', 'hex')],
