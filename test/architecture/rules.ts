@@ -22,6 +22,7 @@ const DRIVERS: Readonly<Record<string, string>> = {
   'better-sqlite3': 'src/platform',
   nodemailer: 'src/platform/mail',
   'ipaddr.js': 'src/platform',
+  '@exodus/bytes': 'src/kernel',
   croner: 'src/platform/clock',
   jose: 'src/platform/oidc',
   'node-forge': 'src/certificates/x509',
@@ -151,7 +152,7 @@ const isCommandTemplate = (node: ts.Node): boolean =>
   ts.isTemplateExpression(node) && /\b(ba|da)?sh\b.* -c\b/.test(node.getText());
 
 const driverIn = (name: string): string | null => {
-  const driver = name.replace(/(?<=\w)\/.*/, '');
+  const driver = /^(@[^/]+\/)?[^/]+/.exec(name)?.[0] ?? '';
   return driver in DRIVERS ? driver : null;
 };
 const isDriverOf = (file: HouseFile, name: string): boolean => isIn(DRIVERS[driverIn(name) ?? ''] ?? 'none')(file.path);

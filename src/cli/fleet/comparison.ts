@@ -1,7 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Arbiter, Cluster, Credential, HostChange, JumpHost, Node } from '../../../client/umpire.ts';
-import { savedText } from '../../kernel/saved-text.ts';
+import { textOfFile } from '../hosts/fingerprints.ts';
 import { wrongUsage } from '../exit.ts';
 import { pathOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
@@ -64,7 +63,7 @@ export class Comparison {
 
   /** The content of a file that the fleet file names. */
   textOf(path: string): string {
-    return savedText(readFileSync(resolve(this.directory, path)));
+    return textOfFile(resolve(this.directory, path));
   }
 
   named(kind: 'customer' | 'arbiter' | 'cluster', name: string): Known {

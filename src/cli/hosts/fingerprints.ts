@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { savedText } from '../../kernel/saved-text.ts';
+import { hasLostLetters, NOT_UTF8, savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
 import { readInput } from '../read-input.ts';
 
@@ -16,7 +16,11 @@ export const fingerprintsIn = (text: string): string[] => {
 };
 
 /** The text of a file; `-` is standard input. */
-export const textOfFile = (path: string): string => savedText(readInput(path));
+export const textOfFile = (path: string): string => {
+  const text = savedText(readInput(path));
+  if (hasLostLetters(text)) throw wrongUsage(`${path === '-' ? 'The input' : path} ${NOT_UTF8}.`);
+  return text;
+};
 
 export const fingerprintsInFile = (path: string): string[] => {
   const found = fingerprintsIn(textOfFile(path));

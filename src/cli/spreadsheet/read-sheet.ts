@@ -12,7 +12,7 @@ import {
 } from './columns.ts';
 import { csvTable, delimitersIn, linesOf } from './csv.ts';
 import { mayHaveAddresses, unknownHeadingsOf } from './data-rows.ts';
-import { decoded, isWestern, unknownEncoding } from './encodings.ts';
+import { confirmGuess, decoded } from './encodings.ts';
 import { isZip, requireReadableKind, requireSmallFile } from './file-kinds.ts';
 import { Remarks } from './remarks.ts';
 import { hasIpAddress, type SheetRow, type SheetTable } from './table.ts';
@@ -62,21 +62,13 @@ const sheetOf = ({ unit, rows }: SheetTable, headings: Headings, chosen: Chosen,
   return { unit, columns: headings.columns, rows: below, notes: [...notes, ...leftOut.sentences] };
 };
 
-/** Accepts Windows-1252 only if the headings and all that is imported read well in it. @returns a note with an example */
-const confirmWestern = ({ rows }: SheetTable, { row: headingRow, columns }: Headings): string[] => {
-  const cells = rows
+/** The headings, and all that is imported. Another column may hold passwords. */
+const usedCells = ({ rows }: SheetTable, { row: headingRow, columns }: Headings): { line: number; raw: string }[] =>
+  rows
     .filter(({ line }) => line >= headingRow.line)
-    .flatMap(({ line, cells: all }) =>
-      all.filter((_, at) => line === headingRow.line || columns[at]?.field).map(({ raw = '' }) => ({ line, raw })),
-    )
-    .filter(({ raw }) => /[^\0-\x7f]/.test(raw));
-  const odd = cells.find(({ raw }) => !isWestern(raw));
-  if (odd) throw unknownEncoding(odd.raw, `line ${odd.line}`);
-  const example = cells.at(-1)?.raw.trim();
-  return example
-    ? [`The file is not UTF-8. It is read as Windows-1252: "${example}". If that is wrong, add --encoding.`]
-    : [];
-};
+    .flatMap(({ line, cells }) =>
+      cells.filter((_, at) => line === headingRow.line || columns[at]?.field).map(({ raw = '' }) => ({ line, raw })),
+    );
 
 const rowsSplit = ({ rows }: SheetTable): number => rows.filter(({ cells }) => cells.length > 1).length;
 
@@ -96,7 +88,7 @@ const findersFor = ({ column: chosen = new Map(), invite }: SheetFlags): FindHea
 const readText = (bytes: Uint8Array, flags: SheetFlags): Sheet => {
   const { column: chosen = new Map(), sheet, encoding } = flags;
   if (sheet !== undefined) throw wrongUsage('--sheet is for workbooks, but this is a text file.');
-  const { text, isAssumed } = decoded(bytes, encoding);
+  const { text, guess } = decoded(bytes, encoding);
   const lines = linesOf(text);
   const beginning = lines.slice(0, TITLE_ROWS);
   const previews = delimitersIn(beginning).map((delimiter) => ({
@@ -120,7 +112,7 @@ const readText = (bytes: Uint8Array, flags: SheetFlags): Sheet => {
     throw noHeadings(nearest ? [unknownHeadingsOf(nearest.table.rows)] : [], flags);
   }
   const table = csvTable(lines, best.delimiter);
-  return sheetOf(table, best, chosen, isAssumed ? confirmWestern(table, best) : []);
+  return sheetOf(table, best, chosen, guess ? confirmGuess(guess, usedCells(table, best)) : []);
 };
 
 const namesOf = (tabs: readonly Tab[]): string => tabs.map(({ name }) => `"${name}"`).join(', ');

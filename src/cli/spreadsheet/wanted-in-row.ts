@@ -1,12 +1,12 @@
 import { mailAddress } from '../../kernel/mail-text.ts';
 import { flawInName } from '../../kernel/one-line.ts';
+import { hasLostLetters } from '../../kernel/saved-text.ts';
 import { Stop, wrongUsage } from '../exit.ts';
 import { fingerprintsIn } from '../hosts/fingerprints.ts';
 import type { HostLogin } from '../hosts/login.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
 import { columnOption, type SheetColumn } from './columns.ts';
-import { isGarbled } from './encodings.ts';
 import type { Field } from './headings.ts';
 import { SPREADSHEET_ERROR } from './left-out.ts';
 import { nodesIn } from './nodes.ts';
@@ -65,9 +65,9 @@ const textOf = (cell: Cell, column: SheetColumn, remark: Remark): string => {
   if (flaw) throw wrongUsage(`"${text}" in "${heading}" ${flaw}.`);
   if (/^=./.test(text)) throw wrongUsage(`"${text}" is a formula. Write its result.`);
   if (isStruck) throw wrongUsage(`"${text}" is struck through, but not the whole row. Delete what no longer holds.`);
-  if (/[\x00-\x09\x0b-\x1f]/.test(text))
+  if (/[\x00-\x09\x0b-\x1f\x7f-\x9f]/.test(text))
     throw wrongUsage('It contains an invisible control character. Type the row again.');
-  if (field !== 'address' && isGarbled(text))
+  if (hasLostLetters(text))
     throw wrongUsage(`"${text}" is garbled by a wrong encoding. Correct it, and save the sheet as "CSV UTF-8".`);
   if (field !== 'address' && field !== 'hostKey' && field !== 'summaryTo' && text.includes('\n'))
     throw wrongUsage(`The ${field ?? ''} has more than one line.`);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import type { GroupMapping } from '../../kernel/group-mapping.ts';
-import { savedText } from '../../kernel/saved-text.ts';
+import { hasLostLetters, NOT_UTF8, savedText } from '../../kernel/saved-text.ts';
 import { TOKEN_SCOPES } from '../../kernel/token-scopes.ts';
 import type { Secret } from '../crypto/secret.ts';
 import { readSecret } from './secret-file.ts';
@@ -121,6 +121,7 @@ const readMapping = (file: string): readonly GroupMapping[] | string => {
   } catch {
     return `UMPIRE_OIDC_MAPPING_FILE cannot be read: ${file}`;
   }
+  if (hasLostLetters(text)) return `UMPIRE_OIDC_MAPPING_FILE ${NOT_UTF8}`;
   let json: unknown;
   try {
     json = JSON.parse(text);

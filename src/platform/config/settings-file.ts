@@ -1,4 +1,5 @@
 import { closestTo } from '../../kernel/closest.ts';
+import { hasLostLetters, NOT_UTF8 } from '../../kernel/saved-text.ts';
 import { settingsLines, type Setting, type UnusableLine } from '../../kernel/settings-lines.ts';
 import { OF_THE_COMMAND } from './slips.ts';
 
@@ -26,6 +27,7 @@ const checked = (setting: Setting, known: readonly string[]): Setting | Unusable
   const { name, value, line } = setting;
   const problem = problemOfName(name, known);
   if (problem !== null) return { line, problem: `${name} ${problem}` };
+  if (hasLostLetters(value)) return { line, problem: `${name} ${NOT_UTF8}` };
   const inner = known.find((other) => value.includes(`${other}=`));
   if (inner === undefined) return setting;
   return { line, problem: `${name} has ${inner} in its value. Give each setting a line of its own` };

@@ -92,9 +92,10 @@ describe('a list of clusters', () => {
           const lines = [...title, ordered(headings, 'Bemerkung'), ...body, ...footer].map((row) =>
             row.map(cell).join(separator),
           );
-          expect(await read(encode([...(namesSeparator ? [`sep=${separator}`] : []), ...lines].join(lineEnd)))).toEqual(
-            EXPECTED,
-          );
+          const file = encode([...(namesSeparator ? [`sep=${separator}`] : []), ...lines].join(lineEnd));
+          // Only Excel for the Mac ends lines like that, and its encoding is another.
+          const encoding = encode === inWindows1252 && lineEnd === '\r' ? 'windows-1252' : undefined;
+          expect(await read(file, { encoding })).toEqual(EXPECTED);
         },
       ),
       { numRuns: repeats(1_000) },
@@ -129,14 +130,15 @@ describe('a list of clusters', () => {
     ['an address with leading zeros', 'Kunde;IP\nA;010.000.000.001', /not an address/],
     ['a shortened reference', 'Kunde;Kundennummer;IP\nA;4,711E+15;10.0.0.1', /as a number/],
     ['a reference with a thousands separator', 'Kunde;Kundennummer;IP\nA;4.711;10.0.0.1', /as a number/],
-    ['colour codes', 'Kunde;IP\n\u001b[32mA;10.0.0.1', /control character/],
+    ['colour codes', `Kunde;IP\n\u001b[32m${'A'.repeat(100)};10.0.0.1`, /control character/],
+    ['much that is not text', 'Kunde;IP\n\u001b[32mA;10.0.0.1', /does not look like text.*--encoding/],
     ['a direction mark in a name', 'Kunde;IP\nA\u202eB;10.0.0.1', /^line 2: .* U\+202E at position 2/],
     ['a merged cell', 'Titel\n\nKunde;IP\nA;10.0.0.1\n;10.0.1.1', /^line 5: It has no customer/],
     ['a failed lookup', 'Kunde;IP\n#NV;10.0.0.1', /an error of the spreadsheet/],
     ['a row without an address', 'Kunde;IP\nA;\nB;10.0.0.1', /^line 2: It has no address/],
     ['a separator in a name', 'ip,customer\n10.0.0.1,Müller, Meier', /more cells than/],
     ['a quote that is not closed', 'customer,ip\n"A,10.0.0.1\nB,10.0.1.1', /never closed/],
-    ['letters that were decoded twice', 'customer,ip\nMÃ¼ller,10.0.0.1', /wrong encoding/],
+    ['letters that were lost', 'customer,ip\nM\ufffdller,10.0.0.1', /wrong encoding/],
     [
       'one host at two customers',
       'customer,ip\nA,10.0.0.1\nB,10.0.0.1',
@@ -204,23 +206,18 @@ describe('a file that is not Unicode', () => {
   const fileOf = (name: string): Buffer => Buffer.from(`Kunde;IP\n${name};10.0.0.1`, 'latin1');
 
   it.each([
-    ['macintosh', 'Bäckerei Müller', 'B\x8ackerei M\x9fller'],
-    ['macintosh', 'Café', 'Caf\x8e'],
-    ['macintosh', 'Groß', 'Gro\xa7'],
-    ['macintosh', 'Ärztehaus', '\x80rztehaus'],
-    ['macintosh', 'Muñoz', 'Mu\x96oz'],
-    ['macintosh', 'García', 'Garc\x92a'],
+    ['mac-roman', 'Bäckerei Müller', 'B\x8ackerei M\x9fller'],
+    ['mac-roman', 'Café', 'Caf\x8e'],
+    ['mac-roman', 'Groß', 'Gro\xa7'],
+    ['mac-roman', 'Ärztehaus', '\x80rztehaus'],
+    ['mac-roman', 'García', 'Garc\x92a'],
     ['cp850', 'Bäckerei', 'B\x84ckerei'],
     ['cp850', 'Weiß AG', 'Wei\xe1 AG'],
     ['cp850', 'Malmö', 'Malm\x94'],
-    ['cp850', 'González', 'Gonz\xa0lez'],
-    ['windows-1250', 'Dvořák', 'Dvo\xf8\xe1k'],
-    ['windows-1250', 'Kovač', 'Kova\xe8'],
-    ['windows-1250', 'Gdańsk', 'Gda\xf1sk'],
-    ['windows-1250', 'Petrović', 'Petrovi\xe6'],
-    ['windows-1250', 'Győr', 'Gy\xf5r'],
-    ['windows-1254', 'Yılmaz', 'Y\xfdlmaz'],
-    ['windows-1251', 'Везезде', '\xc2\xe5\xe7\xe5\xe7\xe4\xe5'],
+    ['cp1250', 'Dvořák', 'Dvo\xf8\xe1k'],
+    ['cp1250', 'Kovač', 'Kova\xe8'],
+    ['cp1250', 'Gdańsk', 'Gda\xf1sk'],
+    ['cp1254', 'Yılmaz', 'Y\xfdlmaz'],
   ])('in %s is refused with the option that reads %s', async (encoding, name, bytes) => {
     await expect(read(fileOf(bytes))).rejects.toThrow(new RegExp(`^line 2: .*--encoding ${encoding} +${name}\n`, 's'));
     expect(await read(fileOf(bytes), { encoding })).toEqual([`${name} | @10.0.0.1:22`]);
@@ -241,10 +238,34 @@ describe('a file that is not Unicode', () => {
     expect(result.remarks).toEqual([expect.stringContaining(`Windows-1252: "${name}"`)]);
   });
 
-  it.each(['BŠckerei', 'MŸller', 'M√ºller', 'M├╝ller', 'B„ckerei', 'M?ller', 'M&uuml;ller', 'M\ufffdller'])(
-    'is noticed in "%s" after it was saved as UTF-8',
-    (name) => expect(read(`Kunde,IP\n${name},10.0.0.1`)).rejects.toThrow(/wrong encoding/),
+  it.each([
+    ['macintosh', 'Muñoz', 'Mu\x96oz'],
+    ['cp850', 'González', 'Gonz\xa0lez'],
+    ['windows-1250', 'Petrović', 'Petrovi\xe6'],
+    ['windows-1250', 'Győr', 'Gy\xf5r'],
+    ['windows-1251', 'Везезде', '\xc2\xe5\xe7\xe5\xe7\xe4\xe5'],
+  ])(
+    'in %s may pass for Windows-1252, and the user is told of the option that reads %s',
+    async (encoding, name, bytes) => {
+      expect((await understood(fileOf(bytes))).remarks).toEqual([
+        expect.stringMatching(/read as Windows-1252.*--encoding/),
+      ]);
+      expect(await understood(fileOf(bytes), { encoding })).toMatchObject({
+        wanted: [{ customer: name }],
+        remarks: [],
+      });
+    },
   );
+
+  it('is judged by the columns that are imported, and shows no other', async () => {
+    const result = await understood(Buffer.from('Kunde;IP;Password\nA;10.0.0.1;B\x8ackerei M\x9fller', 'latin1'));
+    expect([linesOf(result), result.remarks]).toEqual([ONLY_A, []]);
+  });
+
+  it('may have its first such letter after a megabyte', async () => {
+    const file = Buffer.from(`Kunde;IP\n${`# ${'-'.repeat(1_000)}\n`.repeat(1_000)}Müller;10.0.0.1`, 'latin1');
+    expect(await read(file)).toEqual(['Müller | @10.0.0.1:22']);
+  });
 
   it('needs an encoding that exists', () =>
     expect(read(fileOf('A'), { encoding: 'ansi' })).rejects.toThrow(/not a known encoding/));

@@ -67,7 +67,6 @@ describe('the text of a cell', () => {
   it.each<[string, (xml: string) => Buffer]>([
     ['little-endian', (xml) => Buffer.from(`\ufeff${xml}`, 'utf16le')],
     ['big-endian', (xml) => Buffer.from(`\ufeff${xml}`, 'utf16le').swap16()],
-    ['without a byte order mark', (xml) => Buffer.from(xml, 'utf16le')],
   ])('may be UTF-16, %s', async (_, encode) => {
     const parts = Object.entries(unzipSync(rawWorkbook([LIST[0] ?? [], ['Müller', '10.0.0.1']]))).map(
       ([name, bytes]) => [name, encode(`<?xml version="1.0" encoding="UTF-16"?>${strFromU8(bytes)}`)] as const,

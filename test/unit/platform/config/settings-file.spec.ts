@@ -33,6 +33,7 @@ describe('the settings file', () => {
   it.each([
     ['UMPIRE_REQUIRE_APPROVAL: s3cret', 'neither NAME=value nor a comment'],
     ['set UMPIRE_REQUIRE_APPROVAL=s3cret', 'neither NAME=value nor a comment'],
+    ['UMPIRE_REPORTS_ISSUER=s3cret M\ufffdller', 'has letters that are not UTF-8'],
     ['s3cret', 'neither NAME=value nor a comment'],
     ['Environment=UMPIRE_REQUIRE_APPROVAL=s3cret', 'has UMPIRE_REQUIRE_APPROVAL in its value'],
     ['Environment="UMPIRE_REQUIRE_APPROVAL=s3cret"', 'has UMPIRE_REQUIRE_APPROVAL in its value'],

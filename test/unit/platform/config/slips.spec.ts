@@ -44,6 +44,12 @@ describe('settings as people write them', () => {
   };
   const MAPPING = '\ufeff[\r\n{"group": "Büro", "scopes": ["read"]}\r\n]';
 
+  it('refuses a mapping file that is not Unicode, whose groups would never match', () => {
+    expect(withMapping(Buffer.from(MAPPING.slice(1), 'latin1'))).toMatchObject({
+      problems: [expect.stringContaining('has letters that are not UTF-8')],
+    });
+  });
+
   it.each(['utf8', 'utf16le'] as const)('reads a mapping file in %s with a byte order mark', (encoding) => {
     expect(withMapping(Buffer.from(MAPPING, encoding))).toMatchObject({
       config: { oidc: { mapping: [{ group: 'Büro' }] } },
