@@ -146,8 +146,7 @@ export class Connection {
         method,
         headers: secret === undefined ? headers : { ...headers, Authorization: `Bearer ${secret}` },
         body: body === undefined ? null : JSON.stringify(body),
-        // Node has AbortSignal.any only from 20.3 on.
-        signal: signal ? (AbortSignal.any?.([signal, late.signal]) ?? signal) : late.signal,
+        signal: signal ? AbortSignal.any([signal, late.signal]) : late.signal,
         // A redirect would turn a POST into a GET.
         redirect: 'manual',
       });

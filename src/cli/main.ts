@@ -1,21 +1,10 @@
-import { checkCluster } from './check/check-cluster.ts';
-import { runCheck } from './check/plugin.ts';
-import { usualCheckIn } from './check/usual-check.ts';
+import { isMainThread } from 'node:worker_threads';
+import { runProgram } from './run-program.ts';
+import { readInThread } from './spreadsheet/reading-thread.ts';
 
-/*
- * The entry of `dist/umpire.cjs`: the whole command in one file. Every check pays for what is imported from here
- * without `import()`: `npm run bench -- check` measures it.
- */
+/* The entry of `dist/umpire.cjs`. The whole command is one file, so its one worker thread starts here too. */
 
-const run = async (args: readonly string[]): Promise<void> => {
-  const check = usualCheckIn(args);
-  if (check) return runCheck(check.flags, check.timeoutMs, (login) => checkCluster(login, check.name));
-  const { isMainThread } = await import('node:worker_threads');
-  // The command is a single file, so its one thread starts here too.
-  if (!isMainThread) return (await import('./spreadsheet/reading-thread.ts')).readInThread();
-  const { runProgram } = await import('./run-program.ts');
-  return runProgram(args);
-};
+const run = async (args: readonly string[]): Promise<void> => (isMainThread ? runProgram(args) : readInThread());
 
 const flushed = (stream: NodeJS.WriteStream): Promise<unknown> => new Promise((resolve) => stream.write('', resolve));
 

@@ -7,17 +7,17 @@ export class Relay implements AsyncDisposable {
   readonly paths: string[] = [];
   readonly #server: Server;
 
-  private constructor(target: string, rewrite: (path: string) => string) {
+  private constructor(target: string) {
     this.#server = createServer(({ url = '', headers }, response) => {
       this.paths.push(url);
-      get(`${target}${rewrite(url)}`, { headers }, (answer) =>
+      get(`${target}${url}`, { headers }, (answer) =>
         answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
       );
     });
   }
 
-  static async to(target: string, rewrite = (path: string): string => path): Promise<Relay> {
-    const relay = new Relay(target, rewrite);
+  static async to(target: string): Promise<Relay> {
+    const relay = new Relay(target);
     await once(relay.#server.listen(0, '127.0.0.1'), 'listening');
     return relay;
   }

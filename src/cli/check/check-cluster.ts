@@ -1,26 +1,27 @@
-import { Connection } from '../../../client/connection.ts';
-import { UmpireError } from '../../../client/errors.ts';
+import { UmpireError, type FoundVote } from '../../../client/umpire.ts';
+import { find } from '../find.ts';
+import type { Session } from '../session.ts';
 import type { ServiceLogin } from '../sign-in/service-login.ts';
 import { diagnosisText } from '../terminal/diagnosis.ts';
 import { countOf } from '../terminal/tally.ts';
 import { fullName } from '../terminal/text.ts';
-import { urgencyOf, type Checked } from './plugin.ts';
-import type { NamedVote } from './search.ts';
+import { sessionOfCheck, urgencyOf, type Checked } from './plugin.ts';
 
-const findVote = async (login: ServiceLogin, q: string): Promise<NamedVote> => {
+type NamedVote = Pick<FoundVote, 'clusterName' | 'customerName' | 'vote'>;
+
+const findVote = async (session: Session, q: string): Promise<NamedVote> => {
   try {
-    // This is `votes.find`, without loading the rest of the client.
-    return await new Connection(login.settings).json('GET', '/v1/search/vote', { query: { q } });
+    return await session.umpire.votes.find({ q });
   } catch (thrown) {
     if (!(thrown instanceof UmpireError) || (thrown.status !== 404 && thrown.status !== 400)) throw thrown;
-    // Either the name is empty or does not fit one cluster, or the service is 0.6 or older.
-    const { searchVote } = await import('./search.ts');
-    return searchVote(login, q);
+    // The name is empty or does not fit one cluster. `find` explains that, and suggests other names.
+    const { id, name, customerName } = await find(session, q, 'cluster');
+    return { clusterName: name, customerName, vote: await session.umpire.votes.get(id) };
   }
 };
 
 export const checkCluster = async (login: ServiceLogin, name: string): Promise<Checked> => {
-  const { clusterName, customerName, vote } = await findVote(login, name);
+  const { clusterName, customerName, vote } = await findVote(sessionOfCheck(login), name);
   const { total, quorum, expected, qdevice } = vote.votes;
   const figures = [
     `votes=${total ?? 'U'};${expected === null ? '' : `${expected}:`};${quorum === null ? '' : `${quorum}:`};0;${expected ?? ''}`,

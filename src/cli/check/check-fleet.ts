@@ -5,8 +5,7 @@ import type { Session } from '../session.ts';
 import type { ServiceLogin } from '../sign-in/service-login.ts';
 import { isMuted } from '../terminal/incidents.ts';
 import { counted, fullName } from '../terminal/text.ts';
-import { urgencyOf, type Checked } from './plugin.ts';
-import { sessionOfCheck } from './search.ts';
+import { sessionOfCheck, urgencyOf, type Checked } from './plugin.ts';
 
 /** A known problem must not hide behind an unknown one. */
 const WORST_FIRST: readonly VoteState[] = ['lost', 'at-risk', 'unknown'];

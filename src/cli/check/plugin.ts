@@ -1,6 +1,6 @@
-import { Unreachable } from '../../../client/errors.ts';
-import type { VoteState } from '../../../client/umpire.ts';
-import type { Flags } from '../session.ts';
+import { Unreachable, type VoteState } from '../../../client/umpire.ts';
+import { failureText, problemOf } from '../failure.ts';
+import { Session, type Flags } from '../session.ts';
 import { ServiceLogin } from '../sign-in/service-login.ts';
 import { oneLine } from '../terminal/text.ts';
 
@@ -13,7 +13,6 @@ const VERDICTS: Readonly<Record<VoteState, readonly [number, string]>> = {
   unknown: [3, 'UNKNOWN'],
 };
 const MOST_LINES = 20;
-export const DEFAULT_TIMEOUT_MS = 25_000;
 
 export interface Checked {
   readonly state: VoteState;
@@ -22,6 +21,9 @@ export interface Checked {
   readonly details?: readonly string[];
   readonly json: unknown;
 }
+
+/** As with --yes, only a whole name counts: a check must not drift to another cluster. */
+export const sessionOfCheck = (login: ServiceLogin): Session => new Session({ yes: true }, login);
 
 /** A cluster that has probably stopped is as urgent as one that is proven to. */
 export const urgencyOf = ({ state, diagnosis }: { state: VoteState; diagnosis?: { key: string } | null }): VoteState =>
@@ -50,13 +52,11 @@ const report = (flags: Flags, login: ServiceLogin, { state, summary, figures, de
 /** A monitoring system shows only standard output. */
 export const usageLine = (problem: string): string => `UMPIRE UNKNOWN - ${plain(problem)}\n`;
 
-/** The guidelines for plugins give a timeout in plain seconds. */
-export const withUnit = (timeout: string): string => (/^[\d.]+$/.test(timeout) ? `${timeout}s` : timeout);
-
-const failed = async (thrown: unknown): Promise<Checked> => {
-  const { failureText, problemOf } = await import('../failure.ts');
-  return { state: 'unknown', summary: failureText(thrown), json: problemOf(thrown) };
-};
+const failed = (thrown: unknown): Checked => ({
+  state: 'unknown',
+  summary: failureText(thrown),
+  json: problemOf(thrown),
+});
 
 /** Prints the result of the check and sets the exit code, also if it fails or takes too long. */
 export const runCheck = async (

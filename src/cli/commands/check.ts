@@ -1,11 +1,14 @@
 import { Option, type Command } from 'commander';
 import { checkCluster } from '../check/check-cluster.ts';
 import { checkFleet, type Selection } from '../check/check-fleet.ts';
-import { DEFAULT_TIMEOUT_MS, runCheck, withUnit } from '../check/plugin.ts';
+import { runCheck } from '../check/plugin.ts';
 import { milliseconds } from '../command.ts';
 import type { Flags } from '../session.ts';
 
-const timeoutMs = (text: string): number => milliseconds(withUnit(text));
+const DEFAULT_TIMEOUT_MS = 25_000;
+
+/** The guidelines for plugins give a timeout in plain seconds. */
+const timeoutMs = (text: string): number => milliseconds(/^[\d.]+$/.test(text) ? `${text}s` : text);
 
 export const addCheck = (program: Command): void => {
   program

@@ -1,35 +1,45 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { parseJson } from '../../kernel/json.ts';
 import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
-import { mistakeInContexts } from './contexts-format.ts';
 
-/** What is needed to ask an identity provider for tokens. */
-export interface SsoClient {
-  tokenEndpoint: string;
-  clientId: string;
-  clientSecret?: string;
-  scope?: string;
-}
+/* Other fields are kept, because a later version may have written them. */
 
-export interface Context {
-  url: string;
-  token?: string;
+const ssoSchema = z.looseObject({
+  tokenEndpoint: z.string(),
+  clientId: z.string(),
+  clientSecret: z.string().optional(),
+  scope: z.string().optional(),
+  refreshToken: z.string(),
+  expiresAt: z.number(),
+});
+
+const contextSchema = z.looseObject({
+  url: z.string(),
+  token: z.string().optional(),
   /** A shell command that prints the token, such as `pass show umpire`. */
-  tokenCommand?: string;
-  sso?: SsoClient & { refreshToken: string; expiresAt: number };
+  tokenCommand: z.string().optional(),
+  /** What is needed to ask the identity provider for a new token. */
+  sso: ssoSchema.optional(),
   /** The token may be sent without TLS. */
-  insecure?: boolean | undefined;
+  insecure: z.boolean().optional(),
   /** The day on which the version of the service was last compared. */
-  checkedOn?: string;
-}
+  checkedOn: z.string().optional(),
+});
 
-export interface Contexts {
-  current?: string;
-  contexts: Record<string, Context>;
-}
+const contextsSchema = z.looseObject({
+  current: z.string().optional(),
+  contexts: z.record(z.string(), contextSchema).default(() => ({})),
+});
+
+export type Context = z.output<typeof contextSchema>;
+export type Contexts = z.output<typeof contextsSchema>;
+
+const mistakeIn = ({ path, message }: z.core.$ZodIssue): string =>
+  path.length === 0 ? message : `${path.join('.')}: ${message}`;
 
 export const CONFIG_DIRECTORY = join(process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'umpire');
 export const CONTEXTS_FILE = join(CONFIG_DIRECTORY, 'config.json');
@@ -37,8 +47,9 @@ export const CONTEXTS_FILE = join(CONFIG_DIRECTORY, 'config.json');
 export const readContexts = (): Contexts => {
   if (!existsSync(CONTEXTS_FILE)) return { contexts: {} };
   const json = parseJson(savedText(readFileSync(CONTEXTS_FILE)));
-  const why = json === undefined ? 'it is not valid JSON' : mistakeInContexts(json);
-  if (why === undefined) return { contexts: {}, ...(json as Partial<Contexts>) };
+  const { data, error } = contextsSchema.safeParse(json);
+  if (data) return data;
+  const why = json === undefined ? 'it is not valid JSON' : error.issues.map(mistakeIn).join('; ');
   throw wrongUsage(`${CONTEXTS_FILE} cannot be read: ${why}. Correct it, or delete it and log in again.`);
 };
 

@@ -5,7 +5,7 @@ import { parseJson } from '../../kernel/json.ts';
 import { explainProviderError, providerErrorIn } from '../../kernel/provider-error.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { EXIT, Stop } from '../exit.ts';
-import type { Context, SsoClient } from './contexts.ts';
+import type { Context } from './contexts.ts';
 import { challengeFor, newVerifier } from './pkce.ts';
 
 /* Signing in at the identity provider from a terminal: RFC 8628. */
@@ -38,6 +38,7 @@ type Provider = NonNullable<SignIn['provider']>;
 type Endpoints = z.output<typeof discovery>;
 type Invitation = z.output<typeof invitation>;
 type Tokens = z.output<typeof tokens>;
+type SsoClient = Pick<NonNullable<Context['sso']>, 'tokenEndpoint' | 'clientId' | 'clientSecret' | 'scope'>;
 type Form = Record<string, string>;
 type Grant = Pick<Context, 'token' | 'sso'>;
 

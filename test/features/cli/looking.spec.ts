@@ -82,16 +82,12 @@ describe('the umpire command on a small fleet', () => {
       expect(await user.run('check', ...timeout)).toEqual(all);
   });
 
-  it('check NAME needs one request, and says the same with a service that lacks its route', async () => {
+  it('check NAME needs one request', async () => {
     await using current = await Relay.to(app.url);
-    await using older = await Relay.to(app.url, (path) => path.replace('/search/vote', '/no-such-route'));
     using ofCurrent = new User({ ...user.env, UMPIRE_URL: current.url });
-    using ofOlder = new User({ ...user.env, UMPIRE_URL: older.url });
     const checked = await ofCurrent.run('check', 'lager-nord');
     expect(checked.out).toMatch(/^UMPIRE \w+ - lager-nord \(Spedition Krüger\): .* \| votes=/);
     expect(current.paths).toEqual(['/v1/search/vote?q=lager-nord']);
-    expect(await ofOlder.run('check', 'lager-nord')).toEqual(checked);
-    expect(older.paths.at(-1)).toBe(`/v1/clusters/${app.id('Spedition Krüger/lager-nord')}/vote`);
     expect(await user.run('--yes', 'check', 'lager-nord')).toEqual(checked);
   });
 
@@ -101,14 +97,6 @@ describe('the umpire command on a small fleet', () => {
     ['', /The name of the cluster is empty/],
   ])('check %s does not guess a cluster', async (name, why) => {
     expect(await user.run('check', name)).toMatchObject({ exitCode: 3, out: expect.stringMatching(why) });
-  });
-
-  it('check NAME loads nothing of Node that is slow to load', async () => {
-    const listing = user.file('list.cjs', "process.on('exit', () => console.error(process.moduleLoadList.join()));");
-    using listed = new User({ ...user.env, NODE_OPTIONS: `--require ${listing}` });
-    const { err } = await listed.run('check', 'lager-nord', '-t', '600');
-    expect(err).toMatch(/NativeModule http\b/);
-    expect(err).not.toMatch(/undici|child_process|NativeModule (tls|crypto|readline)\b/);
   });
 
   it.each([

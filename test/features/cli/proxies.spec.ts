@@ -58,7 +58,7 @@ it('reads, changes and downloads through a proxy that adds TLS and compresses', 
   expect(await user.run('api', 'DELETE', `/v1/customers/${id}`)).toMatchObject({ exitCode: 0 });
   expect((await user.run('api', 'GET', '/metrics')).out).toContain('# TYPE umpire_');
   expect(await user.run('maintenance')).toMatchObject({ exitCode: 0 });
-  expect([...encodings]).toEqual(['gzip']);
+  expect([...encodings]).toEqual([expect.stringMatching(/\bgzip\b/)]);
 });
 
 it('refuses a certificate that it does not trust', async () => {

@@ -65,9 +65,9 @@ describe('signing in with the umpire command', () => {
   });
 
   it.each([
-    [[], 'it must be an object'],
-    [{ contexts: { own: { token: 'x' } } }, 'contexts.own.url must be a text'],
-    [{ contexts: { own: { url: 'x', sso: null } } }, 'contexts.own.sso must be an object'],
+    [[], 'cannot be read: Invalid input: expected object, received array.'],
+    [{ contexts: { own: { token: 'x' } } }, 'contexts.own.url: Invalid input: expected string'],
+    [{ contexts: { own: { url: 'x', sso: null } } }, 'contexts.own.sso: Invalid input: expected object'],
   ])('names the mistake in the settings %j', async (settings, mistake) => {
     using user = new User();
     mkdirSync(dirname(settingsOf(user)), { recursive: true });
