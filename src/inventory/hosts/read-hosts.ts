@@ -2,7 +2,7 @@ import { addAbortListener } from 'node:events';
 import { Injectable } from '@nestjs/common';
 import { fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { HostAddress } from '../../kernel/names.ts';
-import { sideBySide } from '../../kernel/side-by-side.ts';
+import { sideBySide } from '../../platform/side-by-side.ts';
 import type { HostConnections } from '../../platform/ssh/host-connections.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import { hostFailure, HostSession } from './host-session.ts';
@@ -55,10 +55,13 @@ export class ReadHosts {
   ): Promise<Result<R[]>> {
     await using closing = new AsyncDisposableStack();
     const length = Math.min(LOGINS.most, Math.ceil(items.length / LOGINS.oneForEach));
-    const logins = Array.from({ length }, () => closing.use(this.reach.connections([host])));
-    const readOne = (item: T, lane: number): Promise<R> =>
-      this.over(logins[lane]!, until, (sessionOf) => read(item, sessionOf(host.id, host.address)));
-    return await resultOf(host, until, sideBySide(items, length, readOne));
+    const idle = Array.from({ length }, () => closing.use(this.reach.connections([host])));
+    const readOne = (item: T): Promise<R> => {
+      const login = idle.pop()!;
+      const reading = this.over(login, until, (sessionOf) => read(item, sessionOf(host.id, host.address)));
+      return reading.finally(() => idle.push(login));
+    };
+    return await resultOf(host, until, sideBySide(items, Math.max(1, length), readOne));
   }
 
   private async over<T>(

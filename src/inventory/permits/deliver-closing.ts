@@ -7,6 +7,7 @@ import { SECOND_MS, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomNonceText } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
+import { sideBySide } from '../../platform/side-by-side.ts';
 import type { GatePermits } from '../../platform/ssh/gate-request.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import type { Node } from '../clusters/cluster.entity.ts';
@@ -45,15 +46,11 @@ export class DeliverClosing {
   async run(scope: Scope): Promise<{ confirmed: number; unconfirmed: Unconfirmed[] }> {
     const probes = await this.probes(scope);
     const deadline = AbortSignal.timeout(DEADLINE_MS);
-    const queue = probes.values();
     const unconfirmed: Unconfirmed[] = [];
-    const work = async (): Promise<void> => {
-      for (const probe of queue) {
-        const finding = await this.send(probe, deadline);
-        if (finding) unconfirmed.push({ ...probe.node, finding });
-      }
-    };
-    await Promise.all(Array.from({ length: AT_ONCE }, work));
+    await sideBySide(probes, AT_ONCE, async (probe) => {
+      const finding = await this.send(probe, deadline);
+      if (finding) unconfirmed.push({ ...probe.node, finding });
+    });
     return { confirmed: probes.length - unconfirmed.length, unconfirmed };
   }
 

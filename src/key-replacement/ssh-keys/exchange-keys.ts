@@ -5,6 +5,7 @@ import type { KeyRotation, SshCredential } from '../../inventory/hosts/ssh-crede
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
+import { sideBySide } from '../../platform/side-by-side.ts';
 import type { Visit } from '../../changes/engine/hosts/host-work.ts';
 import { accepts, AuthorizedKeys } from '../../changes/steps/access/authorized-keys.ts';
 import { KeyUsersStore, type KeyUser } from '../../changes/steps/access/key-users.store.ts';
@@ -33,23 +34,20 @@ export class ExchangeKeys {
       return needed.has(host.groupId) ? stillNeeded(host) : this.remove(visit, credential, host);
     };
     const findings: Finding[] = [];
-    const groups = Map.groupBy(hosts, ({ groupId }) => groupId).entries();
-    const takeGroups = async () => {
-      for (const [groupId, group] of groups) {
-        // A cancellation only takes the new key away again.
-        const obstacle =
-          (await this.proof.missingWindow(groupId)) ??
-          (rotation.phase === 'withdrawing' ? null : await this.proof.obstacle(groupId, ended));
-        // The hosts of a group take turns, because they may write to the same file.
-        for (const host of group) {
-          const finding = obstacle ?? (await exchange(host).catch(hostFailure));
-          // Otherwise the rotation would wait for ever for a login that the service has given up.
-          if (!finding || (await this.users.wasLeft(this.database.read, host.id))) continue;
-          findings.push({ ...finding, params: { ...finding.params, hostId: host.id } });
-        }
+    const groups = Map.groupBy(hosts, ({ groupId }) => groupId);
+    await sideBySide(groups, GROUPS_AT_ONCE, async ([groupId, group]) => {
+      // A cancellation only takes the new key away again.
+      const obstacle =
+        (await this.proof.missingWindow(groupId)) ??
+        (rotation.phase === 'withdrawing' ? null : await this.proof.obstacle(groupId, ended));
+      // The hosts of a group take turns, because they may write to the same file.
+      for (const host of group) {
+        const finding = obstacle ?? (await exchange(host).catch(hostFailure));
+        // Otherwise the rotation would wait for ever for a login that the service has given up.
+        if (!finding || (await this.users.wasLeft(this.database.read, host.id))) continue;
+        findings.push({ ...finding, params: { ...finding.params, hostId: host.id } });
       }
-    };
-    await Promise.all(Array.from({ length: GROUPS_AT_ONCE }, takeGroups));
+    });
     return findings;
   }
 

@@ -13,6 +13,7 @@ import { Loops } from '../../platform/clock/loops.ts';
 import type { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { endpointText } from '../../platform/config/tunnel-config.ts';
+import { sideBySide } from '../../platform/side-by-side.ts';
 import { AddressChange } from './address-change.ts';
 import { KeyReplacement } from './key-replacement.ts';
 import { hasSettled, isDue, isMoveDue, trustsFormerKeys } from './rules/progress.ts';
@@ -20,15 +21,7 @@ import { UpdateNode } from './update-node.ts';
 
 const NODES_AT_ONCE = 16;
 
-type Step = (visit: Visit) => Promise<void>;
-
-const forEachNode = async (due: readonly Tunnel[], update: (tunnel: Tunnel) => Promise<void>): Promise<void> => {
-  const tunnels = due.values();
-  const takeTunnels = async (): Promise<void> => {
-    for (const tunnel of tunnels) await update(tunnel);
-  };
-  await Promise.all(Array.from({ length: NODES_AT_ONCE }, takeTunnels));
-};
+type Step = (visit: Visit) => Promise<unknown>;
 
 /** Carries a replacement of the tunnel server's keys or address as far as it can go. A node that is away is updated when it connects again. */
 @Injectable()
@@ -75,7 +68,7 @@ export class ContinueReplacement {
     const outdated = await this.addresses.outdated(server);
     const due = outdated.filter((tunnel) => isMoveDue(tunnel, endpointText(server), this.clock.now()));
     return due.length > 0
-      ? (visit) => forEachNode(due, (tunnel) => this.addresses.update(visit, tunnel, server))
+      ? (visit) => sideBySide(due, NODES_AT_ONCE, (tunnel) => this.addresses.update(visit, tunnel, server))
       : null;
   }
 
@@ -91,7 +84,7 @@ export class ContinueReplacement {
   private async updateNodes(visit: Visit, due: readonly Tunnel[], keys: KeySet): Promise<void> {
     await this.access.offerCurrentKey();
     const obstacle = due.some(trustsFormerKeys) ? await this.backUp(keys) : null;
-    await forEachNode(due, (tunnel) =>
+    await sideBySide(due, NODES_AT_ONCE, (tunnel) =>
       obstacle ? this.update.storeFailure(tunnel, obstacle) : this.update.run(visit, tunnel, keys),
     );
   }

@@ -14,6 +14,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
+import { sideBySide } from '../../platform/side-by-side.ts';
 import { isReadingDue } from './rules/state.ts';
 import { WaitingClusters, type WaitingCluster, type WaitingTunnel } from './waiting-clusters.ts';
 
@@ -76,11 +77,7 @@ export class ReadWaitingHosts {
   private async read(lease: string, hosts: readonly Tunnel[], stop: AbortSignal): Promise<void> {
     if (hosts.length === 0) return;
     await this.work.run(lease, await this.installation.id(), stop, async (visit, ended) => {
-      const queue = hosts.values();
-      const takeHosts = async (): Promise<void> => {
-        for (const host of queue) await this.readOne(visit, host, ended);
-      };
-      await Promise.all(Array.from({ length: HOSTS_AT_ONCE }, takeHosts));
+      await sideBySide(hosts, HOSTS_AT_ONCE, (host) => this.readOne(visit, host, ended));
     });
   }
 

@@ -26,6 +26,7 @@ import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { sha256 } from '../../../platform/crypto/digest.ts';
 import { Database } from '../../../platform/database/database.ts';
+import { sideBySide } from '../../../platform/side-by-side.ts';
 
 type SessionOf = (hostId: string, subject: string) => HostSession;
 
@@ -72,17 +73,12 @@ const checkNodes = async (
   const ours = new Map(served.filter(({ state }) => state === 'onboarded').map((cluster) => [cluster.name, cluster]));
   const nodes = clusters.flatMap(({ name }) => ours.get(name)?.nodes ?? []);
   const glances = new Map<string, GlancedNode>();
-  const left = [...nodes];
-  const takeTurns = async (): Promise<void> => {
-    for (let node = left.shift(); node !== undefined; node = left.shift()) {
-      const { id, address } = node;
-      const found = await gatherFacts(session(id, address), SCRIPTS.lookGates, clock, (sections) =>
-        nodeGlance(sections, address),
-      );
-      glances.set(id, { id, address, found });
-    }
-  };
-  await Promise.all(Array.from({ length: Math.min(AT_ONCE, nodes.length) }, takeTurns));
+  await sideBySide(nodes, AT_ONCE, async ({ id, address }) => {
+    const found = await gatherFacts(session(id, address), SCRIPTS.lookGates, clock, (sections) =>
+      nodeGlance(sections, address),
+    );
+    glances.set(id, { id, address, found });
+  });
   return clusters.map(({ name }) => ({
     name,
     nodes: ours.get(name)?.nodes.flatMap(({ id }) => glances.get(id) ?? []) ?? null,
