@@ -1,6 +1,6 @@
+import type { EventSourceMessage } from 'eventsource-parser';
 import { Refused, UmpireError, Unreachable } from './errors.ts';
 import type { Problem } from './generated/types.ts';
-import { readEvents } from './read-events.ts';
 
 export interface Settings {
   /** The address of the service, without `/v1`. */
@@ -83,6 +83,8 @@ export class Connection {
     { lastEventId, onConnection, ...call }: Call & StreamOptions,
     isOver?: () => Promise<boolean>,
   ): AsyncGenerator<Event & { id: string }> {
+    // The dashboard shows its first page without it.
+    const { createParser } = await import('eventsource-parser');
     let id = lastEventId ?? '';
     let failures = 0;
     let wasOpen = false;
@@ -94,10 +96,13 @@ export class Connection {
         failures = 0;
         wasOpen = true;
         onConnection?.(true);
-        for await (const { event, data, ...block } of readEvents(chunksOf(response, call.signal))) {
-          id = block.id ?? id;
-          if (data !== undefined)
-            yield { id, event, data: JSON.parse(data) as unknown } as unknown as Event & { id: string };
+        const arrived: EventSourceMessage[] = [];
+        // The service also sends ids without an event, to move the point from which a stream is resumed.
+        const parser = createParser({ onId: (last) => (id = last), onEvent: (one) => arrived.push({ ...one, id }) });
+        for await (const text of textOf(response, call.signal)) {
+          parser.feed(text);
+          for (const { data, ...event } of arrived.splice(0))
+            yield { ...event, data: JSON.parse(data) as unknown } as unknown as Event & { id: string };
         }
         if (isLast) return;
         if (await isOver?.()) continue;
@@ -225,7 +230,8 @@ const failureIn = async (
 };
 
 /** A connection that stays silent is lost, although nothing has closed it. */
-async function* chunksOf({ body }: Response, signal: AbortSignal | undefined): AsyncGenerator<Uint8Array> {
+async function* textOf({ body }: Response, signal: AbortSignal | undefined): AsyncGenerator<string> {
+  const decoder = new TextDecoder();
   const reader = (body as ReadableStream<Uint8Array>).getReader();
   const hangUp = (): void => void reader.cancel().catch(() => undefined);
   signal?.addEventListener('abort', hangUp);
@@ -237,7 +243,7 @@ async function* chunksOf({ body }: Response, signal: AbortSignal | undefined): A
       signal?.throwIfAborted();
       if (chunk === null || isSilent) throw new Unreachable('The stream broke off.');
       if (chunk.done) return;
-      yield chunk.value;
+      yield decoder.decode(chunk.value, { stream: true });
     }
   } finally {
     signal?.removeEventListener('abort', hangUp);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { readEvents } from '../../../client/read-events.ts';
+import { Connection } from '../../../client/connection.ts';
 import { configChangesIn } from '../../../src/changes/engine/config/config-diff.ts';
 import { milliseconds } from '../../../src/cli/command.ts';
 import { Stop } from '../../../src/cli/exit.ts';
@@ -68,15 +68,21 @@ describe('a plan', () => {
   });
 });
 
-it('a stream of events is read the same wherever its chunks end', async () => {
-  const bytes = Buffer.from(': hello\r\n\r\nid: 1\r\nevent: vote\r\ndata: ä\r\ndata:■\r\n\r\nid: 2\n\ndata: cut off');
+it('a stream of events is read the same, and resumed from its last id, wherever its chunks end', async () => {
+  const bytes = Buffer.from(
+    ': hello\r\n\r\nid: 1\r\nevent: vote\r\ndata: ["ä",\r\ndata:"■"]\r\n\r\nid: 2\n\nid: 3\ndata: cut off',
+  );
   await fc.assert(
     fc.property(fc.array(fc.nat(bytes.length)), async (cuts) => {
       const ends = [...cuts.toSorted((a, b) => a - b), bytes.length];
       const chunks = ReadableStream.from(ends.map((end, at) => bytes.subarray(ends[at - 1] ?? 0, end)));
-      const blocks = [];
-      for await (const block of readEvents(chunks)) blocks.push(block);
-      expect(blocks).toEqual([{}, { id: '1', event: 'vote', data: 'ä\n■' }, { id: '2' }]);
+      const send = vi
+        .fn<typeof fetch>()
+        .mockResolvedValueOnce(new Response(chunks))
+        .mockResolvedValue(new Response(''));
+      const stream = new Connection({ url: '', fetch: send }).events('/v1/events', {}, () => Promise.resolve(true));
+      expect(await Array.fromAsync(stream)).toEqual([{ id: '1', event: 'vote', data: ['ä', '■'] }]);
+      expect(send.mock.lastCall?.[1]?.headers).toEqual({ 'Last-Event-ID': '2' });
     }),
   );
 });
