@@ -10,8 +10,6 @@ export interface IpRange {
 }
 
 const RANGE = /^([0-9a-f.:]{2,45})(?:\/(0|[1-9]\d{0,2}))?$/i;
-/** Some programs read such a part of an IPv4 address as an octal number. */
-const LEADING_ZERO = /(?:^|[.:])0\d+\.|\.0\d/;
 
 /**
  * Parses an address or a CIDR range. `192.0.2.7/24` is refused, because it may mean the address or its network.
@@ -19,7 +17,7 @@ const LEADING_ZERO = /(?:^|[.:])0\d+\.|\.0\d/;
  */
 export const ipRange = (text: string): IpRange | null => {
   const [, written = '', length] = RANGE.exec(text) ?? [];
-  const address = LEADING_ZERO.test(written) ? null : ipAddress(written);
+  const address = ipAddress(written);
   if (address === null) return null;
   const { family, value: first } = address;
   if (length === undefined) return { family, first, last: first, text: addressText(address) };

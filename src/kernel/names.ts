@@ -39,14 +39,6 @@ export const foldClusterName = (name: ClusterName): string => name.toLowerCase()
 export const sameClusterName = (a: ClusterName, b: ClusterName): boolean => foldClusterName(a) === foldClusterName(b);
 
 const DNS_NAME = /^(?=.{1,253}$)(?!-)[A-Za-z0-9-]{1,63}(?<!-)(\.(?!-)[A-Za-z0-9-]{1,63}(?<!-))*$/;
-/** Four decimal numbers without leading zeros, which some resolvers would read as octal. */
-const IPV4 = /^(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)){3}$/;
-
-/** RFC 4291, 2.2. If the last two groups are written as IPv4, the rule above applies to them too. */
-const isIpv6 = (text: string): boolean => {
-  const last = text.slice(text.lastIndexOf(':') + 1);
-  return text.includes(':') && ipAddress(text) !== null && (!last.includes('.') || IPV4.test(last));
-};
 
 /** Resolvers read such a name as an IPv4 address in an unusual notation (WHATWG URL, 3.5, "ends in a number"). */
 const ENDS_IN_NUMBER = /(^|\.)(\d+|0x[0-9a-f]*)$/i;
@@ -57,18 +49,18 @@ export const usualAddress = (written: string): string => {
     .trim()
     .toLowerCase()
     .replace(/(?<=[^.\d])\.$/, '');
-  const ip = isIpv6(text) ? ipAddress(text) : null;
+  const ip = ipAddress(text);
   if (ip) return addressText(ip);
   const isInternational = /^[\p{L}\p{M}\d.-]+$/u.test(text) && /[^ -~]/.test(text);
   return isInternational && URL.canParse(`http://${text}`) ? new URL(`http://${text}`).hostname : text;
 };
 
-/** A host's address: a DNS name, an IPv4 address or an IPv6 address without brackets or zone. Lower-cased. */
 /** Whether a valid address has to be looked up. */
-export const isDnsName = (address: string): boolean => !IPV4.test(address) && !address.includes(':');
+export const isDnsName = (address: string): boolean => ipAddress(address) === null;
 
+/** A host's address: a DNS name, an IPv4 address or an IPv6 address without brackets or zone. Lower-cased. */
 export const hostAddress = (text: string): Result<HostAddress> => {
-  const valid = IPV4.test(text) || isIpv6(text) || (!ENDS_IN_NUMBER.test(text) && DNS_NAME.test(text));
+  const valid = ipAddress(text) !== null || (!ENDS_IN_NUMBER.test(text) && DNS_NAME.test(text));
   return valid ? succeed(text.toLowerCase() as HostAddress) : fail(error('invalid_address', 'address'));
 };
 

@@ -12,8 +12,8 @@ export interface HouseRule {
   readonly wouldBreak: readonly { readonly path: string; readonly text: string }[];
 }
 
-/** Each driver has one home, which wraps it: the rest of the code uses that wrapper. */
-const DRIVERS: Readonly<Record<string, string>> = {
+/** Each driver has its home, which wraps it: the rest of the code uses that wrapper. */
+const DRIVERS: Readonly<Record<string, string | readonly string[]>> = {
   ssh2: 'src/platform',
   bullmq: 'src/platform/queue',
   '@nestjs/bullmq': 'src/platform/queue',
@@ -21,8 +21,8 @@ const DRIVERS: Readonly<Record<string, string>> = {
   pg: 'src/platform/database',
   'better-sqlite3': 'src/platform',
   nodemailer: 'src/platform/mail',
-  'ipaddr.js': 'src/platform',
   '@exodus/bytes': 'src/kernel',
+  'ipaddr.js': ['src/kernel', 'src/platform'],
   croner: 'src/platform/clock',
   jose: 'src/platform/oidc',
   'node-forge': 'src/certificates/x509',
@@ -155,7 +155,8 @@ const driverIn = (name: string): string | null => {
   const driver = /^(@[^/]+\/)?[^/]+/.exec(name)?.[0] ?? '';
   return driver in DRIVERS ? driver : null;
 };
-const isDriverOf = (file: HouseFile, name: string): boolean => isIn(DRIVERS[driverIn(name) ?? ''] ?? 'none')(file.path);
+const isDriverOf = (file: HouseFile, name: string): boolean =>
+  [DRIVERS[driverIn(name) ?? ''] ?? []].flat().some((home) => isIn(home)(file.path));
 
 export const HOUSE_RULES: readonly HouseRule[] = [
   {

@@ -73,9 +73,10 @@ const readNode = (keys: NodeKeys, index: number, id: Result<NodeId>): Result<Con
     : id;
 };
 
-/** Corosync asks getaddrinfo(3), which also accepts an IPv6 zone, a final dot, and underscores in /etc/hosts. */
+/** Corosync asks getaddrinfo(3), which also accepts leading zeros, an IPv6 zone, a final dot, and underscores in /etc/hosts. */
 const mayResolve = (text: string): boolean =>
-  ipAddress(text) !== null || hostAddress(text.replace(/%[\w.-]+$|\.$/, '').replaceAll('_', 'x')).ok;
+  ipAddress(text.replace(/\b0+(?=\d)/g, '')) !== null ||
+  hostAddress(text.replace(/%[\w.-]+$|\.$/, '').replaceAll('_', 'x')).ok;
 
 const readId = (keys: NodeKeys, index: number, cmap: Cmap, running: readonly RunningNode[]): Result<NodeId> => {
   const address = keys.get('ring0_addr')?.text ?? '';

@@ -1,4 +1,5 @@
 import ipaddr from 'ipaddr.js';
+import { parseAddress } from '../../kernel/ip-address.ts';
 
 type Range = readonly [ipaddr.IPv4 | ipaddr.IPv6, number];
 
@@ -12,7 +13,7 @@ const GLOBAL_UNICAST = ipaddr.IPv6.parseCIDR('2000::/3');
  * @param address as a resolver returns it; anything else is not public
  */
 export const isPublicAddress = (address: string): boolean => {
-  const parsed = parse(address);
+  const parsed = parseAddress(address);
   if (parsed === null || parsed.range() !== 'unicast') return false;
   return parsed.kind() === 'ipv4' || within(parsed, GLOBAL_UNICAST);
 };
@@ -27,7 +28,7 @@ export class AllowedRanges {
   }
 
   has(address: string): boolean {
-    const parsed = parse(address);
+    const parsed = parseAddress(address);
     return parsed !== null && this.#ranges.some((range) => within(parsed, range));
   }
 }
@@ -35,13 +36,7 @@ export class AllowedRanges {
 /** `10.0.0.0/8` or `fd00::/8`: an address in its usual form with a prefix length. */
 export const isCidr = (text: string): boolean => {
   const [address = '', bits = '', ...more] = text.split('/');
-  return more.length === 0 && /^\d{1,3}$/.test(bits) && parse(address) !== null && ipaddr.isValidCIDR(text);
-};
-
-/** Four decimal numbers, or IPv6 without a zone. The URL parser normalises unusual forms. */
-const parse = (address: string): ipaddr.IPv4 | ipaddr.IPv6 | null => {
-  if (ipaddr.IPv4.isValidFourPartDecimal(address)) return ipaddr.IPv4.parse(address);
-  return /^[0-9a-f:.]+$/i.test(address) && ipaddr.IPv6.isValid(address) ? ipaddr.IPv6.parse(address) : null;
+  return more.length === 0 && /^\d{1,3}$/.test(bits) && parseAddress(address) !== null && ipaddr.isValidCIDR(text);
 };
 
 const within = (address: ipaddr.IPv4 | ipaddr.IPv6, [network, bits]: Range): boolean =>

@@ -128,6 +128,7 @@ describe('an address', () => {
     ['10.0.0.1', '::ffff:10.0.0.1'],
     ['fd00::1', 'FD00:0:0:0:0:0:0:1'],
     ['::', '0:0:0:0:0:0:0:0'],
+    ['::10.0.0.1', '::a00:1'],
   ])('%s equals %s', (one, other) => {
     expect(ipAddress(one)).toEqual(ipAddress(other));
     expect(ipAddress(one)).not.toBeNull();
@@ -152,6 +153,10 @@ describe('an address', () => {
     expect(isAmong('::ffff:10.0.0.1', ['pve1', '10.0.0.1'])).toBe(true);
     expect(isAmong('::1', ['0.0.0.1'])).toBe(false);
     expect(isAmong('pve1', ['pve1'])).toBe(false);
+  });
+
+  it.each(['010.0.0.1', '0x7f.0.0.1', '127.1', '2130706433'])('%s is refused, also inside IPv6', (text) => {
+    expect([text, `::${text}`, `::ffff:${text}`].map(ipAddress)).toEqual([null, null, null]);
   });
 
   it.each(['', 'pve1', '10.0.0', '10.0.0.256', '1::2::3', '1:2:3:4:5:6:7', 'fd00::g', ':', '1:2:3:4:5:6:7:8:9'])(
