@@ -2,7 +2,8 @@ import type { Command } from 'commander';
 import { eventText, isExplainedBy } from '../../../client/history-text.ts';
 import { endOf, readEvents, readHistory, startOf, type HistoryRow, type Subject } from '../../../client/history.ts';
 import { UmpireError, type Incident, type Timeline } from '../../../client/umpire.ts';
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
+import { HOUR_MS, SECOND_MS } from '../../kernel/time.ts';
+import { inUnits } from '../../kernel/written-span.ts';
 import { action, milliseconds } from '../command.ts';
 import { findToShow, pathOf, subjectOf } from '../find.ts';
 import type { Session } from '../session.ts';
@@ -22,8 +23,7 @@ interface Flags {
 /** "1 min 8 s": whether HA has reset the nodes is a matter of seconds. */
 const spanText = (from: string, to: string): string => {
   const ms = Math.round((Date.parse(to) - Date.parse(from)) / SECOND_MS) * SECOND_MS;
-  const seconds = ms > MINUTE_MS && ms < HOUR_MS ? ms % MINUTE_MS : 0;
-  return seconds > 0 ? `${duration(ms)} ${duration(seconds)}` : duration(ms);
+  return ms < HOUR_MS ? inUnits(ms, ['minute', 'second']) : duration(ms);
 };
 
 const lengthOf = (row: HistoryRow, isCsv: boolean): string => {

@@ -1,5 +1,6 @@
 import type { Permit, PermitDraft } from '../../../client/umpire.ts';
-import { HOUR_MS, MINUTE_MS, plus } from '../../kernel/time.ts';
+import { HOUR_MS, plus } from '../../kernel/time.ts';
+import { inUnits } from '../../kernel/written-span.ts';
 import { quoted } from '../find.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
@@ -32,12 +33,6 @@ export const requireLabels = ({ customers }: Pick<PermitDraft, 'customers'>, cus
   return customers;
 };
 
-const spanText = (ms: number): string => {
-  const minutes = Math.ceil(ms / MINUTE_MS);
-  const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
-  return [hours > 0 && `${hours} h`, rest > 0 && `${rest} min`].filter(Boolean).join(' ');
-};
-
 export const openedText = ({ until, customerId, customerName }: Permit): string => {
   const scope = customerId === null ? '--all' : `--customer ${quoted(customerName ?? customerId)}`;
   return oneLine(`The access window is open until ${until}. To close it sooner: umpire window ${scope} --close`);
@@ -54,7 +49,7 @@ export const openWindow = async (session: Session, { customerId, durationMs, key
   const key = signerKey(state, clusters, keyFile);
   terminal.say(
     [
-      `For ${spanText(durationMs)}, Umpire’s server may run anything as root on the restricted nodes of:`,
+      `For ${inUnits(durationMs, ['hour', 'minute'], { round: Math.ceil })}, Umpire’s server may run anything as root on the restricted nodes of:`,
       ...(customers === 'all' ? ['all customers'] : customers).map((label) => `  ${visible(label)}`),
       `Installation ${installation}, key ${keyLabel(key)}`,
       ...warningsAbout(session, key, clusters),

@@ -1,4 +1,5 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
+import { MINUTE_MS } from '../../kernel/time.ts';
+import { inUnits, unitsFor } from '../../kernel/written-span.ts';
 
 /** Names and the output of hosts must not be able to move the cursor, or to reorder a line. */
 export const printable = (text: string): string =>
@@ -15,11 +16,10 @@ export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${count < 1_000 ? count : count.toLocaleString('en')} ${count === 1 ? one : many}`;
 
 /** "12 min" */
-export const duration = (ms: number): string => {
-  if (ms < MINUTE_MS) return `${Math.max(0, Math.round(ms / SECOND_MS))} s`;
-  if (ms < 2 * HOUR_MS) return `${Math.floor(ms / MINUTE_MS)} min`;
-  return ms < 2 * DAY_MS ? `${Math.floor(ms / HOUR_MS)} h` : `${Math.floor(ms / DAY_MS)} d`;
-};
+export const duration = (ms: number): string =>
+  ms < MINUTE_MS
+    ? inUnits(ms, ['second'])
+    : inUnits(ms, ms < 2 * MINUTE_MS ? ['minute'] : unitsFor(ms, 2).slice(0, 1), { round: Math.floor });
 
 export const age = (since: string | null | undefined): string =>
   since ? duration(Date.now() - Date.parse(since)) : '';

@@ -1,4 +1,5 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS, utcTime, type Instant, type Period } from '../../kernel/time.ts';
+import { HOUR_MS, MINUTE_MS, plus, SECOND_MS, utcTime, type Instant, type Period } from '../../kernel/time.ts';
+import { inUnits, unitsFor } from '../../kernel/written-span.ts';
 import type { Cell, CellKind } from './document.ts';
 import type { ReportLanguage } from './report-kind.ts';
 
@@ -83,26 +84,10 @@ export const writtenDuration = (ms: number, language: ReportLanguage): string =>
   return days === 0 ? time : `${writtenCount(days, language)}${NO_BREAK}${CONVENTIONS[language].day}${NO_BREAK}${time}`;
 };
 
-const UNITS = [
-  ['day', DAY_MS],
-  ['hour', HOUR_MS],
-  ['minute', MINUTE_MS],
-  ['second', SECOND_MS],
-] as const;
-
 /** `2 hours 5 minutes`, `68 seconds`. With two units, the lengths in a list still add up to their total. */
 export const writtenLength = (ms: number, language: ReportLanguage, unitDisplay: 'long' | 'short' = 'long'): string => {
-  const first = ms < 2 * MINUTE_MS ? UNITS.length - 1 : UNITS.findIndex(([, length]) => ms >= length);
-  const units = UNITS.slice(first, first + 2);
-  const smallest = units.at(-1)?.[1] ?? SECOND_MS;
-  let rest = ms === 0 ? 0 : Math.max(1, Math.round(ms / smallest)) * smallest;
-  const parts = units.flatMap(([unit, length]) => {
-    const count = Math.floor(rest / length);
-    rest -= count * length;
-    const format = new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay });
-    return count > 0 || ms === 0 ? format.format(count).replaceAll('\u202f', NO_BREAK) : [];
-  });
-  return parts.join(' ');
+  const units = ms < 2 * MINUTE_MS ? (['second'] as const) : unitsFor(ms, 1).slice(0, 2);
+  return inUnits(ms && Math.max(SECOND_MS, ms), units, { language, unitDisplay }).replaceAll('\u202f', NO_BREAK);
 };
 
 /** `5 Nov 2026`, `5 nov. 2026`, in UTC. */
