@@ -67,7 +67,7 @@ export class OidcTokens {
   /** The person who has just signed in at the provider. */
   async signedIn({ idToken, accessToken }: Redeemed, nonce: string): Promise<ProvenPerson> {
     const person = await this.verify(idToken, nonce);
-    if ([person.groups].flat().length > 0 || accessToken === null) return person;
+    if ([person.groups].flat().length > 0) return person;
     return { ...person, groups: await this.codeFlow?.groupsOf(person.subject, accessToken) };
   }
 

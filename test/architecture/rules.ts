@@ -25,6 +25,7 @@ const DRIVERS: Readonly<Record<string, string | readonly string[]>> = {
   'ipaddr.js': ['src/kernel', 'src/platform'],
   croner: 'src/platform/clock',
   jose: 'src/platform/oidc',
+  'openid-client': ['src/platform/oidc', 'src/cli/sign-in'],
   'node-forge': 'src/certificates/x509',
   pdfkit: 'src/reports/pdf',
 };
@@ -294,10 +295,9 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ].map((text) => ({ path: 'src/votes/a.ts', text })),
   },
   {
-    says: 'randomness comes from platform/crypto, key pairs from certificates/x509/keys.ts, and the command’s from cli/sign-in/pkce.ts',
+    says: 'randomness comes from platform/crypto, and key pairs from certificates/x509/keys.ts',
     breaches: (file) =>
-      isIn('src/platform/crypto')(file.path) ||
-      ['src/certificates/x509/keys.ts', 'src/cli/sign-in/pkce.ts'].includes(file.path)
+      isIn('src/platform/crypto')(file.path) || file.path === 'src/certificates/x509/keys.ts'
         ? []
         : placesOf(file, (node) => drawsFromCrypto(node) || drawsDirectly(node)),
     wouldBreak: [

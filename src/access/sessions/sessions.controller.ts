@@ -15,7 +15,7 @@ import { OpenToAll, Requires } from '../../platform/http/requires.ts';
 import { resource } from '../../platform/http/resource.ts';
 import { time } from '../../platform/http/schemas.ts';
 import { newAttempt, type CodeFlow } from '../../platform/oidc/code-flow.ts';
-import { IssuerUnavailable } from '../../platform/oidc/issuer-keys.ts';
+import { IssuerUnavailable } from '../../platform/oidc/ask-provider.ts';
 import { holderOf, shownIn } from '../authenticate.ts';
 import { OidcTokens } from '../oidc-tokens.ts';
 import { Sessions, type OpenedSession } from './sessions.ts';
@@ -127,10 +127,9 @@ export class SessionsController {
     response.clearCookie(ATTEMPT_COOKIE, this.attemptOptions(request));
     try {
       if (!attempt || attempt.state !== state) throw unauthenticated('sign_in_expired');
-      const answer =
-        typeof code === 'string'
-          ? await flow.redeem(attempt, this.callbackUrl(request), code)
-          : providerErrorIn(request.query);
+      const callback = this.callbackUrl(request) + request.originalUrl.replace(/^[^?]*/, '');
+      const isGranted = typeof code === 'string' && error === undefined;
+      const answer = isGranted ? await flow.redeem(attempt, callback) : providerErrorIn(request.query);
       if ('said' in answer) throw this.refusedByProvider(request, response, answer);
       this.hand(request, response, await this.sessions.openAs(await this.oidc.signedIn(answer, attempt.nonce)));
       response.redirect(attempt.to);

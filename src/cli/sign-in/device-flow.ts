@@ -1,81 +1,74 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import * as oidc from 'openid-client';
 import { z } from 'zod';
 import type { SignIn } from '../../../client/umpire.ts';
 import { parseJson } from '../../kernel/json.ts';
 import { explainProviderError, providerErrorIn } from '../../kernel/provider-error.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
+import { TOKEN_ALGORITHMS } from '../../kernel/token-algorithms.ts';
 import { EXIT, Stop } from '../exit.ts';
+import { isLoopback } from './address-for-people.ts';
 import type { Context } from './contexts.ts';
-import { challengeFor, newVerifier } from './pkce.ts';
 
 /* Signing in at the identity provider from a terminal: RFC 8628. */
 
-const discovery = z.object({
-  device_authorization_endpoint: z.url(),
-  token_endpoint: z.url(),
-  scopes_supported: z.array(z.string()).optional(),
-});
-const invitation = z.object({
-  device_code: z.string(),
-  user_code: z.string(),
-  verification_uri: z.string().optional(),
-  /** Google's name for it. */
-  verification_url: z.string().optional(),
-  verification_uri_complete: z.string().optional(),
-  expires_in: z.coerce.number(),
-  interval: z.coerce.number().default(5),
-});
-const tokens = z.object({
-  access_token: z.string(),
-  id_token: z.string().optional(),
-  refresh_token: z.string().optional(),
-  expires_in: z.coerce.number().default(300),
-});
-const lifetime = z.object({ iat: z.number(), exp: z.number() });
-const failure = z.object({ error: z.string() });
-
-type Provider = NonNullable<SignIn['provider']>;
-type Endpoints = z.output<typeof discovery>;
-type Invitation = z.output<typeof invitation>;
-type Tokens = z.output<typeof tokens>;
-type SsoClient = Pick<NonNullable<Context['sso']>, 'tokenEndpoint' | 'clientId' | 'clientSecret' | 'scope'>;
-type Form = Record<string, string>;
+type Sso = NonNullable<Context['sso']>;
+type SsoClient = Pick<Sso, 'tokenEndpoint' | 'clientId' | 'clientSecret' | 'scope'>;
 type Grant = Pick<Context, 'token' | 'sso'>;
 
 const failed = (why: string): Stop => new Stop(EXIT.unknown, 'not_signed_in', `Signing in failed: ${why}`);
 
-const errorIn = (answer: unknown): string | undefined => failure.safeParse(answer).data?.error;
+const failureOf = (thrown: unknown, secrets: readonly (string | undefined)[], remedy?: string): unknown => {
+  if (thrown instanceof oidc.ResponseBodyError)
+    return failed(
+      `the identity provider refused. ${explainProviderError(providerErrorIn(thrown.cause, secrets), remedy)}`,
+    );
+  if (!(thrown instanceof oidc.ClientError)) return thrown;
+  if (thrown.cause instanceof Stop) return thrown.cause;
+  if (thrown.code === 'OAUTH_TIMEOUT') return failed('the code was not confirmed in time.');
+  const { message } = thrown.cause instanceof Error ? thrown.cause : thrown;
+  return failed(`the identity provider cannot be used: ${message}.`);
+};
 
-const refused = (answer: unknown, secrets: readonly (string | undefined)[] = [], remedy?: string): Stop =>
-  failed(`the identity provider refused. ${explainProviderError(providerErrorIn(answer, secrets), remedy)}`);
-
-const ask = async (url: string, form?: Form): Promise<unknown> => {
+/** Drops the headers, because with `WWW-Authenticate` the library would not read why the provider refuses. */
+const ask: oidc.CustomFetch = async (url, request) => {
   try {
-    const request = form ? { method: 'POST', body: new URLSearchParams(form) } : {};
-    return await (await fetch(url, { ...request, signal: AbortSignal.timeout(30 * SECOND_MS) })).json();
+    const answer = await fetch(url, request);
+    const body = (await answer.json()) as Record<string, unknown>;
+    // Google has another name for this field.
+    return Response.json({ verification_uri: body['verification_url'], ...body }, { status: answer.status });
   } catch {
     throw failed(`${new URL(url).origin} does not answer as an identity provider.`);
   }
 };
 
-/** `expires_in` is about the access token, which can outlast the ID token. */
-const secondsOf = ({ id_token: token = '', expires_in: seconds }: Tokens): number => {
-  const times = lifetime.safeParse(parseJson(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString())).data;
-  return times ? Math.min(seconds, times.exp - times.iat) : seconds;
+/** The service decides whether a token has expired, so a wrong clock on this machine does not prevent a sign-in. */
+const configurationFor = (server: oidc.ServerMetadata, clientId: string, secret?: string): oidc.Configuration => {
+  const client = { client_secret: secret, [oidc.clockTolerance]: Number.MAX_SAFE_INTEGER };
+  const configuration = new oidc.Configuration(
+    { ...server, id_token_signing_alg_values_supported: TOKEN_ALGORITHMS },
+    clientId,
+    client,
+  );
+  configuration[oidc.customFetch] = ask;
+  if (isLoopback(server.token_endpoint ?? server.issuer)) oidc.allowInsecureRequests(configuration);
+  return configuration;
 };
 
 /** The ID token is for our client and has the groups. Many providers' access tokens cannot be read by others. */
-const grantOf = (got: Tokens, client: SsoClient, previous?: string): Grant => {
-  const { refresh_token: refreshToken = previous } = got;
-  const expiresAt = Date.now() + secondsOf(got) * SECOND_MS;
+const grantOf = (
+  got: Awaited<ReturnType<typeof oidc.refreshTokenGrant>>,
+  client: SsoClient,
+  previous?: string,
+): Grant => {
+  const { refresh_token: refreshToken = previous, expires_in: seconds = 300 } = got;
+  // `expires_in` is about the access token, which can outlast the ID token.
+  const { iat = 0, exp = Infinity } = got.claims() ?? {};
+  const expiresAt = Date.now() + Math.min(seconds, exp - iat) * SECOND_MS;
   return {
     token: got.id_token ?? got.access_token,
     sso: refreshToken ? { ...client, refreshToken, expiresAt } : undefined,
   };
 };
-
-const askForTokens = ({ tokenEndpoint, clientId, clientSecret }: SsoClient, grant: Form): Promise<unknown> =>
-  ask(tokenEndpoint, { ...grant, client_id: clientId, ...(clientSecret && { client_secret: clientSecret }) });
 
 /**
  * After a refusal, it asks differently:
@@ -84,56 +77,67 @@ const askForTokens = ({ tokenEndpoint, clientId, clientSecret }: SsoClient, gran
  *   and a provider that lists it may mean only the browser's flow, so it is not sent unasked.
  * - For less. Google and Entra ID refuse scopes that they do not list. Keycloak also lists those that this client may not have.
  */
-const invite = async (
-  endpoints: Endpoints,
-  { clientId, scopes }: Provider,
-): Promise<Invitation & { scope: string; verifier: string }> => {
-  const optional = ['offline_access', 'groups'].filter((scope) => endpoints.scopes_supported?.includes(scope) ?? true);
-  let verifier = '';
-  for (;;) {
-    // Services before 1.0 name no scopes.
-    const scope = [...(scopes ?? ['openid', 'profile']), ...optional].join(' ');
-    const form = { client_id: clientId, scope, ...(verifier && challengeFor(verifier)) };
-    const answer = await ask(endpoints.device_authorization_endpoint, form);
-    const invited = invitation.safeParse(answer).data;
-    if (invited) return { ...invited, scope, verifier };
-    if (!verifier && errorIn(answer) === 'invalid_request') verifier = newVerifier();
-    else if (optional.pop() === undefined) throw refused(answer);
+const invite = async (server: oidc.ServerMetadata, clientId: string, scopes: readonly string[]) => {
+  const optional = ['offline_access', 'groups'].filter((scope) => server.scopes_supported?.includes(scope) ?? true);
+  for (let verifier = ''; ;) {
+    const scope = [...scopes, ...optional].join(' ');
+    const challenge = verifier && (await oidc.calculatePKCECodeChallenge(verifier));
+    const form = { scope, ...(challenge && { code_challenge: challenge, code_challenge_method: 'S256' }) };
+    try {
+      const invitation = await oidc.initiateDeviceAuthorization(configurationFor(server, clientId), form);
+      return { invitation, scope, proof: { ...(verifier && { code_verifier: verifier }) } };
+    } catch (thrown) {
+      if (!(thrown instanceof oidc.ResponseBodyError)) throw thrown;
+      if (!verifier && thrown.error === 'invalid_request') verifier = oidc.randomPKCECodeVerifier();
+      else if (optional.pop() === undefined) throw thrown;
+    }
   }
 };
 
-export const signInByDevice = async (provider: Provider, say: (text: string) => void): Promise<Grant> => {
-  const { issuer, clientId, clientSecret } = provider;
-  const found = discovery.safeParse(await ask(`${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`)).data;
-  if (!found) throw failed(`${issuer} does not offer the device flow. Use a token instead.`);
-  const invited = await invite(found, provider);
-  const page = invited.verification_uri_complete ?? invited.verification_uri ?? invited.verification_url;
-  if (page === undefined) throw failed('the identity provider names no page to open.');
-  say(`Open ${page} and confirm the code ${invited.user_code}`);
-  const client = { tokenEndpoint: found.token_endpoint, clientId, clientSecret, scope: invited.scope };
-  const grant = {
-    grant_type: 'urn:ietf:params:oauth:grant-type:device_code',
-    device_code: invited.device_code,
-    ...(invited.verifier && { code_verifier: invited.verifier }),
-  };
-  for (let { interval } = invited, left = invited.expires_in; left > 0; left -= interval) {
-    await wait(interval * SECOND_MS);
-    const answer = await askForTokens(client, grant);
-    const got = tokens.safeParse(answer).data;
-    if (got) return grantOf(got, client);
-    const error = errorIn(answer);
-    if (error === 'slow_down') interval += 5;
-    else if (error !== 'authorization_pending') throw refused(answer);
+export const signInByDevice = async (
+  { issuer, clientId, clientSecret, scopes }: NonNullable<SignIn['provider']>,
+  say: (text: string) => void,
+): Promise<Grant> => {
+  try {
+    const options = { [oidc.customFetch]: ask, execute: isLoopback(issuer) ? [oidc.allowInsecureRequests] : [] };
+    const server = (await oidc.discovery(new URL(issuer), clientId, undefined, undefined, options)).serverMetadata();
+    const { device_authorization_endpoint: deviceEndpoint, token_endpoint: tokenEndpoint } = server;
+    if (!deviceEndpoint || !tokenEndpoint)
+      throw failed(`${issuer} does not offer the device flow. Use a token instead.`);
+    const { invitation, scope, proof } = await invite(server, clientId, scopes);
+    const page = invitation.verification_uri_complete ?? invitation.verification_uri;
+    say(`Open ${page} and confirm the code ${invitation.user_code}`);
+    const got = await oidc.pollDeviceAuthorizationGrant(
+      configurationFor(server, clientId, clientSecret),
+      invitation,
+      proof,
+    );
+    return grantOf(got, { tokenEndpoint, clientId, clientSecret, scope });
+  } catch (thrown) {
+    throw failureOf(thrown, [clientSecret]);
   }
-  throw failed('the code was not confirmed in time.');
+};
+
+/** A renewed ID token must have the issuer of the one before (OpenID Connect Core 1.0, section 12.2). */
+const serverOf = ({ tokenEndpoint }: Sso, token: string): oidc.ServerMetadata => {
+  const claims = parseJson(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString());
+  return {
+    issuer: z.object({ iss: z.string() }).safeParse(claims).data?.iss ?? tokenEndpoint,
+    token_endpoint: tokenEndpoint,
+  };
 };
 
 /** Okta and Entra ID send a new ID token if the scope has `openid`. */
-export const renew = async (sso: NonNullable<Context['sso']>): Promise<Grant> => {
-  const { refreshToken, scope } = sso;
-  const grant = { grant_type: 'refresh_token', refresh_token: refreshToken, ...(scope && { scope }) };
-  const answer = await askForTokens(sso, grant);
-  const got = tokens.safeParse(answer).data;
-  if (!got) throw refused(answer, [refreshToken], 'Run "umpire login --sso" again.');
-  return grantOf(got, sso, refreshToken);
+export const renew = async (sso: Sso, token = ''): Promise<Grant> => {
+  const { clientId, clientSecret, refreshToken, scope } = sso;
+  try {
+    const configuration = configurationFor(serverOf(sso, token), clientId, clientSecret);
+    return grantOf(
+      await oidc.refreshTokenGrant(configuration, refreshToken, scope ? { scope } : {}),
+      sso,
+      refreshToken,
+    );
+  } catch (thrown) {
+    throw failureOf(thrown, [refreshToken, clientSecret], 'Run "umpire login --sso" again.');
+  }
 };

@@ -5,7 +5,7 @@ import { subjectLine } from '../../kernel/mail-text.ts';
 import type { SmtpConfig } from '../config/smtp-config.ts';
 import type { Secret } from '../crypto/secret.ts';
 import { AppToken } from '../oidc/app-token.ts';
-import { IssuerUnavailable } from '../oidc/issuer-keys.ts';
+import { IssuerUnavailable } from '../oidc/ask-provider.ts';
 import { answerOf, OF_THE_LOGIN, REPLY_CHARACTERS, type MailAnswer, type SmtpError } from './mail-answer.ts';
 
 /** For one whole message. RFC 5321, 4.5.3.2 allows minutes per command. */

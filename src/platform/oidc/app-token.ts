@@ -1,6 +1,7 @@
+import { clientCredentialsGrant, ResponseBodyError } from 'openid-client';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { Secret } from '../crypto/secret.ts';
-import { IssuerUnavailable, readJson } from './issuer-keys.ts';
+import { clientAt, IssuerUnavailable } from './ask-provider.ts';
 
 /** A token is replaced this long before it expires. */
 const EARLY_MS = 120 * SECOND_MS;
@@ -41,20 +42,17 @@ export class AppToken {
 
   private async ask(): Promise<{ readonly token: Secret; readonly lastsMs: number }> {
     const { tokenUrl, clientId, clientSecret } = this.app;
-    const body = new URLSearchParams({
-      grant_type: 'client_credentials',
-      client_id: clientId,
-      client_secret: clientSecret.reveal(),
-      scope: this.scope,
-    });
-    const answer = (await readJson(tokenUrl, { method: 'POST', body }, [200, 400, 401])) as Record<
-      string,
-      unknown
-    > | null;
-    const { access_token: token, expires_in: seconds, error, error_description: description } = answer ?? {};
-    if (typeof token === 'string') return { token: new Secret(token), lastsMs: (Number(seconds) || 0) * SECOND_MS };
-    // Only the codes, because the description may quote what was sent.
-    const codes = [/^\w{1,40}$/.exec(String(error)), /AADSTS\d+/.exec(String(description))].filter(Boolean);
-    throw new IssuerUnavailable(`it refused Umpire’s client id or secret (${codes.join(', ')})`);
+    const client = clientAt({ issuer: tokenUrl, token_endpoint: tokenUrl }, clientId, clientSecret);
+    try {
+      const { access_token: token, expires_in: seconds = 0 } = await clientCredentialsGrant(client, {
+        scope: this.scope,
+      });
+      return { token: new Secret(token), lastsMs: seconds * SECOND_MS };
+    } catch (thrown) {
+      if (!(thrown instanceof ResponseBodyError)) throw IssuerUnavailable.from(thrown);
+      // Only the codes, because the description may quote what was sent.
+      const codes = [/^\w{1,40}$/.exec(thrown.error), /AADSTS\d+/.exec(String(thrown.error_description))];
+      throw new IssuerUnavailable(`it refused Umpire’s client id or secret (${codes.filter(Boolean).join(', ')})`);
+    }
   }
 }

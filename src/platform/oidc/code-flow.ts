@@ -1,10 +1,12 @@
-import { createHash } from 'node:crypto';
-import type { JWTPayload } from 'jose';
+import * as oidc from 'openid-client';
 import { providerErrorIn, type ProviderError } from '../../kernel/provider-error.ts';
+import { unauthenticated } from '../../kernel/refusal.ts';
+import { TOKEN_ALGORITHMS } from '../../kernel/token-algorithms.ts';
 import type { OidcConfig } from '../config/oidc-config.ts';
 import { randomNonceText, randomTokenSecret } from '../crypto/random.ts';
+import { clientAt, IssuerUnavailable } from './ask-provider.ts';
 import { groupsIn, requiredScopes } from './dialects.ts';
-import { readJson, type IssuerKeys } from './issuer-keys.ts';
+import type { IssuerKeys } from './issuer-keys.ts';
 
 /** What the browser keeps between leaving for the provider and coming back. */
 export interface SignInAttempt {
@@ -17,7 +19,7 @@ export interface SignInAttempt {
 
 export interface Redeemed {
   readonly idToken: string;
-  readonly accessToken: string | null;
+  readonly accessToken: string;
 }
 
 export const newAttempt = (isRetry: boolean): SignInAttempt => ({
@@ -40,19 +42,16 @@ export class CodeFlow {
 
   /** Where to send the browser. @throws IssuerUnavailable */
   async begin({ state, nonce, verifier, isRetry }: SignInAttempt, redirectUri: string): Promise<string> {
-    const url = new URL(await this.issuer.endpoint('authorization_endpoint'));
-    const parameters = {
-      response_type: 'code',
-      client_id: this.clientId,
+    // The browser goes there, so no request of ours would check it.
+    await this.issuer.endpoint('authorization_endpoint');
+    return oidc.buildAuthorizationUrl(await this.client(), {
       redirect_uri: redirectUri,
       scope: await this.scope(isRetry),
       state,
       nonce,
-      code_challenge: createHash('sha256').update(verifier).digest('base64url'),
+      code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
       code_challenge_method: 'S256',
-    };
-    for (const [name, value] of Object.entries(parameters)) url.searchParams.set(name, value);
-    return url.href;
+    }).href;
   }
 
   /**
@@ -65,32 +64,46 @@ export class CodeFlow {
     return [...requiredScopes(this.config.groupsClaim), ...(hasGroups ? ['groups'] : [])].join(' ');
   }
 
-  /** @returns the tokens, not yet verified, or why the provider refuses the code @throws IssuerUnavailable */
-  async redeem({ verifier }: SignInAttempt, redirectUri: string, code: string): Promise<Redeemed | ProviderError> {
-    const body = new URLSearchParams({
-      grant_type: 'authorization_code',
-      code,
-      redirect_uri: redirectUri,
-      client_id: this.clientId,
-      code_verifier: verifier,
-    });
-    if (this.config.clientSecret) body.set('client_secret', this.config.clientSecret.reveal());
-    // RFC 6749, section 5.2: a refusal has one of the last two statuses.
-    const answer = await readJson(
-      await this.issuer.endpoint('token_endpoint'),
-      { method: 'POST', body },
-      [200, 400, 401],
-    );
-    const { id_token: idToken, access_token: access } = (answer ?? {}) as Record<string, unknown>;
-    if (typeof idToken !== 'string') return providerErrorIn(answer, [this.config.clientSecret?.reveal(), verifier]);
-    return { idToken, accessToken: typeof access === 'string' ? access : null };
+  /**
+   * @param callback the redirect URI, with the query that the provider has added
+   * @returns the tokens, whose signature is not yet verified, or why the provider refuses the code
+   * @throws IssuerUnavailable; Refusal `token_invalid`
+   */
+  async redeem({ state, nonce, verifier }: SignInAttempt, callback: string): Promise<Redeemed | ProviderError> {
+    try {
+      const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier };
+      const tokens = await oidc.authorizationCodeGrant(await this.client(), new URL(callback), checks);
+      return { idToken: tokens.id_token ?? '', accessToken: tokens.access_token };
+    } catch (thrown) {
+      if (thrown instanceof oidc.ResponseBodyError)
+        return providerErrorIn(thrown.cause, [this.config.clientSecret?.reveal(), verifier]);
+      const failure = IssuerUnavailable.from(thrown);
+      if (!hasCode(thrown, 'OAUTH_JWT_CLAIM_COMPARISON_FAILED')) throw failure;
+      throw unauthenticated('token_invalid', { flaw: failure.message });
+    }
   }
 
   /** Okta leaves the groups out of an ID token that comes with an access token, and tells them here. @throws IssuerUnavailable */
   async groupsOf(subject: string, accessToken: string): Promise<string[]> {
     if (!(await this.issuer.document())['userinfo_endpoint']) return [];
-    const headers = { authorization: `Bearer ${accessToken}` };
-    const info = (await readJson(await this.issuer.endpoint('userinfo_endpoint'), { headers })) as JWTPayload | null;
-    return info?.sub === subject ? groupsIn(info, this.config.groupsClaim) : [];
+    try {
+      return groupsIn(await oidc.fetchUserInfo(await this.client(), accessToken, subject), this.config.groupsClaim);
+    } catch (thrown) {
+      // The answer is about somebody else.
+      if (hasCode(thrown, 'OAUTH_JSON_ATTRIBUTE_COMPARISON_FAILED')) return [];
+      throw IssuerUnavailable.from(thrown);
+    }
+  }
+
+  private async client(): Promise<oidc.Configuration> {
+    const { issuer, clientSecret } = this.config;
+    const server = {
+      ...(await this.issuer.document()),
+      issuer,
+      id_token_signing_alg_values_supported: TOKEN_ALGORITHMS,
+    };
+    return clientAt(server, this.clientId, clientSecret);
   }
 }
+
+const hasCode = (thrown: unknown, code: string): boolean => thrown instanceof oidc.ClientError && thrown.code === code;

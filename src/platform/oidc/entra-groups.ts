@@ -3,8 +3,9 @@ import { MINUTE_MS } from '../../kernel/time.ts';
 import { isTrustworthyUrl, type OidcConfig } from '../config/oidc-config.ts';
 import type { Secret } from '../crypto/secret.ts';
 import { AppToken } from './app-token.ts';
+import { IssuerUnavailable, readJson } from './ask-provider.ts';
 import { GROUP_ID, groupsIn } from './dialects.ts';
-import { IssuerUnavailable, readJson, type IssuerKeys } from './issuer-keys.ts';
+import type { IssuerKeys } from './issuer-keys.ts';
 
 const IDS_PER_REQUEST = 20;
 const KEPT_MS = 5 * MINUTE_MS;

@@ -1,19 +1,14 @@
 import { createRemoteJWKSet, customFetch, type JWTVerifyGetKey } from 'jose';
-import { parseJson } from '../../kernel/json.ts';
 import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { isTrustworthyUrl } from '../config/oidc-config.ts';
+import { IssuerUnavailable, PATIENCE_MS, readJson } from './ask-provider.ts';
 
-const PATIENCE_MS = 5 * SECOND_MS;
 /** How long a key that the issuer has withdrawn is still accepted. */
 const KEPT_MS = 10 * MINUTE_MS;
 /** Minimum pause between requests for an unknown key, so that invented key ids do not cause constant requests. */
 const COOL_DOWN_MS = 30 * SECOND_MS;
 /** Pause after the issuer did not answer. */
 const REST_MS = 10 * SECOND_MS;
-const MAX_BYTES = 256 * 1024;
-
-/** The issuer does not answer, or its answer is invalid. */
-export class IssuerUnavailable extends Error {}
 
 /** The public keys of an issuer, found by its discovery document (OpenID Connect Discovery 1.0, section 4). */
 export class IssuerKeys {
@@ -56,10 +51,7 @@ export class IssuerKeys {
   }
 
   private async discover(): Promise<JWTVerifyGetKey> {
-    const { jwks_uri: uri } = await this.document();
-    if (typeof uri !== 'string' || !isTrustworthyUrl(uri))
-      throw new IssuerUnavailable('its discovery document has no https:// URL for its keys');
-    return createRemoteJWKSet(new URL(uri), {
+    return createRemoteJWKSet(new URL(await this.endpoint('jwks_uri')), {
       timeoutDuration: PATIENCE_MS,
       cooldownDuration: COOL_DOWN_MS,
       cacheMaxAge: KEPT_MS,
@@ -77,37 +69,3 @@ export class IssuerKeys {
     }
   }
 }
-
-/** Follows no redirects, and limits time and size. @throws IssuerUnavailable */
-export const readJson = async (
-  url: string,
-  request: RequestInit & { headers?: Record<string, string> } = {},
-  statuses = [200],
-): Promise<unknown> => {
-  try {
-    const signal = AbortSignal.timeout(PATIENCE_MS);
-    const response = await fetch(url, {
-      ...request,
-      redirect: 'error',
-      signal,
-      headers: { ...request.headers, accept: 'application/json' },
-    });
-    if (!statuses.includes(response.status)) throw new Error(`it answered ${response.status}`);
-    const document = parseJson(await bounded(response));
-    if (document === undefined) throw new Error('its answer is not JSON');
-    return document;
-  } catch (thrown) {
-    throw new IssuerUnavailable(thrown instanceof Error ? thrown.message : 'it did not answer');
-  }
-};
-
-const bounded = async (response: Response): Promise<string> => {
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  for await (const chunk of (response.body ?? []) as AsyncIterable<Uint8Array>) {
-    bytes += chunk.length;
-    if (bytes > MAX_BYTES) throw new Error('its answer is too large');
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString('utf8');
-};

@@ -1,13 +1,13 @@
 import { errors, jwtVerify, type JWTPayload } from 'jose';
 import { asDate, DAY_MS, instant, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
+import { TOKEN_ALGORITHMS } from '../../kernel/token-algorithms.ts';
 import type { OidcConfig } from '../config/oidc-config.ts';
+import { IssuerUnavailable } from './ask-provider.ts';
 import { CodeFlow } from './code-flow.ts';
-import { IssuerKeys, IssuerUnavailable } from './issuer-keys.ts';
+import { IssuerKeys } from './issuer-keys.ts';
 import { claimsIn, groupsIn, hasTooManyGroups, isMeantFor, spellingsOf, userNameIn } from './dialects.ts';
 import { EntraGroups } from './entra-groups.ts';
 
-/** Only asymmetric ones: with HS256 the public key would be the secret, and `none` is no signature. */
-const ALGORITHMS = ['RS256', 'ES256', 'EdDSA', 'Ed25519'];
 /** RFC 9068, section 2.1, and what most providers use; Okta, Cognito and Dex send no type. Logout tokens have another type, or the claim `events`. */
 const TYPES = ['jwt', 'at+jwt', 'application/at+jwt'];
 const TOLERANCE_SECONDS = 30;
@@ -49,7 +49,7 @@ export class OidcVerifier {
     try {
       const { payload, protectedHeader } = await jwtVerify(text, this.keys.find, {
         issuer: spellingsOf(issuer),
-        algorithms: ALGORITHMS,
+        algorithms: TOKEN_ALGORITHMS,
         clockTolerance: TOLERANCE_SECONDS,
         requiredClaims: ['exp', 'iat', 'sub'],
         currentDate: asDate(this.clock.now()),

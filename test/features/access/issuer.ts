@@ -124,7 +124,8 @@ export class TestIssuer {
     const { user } = this;
     this.#codes.delete(sent.get('code') ?? '');
     const { at, ...refusal } = this.refusal ?? {};
-    if (at === 'token') return void response.writeHead(401).end(JSON.stringify(refusal));
+    if (at === 'token')
+      return void response.writeHead(401, { 'WWW-Authenticate': 'Basic realm="msp"' }).end(JSON.stringify(refusal));
     const challenge = createHash('sha256')
       .update(sent.get('code_verifier') ?? '')
       .digest('base64url');
@@ -135,6 +136,7 @@ export class TestIssuer {
     response.end(
       JSON.stringify({
         access_token: 'opaque',
+        token_type: 'Bearer',
         id_token: await this.token(user.sub, user.groups, { ...user.wishes, claims }),
       }),
     );

@@ -126,7 +126,7 @@ const graph = ({ body, headers }: RequestInit): Response => {
 const appToken = ({ body }: RequestInit): Response => {
   const sent = body as URLSearchParams;
   return sent.get('client_secret') === 'right' && sent.get('scope') === 'https://graph.microsoft.com/.default'
-    ? Response.json({ access_token: 'for-graph', expires_in: 3599 })
+    ? Response.json({ access_token: 'for-graph', token_type: 'Bearer', expires_in: 3599 })
     : Response.json({ error: 'invalid_client' }, { status: 401 });
 };
 

@@ -163,6 +163,7 @@ export class DeviceProvider implements Disposable {
     const hasRefreshToken = isAlwaysOffline ? !isRenewal : this.#scopes.includes('offline_access');
     return {
       access_token: 'opaque',
+      token_type: 'Bearer',
       expires_in: 3_600,
       ...(hasIdToken && { id_token: idToken }),
       ...(hasRefreshToken && { refresh_token: `r${this.shown.length}` }),

@@ -246,7 +246,7 @@ describe('outgoing connections', () => {
       'inventory/hosts/host-keys.ts',
       'inventory/hosts/reach-hosts.ts',
       // Connects to one configured address, with its own deadline: test/features/access/oidc.spec.ts.
-      'platform/oidc/issuer-keys.ts',
+      'platform/oidc/ask-provider.ts',
       'platform/ssh/handshake.ts',
       // Only forwards and counts.
       'platform/ssh/measured-ssh.ts',
