@@ -91,11 +91,7 @@ export const readEvents = async (
 ): Promise<ClusterEvent[]> => {
   const events: ClusterEvent[] = [];
   try {
-    for await (const event of umpire.clusterEvents.all({
-      ...query,
-      withSplitBrains: 'true',
-      limit: Math.min(most, 500),
-    }))
+    for await (const event of umpire.clusterEvents.all({ ...query, limit: Math.min(most, 500) }))
       if (events.push(event) === most) break;
   } catch (thrown) {
     if (!(thrown instanceof UmpireError && thrown.status === 404)) throw thrown;

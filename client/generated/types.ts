@@ -7061,7 +7061,7 @@ export type ClusterEventsListData = {
         arbiterId?: string;
         kind?: 'no_quorum' | 'node_down' | 'no_vote' | 'unchecked' | 'split_brain';
         /**
-         * true: also list the kind `split_brain`, which earlier clients do not know.
+         * false: leave out the kind `split_brain`, unless `kind` asks for it.
          */
         withSplitBrains?: 'true' | 'false';
         /**

@@ -37,8 +37,7 @@ describeWorld(
     const untilState = (state: string) =>
       vi.waitFor(async () => expect(await world().client.vote(clusterId)).toMatchObject({ state }), PATIENCE);
     const events = async (): Promise<ClusterEvent[]> =>
-      (await world().client.get<{ items: ClusterEvent[] }>(`/v1/cluster-events?withSplitBrains=true&from=${since}`))
-        .items;
+      (await world().client.get<{ items: ClusterEvent[] }>(`/v1/cluster-events?from=${since}`)).items;
     /** What has happened since the test began, once the cluster is whole and nothing lasts. */
     const afterwards = async (): Promise<ClusterEvent[]> => {
       await untilState('ok');

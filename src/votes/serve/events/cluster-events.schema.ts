@@ -22,8 +22,8 @@ export const clusterEventQuery = pageQuery.extend({
   kind: kind.optional(),
   withSplitBrains: z
     .enum(['true', 'false'])
-    .optional()
-    .describe('true: also list the kind `split_brain`, which earlier clients do not know.'),
+    .default('true')
+    .describe('false: leave out the kind `split_brain`, unless `kind` asks for it.'),
   from: time.optional().describe('Leaves out those that had ended by then.'),
   to: time.optional().describe('Leaves out those that had not begun by then.'),
 });

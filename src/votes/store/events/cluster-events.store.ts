@@ -18,7 +18,7 @@ export interface EventFilter {
   readonly customerId?: string;
   readonly arbiterId?: string;
   readonly kind?: EventKind;
-  /** Without it, split brains are listed only if they are asked for by their kind. */
+  /** If false, split brains are listed only if they are asked for by their kind. */
   readonly withSplitBrains?: boolean;
   /** Leaves out those that had ended by then. */
   readonly from?: Instant;
@@ -128,7 +128,7 @@ export class ClusterEventsStore {
 
   /** The latest to begin come first. */
   async page(session: Session, scope: Scope, filter: EventFilter, request: PageRequest): Promise<Page<ClusterEvent>> {
-    const { clusterId, arbiterId, kind, from, to, withSplitBrains = false } = filter;
+    const { clusterId, arbiterId, kind, from, to, withSplitBrains = true } = filter;
     const visible = narrowed(scope, filter.customerId);
     if (visible === null) return { items: [], next: null };
     const isNarrowed = (clusterId ?? arbiterId) !== undefined || visible.kind !== 'all';
