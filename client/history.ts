@@ -1,6 +1,5 @@
 /* The past as one list, for the command and the dashboard. */
 
-import { UmpireError } from './errors.ts';
 import type { ClusterEvent, Incident } from './generated/types.ts';
 import type { Umpire } from './umpire.ts';
 
@@ -23,9 +22,8 @@ const KEYS: Readonly<Record<ClusterEvent['kind'], RegExp>> = {
   unchecked: /^((quorum|site|cluster|access):[^:]+|umpire|checks|tunnels)$/,
 };
 
-/** A row shows the last cause of an incident. A service of version 1.1 or older does not say when that began. */
-export const startOf = ({ event, incident }: HistoryRow): string =>
-  event ? event.from : incident.causeSince || incident.since;
+/** A row shows the last cause of an incident. */
+export const startOf = ({ event, incident }: HistoryRow): string => (event ? event.from : incident.causeSince);
 
 /** @returns null while it lasts */
 export const endOf = ({ event, incident }: HistoryRow): string | null =>
@@ -83,19 +81,15 @@ export const historyOf = (events: readonly ClusterEvent[], incidents: readonly I
 
 export type Subject = { clusterId?: string; arbiterId?: string; customerId?: string };
 
-/** Newest first. A service of version 1.1 or older has none. */
+/** Newest first. */
 export const readEvents = async (
   umpire: Umpire,
   query: Subject & { from?: string },
   most = Infinity,
 ): Promise<ClusterEvent[]> => {
   const events: ClusterEvent[] = [];
-  try {
-    for await (const event of umpire.clusterEvents.all({ ...query, limit: Math.min(most, 500) }))
-      if (events.push(event) === most) break;
-  } catch (thrown) {
-    if (!(thrown instanceof UmpireError && thrown.status === 404)) throw thrown;
-  }
+  for await (const event of umpire.clusterEvents.all({ ...query, limit: Math.min(most, 500) }))
+    if (events.push(event) === most) break;
   return events;
 };
 

@@ -31,7 +31,7 @@ ${tokensTable(tokens)}
 To drop one: umpire tokens drop NAME`;
 
 export const offerToKeep = async (session: Session, umpire: Umpire): Promise<void> => {
-  // A service of version 1.2 suspends no token.
+  // After a rollback, a command from npm ends the freeze of version 1.2, which suspends no token.
   const { suspended = [], suspendedTokens = [] } = (await umpire.restore.get()) as Partial<Restore>;
   await offer(session, umpire, suspendedTokens, suspendedTokensText(suspendedTokens), 'tokens');
   await offer(session, umpire, suspended, suspendedText(suspended), 'invitations');

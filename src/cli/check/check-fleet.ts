@@ -21,14 +21,13 @@ type Filter = Readonly<Record<'arbiterId' | 'customerId', string | undefined>>;
 export interface Selection {
   readonly arbiter?: string;
   readonly customer?: string;
-  /** The meaning that the check had in 1.0.0. */
+  /** Of the incidents, only a low disk counts. */
   readonly votesOnly?: boolean;
 }
 
 /** Umpire itself would alert nobody during a grace period, or while an incident is muted. */
 const needsAttention = ({ notified, mutedUntil, diagnosis }: Incident): boolean =>
-  // A service of 1.0.0 has no grace periods, and so no `notified`.
-  notified !== false && !isMuted({ mutedUntil }) && !ABOUT_GUESTS.includes(diagnosis.cause);
+  notified && !isMuted({ mutedUntil }) && !ABOUT_GUESTS.includes(diagnosis.cause);
 
 /** Without room on its disk, Umpire stores no readings, so what it says about the votes gets old. */
 const isAboutLowDisk = ({ diagnosis }: Incident): boolean => diagnosis.cause === 'umpire_disk_low';

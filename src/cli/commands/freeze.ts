@@ -8,28 +8,25 @@ import { restoreBehind } from '../restore-behind.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 
-/** Waits until all hosts have been read, because the findings that the user confirms are incomplete before that. */
-const comparedRestore = async ({ terminal }: Session, umpire: Umpire, freeze: Freeze): Promise<Restore | null> => {
-  let restore = await restoreBehind(umpire, freeze);
-  if (restore?.comparedAt === null) terminal.say('Waiting until the hosts have been compared with the backup…');
-  while (restore?.comparedAt === null) {
+type ComparedRestore = Restore & { readonly summary: NonNullable<Restore['summary']> };
+
+/** Waits until all hosts have been read, because there is no summary for the user to confirm before that. */
+const compared = async ({ terminal }: Session, umpire: Umpire, begun: Restore): Promise<ComparedRestore> => {
+  let restore = begun;
+  if (restore.summary === null) terminal.say('Waiting until the hosts have been compared with the backup…');
+  while (restore.summary === null) {
     await pause(SECOND_MS);
     restore = await umpire.restore.get();
   }
-  return restore;
+  return { ...restore, summary: restore.summary };
 };
 
 /** After a restore, the release is the agreement to what was found on the hosts. */
 export const releaseFreeze = async (session: Session, umpire: Umpire, freeze: Freeze): Promise<void> => {
-  const restore = await comparedRestore(session, umpire, freeze);
-  if (!restore) return umpire.freeze.release();
+  const begun = await restoreBehind(umpire, freeze);
+  if (!begun) return umpire.freeze.release();
+  const restore = await compared(session, umpire, begun);
   const details = { label: 'all details', text: findingsText([...restore.adopted, ...restore.unresolved]) };
-  // A service of version 1.1 or older sends no summary, and suspends nothing.
-  if (!restore.summary) {
-    session.terminal.say(details.text);
-    await session.confirm('A backup was restored. Allow jobs again?');
-    return umpire.freeze.release();
-  }
   const { paragraphs, findings, recommendation } = restore.summary;
   session.terminal.say([...paragraphs, findingsText(findings)].filter(Boolean).join('\n\n'));
   if (!session.flags.yes) session.terminal.say(`\n${recommendation}`);

@@ -1,13 +1,5 @@
 import { Option, type Command } from 'commander';
-import {
-  UmpireError,
-  type ClustersListData,
-  type ClusterWithVote,
-  type FleetSummary,
-  type Freeze,
-  type Incident,
-  type WaitingCluster,
-} from '../../../client/umpire.ts';
+import type { ClustersListData, ClusterWithVote, FleetSummary, Freeze, Incident } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
@@ -44,12 +36,9 @@ const FOR_PEOPLE: Columns<ClusterWithVote> = {
 
 const isAnnounced = ({ vote }: ClusterWithVote): boolean => vote?.isAnnounced === true;
 
-/** An earlier version of the service does not say. */
-const guestsDownIn = ({ guestsDown = [] }: Partial<FleetSummary>): FleetSummary['guestsDown'] => guestsDown;
-
 const headline = (unwell: readonly ClusterWithVote[], summary: FleetSummary, open: readonly Incident[]): string => {
   const { onboarded } = summary.clusters;
-  const down = guestsDownIn(summary).flatMap(({ guests }) => guests).length;
+  const down = summary.guestsDown.flatMap(({ guests }) => guests).length;
   const announced = unwell.filter(isAnnounced).length;
   const troubled = unwell.length - announced;
   if (onboarded === 0)
@@ -92,16 +81,6 @@ const NOT_HANDLED = { takenBy: null, ticket: null, mutedUntil: null };
 
 const keyOf = ({ id, vote }: ClusterWithVote): string => vote?.diagnosis?.key ?? id;
 
-/** A service of version 1.1 or older has no such list. */
-const waitingClusters = async ({ umpire }: Session): Promise<WaitingCluster[]> => {
-  try {
-    return (await umpire.waitingClusters.list()).items;
-  } catch (thrown) {
-    if (thrown instanceof UmpireError && thrown.status === 404) return [];
-    throw thrown;
-  }
-};
-
 const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const [summary, freeze, clusters, open, unready, onboardings, inMaintenance, waiting, approvals] = await Promise.all([
@@ -112,7 +91,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     readinessTrouble(session),
     umpire.onboardings.list({ limit: RECENT_ONBOARDINGS }),
     clustersInMaintenance(session),
-    waitingClusters(session),
+    umpire.waitingClusters.list().then(({ items }) => items),
     awaiting(session),
   ]);
   const incidents = open.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
@@ -137,7 +116,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
   const briefing = hasBriefing ? await umpire.fleet.briefing() : undefined;
   const text = [
     blocks.join('\n\n'),
-    ...guestsDownIn(summary).map(guestsDownText),
+    ...summary.guestsDown.map(guestsDownText),
     ...others,
     ...outdated,
     ...[summary.sharedKeys, summary.oldTunnelAddress, summary.endOfLife].flatMap((finding) =>
@@ -157,11 +136,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     nameOf: pathOf,
     text,
   });
-  // A service of version 1.1 says only the second, and an older one neither.
-  const said: Partial<FleetSummary> = summary;
-  const needsAttention =
-    said.hasUnannouncedTrouble ?? said.needsAttention ?? clusters.length + lasting.size + others.length > 0;
-  return yesIf(!needsAttention && unready.length === 0);
+  return yesIf(!summary.hasUnannouncedTrouble && unready.length === 0);
 };
 
 export const addStatus = (program: Command): void => {

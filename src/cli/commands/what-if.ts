@@ -38,9 +38,8 @@ const headlineOf = ({ verdict, from, outcomes }: WhatIf, name: string, nameOf: (
     : `${subject} keeps quorum on ${nodes(true)}.`;
 };
 
-/** A service of version 1.1 or older does not know the guests. */
-const guestsText = (answer: Guests | undefined, isAsked = false): string => {
-  if (!answer || (answer.verdict === 'not_applicable' && !isAsked)) return '';
+const guestsText = (answer: Guests, isAsked = false): string => {
+  if (answer.verdict === 'not_applicable' && !isAsked) return '';
   const copies = answer.guests.flatMap(({ isProtected, copyAt }) => (isProtected && copyAt ? [copyAt] : []));
   const [oldest] = copies.toSorted();
   const replicas = oldest
@@ -101,10 +100,7 @@ const whatIf = async (
     },
     text: lines.filter(Boolean).join('\n'),
   });
-  const exits = [
-    WHAT_IF_EXITS[answer.verdict],
-    ...(countsGuests ? [GUEST_EXITS[answer.guests?.verdict ?? 'unknown']] : []),
-  ];
+  const exits = [WHAT_IF_EXITS[answer.verdict], ...(countsGuests ? [GUEST_EXITS[answer.guests.verdict]] : [])];
   return [EXIT.no, EXIT.unknown].find((code) => exits.includes(code)) ?? EXIT.yes;
 };
 

@@ -10,7 +10,7 @@ export type Alternative = NonNullable<Plan['questions'][number]['alternative']>;
  */
 export const askQuestions = async (
   session: Session,
-  { questions = [] }: Partial<Plan>,
+  { questions }: Pick<Plan, 'questions'>,
 ): Promise<Alternative | null> => {
   const { flags, terminal } = session;
   for (const { text, alternative } of questions) {

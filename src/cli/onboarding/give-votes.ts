@@ -223,7 +223,8 @@ export class GiveVotes {
 
   /** The cluster has its vote, whatever becomes of this question. */
   private async guestsOf(cluster: Cluster): Promise<string | null> {
-    return guestsLine(await readGuestsNow(this.session, cluster).catch(() => undefined), cluster);
+    const guests = await readGuestsNow(this.session, cluster).catch(() => undefined);
+    return guests ? guestsLine(guests, cluster) : null;
   }
 
   /** @returns the job, or nothing if it was refused */

@@ -33,14 +33,14 @@ export const findReceiver = async (session: Session, text: string): Promise<List
   throw new Stop(EXIT.usage, 'ambiguous', `Several receivers have this name. Give the id of one:\n${lines.join('\n')}`);
 };
 
-/** The warning that nobody would hear of a lost vote, if that is so. An older service does not say. */
-export const silenceLines = ({ notifications }: Partial<FleetSummary>): string[] => {
+/** The warning that nobody would hear of a lost vote, if that is so. */
+export const silenceLines = ({ notifications }: FleetSummary): string[] => {
   const silence = notifications?.silence;
   return silence ? [`${oneLine(silence.message)}\nTo change that: ${silence.action.command}`] : [];
 };
 
 export const warnOfSilence = async (session: Session): Promise<void> => {
   // What the command has done stays a success, even if this cannot be read.
-  const summary = await session.umpire.fleet.summary().catch(() => ({}));
-  for (const line of silenceLines(summary)) session.terminal.say(line);
+  const lines = await session.umpire.fleet.summary().then(silenceLines, () => []);
+  for (const line of lines) session.terminal.say(line);
 };

@@ -59,9 +59,8 @@ export const unprotectedText = ({ guests, warnings, problem, readAt }: Guests): 
   ...(problem ? [`${problem.message}${readAt ? ` The last complete reading is ${age(readAt)} old.` : ''}`] : []),
 ];
 
-/** A service of version 1.1 or older does not know the guests. */
-export const guestsLine = (tally: GuestTally | undefined, cluster: Named): string | null => {
-  if (!tally || tally.verdict === 'not_applicable') return null;
+export const guestsLine = (tally: GuestTally, cluster: Named): string | null => {
+  if (tally.verdict === 'not_applicable') return null;
   return tally.verdict === 'protected'
     ? tally.headline
     : `${tally.headline} To see why: umpire guests ${quoted(pathOf(cluster))}`;

@@ -9,8 +9,7 @@ const figuresOf = ({ roundTripMs, retransmittedPercent, reconnections }: Vote['l
     reconnections === null ? [] : counted(reconnections, 'reconnection'),
   ].flat();
 
-/** @param lines missing in the answers of an older service */
-export const linesText = (lines: Vote['lines'] = []): string => {
+export const linesText = (lines: Vote['lines']): string => {
   const measured = lines.filter((line) => figuresOf(line).length > 0);
   return [
     ...measured.map((line) => `Connection of ${line.name}, last hour: ${figuresOf(line).join(', ')}`),

@@ -13,6 +13,5 @@ const sentenceOf = ({ state, name, backupAt, qnetds }: StandbyCopy): string => {
   return `The standby ${name} is ${state === 'ready' ? 'ready' : 'not ready'}. ${copy}.`;
 };
 
-/** @param copy missing in the answers of version 1.1 and older */
-export const standbyCopyLines = (copy: StandbyCopy | null | undefined): string[] =>
+export const standbyCopyLines = (copy: StandbyCopy | null): string[] =>
   copy ? [sentenceOf(copy), ...(copy.finding ? [findingsText([copy.finding])] : [])] : [];

@@ -141,7 +141,7 @@ describe('the umpire command on a small fleet', () => {
     expect((await user.run('add', 'customer', `${name}\u001b[2J`)).exitCode).not.toBe(0);
     expect((await user.run('add', 'customer', name, '--ref', 'psa:9')).exitCode).toBe(0);
     expect((await user.run('add', 'customer', name)).exitCode).toBe(1);
-    // An older service may still answer with such a name.
+    // An earlier version may have stored such a name.
     await app.database.write((tx) => tx.manager.update(Customer, { name }, { name: `${name}\u001b[2J` }));
     expect((await user.run('customers', '--csv')).out).toContain(`"'=HYPERLINK(""x"")\ufffd[2J",psa:9`);
     expect((await user.run('customers')).out).toContain('("x")\ufffd[2J');

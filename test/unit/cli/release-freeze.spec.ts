@@ -5,18 +5,20 @@ import type { Session } from '../../../src/cli/session.ts';
 
 const AT = '2026-11-22T10:00:00.000Z';
 
-it('asks before it ends the freeze of a restore on a service of version 1.1, which sends no summary', async () => {
+it('waits for the summary of a restore, and asks before it ends the freeze', async () => {
   const steps: string[] = [];
-  const restore = { restoredAt: AT, comparedAt: AT, adopted: [], unresolved: [] };
+  const begun = { restoredAt: AT, comparedAt: null, summary: null, adopted: [], unresolved: [] };
+  const summary = { paragraphs: ['Nothing has changed.'], findings: [], recommendation: 'Say yes.' };
+  const answers = [begun];
   const umpire = {
-    restore: { get: () => Promise.resolve(restore) },
+    restore: { get: () => Promise.resolve(answers.pop() ?? { ...begun, comparedAt: AT, summary }) },
     freeze: { release: () => Promise.resolve(steps.push('release')) },
   } as unknown as Umpire;
   const session = {
     flags: {},
-    terminal: { say: () => undefined },
+    terminal: { say: (text: string) => steps.push(text.trim()) },
     confirm: () => Promise.resolve(steps.push('confirm')),
   } as unknown as Session;
   await releaseFreeze(session, umpire, { frozen: true, since: AT } as Freeze);
-  expect(steps).toEqual(['confirm', 'release']);
+  expect(steps).toEqual([expect.stringMatching(/^Waiting/), 'Nothing has changed.', 'Say yes.', 'confirm', 'release']);
 });
