@@ -143,8 +143,6 @@ service_hardening() {
 
 # It names the reader of the settings by this release, because the one that a rollback returns to may have none.
 write_unit() {
-  # Versions before 1.0 do not tell systemd when they answer.
-  if [ -e "$BASE/current/dist/src/platform/systemd/notify-ready.js" ]; then type=notify; else type=simple; fi
   environment="NODE_ENV=production NODE_COMPILE_CACHE=$CACHE"
   # Node stores the compiled code by its path, so that of another release would never be used again.
   rm -rf "$CACHE"
@@ -166,7 +164,7 @@ Wants=network-online.target $LISTENER.socket
 ConditionPathExists=!$STANDBY/copy
 
 [Service]
-Type=$type
+Type=notify
 NotifyAccess=all
 TimeoutStartSec=$START_SECONDS
 User=umpire

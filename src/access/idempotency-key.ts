@@ -24,13 +24,6 @@ export const storedFormOf = ({ tokenId, key, text }: SentRequest): KeyedRequest 
   requestHash: sha256(JSON.stringify(['request', key.reveal(), text])),
 });
 
-/** As version 1.0.0 has stored it. Such a request may be repeated after the upgrade. */
-export const formerFormOf = ({ tokenId, key, text }: SentRequest): KeyedRequest => ({
-  tokenId,
-  key: key.reveal(),
-  requestHash: sha256(text),
-});
-
 /** Seals and opens the answer to this request. */
 export const keyringOf = ({ key }: SentRequest): Keyring => {
   const kek = loadKek(new Secret(sha256Base64(JSON.stringify(['answer', key.reveal()]))));

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { LessThan, MoreThanOrEqual } from 'typeorm';
+import { LessThan } from 'typeorm';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { DAY_MS, MINUTE_MS, plus, type Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import type { Session, Transaction } from '../platform/database/database.ts';
+import type { Transaction } from '../platform/database/database.ts';
 import { insertRows } from '../platform/database/rows.ts';
 import { IdempotentAnswer } from './idempotency.entity.ts';
 
@@ -34,12 +34,6 @@ export type ClaimOutcome =
 
 @Injectable()
 export class IdempotencyStore {
-  /** An expired request does not count, although its row stays until the next claim. */
-  has(session: Session, request: KeyedRequest, now: Instant): Promise<boolean> {
-    const createdAt = MoreThanOrEqual(plus(now, -KEPT_MS));
-    return session.manager.existsBy(IdempotentAnswer, { ...placeOf(request), createdAt });
-  }
-
   /** Claims the key if it is free. Also deletes expired answers. */
   async claim(tx: Transaction, request: KeyedRequest, now: Instant): Promise<ClaimOutcome> {
     await tx.manager.delete(IdempotentAnswer, { createdAt: LessThan(plus(now, -KEPT_MS)) });

@@ -7,7 +7,7 @@ import { Secret } from '../platform/crypto/secret.ts';
 import { retryIfDuplicate } from '../platform/database/constraint.ts';
 import { Database } from '../platform/database/database.ts';
 import { conflict, unprocessable } from '../kernel/refusal.ts';
-import { formerFormOf, keyringOf, storedFormOf, type SentRequest } from './idempotency-key.ts';
+import { keyringOf, storedFormOf, type SentRequest } from './idempotency-key.ts';
 import { IdempotencyStore, type Claim, type KeyedRequest } from './idempotency.store.ts';
 
 export interface GivenAnswer {
@@ -32,9 +32,8 @@ export class IdempotentAnswers {
    * @throws a problem: `idempotency_key_reused`, `request_in_progress`
    */
   async begin(sent: SentRequest): Promise<Claim | GivenAnswer> {
-    const former = formerFormOf(sent);
+    const request = storedFormOf(sent);
     const now = this.clock.now();
-    const request = (await this.store.has(this.database.read, former, now)) ? former : storedFormOf(sent);
     const outcome = await retryIfDuplicate(() => this.database.write((tx) => this.store.claim(tx, request, now)));
     switch (outcome.kind) {
       case 'granted':
@@ -60,8 +59,7 @@ export class IdempotentAnswers {
 
   private open(sent: SentRequest, request: KeyedRequest, sealedAnswer: string): GivenAnswer {
     const inner = unsealed(sealedAnswer, request, this.keyring);
-    // Version 1.0.0 has sealed it only once.
-    return JSON.parse(inner.startsWith('{') ? inner : unsealed(inner, request, keyringOf(sent))) as GivenAnswer;
+    return JSON.parse(unsealed(inner, request, keyringOf(sent))) as GivenAnswer;
   }
 }
 

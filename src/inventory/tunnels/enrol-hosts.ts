@@ -11,7 +11,6 @@ import { REFUSED, TRY_AGAIN } from './failed-answers.ts';
 import { InvitationsStore } from './invitations.store.ts';
 import { RecordEnrolment, WITHDRAWN } from './record-enrolment.ts';
 import { isReusable, parseReport } from './rules/enrolment.ts';
-import { SetupScripts } from './setup-scripts.ts';
 import { TryLogin } from './try-login.ts';
 import type { InvitationLine } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
@@ -31,7 +30,6 @@ export class EnrolHosts {
     private readonly database: Database,
     private readonly tunnels: TunnelsStore,
     private readonly invitations: InvitationsStore,
-    private readonly scripts: SetupScripts,
     private readonly enrolment: RecordEnrolment,
     private readonly login: TryLogin,
   ) {}
@@ -82,12 +80,9 @@ export class EnrolHosts {
         ? refusal(`The tunnel is open, but Umpire cannot log in (${failure.code}).`)
         : { ok: true, text: '' };
     }
-    if (command === 'check' || command === 'script') {
+    if (command === 'check') {
       const flaw = await this.enrolment.check(host, line);
-      if (flaw !== null) return refusal(flaw);
-      // A line of version 1.1 or older gets its script in this way.
-      const parts = { server, isReusable: false, token: host.token };
-      return { ok: true, text: command === 'script' ? await this.scripts.make(parts) : '' };
+      return flaw === null ? { ok: true, text: '' } : refusal(flaw);
     }
     const report = parseReport(command);
     if (!report) return refusal('Umpire does not understand the name, address or port that this host reports.');

@@ -89,17 +89,14 @@ export interface ScriptParts {
   /** See `OwnServer`. */
   readonly processName: string;
   readonly isReusable: boolean;
-  /** Only for a line of version 1.1 or older. Any other gives it to the script as input. */
-  readonly token?: string;
 }
 
 /** The script that the line downloads. The shell reads a group to its end before it runs it, so half of it does nothing. */
-export const enrolmentScript = ({ server, publicKeys, processName, isReusable, token = '' }: ScriptParts): string => {
+export const enrolmentScript = ({ server, publicKeys, processName, isReusable }: ScriptParts): string => {
   const values = {
     server: server.host,
     port: String(server.port),
     is_reusable: isReusable ? 'yes' : 'no',
-    token,
     process_name: processName,
     known_hosts: knownHosts(publicKeys),
     connect: CONNECT.text,

@@ -27,8 +27,7 @@ const SAME_USER =
   'the tunnel listener runs as the same user as Umpire itself, so a flaw in it could expose the key file and the database. ' +
   'Only the installed system service gives it a user of its own';
 const ownKeyRefused = (remoteAddress: string): string =>
-  `a login from ${remoteAddress} with the tunnel server's own key was refused. ` +
-  'Unless that is a process of Umpire 1.0, somebody has a backup and the key file';
+  `a login from ${remoteAddress} with the tunnel server's own key was refused. Somebody has a backup and the key file`;
 
 /** This process's access to the tunnels: it runs the tunnel server, or connects to the process that does. */
 @Injectable()

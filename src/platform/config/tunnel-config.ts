@@ -46,11 +46,13 @@ export const tunnelAddress = z.string().transform((text, context): Endpoint => {
   return z.NEVER;
 });
 
-/** Version 1.0 needed the public port after the name. That is still accepted, and ignored. */
 export const tunnelServerHost = z
   .string()
-  .transform((text) => (/:\d+$/.test(text) ? text : `${text}:0`))
-  .refine((text) => listen.safeParse(text).success, 'must be a name or an address, for example api or [fd00::1]')
+  .transform((text) => `${text}:0`)
+  .refine(
+    (text) => listen.safeParse(text).success,
+    'must be a name or an address without a port, for example api or [fd00::1]',
+  )
   .transform((text) => listen.parse(text).host);
 
 interface Values {

@@ -3,8 +3,7 @@ import { storedKeyOf } from '../../../src/access/idempotency-key.ts';
 import { IdempotentAnswer } from '../../../src/access/idempotency.entity.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { Keyring } from '../../../src/platform/crypto/kek.ts';
-import { seal, unseal } from '../../../src/platform/crypto/sealing.ts';
-import { Secret } from '../../../src/platform/crypto/secret.ts';
+import { unseal } from '../../../src/platform/crypto/sealing.ts';
 import { hashToken } from '../../../src/platform/crypto/token-hash.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { ADMIN_TOKEN, type Agent, type TestApp } from '../app.ts';
@@ -143,28 +142,6 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     expect(opened.some(Boolean)).toBe(true);
     for (const secret of [token, key, sha256(JSON.stringify(['POST', '/v1/tokens', body]))])
       expect(JSON.stringify([rows, opened, app.logged()])).not.toContain(secret);
-  });
-
-  it('replays an answer that version 1.0.0 has stored, and does not store its key again after a day', async () => {
-    const tokenId = await adminTokenId();
-    const answer = new Secret(JSON.stringify({ status: 201, headers: {}, body: 'as before' }));
-    const sealedAnswer = seal(answer, placeOf(tokenId, 'former'), app.umpire.app.get(Keyring));
-    const requestHash = sha256(JSON.stringify(['POST', '/v1/customers', { name: 'Former' }]));
-    const row = {
-      tokenId,
-      idempotencyKey: 'former',
-      requestHash,
-      status: 201,
-      sealedAnswer,
-      createdAt: app.clock.now(),
-    };
-    await app.database.write((tx) => tx.manager.insert(IdempotentAnswer, row));
-    await post('former', { name: 'Former' }).expect(201, 'as before');
-    await post('former', { name: 'Another' }).expect(422);
-    app.clock.advance(DAY_MS + 1);
-    await post('former', { name: 'Another' }).expect(201);
-    const rows = await app.database.read.manager.find(IdempotentAnswer);
-    expect(rows.map(({ idempotencyKey }) => idempotencyKey)).toEqual([storedKeyOf('former')]);
   });
 
   it('cannot open an answer that was moved to another key', async () => {

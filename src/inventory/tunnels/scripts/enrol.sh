@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Sets up this host's tunnel to Umpire. Umpire sets these before it: server, port, is_reusable, token, process_name, known_hosts,
-# connect and removal. The line sets UMPIRE_PROXY if there is a proxy.
+# Sets up this host's tunnel to Umpire. Umpire sets these before it: server, port, is_reusable, process_name, known_hosts, connect
+# and removal. The line sets UMPIRE_PROXY if there is a proxy.
 PATH=$PATH:/usr/sbin:/sbin
 etc=/etc/umpire-tunnel
 unit=umpire-tunnel.service
@@ -81,8 +81,8 @@ write_client() {
 
 ask() { ssh -n -F "$work/ssh_config" umpire "$@"; }
 
-# The proof is the last line of an answer; see answer-proof.ts. A line of version 1.0 has no secret for it. Arguments: COMMAND ANSWER
-is_proven() { [ -z "${k:-}" ] || [ "$(printf %s "$1 ${2%#*}$k" | sha256sum)" = "${2##*#}" ]; }
+# The proof is the last line of an answer; see answer-proof.ts. Arguments: COMMAND ANSWER
+is_proven() { [ "$(printf %s "$1 ${2%#*}$k" | sha256sum)" = "${2##*#}" ]; }
 
 # Where sshd sees the tunnel's logins come from. A connection to a second address of an interface comes from its first one.
 login_source() {
@@ -157,15 +157,13 @@ UNIT
 command -v systemctl >/dev/null || fail 'This host has no systemd, which the tunnel needs.'
 [ "$is_reusable" = no ] || [ -e /etc/corosync/corosync.conf ] || fail 'This host is not a node of a cluster. Nothing was changed.'
 # The code has two secrets: the token, and k, with which Umpire proves its answers.
-if [ -z "$token" ]; then
-  [ ! -t 0 ] || printf 'Code of the invitation: '
-  IFS=. read -r token k
-  case ${#token}.${#k}.$token$k in
-  *.*.*[!0-9a-f]*) false ;;
-  32.32.*) ;;
-  *) false ;;
-  esac || fail 'The code of the invitation is incomplete. Copy the whole command. Nothing was changed.' $refused
-fi
+[ ! -t 0 ] || printf 'Code of the invitation: '
+IFS=. read -r token k
+case ${#token}.${#k}.$token$k in
+*.*.*[!0-9a-f]*) false ;;
+32.32.*) ;;
+*) false ;;
+esac || fail 'The code of the invitation is incomplete. Copy the whole command. Nothing was changed.' $refused
 umask 077
 work=$(mktemp -d) || not_set_up
 trap 'rm -rf "$work"' EXIT

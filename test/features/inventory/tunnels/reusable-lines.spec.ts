@@ -3,9 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Invitation, IssuedInvitation, Tunnel } from '../../../../client/umpire.ts';
-import { TunnelKeys } from '../../../../src/inventory/tunnels/tunnel-keys.ts';
 import { DAY_MS } from '../../../../src/kernel/time.ts';
-import { ServerKey } from '../../../../src/platform/tunnel/server-key.ts';
 import type { TestApp } from '../../app.ts';
 import { created } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
@@ -166,17 +164,5 @@ onEachDatabase('a reusable line', (start) => {
   it('adds one customer for two first invitations at once', async () => {
     const [one, other] = await Promise.all([invite('Twins'), invite('twins')]);
     expect(one.customerId).toBe(other.customerId);
-  });
-
-  it('does not replace the lines of version 1.1, which fetch and prove their script in another way', async () => {
-    await using node = await CallingNode.start('pve-1');
-    const { lines } = (await app.admin.post('/v1/invitations').send({ customer: 'Earlier' }).expect(201)).body;
-    const key = new ServerKey(await app.umpire.app.get(TunnelKeys).get('first'));
-    const token = tokenIn(lines[0]);
-    const ssh = `ssh -F /dev/stdin -i ${node.path('etc/ssh/ssh_host_ed25519_key')} -o "KnownHostsCommand=/bin/echo * ssh-ed25519 ${key.publicKey}" -p ${port} 127.0.0.1 script`;
-    const run = `eval "$(printf %s "$s" | ${node.relocation})"`;
-    const proven = `case $(printf %s "script \${s%#*}$k"|sha256sum) in "\${s##*#}") ${run};; *) false;; esac`;
-    const line = `k=${key.secretOfLine(token).reveal()}; s=$(echo User ${token}|${ssh}) && ${proven}`;
-    expect(await node.run(line)).toEqual(ends(0, 'has connected for the customer "Earlier"'));
   });
 });

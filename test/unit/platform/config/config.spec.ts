@@ -87,12 +87,11 @@ describe('the configuration', () => {
   it('opens the private port only with several processes, and never takes the public one for it', () => {
     const address = { UMPIRE_TUNNEL_ADDRESS: 'umpire.example' };
     const serverWith = (env: Record<string, string>) => config({ ...address, ...env }).tunnels?.server;
-    for (const name of ['api', 'api:2222'])
-      expect(serverWith({ UMPIRE_TUNNEL_SERVER: name })).toEqual({ runs: 'elsewhere', host: 'api', port: 8751 });
+    expect(serverWith({ UMPIRE_TUNNEL_SERVER: 'api' })).toEqual({ runs: 'elsewhere', host: 'api', port: 8751 });
     const own = { UMPIRE_TUNNEL_LISTEN: '0.0.0.0:2222' };
     const here = { runs: 'here', host: '0.0.0.0', port: 2222 };
     expect(serverWith(own)).toEqual(here);
-    expect(serverWith({ ...own, UMPIRE_TUNNEL_SERVER: 'api:2222' })).toEqual({ ...here, forProcesses: { port: 8751 } });
+    expect(serverWith({ ...own, UMPIRE_TUNNEL_SERVER: 'api' })).toEqual({ ...here, forProcesses: { port: 8751 } });
     const api = { ...own, UMPIRE_ROLE: 'api', DATABASE_URL: 'postgres://a/b' };
     expect(serverWith(api)).toEqual({ ...here, forProcesses: { port: 8751 } });
     const narrow = { ...own, UMPIRE_TUNNEL_SERVER: '[fd00::1]', UMPIRE_TUNNEL_PRIVATE_PORT: '9000' };
@@ -102,6 +101,7 @@ describe('the configuration', () => {
   it.each([
     [{ UMPIRE_TUNNEL_ADDRESS: 'https://umpire.example' }, 'UMPIRE_TUNNEL_ADDRESS must be NAME'],
     [{ UMPIRE_TUNNEL_ADDRESS: "a';id:22" }, 'UMPIRE_TUNNEL_ADDRESS must be NAME'],
+    [{ UMPIRE_TUNNEL_ADDRESS: 'a.example', UMPIRE_TUNNEL_SERVER: 'api:2222' }, 'without a port'],
     [{ UMPIRE_TUNNEL_ADDRESS: 'a.example', UMPIRE_TUNNEL_SERVER: 'http://api' }, 'UMPIRE_TUNNEL_SERVER must be a name'],
     [{ UMPIRE_TUNNEL_LISTEN: '0.0.0.0:443' }, 'UMPIRE_TUNNEL_ADDRESS must be set'],
     [{ UMPIRE_TUNNEL_ADDRESS: 'a.example', UMPIRE_ROLE: 'api', DATABASE_URL: 'postgres://a/b' }, 'in the one process'],

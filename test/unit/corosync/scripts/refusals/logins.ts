@@ -40,15 +40,14 @@ const REWRITE_CASES: readonly Case[] = [
   ],
 ];
 
-const LINE_SECRET = new Secret('of-the-line');
+const LINE_SECRET = new Secret('b'.repeat(32));
 const SCRIPT = enrolmentScript({
   server: { host: 'umpire.example', port: 2222 },
   publicKeys: ['ssh-ed25519 AAAAserver'],
   isReusable: false,
-  token: 'token',
   processName: 'umpire-3c6f0d2b',
 });
-export const ENROL = { text: `k=${LINE_SECRET.reveal()}\n${SCRIPT}` };
+export const ENROL = { text: `echo ${'a'.repeat(32)}.${LINE_SECRET.reveal()} |\n${SCRIPT}` };
 const ENROLLED = withProof('enrol', `tunnel-1\n${OWN_KEY}`, LINE_SECRET);
 const TUNNEL_ID = '/etc/umpire-tunnel/id';
 const TUNNEL_FILES = [KEYS, '/etc/umpire-tunnel/*', `${UNITS}/umpire-tunnel.service`];
