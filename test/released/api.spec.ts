@@ -5,7 +5,7 @@ import type { ApiDocument } from './api-document.ts';
 import { withoutCorrections } from './corrections.ts';
 import { interfaceBreaks, interfacesToday } from './interfaces.ts';
 import { unexplainedCauses } from './new-causes.ts';
-import { apiOf, interfacesOf, LATEST_RELEASE, RELEASES, RELEASES_WITH_COMMAND } from './release.ts';
+import { apiOf, interfacesOf, LATEST_RELEASE, RELEASES_WITH_INTERFACES } from './release.ts';
 
 describe('a program written against the API of', () => {
   let app: TestApp;
@@ -16,21 +16,17 @@ describe('a program written against the API of', () => {
   });
   afterAll(() => app.close());
 
-  it.each(RELEASES)('%s still works', (release) => {
+  it.each(RELEASES_WITH_INTERFACES)('%s still works', (release) => {
     expect(withoutCorrections(release, apiBreaks(apiOf(release), today)), 'programs that do this fail').toEqual([]);
   });
 
   it('the latest release finds none of its causes split', () => {
     expect(unexplainedCauses(apiOf(LATEST_RELEASE), today), 'see test/released/new-causes.ts').toEqual([]);
   });
-
-  it('1.0.0 found `node_down` split in 1.1.0, which this check shows', () => {
-    expect(unexplainedCauses(apiOf('v1.0.0'), apiOf('v1.1.0'))).toContain('node_shut_down');
-  });
 });
 
 describe('a script that uses the command, the settings or the client of', () => {
-  it.each(RELEASES_WITH_COMMAND)('%s still works', async (release) => {
+  it.each(RELEASES_WITH_INTERFACES)('%s still works', async (release) => {
     expect(interfaceBreaks(interfacesOf(release), await interfacesToday())).toEqual([]);
   });
 });

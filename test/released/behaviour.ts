@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { Umpire, type Diagnosis } from '../../client/umpire.ts';
 import { User } from '../cli/user.ts';
 import { QUICK_START } from '../machine/node.ts';
-import { commandsFor, LISTS } from './commands.ts';
+import { commandsFor } from './commands.ts';
 import { ADMIN_TOKEN, onLoopback, RECEIVER_URL, startOffline, type OfflineService } from './offline-service.ts';
 import { recordingOf, unpackData } from './release.ts';
 
@@ -81,15 +81,8 @@ const eventsOf = (service: OfflineService): Pick<Behaviour, 'events' | 'eventFie
 
 const clientOn = (url: string): Umpire => new Umpire({ url, token: ADMIN_TOKEN });
 
-/**
- * @param main `main.js` of the build to observe, which has its command beside its folder
- * @param checkFlags for the checks of several clusters, while nothing is muted
- */
-export const observe = async (
-  release: string,
-  main: string,
-  checkFlags: readonly string[] = [],
-): Promise<Behaviour> => {
+/** @param main `main.js` of the build to observe, which has its command beside its folder */
+export const observe = async (release: string, main: string): Promise<Behaviour> => {
   await using stack = new AsyncDisposableStack();
   const dataDirectory = stack.adopt(unpackData(release), (folder) => rmSync(folder, { recursive: true }));
   const { time } = recordingOf(release);
@@ -111,11 +104,10 @@ export const observe = async (
   const command = [process.execPath, ...QUICK_START, sameClock, join(dirname(main), '../umpire.cjs')];
   const user = stack.use(new User({ UMPIRE_URL: url, UMPIRE_TOKEN: ADMIN_TOKEN }, command));
   const csvColumns: Record<string, string> = {};
-  const exitCodesOf = async (commands: readonly string[], ...flags: string[]): Promise<Behaviour['exitCodes']> => {
+  const exitCodesOf = async (commands: readonly string[]): Promise<Behaviour['exitCodes']> => {
     const exitCodes: Record<string, number | null> = {};
     for (const typed of commands) {
-      const { exitCode, out } = await user.run(...typed.split(' '), ...flags);
-      if (exitCode === 2 && LISTS.includes(typed.replace(' --csv', ''))) continue;
+      const { exitCode, out } = await user.run(...typed.split(' '));
       exitCodes[typed] = exitCode;
       if (typed.endsWith('--csv') && out !== '') csvColumns[typed] = out.split('\n')[0] ?? '';
     }
@@ -124,7 +116,7 @@ export const observe = async (
 
   await service.work(0);
   const { checks, others } = await commandsFor(umpire);
-  const exitCodes = { ...(await exitCodesOf(checks, ...checkFlags)), ...(await exitCodesOf(others)) };
+  const exitCodes = await exitCodesOf([...checks, ...others]);
   const series = seriesIn(await (await umpire.connection.send('GET', '/metrics')).text());
   const { items: open } = await umpire.incidents.list({ state: 'open' });
   const mute = async (mutedUntil: string | null): Promise<void> => {

@@ -1,7 +1,7 @@
 import type { Umpire } from '../../client/umpire.ts';
 
 /** A list that a release does not have yet exits with 2, and is left out. */
-export const LISTS =
+const LISTS =
   `alerts, approvals, arbiters, audit, campaign list, certificates, clusters, colleagues, customers, guests, history,
   invitations, jobs, jump-hosts, keys, maintenance list, notify list, schedules, status, tunnels, window`.split(/,\s+/);
 

@@ -6,6 +6,7 @@ import { behaviourDifferences } from './behaviour-differences.ts';
 import type { Behaviour } from './behaviour.ts';
 import { withoutCorrections } from './corrections.ts';
 import { interfaceBreaks } from './interfaces.ts';
+import { unexplainedCauses } from './new-causes.ts';
 
 const api = (operation: Operation, path = '/v1/jobs/{id}'): ApiDocument => ({ paths: { [path]: { post: operation } } });
 const taking = (schema: Schema): ApiDocument =>
@@ -121,7 +122,7 @@ describe('the behaviour of a release', () => {
     { events: ['alert.opened vote_lost:cluster:a error'] },
     { eventFields: [] },
   ])('is broken by %j', (change) => {
-    expect(withoutCorrections('v1.0.0', behaviourDifferences(was, { ...was, ...change }))).toHaveLength(1);
+    expect(withoutCorrections('v1.2.0', behaviourDifferences(was, { ...was, ...change }))).toHaveLength(1);
   });
 
   it('is kept with a new last column, and more events', () => {
@@ -138,7 +139,16 @@ it('the correction of the advice for a stopped device excuses no other action th
   expect(withoutCorrections('v1.0.0', [corrected, lostHost('a'), lostHost('b')])).toEqual([lostHost('b')]);
 });
 
-it('the correction of `job_frozen` excuses no other job, and no later release', () => {
-  const lines = ['01a2c5b2-a', 'b'].map((id) => `the cause of job:${id} was job_frozen and is job_stopped_by_freeze`);
-  expect([withoutCorrections('v1.0.0', lines), withoutCorrections('v1.1.0', lines)]).toEqual([lines.slice(1), lines]);
+it('a correction excuses no later release', () => {
+  const lines = ['GET /v1/sealing: body.keys[a].sealed was 11 and is 15'];
+  expect([withoutCorrections('v0.1.0', lines), withoutCorrections('v1.2.0', lines)]).toEqual([[], lines]);
+});
+
+it('a new cause is reported until somebody has said that it splits none', () => {
+  const withCauses = (...causes: string[]): ApiDocument => ({
+    paths: {},
+    components: { schemas: { Diagnosis: fields({ cause: { ...text, enum: causes } }) } },
+  });
+  const today = withCauses('node_down', 'node_shut_down', 'umpire_backup_failing');
+  expect(unexplainedCauses(withCauses('node_down'), today)).toEqual(['node_shut_down']);
 });

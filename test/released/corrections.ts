@@ -77,24 +77,6 @@ const CORRECTIONS: readonly Correction[] = [
     onlyWith: /^\.command was "systemctl (start|enable --now) corosync-qdevice" and is "umpire start-device /,
     reason: 'The advice for a stopped device was a root command, which nobody could run behind a closed router.',
   },
-  {
-    releases: ['v1.0.0'],
-    difference:
-      /^the (cause of job:01a2c5b2-\S+ was job_frozen and is job_stopped_by_freeze|event incident\.updated job:01a2c5b2-\S+ error job_frozen is missing)$/,
-    reason:
-      '`job_frozen` meant that a job could neither finish nor be undone, which was false for one that a change freeze had stopped.',
-  },
-  {
-    releases: ['v1.1.0'],
-    difference: /^the event incident\.opened cluster:01a2ce4c-\S+ error device_stopped is missing$/,
-    reason:
-      'The device was last read seconds after it had stopped, so nothing showed that it had outlasted its grace period.',
-  },
-  {
-    releases: ['v1.1.0'],
-    difference: /^\.reports\.exposure\.\S+\.clusters\b.* was "[^"]*10\.77\.1\.2[^"]*" and is "[^"]*duo-2[^"]*"$/,
-    reason: 'The advice named a node by its address, which many customers share.',
-  },
 ];
 
 const applies = ({ difference, onlyWith }: Correction, line: string, all: readonly string[]): boolean => {

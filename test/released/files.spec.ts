@@ -5,12 +5,12 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { User } from '../cli/user.ts';
 import { PROJECT } from '../machine/build.ts';
 import { ADMIN_TOKEN, canRunOffline, onLoopback, startOffline } from './offline-service.ts';
-import { backupOf, fleetFileOf, recordingOf, RELEASES_WITH_COMMAND, unpackData } from './release.ts';
+import { backupOf, fleetFileOf, recordingOf, RELEASES_WITH_BACKUP, unpackData } from './release.ts';
 
 // A developer's machine may forbid network namespaces. In CI the tests then fail.
 const isSkipped = !canRunOffline() && !process.env['CI'];
 
-describe.skipIf(isSkipped).each(RELEASES_WITH_COMMAND)('a file written by %s', (release) => {
+describe.skipIf(isSkipped).each(RELEASES_WITH_BACKUP)('a file written by %s', (release) => {
   const { time, answers } = recordingOf(release);
   let dataDirectory: string;
   beforeEach(() => void (dataDirectory = unpackData(release)));

@@ -5,15 +5,7 @@ import type { ApiDocument } from './api-document.ts';
  * in src/diagnosis/rules/cause.ts. For any other, say here what the release before it answered in that situation.
  */
 const NEW_CAUSES: Readonly<Record<string, string>> = {
-  guest_down: 'No incident: guests were not read.',
-  guest_unprotected: 'No incident: guests were not read.',
   umpire_backup_failing: 'No incident: only the briefing showed the age of the last backup.',
-  had_no_quorum: 'No incident: what Umpire had missed was never learned.',
-  node_had_crashed: 'No incident: what Umpire had missed was never learned.',
-  split_brain_unchecked: 'No incident: it ended with the split brain, which still has its own cause while it lasts.',
-  other_qnetd: 'A correction: `device_disconnected` said that the reason was unknown.',
-  other_qnetd_silent:
-    'A correction: `port_blocked` named a port that the nodes did not dial, or the reason was unknown.',
 };
 
 const causesIn = ({ components }: ApiDocument): string[] => {

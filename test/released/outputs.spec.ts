@@ -7,12 +7,12 @@ import { withoutCorrections } from './corrections.ts';
 import { labelsOf } from './labels.ts';
 import { canRunOffline } from './offline-service.ts';
 import { makeOutputs } from './outputs.ts';
-import { outputsOf, RELEASES_WITH_OUTPUTS } from './release.ts';
+import { outputsOf, RELEASES_WITH_INTERFACES } from './release.ts';
 
 // A developer's machine may forbid network namespaces. In CI the tests then fail.
 const isSkipped = !canRunOffline() && !process.env['CI'];
 
-describe.each(RELEASES_WITH_OUTPUTS)('a program that reads the CSV and JSON of %s', (release) => {
+describe.each(RELEASES_WITH_INTERFACES)('a program that reads the CSV and JSON of %s', (release) => {
   const { labels, ...recorded } = outputsOf(release);
 
   it('finds each label of the reports', () => expect(labelsOf(wordsForPrograms)).toMatchObject(labels));

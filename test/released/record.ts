@@ -37,8 +37,7 @@ const recordBehaviour = async (release: string, tree: string): Promise<void> => 
 const recordOutputs = async (release: string, tree: string): Promise<void> => {
   type WordsModule = typeof import('../../src/reports/rules/words/words.ts');
   const { module } = await runnerImport<WordsModule>(join(tree, 'src/reports/rules/words/words.ts'));
-  // Until 1.1.0, people and programs got the same words.
-  const labels = labelsOf(module.wordsForPrograms ?? module.wordsIn);
+  const labels = labelsOf(module.wordsForPrograms);
   const { lists, reports } = await makeOutputs(release, join(tree, MAIN));
   saveOutputs(release, { lists, reports, labels });
   process.stdout.write(`Recorded ${Object.keys(lists).length} lists and ${Object.keys(reports).length} reports.\n`);

@@ -24,12 +24,13 @@ export const RELEASES = readdirSync(import.meta.dirname).filter((name) => /^v\d/
 
 export const LATEST_RELEASE = RELEASES.toSorted(new Intl.Collator('en', { numeric: true }).compare).at(-1) ?? '';
 
-/** Those that had the `umpire` command, and with it backups, fleet files and a client. */
-export const RELEASES_WITH_COMMAND = RELEASES.filter((name) => existsSync(join(folderOf(name), 'interfaces.json.br')));
+const releasesWith = (file: string): string[] => RELEASES.filter((name) => existsSync(join(folderOf(name), file)));
 
-export const RELEASES_WITH_BEHAVIOUR = RELEASES.filter((name) => existsSync(join(folderOf(name), 'behaviour.json.br')));
+/** Those that made backups and fleet files. */
+export const RELEASES_WITH_BACKUP = releasesWith('backup.sqlite.br');
 
-export const RELEASES_WITH_OUTPUTS = RELEASES.filter((name) => existsSync(join(folderOf(name), 'outputs.json.br')));
+/** Those whose programs must keep working. Of the others, only the data is recorded. */
+export const RELEASES_WITH_INTERFACES = releasesWith('interfaces.json.br');
 
 const read = (release: string, name: string): Buffer =>
   brotliDecompressSync(readFileSync(join(folderOf(release), `${name}.br`)));

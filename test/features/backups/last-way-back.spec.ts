@@ -13,7 +13,7 @@ import { lockDirectory } from '../../../src/platform/database/directory-lock.ts'
 import { openFile } from '../../../src/platform/database/sqlite-file.ts';
 import { packageFile } from '../../../src/platform/files/package-file.ts';
 import { COMMAND, User } from '../../cli/user.ts';
-import { backupOf, RELEASES_WITH_COMMAND, unpackData } from '../../released/release.ts';
+import { backupOf, RELEASES_WITH_BACKUP, unpackData } from '../../released/release.ts';
 import { startAlertsApp } from '../alerts/alerts-app.ts';
 import { ADMIN_TOKEN, startApp, type TestApp } from '../app.ts';
 import { onEachDatabase, type Start } from '../each-database.ts';
@@ -189,7 +189,7 @@ describe('Umpire does not start afresh (invariant 49)', () => {
     await expect(use(startApp({ config: config() }))).rejects.toThrow('cannot be read');
   });
 
-  it.each(RELEASES_WITH_COMMAND)('beside a backup of %s', async (release) => {
+  it.each(RELEASES_WITH_BACKUP)('beside a backup of %s', async (release) => {
     writeFileSync(join(directory, 'umpire-2020-01-01T000000Z.sqlite'), backupOf(release));
     await expect(use(startApp({ config: config() }))).rejects.toThrow('umpire-2020-01-01T000000Z.sqlite');
   });
@@ -208,7 +208,7 @@ describe('Deleting old backups (invariant 49)', () => {
     expect(files.slice(0, -3)).toEqual(others);
   });
 
-  it.each(RELEASES_WITH_COMMAND)('includes its own from %s', async (release) => {
+  it.each(RELEASES_WITH_BACKUP)('includes its own from %s', async (release) => {
     writeFileSync(join(directory, 'umpire-2020-01-01T000000Z.sqlite'), backupOf(release));
     await use(startApp({ dataDirectory: unpackData(release), config: { backups: config().backups } }));
     expect(await filesAfter(0, ...days(2))).toEqual(Array(3).fill(expect.stringContaining('2026')));
