@@ -212,10 +212,7 @@ export type Customer = {
 };
 
 export type Finding = {
-    /**
-     * Stable. Programs can rely on it.
-     */
-    code: string;
+    code: FindingCode;
     severity: 'error' | 'warning' | 'info';
     /**
      * What it is about: a host, a cluster or a field.
@@ -241,6 +238,11 @@ export type Finding = {
         [key: string]: unknown;
     };
 };
+
+/**
+ * Stable. Programs can rely on it.
+ */
+export type FindingCode = string;
 
 /**
  * A remedy with its real values.
@@ -2294,9 +2296,6 @@ export type GuestPrediction = {
      * At most five. Empty if it is protected.
      */
     reasons: Array<{
-        /**
-         * Later versions may add more.
-         */
         code: 'no_quorum' | 'not_under_ha' | 'ha_error' | 'ha_disarmed' | 'ha_frozen' | 'ha_not_running' | 'node_in_maintenance' | 'restricted_to_node' | 'kept_apart' | 'local_disk' | 'no_replica_yet' | 'replica_outdated' | 'local_file' | 'local_path' | 'storage_unavailable' | 'only_marked_shared' | 'storage_needs_node' | 'ceph_without_majority' | 'bridge_missing' | 'mtu_too_small' | 'ids_not_allowed' | 'mapped_device_missing' | 'device_passed_through' | 'too_few_processors' | 'cpu_unsupported' | 'qemu_too_old' | 'setting_unknown' | 'storage_unknown' | 'path_not_shared' | 'path_may_differ' | 'qemu_server_older' | 'device_in_use' | 'ha_unknown' | 'target_decides' | 'node_unmeasured' | 'quorum_unknown' | 'evidence_outdated';
         /**
          * The setting, storage, rule or node that it is about.
@@ -6403,9 +6402,6 @@ export type Timeline = {
 
 export type TimelineEntry = {
     at: string;
-    /**
-     * Later versions may add more.
-     */
     kind: 'job.began' | 'event.began' | 'alert.began' | 'vote.changed' | 'incident.opened' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.ticket-changed' | 'incident.muted' | 'alert.guests-checked' | 'event.ended' | 'alert.ended' | 'vote.ok' | 'job.ended' | 'incident.resolved' | 'message';
     /**
      * check: Umpire saw it on a host. journal: a node logged it. umpire: it was done in or by Umpire.
@@ -6639,10 +6635,7 @@ export type Problem = {
     title: string;
     status: number;
     detail: string;
-    /**
-     * Stable. Programs can rely on it.
-     */
-    code: string;
+    code: FindingCode;
     /**
      * What to do about it.
      */

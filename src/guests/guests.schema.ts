@@ -57,7 +57,7 @@ const predictionSchema = resource('GuestPrediction', {
   reasons: z
     .array(
       z.object({
-        code: z.enum(REASON_CODES).describe('Later versions may add more.'),
+        code: z.enum(REASON_CODES),
         subject: z.string().nullable().describe('The setting, storage, rule or node that it is about.'),
         why: z.string(),
         fix: z.string(),

@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createClient } from '@hey-api/openapi-ts';
+import { KNOWN_VALUES } from '../../src/platform/http/openapi/growing-sets.ts';
 
 interface Schema {
   readonly $ref?: string;
@@ -112,10 +113,20 @@ const forTypes = (document: Document): object => {
   return { ...document, paths: Object.fromEntries(queries) };
 };
 
+/**
+ * The type of a growing set is the union of its known values, so that an editor completes them and the compiler finds a misspelt one.
+ * A finding's code stays a string, because stored findings have codes that are no longer known.
+ */
+const withUnions = (document: object): Record<string, unknown> =>
+  JSON.parse(JSON.stringify(document), (name, part: Record<string, unknown> | null) => {
+    const values = part?.[KNOWN_VALUES];
+    return values && name !== 'FindingCode' ? { ...part, enum: values } : part;
+  }) as Record<string, unknown>;
+
 const typesOf = async (document: Document): Promise<string> => {
   const output = await mkdtemp(join(tmpdir(), 'umpire-client-'));
   try {
-    const input = forTypes(document) as Record<string, unknown>;
+    const input = withUnions(forTypes(document));
     await createClient({ input, output, plugins: ['@hey-api/typescript'], logs: { level: 'silent', file: false } });
     return HEAD + (await readFile(join(output, 'types.gen.ts'), 'utf8')).replace(/^\/\/.*\n/, '');
   } finally {

@@ -285,6 +285,39 @@ describe('the OpenAPI document', () => {
     });
   });
 
+  const fieldOf = (name: string, field: string): object | undefined =>
+    resolved((resolved({ $ref: name })?.properties as Record<string, object> | undefined)?.[field]);
+
+  it.each([
+    ['Diagnosis', 'cause', 'node_down'],
+    ['Diagnosis', 'reason', 'device_not_installed'],
+    ['Alert', 'rule', 'vote_lost'],
+    ['ClusterEvent', 'kind', 'split_brain'],
+    ['AuditEvent', 'kind', 'customer.created'],
+    ['Job', 'kind', 'onboard'],
+    ['Finding', 'code', 'quorum_lost'],
+    ['Problem', 'code', 'invalid_request'],
+  ])('publishes %s.%s as a string with its known values', (name, field, value) => {
+    expect(fieldOf(name, field)).toMatchObject({
+      type: 'string',
+      'x-extensible-enum': expect.arrayContaining([value]),
+    });
+    expect(fieldOf(name, field)).not.toHaveProperty('enum');
+  });
+
+  it.each([
+    ['Vote', 'state'],
+    ['Job', 'state'],
+    ['Alert', 'severity'],
+  ])('publishes %s.%s as a closed set', (name, field) => expect(fieldOf(name, field)).toHaveProperty('enum'));
+
+  it('has only closed sets in requests, because Umpire refuses other values', () => {
+    const spelledOut = (part: unknown): string =>
+      JSON.stringify(part, (_key, value: object | null) => (value?.constructor === Object ? resolved(value) : value));
+    for (const { route, parameters, requestBody } of operations)
+      expect(spelledOut([parameters, requestBody]), route).not.toContain('x-extensible-enum');
+  });
+
   it('passes the default rules of Redocly, with every example matching its schema', () => {
     const file = join(app.config.dataDirectory, 'openapi.json');
     writeFileSync(file, JSON.stringify(document));

@@ -10,7 +10,7 @@ import {
 
 /*
  * Finds what breaks a program that was written against an earlier API. Additions break nothing: routes, optional parameters and
- * fields, and values in answers.
+ * fields, and values of the sets in answers that are not closed.
  */
 
 type Direction = 'request' | 'response';
@@ -36,6 +36,9 @@ const variantBreaks = (was: Schema, is: Schema, at: string, direction: Direction
     for (const value of was.enum ?? [])
       if (!is.enum.includes(value)) breaks.push(`${at} no longer takes ${JSON.stringify(value)}`);
   }
+  if (direction === 'response' && was.enum)
+    for (const value of is.enum ?? [])
+      if (!was.enum.includes(value)) breaks.push(`${at} is a closed set, and has gained ${JSON.stringify(value)}`);
   if (was.items && is.items) breaks.push(...schemaBreaks(was.items, is.items, `${at}[]`, direction));
   if (typeof was.additionalProperties === 'object' && typeof is.additionalProperties === 'object')
     breaks.push(...schemaBreaks(was.additionalProperties, is.additionalProperties, `${at}.*`, direction));

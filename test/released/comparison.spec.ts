@@ -46,6 +46,12 @@ describe('a program breaks when', () => {
       giving(fields({ a: text })),
       'response 200.a may now be missing',
     ],
+    [
+      'a closed set in an answer grows',
+      giving({ ...text, enum: ['a'] }),
+      giving({ ...text, enum: ['a', 'b'] }),
+      'response 200 is a closed set, and has gained "b"',
+    ],
     ['an answer may be null', giving(text), giving({ ...text, nullable: true }), 'response 200 may now be null'],
     [
       'a type changes',
@@ -70,8 +76,9 @@ describe('a program breaks when', () => {
 describe('a program keeps working when', () => {
   it('the API accepts and returns more than before', () => {
     const was = fields({ a: { ...text, enum: ['a'] } }, 'a');
-    const is = fields({ a: { ...text, enum: ['a', 'b'] }, b: text }, 'a');
-    expect([...apiBreaks(taking(was), taking(is)), ...apiBreaks(giving(was), giving(is))]).toEqual([]);
+    const taken = fields({ a: { ...text, enum: ['a', 'b'] }, b: text }, 'a');
+    const given = fields({ a: { ...text, 'x-extensible-enum': ['a', 'b'] }, b: text }, 'a');
+    expect([...apiBreaks(taking(was), taking(taken)), ...apiBreaks(giving(was), giving(given))]).toEqual([]);
   });
 
   it('a message is worded differently, and there are new rows and fields', () => {

@@ -9,7 +9,8 @@ const NEW_CAUSES: Readonly<Record<string, string>> = {
 };
 
 const causesIn = ({ components }: ApiDocument): string[] => {
-  const causes = components?.schemas?.['Diagnosis']?.properties?.['cause']?.enum;
+  const cause = components?.schemas?.['Diagnosis']?.properties?.['cause'];
+  const causes = cause?.['x-extensible-enum'] ?? cause?.enum;
   if (!causes) throw new Error('The API document does not list the causes.');
   return causes.map(String);
 };

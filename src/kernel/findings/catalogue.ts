@@ -122,6 +122,8 @@ const DECLARATIONS: ReadonlyMap<string, Declaration> = new Map(
   Object.values(SUBJECTS).flatMap((subject) => Object.entries<Declaration>(subject)),
 );
 
+export const FINDING_CODES: readonly string[] = [...DECLARATIONS.keys()];
+
 export const isFindingCode = (code: string): code is FindingCode => DECLARATIONS.has(code);
 
 export const messageFor = (code: WordedCode, subject: string, params: object): string =>

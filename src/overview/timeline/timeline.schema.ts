@@ -16,7 +16,7 @@ const message = deliverySchema.pick({ event: true, state: true }).extend({
 
 const entry = resource('TimelineEntry', {
   at: time,
-  kind: z.enum(ENTRY_KINDS).describe('Later versions may add more.'),
+  kind: z.enum(ENTRY_KINDS),
   source: z
     .enum(['check', 'journal', 'umpire'])
     .describe('check: Umpire saw it on a host. journal: a node logged it. umpire: it was done in or by Umpire.'),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { remedyFor } from '../../kernel/findings/catalogue.ts';
+import { FINDING_CODES, remedyFor } from '../../kernel/findings/catalogue.ts';
 import { flawInName } from '../../kernel/one-line.ts';
+import { KNOWN_VALUES } from './openapi/growing-sets.ts';
 
 /** Small schemas that the resources' schemas share. */
 export const uuid = z.uuid().toLowerCase();
@@ -38,6 +39,10 @@ export const actionSchema = z
   })
   .meta({ id: 'Action', description: 'A remedy with its real values.' });
 
+/** No enum, because a stored finding can have a code that is no longer declared. */
+const code = z
+  .string()
+  .meta({ id: 'FindingCode', description: 'Stable. Programs can rely on it.', [KNOWN_VALUES]: FINDING_CODES });
 const remedy = z.string().nullable().default(null).describe('What to do about it.');
 const withRemedy = <T extends { code: string }>(found: T): T => ({ ...found, remedy: remedyFor(found.code) });
 
@@ -49,7 +54,7 @@ export const subjectName = z
 
 export const findingSchema = z
   .object({
-    code: z.string().describe('Stable. Programs can rely on it.'),
+    code,
     severity: z.enum(['error', 'warning', 'info']),
     subject: z.string().describe('What it is about: a host, a cluster or a field.'),
     subjectName,
@@ -67,7 +72,7 @@ export const problemSchema = z
     title: z.string(),
     status: z.int(),
     detail: z.string(),
-    code: z.string().describe('Stable. Programs can rely on it.'),
+    code,
     remedy,
     requestId: z.string().describe('Also appears in Umpire’s log.'),
     findings: z.array(findingSchema).optional(),

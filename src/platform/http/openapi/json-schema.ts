@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { withRoomToGrow } from './growing-sets.ts';
 
 export type JsonSchema = z.core.JSONSchema.JSONSchema;
 export type Components = Readonly<Record<string, JsonSchema>>;
@@ -25,7 +26,7 @@ export const toJsonSchema = (
 
 /** Leaves out what only distracts a reader. */
 const tidied = (schema: JsonSchema, io: 'input' | 'output'): JsonSchema => {
-  const tidy = { ...schema };
+  const tidy = { ...(io === 'output' ? withRoomToGrow(schema) : schema) };
   if (typeof tidy.$ref === 'string') tidy.$ref = `#/components/schemas/${nameIn(tidy.$ref)}`;
   if (tidy.minimum === Number.MIN_SAFE_INTEGER) delete tidy.minimum;
   if (tidy.maximum === Number.MAX_SAFE_INTEGER) delete tidy.maximum;

@@ -21,6 +21,7 @@ export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Co
 | Retries | Send an \`Idempotency-Key\` with each POST. After a 429 or 503, wait for \`Retry-After\` seconds. |
 | Changes | PATCH and DELETE need \`If-Match\` with the \`version\` that you read. |
 | Times | ISO 8601 with a zone. Answers use UTC. |
+| Values | In answers, \`x-extensible-enum\` lists the known values of a set that grows, so expect others. An \`enum\` is complete. |
 | Compatibility | Later versions add routes, fields and values. If one breaks a program, the changelog has the upgrade step. Unknown fields in a request are refused. |`;
 
 /** In the order of reading. */

@@ -23,7 +23,13 @@ export const serveOpenApi = (app: INestApplication, detailed: DetailedSchemas): 
     raw: ['json'],
     customSiteTitle: 'The Umpire API',
     customCss: '.swagger-ui .topbar { display: none }',
-    swaggerOptions: { docExpansion: 'none', filter: true, displayOperationId: true, defaultModelsExpandDepth: 0 },
+    swaggerOptions: {
+      docExpansion: 'none',
+      filter: true,
+      displayOperationId: true,
+      defaultModelsExpandDepth: 0,
+      showExtensions: true,
+    },
   });
 };
 
