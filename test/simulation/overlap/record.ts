@@ -123,7 +123,7 @@ const [UNLOGGED_BREAK_MS, UNLOGGED_CONNECTION_MS, UNLOGGED_RETURN_MS] = [13_000,
 
 const isNear = (at: number, others: number[]): boolean => others.some((one) => Math.abs(one - at) <= TOLERANCE_MS);
 
-/** No journal shows a short break, or whether a device had the vote in a short connection (docs/explanation/record.md). */
+/** No journal shows a short break, or whether a device had the vote in a short connection (decision 25). */
 export const withoutUnlogged = (score: SiteScore, { sites }: Observed): SiteScore => {
   const brief = sites
     .flatMap(({ site, connections }) => (site.cluster === score.customer ? connections : []))
