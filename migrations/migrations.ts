@@ -85,6 +85,7 @@ import { SuspendedTokens1764000116000 } from './1764000116000-suspended-tokens.t
 import { OwnWords1764000117000 } from './1764000117000-own-words.ts';
 import { SharedCredentials1764000118000 } from './1764000118000-shared-credentials.ts';
 import { Workers1764000119000 } from './1764000119000-workers.ts';
+import { NoFormerSteps1764000120000 } from './1764000120000-no-former-steps.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -175,4 +176,5 @@ export const MIGRATIONS = [
   OwnWords1764000117000,
   SharedCredentials1764000118000,
   Workers1764000119000,
+  NoFormerSteps1764000120000,
 ];

@@ -61,7 +61,7 @@ const LAST_ANSWERS_MS = 3_000;
 
 /**
  * Opens all dependencies and assembles the service.
- * @throws DatabaseLost, DirectoryInUse, KekFileUnusable, SchemaUnclear, or the database's error if it cannot be opened
+ * @throws DatabaseLost, DirectoryInUse, KekFileUnusable, MigrationRefused, SchemaUnclear, or the database's error if it cannot be opened
  */
 export const createApp = async (config: Config, overrides: Overrides = {}): Promise<Umpire> => {
   // Closes everything again if the start fails.

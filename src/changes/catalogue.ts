@@ -21,12 +21,8 @@ import { StartDevice } from './kinds/start-device/start-device.ts';
 import { SyncStandby } from './kinds/sync-standby/sync-standby.ts';
 import { TrustCa } from './kinds/trust-ca/trust-ca.ts';
 import { Verify } from './kinds/verify/verify.ts';
-// No kind plans these steps.
+// No kind plans this step.
 import './engine/config/cancel-timer.ts';
-import './engine/config/old-draft.ts';
-import './steps/retired/earlier-hand-over.ts';
-import './steps/retired/guard-devices.ts';
-import './steps/retired/join-instance.ts';
 
 /** A new kind of job gets a folder in `kinds` and a line here. */
 export const KINDS: Readonly<Record<JobKindName, Type<JobKind>>> = {

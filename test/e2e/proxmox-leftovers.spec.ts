@@ -2,9 +2,9 @@ import { beforeAll, expect, it } from 'vitest';
 import { untilFormed } from '../lab/formation.ts';
 import { expectAdvice } from './advice.ts';
 import type { Finding, JobView } from './client.ts';
-import { beginWith, PAUSABLE } from './job-moments.ts';
+import { PAUSABLE } from './job-moments.ts';
 import { pausing } from './node-moments.ts';
-import { describeWorld, stepsOf } from './world.ts';
+import { describeWorld } from './world.ts';
 
 const MASTER = '/etc/pve/corosync.conf';
 const DRAFT = `${MASTER}.new`;
@@ -47,28 +47,13 @@ describeWorld('What an interrupted write leaves in /etc/pve', RESUMING, (world) 
     expect(await client.jobEnd((await inventory.onboard(clusterId)).id)).toMatchObject({ state: 'done' });
   });
 
-  it('is removed by the next job if version 1.0.0 has left it, but not if a person has', async () => {
-    const { client } = world();
-    let written = '';
-    const id = await beginWith(world(), offboarding(), 'await-config', async (jobId) => {
-      written = await first().readFile(MASTER);
-      await client.post(`/v1/jobs/${jobId}/cancel`);
-    });
-    await expectEnd(id, 'cancelled');
+  it('stays if it is a draft, and refuses jobs until a person has removed it', async () => {
     await untilAllowed();
-    const write = (text: string) => first().run(['sh', '-c', `printf %s "$0" >${DRAFT}`, text]);
-
-    for (const text of [await first().readFile(MASTER), `${written}# mine\n`]) {
-      await write(text);
-      expectAdvice((await planOf('rotate')).findings, { config_being_edited: /Finish or remove it/ });
-    }
-
-    await write(written);
-    for (const kind of ['rotate', 'reconcile', 'offboard']) expect((await planOf(kind)).allowed, kind).toBe(true);
+    await first().run(['sh', '-c', `printf %s "$0" >${DRAFT}`, await first().readFile(MASTER)]);
+    expectAdvice((await planOf('rotate')).findings, { config_being_edited: /Finish or remove it/ });
     expect(await leftovers()).toBe(`${DRAFT}\n`);
-    const job = await client.run({ kind: 'rotate', clusterId });
-    expect(job.state, stepsOf(job)).toBe('done');
-    expect(await leftovers()).toBe('');
+    await first().run(`rm ${DRAFT}`);
+    await untilAllowed();
   });
 
   it.each([

@@ -165,7 +165,6 @@ const DEVICE: Record<string, NodeScript> = {
   'restore-unit.sh': always(({ node, args: [, target] }) => (node.startsAtBoot = target !== '-')),
   'hold-qdevice.sh': always(({ node }) => (node.held = true)),
   'release-qdevice.sh': always(({ node }) => (node.held = false)),
-  'stop-standby.sh': always(({ node }) => (node.held = false)),
   'try-port.sh': () => told('connected\n'),
   'try-certificate.sh': (run) =>
     told(

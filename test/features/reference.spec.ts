@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { STEPS } from '../../src/changes/catalogue.ts';
+import { FORMER_STEPS, wordsFor } from '../../src/changes/engine/declare-step.ts';
 import { SETTING_NAMES } from '../../src/platform/config/config.ts';
 import { PROJECT } from '../machine/build.ts';
 import { alertRulesPage } from '../reference/alert-rules-page.ts';
@@ -38,7 +39,8 @@ describe('the reference', () => {
   });
 
   it('gives the dashboard the titles of the steps', async () => {
-    const titles = JSON.stringify(Object.fromEntries(STEPS.map(({ name, title }) => [name, title])), null, 2);
+    const names = [...STEPS.map(({ name }) => name), ...FORMER_STEPS.keys()].toSorted(new Intl.Collator('en').compare);
+    const titles = JSON.stringify(Object.fromEntries(names.map((name) => [name, wordsFor(name).title])), null, 2);
     await expect(`${titles}\n`).toMatchFileSnapshot(join(PROJECT, 'web/words/service/steps.json'));
   });
 

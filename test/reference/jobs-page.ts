@@ -12,7 +12,7 @@ const sectionOf = ({ name, description, options }: JobKind): string[] => [
 const stepTable = (): string =>
   table(
     ['step', 'what it does', 'its undo'],
-    STEPS.filter(({ retired }) => !retired).map(({ name, title, undoTitle = '' }) => [code(name), title, undoTitle]),
+    STEPS.map(({ name, title, undoTitle = '' }) => [code(name), title, undoTitle]),
   );
 
 export const jobsPage = (): string =>

@@ -20,8 +20,6 @@ export interface StepDeclaration<Input, Output, Work, Uses> extends StepConduct<
   readonly undoTitle?: string;
   /** It cannot be undone: once it has begun, the job can only move forward. */
   readonly lasting?: true;
-  /** No plan has it any more. It only ends jobs that an earlier version began. */
-  readonly retired?: true;
   /** On nodes, it and its undo run only routine scripts, or none. Any other step on a restricted node makes its job need a window. */
   readonly needsNoWindow?: true;
   readonly uses?: Uses;
@@ -78,8 +76,17 @@ export const declaredSteps = (): AnyDeclaration[] =>
 
 export const needsWindow = ({ name }: { readonly name: string }): boolean => !DECLARED.get(name)?.needsNoWindow;
 
-/** A step that only older versions had is called by its name. */
+/** Steps that no longer exist, but that finished jobs still show. A migration makes sure that no unfinished job has one. */
+export const FORMER_STEPS: ReadonlyMap<string, StepWords> = new Map([
+  ['guard-devices', { title: 'Note which qnetd each node uses', undo: 'Return every node to it' }],
+  ['hand-over', { title: 'Hand the vote over to the new device', undo: 'Hand it back' }],
+  ['join-instance', { title: 'Connect the node to the new qnetd', undo: 'Connect it to the old one' }],
+  ['remove-draft', { title: 'Remove the corosync.conf.new of an earlier job', undo: null }],
+]);
+
+/** An unknown step is called by its name. */
 export const wordsFor = (name: string): StepWords => {
   const declaration = DECLARED.get(name);
-  return { title: declaration?.title ?? name, undo: declaration?.undoTitle ?? null };
+  if (declaration) return { title: declaration.title, undo: declaration.undoTitle ?? null };
+  return FORMER_STEPS.get(name) ?? { title: name, undo: null };
 };

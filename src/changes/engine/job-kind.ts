@@ -17,8 +17,6 @@ export interface JobTarget {
   readonly served: readonly ClusterWithNodes[];
   /** For a running job that moves its cluster to another arbiter, or works on a standby or an old host. */
   readonly nextArbiter?: HostRef | null;
-  /** While planning: the cluster's corosync.conf.new is an earlier job's, and this one begins by removing it. */
-  readonly hasOwnDraft?: boolean;
 }
 
 /** The qnetd that is to serve a cluster. */

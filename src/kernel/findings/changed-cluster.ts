@@ -167,11 +167,6 @@ export const CHANGED_CLUSTER = {
       'The job cannot go back, because the qnetd that the cluster had before does not answer. The cluster keeps its vote at the new one. Start the previous qnetd and retry the job, or give the job up and run `umpire reconcile`.',
     see: ['how-to/nodes.md#after-the-cluster-has-changed'],
   },
-  planned_by_earlier_version: {
-    message: () =>
-      `An earlier version of Umpire planned this job, with a hand-over that is not safe to continue. It is undone instead. Request it again.`,
-    remedy: 'The job was begun before the upgrade, and has been undone. Request it again.',
-  },
   device_timeout_too_short: {
     message: (subject: string, { timeoutMs }: { timeoutMs: number }) =>
       `The device on ${subject} has a timeout of ${timeoutMs} ms, too short to replace it without losing its vote. Remove quorum.device.timeout from corosync.conf, reload it, and restart corosync-qdevice on one node after the other.`,

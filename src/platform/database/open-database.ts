@@ -5,8 +5,10 @@ import {
   MigrationExecutor,
   type DataSourceOptions,
   type EntityTarget,
+  type MigrationInterface,
   type MixedList,
   type ObjectLiteral,
+  type QueryRunner,
 } from 'typeorm';
 import type { PostgresDriver } from 'typeorm/driver/postgres/PostgresDriver.js';
 import { Database, type DataSources } from './database.ts';
@@ -18,6 +20,14 @@ import { NoConnection } from './trouble.ts';
 
 type Entities = readonly EntityTarget<ObjectLiteral>[];
 type Migrations = readonly (new () => unknown)[];
+
+interface Migration extends MigrationInterface {
+  /** Why the database cannot be migrated, and what to do. It is asked before any migration runs, so it sees any earlier schema. */
+  obstacle?(runner: QueryRunner): Promise<string | null>;
+}
+
+/** The database is as it was, so the version that wrote it can still open it. */
+export class MigrationRefused extends Error {}
 
 /** A long backup or a large transaction makes SQLite's log grow. Afterwards it shrinks to this size, about twice its usual one. */
 const KEPT_LOG_BYTES = 8_000_000;
@@ -35,7 +45,7 @@ export interface DatabaseOptions {
   readonly migrations: Migrations;
 }
 
-/** Opens the database and migrates its schema. @throws SchemaUnclear, or the database's error */
+/** Opens the database and migrates its schema. @throws MigrationRefused, SchemaUnclear, or the database's error */
 export const openDatabase = async (options: DatabaseOptions): Promise<Database> => {
   const sources = options.url === null ? await openSqlite(options) : await openPostgres(options, options.url);
   return new Database(sources);
@@ -48,6 +58,13 @@ const schema = (
   migrations: options.migrations as unknown as MixedList<string>,
   migrationsTransactionMode: 'each',
 });
+
+const refuseObstacles = async (source: DataSource, runner: QueryRunner): Promise<void> => {
+  for (const { instance } of await new MigrationExecutor(source, runner).getPendingMigrations()) {
+    const obstacle = await (instance as Migration).obstacle?.(runner);
+    if (obstacle) throw new MigrationRefused(obstacle);
+  }
+};
 
 const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
   mkdirSync(options.dataDirectory, { recursive: true, mode: 0o700 });
@@ -69,7 +86,13 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
     },
   });
   await writer.initialize();
-  await writer.runMigrations();
+  try {
+    await refuseObstacles(writer, writer.createQueryRunner());
+    await writer.runMigrations();
+  } catch (thrown) {
+    await writer.destroy();
+    throw thrown;
+  }
   // Each savepoint's journal would be a temporary file. Not earlier, because a migration may sort a whole table.
   await writer.query('PRAGMA temp_store = MEMORY');
   // From here on, `SharedCommit` waits for locks.
@@ -114,7 +137,9 @@ const migrateAlone = (source: DataSource): Promise<void> =>
     const UMPIRE_MIGRATIONS = 0x756d7069; // "umpi"
     await manager.query('SET LOCAL statement_timeout TO 0; SET LOCAL lock_timeout TO 0');
     await manager.query('SELECT pg_advisory_xact_lock($1)', [UMPIRE_MIGRATIONS]);
-    const executor = new MigrationExecutor(source, manager.queryRunner);
+    const runner = manager.queryRunner as QueryRunner;
+    await refuseObstacles(source, runner);
+    const executor = new MigrationExecutor(source, runner);
     executor.transaction = 'none';
     await executor.executePendingMigrations();
   });

@@ -4,7 +4,6 @@ import type { FindingCode } from '../../../src/kernel/findings/catalogue.ts';
 export const NOT_TESTABLE: Readonly<Record<string, readonly FindingCode[]>> = {
   'it takes a person who overtakes the service four times in a row': ['hand_over_superseded'],
   'a gate refuses a full disk before the job begins': ['hand_over_not_stored', 'support_not_installed'],
-  'the lab runs only this version': ['planned_by_earlier_version'],
   'a client must change within milliseconds of a check, three times in a row': ['clients_changed'],
   'a real qnetd cannot be made to decide wrongly': ['proof_failed'],
   'only a bug causes it': [

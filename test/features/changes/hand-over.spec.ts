@@ -1,7 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { JobStep } from '../../../src/changes/engine/records/job.entity.ts';
-import type { ConfigChange } from '../../../src/changes/engine/config/config-change.ts';
 import { told, versionIn } from '../fake-cluster.ts';
 import { refusing, type Call } from '../fake-hosts.ts';
 import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
@@ -160,52 +159,6 @@ describe('if a node dies during a hand-over, the other keeps the vote of', { tag
     await app.admin.post(`/v1/jobs/${job.id}/retry`).expect(202);
     const ended = await app.until(job.id, 'undone', 'frozen');
     expect(ended, ended.finding?.message).toMatchObject({ state: 'undone' });
-    expectSettledAt(OLD);
-  });
-});
-
-describe('a job that version 0.3 left in its hand-over', { tags: 'thorough' }, () => {
-  /** Stops a move before its hand-over, and rewrites the journal as that version would have written it. */
-  const leftByEarlierVersion = async (): Promise<string> => {
-    once('claim-device.sh', FIRST, () => app.admin.post('/v1/freeze').send({ reason: 'upgrade' }));
-    const { id } = await move();
-    const steps = await app.stepsOnRecord(id);
-    const step = (name: string) => steps.find((candidate) => candidate.name === name) as JobStep;
-    const restore = { name: `umpire-restore-${id}`, afterSeconds: 420, device: 'returns' };
-    const change = { ...step('guard-config').input, restore };
-    const { nodes } = step('hand-over-devices').input as { nodes: object[] };
-    const input = {
-      nodes: nodes.map((node) => ({ ...node, swaps: true })),
-      change,
-      stage: step('request-key').input['stage'],
-    };
-    await app.database.write((tx) =>
-      tx.manager.save(JobStep, { ...step('hand-over-devices'), name: 'hand-over', input, output: null }),
-    );
-    const config = Buffer.from((change as unknown as ConfigChange).after.base64, 'base64').toString();
-    for (const node of app.hosts.cluster.nodes)
-      Object.assign(node, { config }, { handOver: { ...node.handOver, side: null } });
-    // This node was rebooted, and has followed the file.
-    Object.assign(app.hosts.cluster.node(SECOND), { runningVersion: versionIn(config), named: next, instance: next });
-    await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
-    return id;
-  };
-
-  it('is undone, and no device starts before all have ended and the old file runs (invariant 32)', async () => {
-    const id = await leftByEarlierVersion();
-    const atRelease: unknown[] = [];
-    app.hosts.before('release-device.sh', () => void atRelease.push(app.hosts.cluster.nodes.map(({ named }) => named)));
-    app.hosts.before('reload.sh', () => void atRelease.push(devices()));
-    await app.admin.post(`/v1/jobs/${id}/retry`).expect(202);
-    expect(await app.until(id, 'undone', 'done')).toMatchObject({ finding: { code: 'planned_by_earlier_version' } });
-    expect(atRelease).toEqual([
-      [null, null],
-      [OLD, OLD],
-      [OLD, OLD],
-    ]);
-    expect(app.hosts.changes.map(({ script }) => script)).toEqual(
-      expect.arrayContaining(['stop-standby.sh', 'disarm-restore.sh']),
-    );
     expectSettledAt(OLD);
   });
 });

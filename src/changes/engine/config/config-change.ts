@@ -24,8 +24,8 @@ export interface RestoreTimer {
   /** The name of the systemd unit, and of its directory on the node. */
   readonly name: string;
   readonly afterSeconds: number;
-  /** What the timer does with the device: stop one that the change added, or start one that it removed. Only old jobs have `returns`. */
-  readonly device: 'stops' | 'starts' | 'returns';
+  /** What the timer does with the device: stop one that the change added, or start one that it removed. */
+  readonly device: 'stops' | 'starts';
 }
 
 export interface ConfigChange {
@@ -48,11 +48,6 @@ export interface ConfigChange {
 /** The argument of `demand_votes` in the command that makes corosync run `after`. */
 export const votesToReload = ({ votesAfter, dropsNodes }: ConfigChange): string =>
   `${dropsNodes ? '=' : ''}${votesAfter}`;
-
-/** Versions up to 0.3 changed the file before a hand-over, under a timer that could start a device at the wrong qnetd. */
-export const isFromEarlierHandOver = ({ restore }: ConfigChange): boolean => restore?.device === 'returns';
-
-export const plannedEarlier = (subject: string): Finding => error('planned_by_earlier_version', subject);
 
 export const LOCAL = '/etc/corosync/corosync.conf';
 const MASTER = '/etc/pve/corosync.conf';

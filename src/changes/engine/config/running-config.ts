@@ -15,10 +15,9 @@ export interface ConfigState {
   readonly file: string | null;
   readonly running: string | null;
   readonly master: string | null;
-  /** corosync.conf.new beside the master copy. */
-  readonly draft: string | null;
 }
 
+/** The script also prints a section `draft`. It is on the allow-list, so removing that would cost every operator a signature. */
 export const configStateOf = async (session: HostSession): Promise<ConfigState> => {
   const sections = await session.read(SCRIPTS.configState);
   const running = section(sections, 'running');
@@ -27,13 +26,8 @@ export const configStateOf = async (session: HostSession): Promise<ConfigState> 
     // A file without a version counts as 0.
     running: running.exitCode === 0 ? (running.stdout.trim().split(' = ')[1] ?? '0') : null,
     master: answer(sections, 'master'),
-    draft: answer(sections, 'draft'),
   };
 };
-
-/** null if corosync does not answer. */
-export const runningVersion = async (session: HostSession): Promise<string | null> =>
-  (await configStateOf(session)).running;
 
 export const awaitRunning = (session: HostSession, text: Text, seconds = SETTLE_S): Promise<string> =>
   session.wait(SCRIPTS.awaitConfig, [text.sha256, text.version, String(seconds)], (seconds + 5) * 1000);

@@ -60,7 +60,7 @@ export const probeArbiter = async (
 
 /** Gathers facts about a cluster and its arbiter. @param nodes the nodes to contact, unless it is all of them */
 export const probeCluster = async (
-  { target: { arbiter, instance, hasOwnDraft }, openHost }: Pick<PlanRequest<unknown>, 'target' | 'openHost'>,
+  { target: { arbiter, instance }, openHost }: Pick<PlanRequest<unknown>, 'target' | 'openHost'>,
   { name, kind, state, device, nodes: all }: ClusterWithNodes,
   clock: Clock,
   nodes: readonly Node[] = all,
@@ -74,7 +74,6 @@ export const probeCluster = async (
     nodes: found,
     arbiter: seen,
     device,
-    hasOwnDraft,
   };
 };
 

@@ -168,7 +168,7 @@ export class RequestJob {
     const request = requestOf(draft, caller, connections, await this.installation.id());
     const { kind, target } = draft;
     const isReached = (hostId: string): boolean => connections.hosts.has(hostId);
-    let plan = await this.leftovers.removeDraftFirst(request, (asked) => planWithProof(kind, asked));
+    let plan = await planWithProof(kind, request);
     if (target.cluster) {
       const reachedIds = target.cluster.nodes.map(({ id }) => id).filter(isReached);
       plan = await this.leftovers.cancelTimersFirst(plan, kind.name, target.cluster.id, reachedIds);

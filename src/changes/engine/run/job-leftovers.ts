@@ -3,20 +3,14 @@ import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
 import { cancelTimer, type TimerInput } from '../config/cancel-timer.ts';
-import { isOwnDraft, removeDraft, WRITING_STEPS } from '../config/old-draft.ts';
-import { configStateOf } from '../config/running-config.ts';
-import { instanceIdOf, type PlanRequest } from '../job-kind.ts';
+import { instanceIdOf } from '../job-kind.ts';
 import { JobTools } from '../job-tools.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';
-import { PVE_DRAFT } from '../../rules/gates/node-gates.ts';
 import { begunSteps } from '../../rules/jobs/frozen.ts';
-import { beginningWith, isAllowed, type Plan, type UnstagedStep } from '../../rules/jobs/plan.ts';
-import { hostFailure } from '../../../inventory/hosts/host-session.ts';
+import { beginningWith, isAllowed, type Plan } from '../../rules/jobs/plan.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Transaction } from '../../../platform/database/database.ts';
-
-type Request = PlanRequest<unknown>;
 
 /** The kinds that change or rely on corosync.conf. They are allowed only if the nodes agree on it. */
 const ABOUT_CONFIG: readonly string[] = ['onboard', 'reconcile', 'move', 'offboard'];
@@ -44,33 +38,6 @@ export class JobLeftovers {
       .filter(({ hostId }) => hostId !== null && reachedIds.includes(hostId));
     // One node at a time, beginning with the one that would reload for all.
     return first.length === 0 ? plan : beginningWith(first, plan);
-  }
-
-  /** Makes a plan. If that is refused because of a corosync.conf.new that an earlier job has left, makes one that removes the file first. */
-  async removeDraftFirst(request: Request, planFor: (request: Request) => Promise<Plan>): Promise<Plan> {
-    const plan = await planFor(request);
-    const removal = await this.draftRemoval(request, plan);
-    if (!removal) return plan;
-    const next = await planFor({ ...request, target: { ...request.target, hasOwnDraft: true } });
-    return isAllowed(next) ? beginningWith([removal], next) : next;
-  }
-
-  private async draftRemoval(
-    { target: { cluster }, openHost }: Request,
-    { findings }: Plan,
-  ): Promise<UnstagedStep | null> {
-    const isInTheWay = findings.some(
-      ({ code, params }) => code === 'config_being_edited' && params['path'] === PVE_DRAFT,
-    );
-    if (!cluster || !isInTheWay) return null;
-    const { database, jobs } = this.tools;
-    const steps = await jobs.stepsOfCluster(database.read, cluster.id, WRITING_STEPS);
-    // Any node that answers will do, because all have the same /etc/pve.
-    for (const { id, address } of cluster.nodes) {
-      const state = await configStateOf(openHost(id, address)).catch((thrown: unknown) => void hostFailure(thrown));
-      if (state?.draft) return isOwnDraft(state, steps) ? removeDraft(address, id, { sha256: state.draft }) : null;
-    }
-    return null;
   }
 
   /** Once a host has a newer certificate, it no longer uses one that such a job may have installed there. */

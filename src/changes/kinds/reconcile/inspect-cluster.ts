@@ -113,7 +113,6 @@ export class InspectCluster {
       isNewThere,
       namesThere: there.filter(({ id }) => id !== cluster.id).map((one) => one.name),
       connected: [...connected, ...(other ? clientsOf(other, name) : [])],
-      hasOwnDraft: target.hasOwnDraft,
     };
     const usesStockQnetd = before !== null && seenArbiter(before)?.database === 'database' && connected.length > 0;
     const found: FoundCluster = { name, kind, nodes: members.map(({ record }) => record) };

@@ -9,7 +9,6 @@ import type { ClusterSituation, SeenNode } from './situation.ts';
 /** Conditions for each node of a cluster that will be changed. */
 export type NodeGate = Gate<[node: SeenNode, situation: ClusterSituation], Finding | null>;
 
-export const PVE_DRAFT = '/etc/pve/corosync.conf.new';
 const HALF_WRITTEN = /\/corosync\.conf\.new$/;
 const SWAP_FILE = /\.sw.$/;
 
@@ -70,15 +69,12 @@ export const NODE_GATES: readonly NodeGate[] = [
   },
   {
     because: 'someone else is about to change the same file, and their change wins',
-    check: ({ address, facts: { files, signs } }, { hasOwnDraft }) => {
+    check: ({ address, facts: { files, signs } }) => {
       const paths = [
         ...files.filter((path) => HALF_WRITTEN.test(path) || SWAP_FILE.test(path)),
         ...(signs ?? []).filter(({ kind }) => kind === 'editing').map(({ detail }) => detail),
       ];
-      return beingEdited(
-        paths.find((path) => !(hasOwnDraft && path === PVE_DRAFT)),
-        address,
-      );
+      return beingEdited(paths[0], address);
     },
   },
   {

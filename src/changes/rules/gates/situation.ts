@@ -49,8 +49,6 @@ export interface ClusterSituation {
   readonly arbiter: ArbiterFound;
   /** The job will raise timeouts of sbd that are too short, so they are no obstacle. */
   readonly adjustSbd?: boolean;
-  /** The job will remove /etc/pve/corosync.conf.new, which an earlier one has left. */
-  readonly hasOwnDraft?: boolean;
 }
 
 /** A node that was reached. */

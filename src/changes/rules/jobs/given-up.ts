@@ -13,7 +13,6 @@ export interface GivenUpJob extends ReportedJob {
 const PREPARATIONS: ReadonlySet<string> = new Set([
   'record-nodes',
   'cancel-timer',
-  'remove-draft',
   'note-unit',
   'enable-qdevice',
   'install-packages',

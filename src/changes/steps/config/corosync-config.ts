@@ -2,8 +2,6 @@ import {
   changedByHand,
   configPathOf,
   configUnreadable,
-  isFromEarlierHandOver,
-  plannedEarlier,
   votesToReload,
   type ConfigChange,
   type ConfigNode,
@@ -14,7 +12,7 @@ import { rejoinNodes } from '../../engine/config/rejoin-nodes.ts';
 import { armAndWrite, disarm } from '../../engine/config/restore-timer.ts';
 import { configStateOf, ensureRunning, type ConfigState } from '../../engine/config/running-config.ts';
 import { hostStep, jobStep } from '../../engine/declare-step.ts';
-import { StepFailure, type StepWork, type HostStepWork } from '../../engine/step.ts';
+import { type StepWork, type HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
 
@@ -44,7 +42,7 @@ export const swap = (
   });
 
 /** The output once files may have been written. */
-export interface Guarded {
+interface Guarded {
   readonly guarded: true;
 }
 
@@ -52,26 +50,6 @@ export interface Guarded {
 interface Written {
   readonly written: true;
 }
-
-/** Records that files may be written from now on. */
-export const beginGuard = async ({ subject, input, hostOf }: StepWork<ConfigChange, Guarded>): Promise<Guarded> => {
-  if (isFromEarlierHandOver(input)) throw new StepFailure(plannedEarlier(subject));
-  await awaitPveLock(hostOf, input);
-  return { guarded: true };
-};
-
-export const undoGuarded = async ({
-  hostOf,
-  input,
-  output,
-  outputOf,
-}: StepWork<ConfigChange, Guarded>): Promise<void> => {
-  // Nothing is written before this step is done, so any difference in the files is not ours.
-  if (output === null) return;
-  await awaitPveLock(hostOf, input);
-  await restoreConfig({ hostOf, input, outputOf });
-  await everywhere(input, (node) => disarm(hostOf(node.hostId), input));
-};
 
 /**
  * Comes before the change of corosync.conf and undoes all of it. This undo runs last, so it alone has to find out how far the change got:
@@ -87,8 +65,19 @@ export const guardConfig = jobStep({
   title: 'Keep the current corosync.conf',
   undoTitle: 'Restore it on every node',
 
-  do: beginGuard,
-  undo: undoGuarded,
+  /** Records that files may be written from now on. */
+  async do({ input, hostOf }: StepWork<ConfigChange, Guarded>): Promise<Guarded> {
+    await awaitPveLock(hostOf, input);
+    return { guarded: true };
+  },
+
+  async undo({ hostOf, input, output, outputOf }: StepWork<ConfigChange, Guarded>): Promise<void> {
+    // Nothing is written before this step is done, so any difference in the files is not ours.
+    if (output === null) return;
+    await awaitPveLock(hostOf, input);
+    await restoreConfig({ hostOf, input, outputOf });
+    await everywhere(input, (node) => disarm(hostOf(node.hostId), input));
+  },
 });
 
 export const restoreConfig = async ({
@@ -167,7 +156,7 @@ const writeConfigStep = hostStep({
   async do({ host, hostId, input: { change } }: HostStepWork<WriteInput, Written>): Promise<Written> {
     const node = change.nodes.find((candidate) => candidate.hostId === hostId);
     if (!node) throw new Error(`no node ${hostId} in this change`);
-    if (change.restore && !isFromEarlierHandOver(change)) await armAndWrite(host(), change, change.restore, node);
+    if (change.restore) await armAndWrite(host(), change, change.restore, node);
     else if (writtenOn(change).includes(node))
       await swap(host(), change, change.before.sha256, change.after, votesToReload(change));
     return { written: true };

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { STEPS } from '../../../../src/changes/catalogue.ts';
-import { jobStep, wordsFor } from '../../../../src/changes/engine/declare-step.ts';
+import { FORMER_STEPS, jobStep, wordsFor } from '../../../../src/changes/engine/declare-step.ts';
 import { deleteOldDatabases } from '../../../../src/changes/steps/certificates/delete-old-databases.ts';
 import { confirmVote } from '../../../../src/changes/steps/device/confirm-vote.ts';
 import { enableQdevice } from '../../../../src/changes/steps/enable-at-boot.ts';
 import { pathsIn, read } from '../../../architecture/house.ts';
 
 describe('the catalogue', () => {
-  it('has every step that is declared, also those that only jobs of earlier versions have', () => {
+  it('has every step that is declared, and none with the name of a former one', () => {
     const declared = pathsIn('src', '.ts').flatMap(
       (path) => read(path).match(/(?<=(host|job)Step\(\{\s+name: ')[a-z-]+/g) ?? [],
     );
     expect(STEPS.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
-    expect(declared).toEqual(expect.arrayContaining(['guard-devices', 'join-instance', 'hand-over']));
+    expect(declared.filter((name) => FORMER_STEPS.has(name))).toEqual([]);
   });
 
   it('says how each step is undone, because a plan shows a step without those words as having nothing to undo', () => {

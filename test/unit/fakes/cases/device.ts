@@ -90,5 +90,4 @@ export const DEVICE: readonly NodeCase[] = [
   }),
   ...onNode(HOLD, { 'keeps systemd from restarting it': { given: ONBOARDED, changes: { held: true } } }),
   ...onNode(call(SCRIPTS.releaseQdevice), { 'ends the hold': { earlier: [HOLD], changes: { held: false } } }),
-  ...onNode(call(SCRIPTS.stopStandby), { 'ends the hold': { earlier: [HOLD], changes: { held: false } } }),
 ];

@@ -42,7 +42,6 @@ export const RESTORE_ARGS = [sha256(BEFORE), 7, sha256(AFTER), 8, sha256(RESTORE
 export const editedMeanwhile = (path: string): Step => on('sync', '*.umpire-new', `printf %s '${EDITED}' >${path}`);
 
 const ASIDE = `${CONF}.umpire-new`;
-const DRAFT = `${MASTER}.new`;
 const NOW = BOOT + UPTIME;
 const swapArgs = (path: string): Args => [path, sha256(BEFORE), sha256(AFTER), 2, 2];
 
@@ -179,16 +178,6 @@ export const CONFIG_TABLES: readonly Table[] = [
       ['the file was edited', 'config_changed', file(CONF, EDITED)],
       ['the timer has also reloaded corosync', 'config_restored', corosync({ version: 9 })],
       ...WRITE_CASES,
-    ],
-  },
-  {
-    title: 'remove-draft.sh',
-    given: file(DRAFT, AFTER),
-    run: change(SCRIPTS.removeDraft, [sha256(AFTER)]),
-    does: [DRAFT],
-    cases: [
-      ['the draft was edited', DECLINES, file(DRAFT, EDITED)],
-      ['the draft cannot be removed', 'config_not_written', fails('rm')],
     ],
   },
   {
