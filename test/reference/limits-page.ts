@@ -51,6 +51,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'Lists of clusters': {
     'a file': size('file-kinds.ts', 'MAX_BYTES'),
+    'a workbook, unpacked': `${size('xlsx/archive.ts', 'MAX_UNPACKED_BYTES')}, ${count('xlsx/archive.ts', 'MAX_PARTS')} parts`,
     'a worksheet': `${count('stored-sheet.ts', 'MAX_ROWS')} rows, ${count('stored-sheet.ts', 'MAX_COLUMNS')} columns`,
     'characters in a worksheet': count('stored-sheet.ts', 'MAX_CHARACTERS'),
     'lines of a CSV file': count('csv.ts', 'MAX_LINES'),

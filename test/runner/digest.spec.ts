@@ -9,6 +9,11 @@ import { suitesOf } from './suites.ts';
 const files = readProject(PROJECT);
 const suites = suitesOf('all');
 
+/** Files move between the parts when one is added. The reference pages name the proofs of the promises, which are in every suite. */
+const FEATURES = suites.find(
+  ({ name, specs }) => name.startsWith('features/') && !specs?.includes('test/features/reference.spec.ts'),
+)!.name;
+
 const isChangedBy = (name: string, path: string): boolean => {
   const suite = suites.find((each) => each.name === name);
   const content = files.get(path);
@@ -33,8 +38,8 @@ describe('The digest of what a suite tests', () => {
     ['e2e/tour', 'test/e2e/service.ts'],
     ['e2e/tutorial', 'docs/tutorial.md'],
     ['faults/matrix', 'test/faults/faulty-service.ts'],
-    ['features/1', 'test/features/app.ts'],
-    ['features/1', 'test/features/prepared-databases.ts'],
+    [FEATURES, 'test/features/app.ts'],
+    [FEATURES, 'test/features/prepared-databases.ts'],
     ['e2e/tour', 'src/changes/catalogue.ts'],
     ['e2e/backup', 'src/backups/restored-access.ts'],
     ['e2e/command-line', 'src/kernel/findings/steps.ts'],
@@ -49,7 +54,7 @@ describe('The digest of what a suite tests', () => {
     ['e2e/tour', 'test/e2e/ha.spec.ts'],
     ['e2e/tour', 'test/features/fake-hosts.ts'],
     ['e2e/tour', 'docs/contributing.md'],
-    ['features/1', 'test/e2e/tour.spec.ts'],
+    [FEATURES, 'test/e2e/tour.spec.ts'],
   ])('stays for %s with %s', (suite, path) => {
     expect(isChangedBy(suite, path)).toBe(false);
   });

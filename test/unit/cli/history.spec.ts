@@ -8,7 +8,15 @@ const event = (kind: ClusterEvent['kind'], from: number, to: number): ClusterEve
   ({ kind, clusterId: 'c', customerId: 'k', from: minute(from), to: minute(to) }) as ClusterEvent;
 
 const incident = (key: string, since: number, until: number, more: Partial<Incident> = {}): Incident =>
-  ({ key, clusterId: 'c', severity: 'error', since: minute(since), clearedAt: minute(until), ...more }) as Incident;
+  ({
+    key,
+    clusterId: 'c',
+    severity: 'error',
+    since: minute(since),
+    causeSince: minute(since),
+    clearedAt: minute(until),
+    ...more,
+  }) as Incident;
 
 const ofArbiter = (clusterId: string): Incident =>
   incident('arbiter:a', 10, 20, {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ALERT_RULES } from '../../../src/alerts/rules/rule.ts';
 import { STEPS } from '../../../src/changes/catalogue.ts';
+import { FORMER_STEPS } from '../../../src/changes/engine/declare-step.ts';
 import { LINES } from '../../../src/kernel/findings/lines.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { MINOR_EVENTS } from '../../../web/words/service/events.ts';
@@ -14,6 +15,7 @@ const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'cep
 
 const texts = new Set([
   ...STEPS.flatMap(({ title, undoTitle }) => (undoTitle ? [title, undoTitle] : [title])),
+  ...FORMER_STEPS.values().flatMap(({ title, undo }) => (undo ? [title, undo] : [title])),
   ...Object.values(MINOR_EVENTS),
   ...ALERT_RULES.map(({ why }) => why),
   ...Object.values({ ...WARNINGS, ...PROBLEMS }),
