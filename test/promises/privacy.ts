@@ -13,6 +13,10 @@ export const PRIVACY: readonly SafetyPromise[] = [
       SECRETS,
       ['e2e/safeguards.spec.ts', 'shows a customer a job that a change freeze has stopped, but not why'],
     ],
+    more: [
+      ['features/dashboard-sessions.spec.ts', 'finds nothing of the previous one'],
+      ['features/reports/fleet/metrics-access.spec.ts', 'returns only the process metrics'],
+    ],
     mutations: [
       {
         what: 'shows a customer the provider’s note if it has none of its own',

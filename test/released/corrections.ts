@@ -16,6 +16,12 @@ interface Correction {
 const CORRECTIONS: readonly Correction[] = [
   { releases: 'all', difference: /^GET \/healthz: body\.version was /, reason: 'Each release has its own version.' },
   {
+    releases: ['v1.2.0'],
+    difference:
+      /^\.lists\.notify list --csv\[\d\]\.problem was "" and is "(The host name of the URL|UMPIRE_SMTP_URL is not set)/,
+    reason: 'The list showed no problem for a receiver at which every attempt failed.',
+  },
+  {
     releases: 'all',
     difference: /^GET \/readyz: body\.checked had 2 entries and has 3$/,
     reason: 'Umpire was ready although no alarm would have arrived.',
