@@ -123,13 +123,16 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
 
   it('when it reboots, and the guests do not wait for a device or a VPN that is slow to start (invariant 42)', async () => {
     const [dead, survivor] = nodes;
+    const statesOf = (units: string) => async () =>
+      (await survivor.run(`systemctl is-active ${units}`, { allowFailure: true })).stdout;
+    // It has only just booted, and a unit that has not started takes no samples when it stops.
+    await expect.poll(statesOf('pve-guests'), PATIENTLY).toBe('active\n');
+    await expect.poll(() => isQuorate(survivor), PATIENTLY).toBe(true);
     await survivor.writeFile(DELAY, '[Service]\nExecStartPre=/bin/sh -c "until [ -e /run/go ]; do sleep 0.2; done"\n');
     await survivor.run('touch /etc/vpn-hangs');
     await shutDown([survivor]);
     await survivor.powerOn();
     await expectQuorumWhileStopping(survivor, 8 + 2);
-    const statesOf = (units: string) => async () =>
-      (await survivor.run(`systemctl is-active ${units}`, { allowFailure: true })).stdout;
     await expect.poll(statesOf('pve-guests corosync-qdevice'), PATIENTLY).toBe('active\nactivating\n');
     await survivor.run(`touch /run/go; rm ${DELAY}`);
     await expect.poll(statesOf('umpire-vpn-order wg-quick@wg0'), PATIENTLY).toBe('active\nactivating\n');
