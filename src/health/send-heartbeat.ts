@@ -22,13 +22,13 @@ import { Readiness } from './readiness.ts';
 /** The frequent loops need two seconds after a start. */
 const STARTING_MS = 5 * SECOND_MS;
 const TURN_MS = 3 * SECOND_MS;
-/** As for the clocks of hosts. */
+/** The same limit as for the clocks of hosts. */
 const CLOCKS_APART_S = 30;
 const PACE_ID = 'heartbeat';
 /** The shortest time between two pings, as a share of the usual one. By default 12 s: Healthchecks takes five a minute. */
 const SHORTEST_INTERVAL = 0.8;
 
-/** A watcher that is told of a failure raises its alarm at once, which one slow answer of a server does not justify. */
+/** Reporting a failure pages somebody at once, so a database or queue that is slow only once is not reported. */
 const mayBeBrief = ({ code, params }: Finding): boolean => code === 'unusable' && !params?.['isDiskFull'];
 
 /** Tells a watcher that an alarm would arrive, or why it would not. */
@@ -75,7 +75,7 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
       () => false,
     );
     const failures = await this.readiness.failures();
-    // Without the database, every worker speaks for itself.
+    // Without the database the workers cannot take turns, so each sends its own report.
     const hasTurn = await withinMs(TURN_MS, this.takeTurn(heartbeat)).catch(() => true);
     if (failures.length > 0) {
       const reason = failures.map(({ message }) => message).join(' ');

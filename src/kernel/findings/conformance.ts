@@ -199,7 +199,7 @@ export const CONFORMANCE = {
   tunnel_keys_only: {
     title: 'sshd accepts no password through the tunnel',
     remedy:
-      'Whoever takes over Umpire’s server could try passwords on the node. `umpire conformance` prints the commands that allow only keys from the tunnel.',
+      'An attacker who controls Umpire’s server could guess passwords on the node. `umpire conformance` prints the commands that allow only keys from the tunnel.',
     see: ['for-customers.md#the-tunnel-exposes-sshd'],
   },
   device_as_counted: {
