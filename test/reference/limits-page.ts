@@ -89,6 +89,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'what such a caller gets': `${formatTime(ADMISSION_LIMITS.deadlineMs)}, ${ADMISSION_LIMITS.bytes / 1024} KiB, ${count('listener/listener.ts', 'MAX_ATTEMPTS')} attempts`,
   },
   Messages: {
+    'a receiver counts as refusing after': `a rejection, two failures, or ${time('silence/rules/refusal.ts', 'LONGEST_WAIT_MS')} in which it was only busy`,
     'the answer of a webhook': time('webhook-sender.ts', 'TIMEOUT_MS'),
     'the answer of a mail server': time('mailer.ts', 'TIMEOUT_MS'),
     'pauses between attempts; the last one repeats': PAUSES_MS.map(formatTime).join(', '),
