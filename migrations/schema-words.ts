@@ -1,7 +1,7 @@
 import type { TableColumnOptions, TableForeignKeyOptions } from 'typeorm';
 
 /*
- * The words that migrations are written in; they stand for the column kinds of `src/platform/database/columns.ts` as they
+ * The words that migrations are written in; they stand for the column kinds of `src/platform/database/table.ts` as they
  * were when a migration was written, so a kind that changes gets a new word here and leaves the old one as it is.
  */
 

@@ -9,7 +9,7 @@ import { Arbiter, QnetdInstance } from './inventory/arbiters/arbiter.entity.ts';
 import { AuditEventRow } from './audit/audit-event.entity.ts';
 import { AuditNodeRow, AuditTreeRow } from './audit/audit-tree.entity.ts';
 import { AuditCheckpointRow, AuditLogKeyRow } from './audit/audit-checkpoint.entity.ts';
-import { Campaign, CampaignMember } from './campaigns/campaign.entity.ts';
+import { Campaign, CampaignMember, Rollover } from './campaigns/campaign.entity.ts';
 import { Certificate, CertificateAuthority } from './certificates/certificate.entity.ts';
 import { FoundRevocation } from './certificates/found-revocation.entity.ts';
 import { RevocationListRow } from './certificates/revocation-list.entity.ts';
@@ -27,7 +27,6 @@ import { InvitationLine, SetupScript, Tunnel, TunnelKey } from './inventory/tunn
 import { PermitRow, Signer } from './inventory/permits/permit.entity.ts';
 import { JobArchive } from './changes/engine/archive/job-archive.entity.ts';
 import { Job, JobEvent, JobStep, Lease, TranscriptEntry } from './changes/engine/records/job.entity.ts';
-import { Rollover } from './campaigns/rollover.entity.ts';
 import { MaintenanceWindowRow } from './inventory/maintenance/maintenance-window.entity.ts';
 import { Renewal } from './renewal/renewal.entity.ts';
 import { RenewalPolicyRow } from './renewal/renewal-policy.entity.ts';

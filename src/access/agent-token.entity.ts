@@ -1,5 +1,4 @@
-import { count, flag, id, instant, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, flag, id, instant, table, word, type Row } from '../platform/database/table.ts';
 
 /** The token of the agent on one node. It can only submit reports of that node. */
 export const AgentToken = table('agent_tokens', {

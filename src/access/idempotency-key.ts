@@ -1,5 +1,5 @@
 import { sha256, sha256Base64 } from '../platform/crypto/digest.ts';
-import { Keyring, loadKek } from '../platform/crypto/kek.ts';
+import { Keyring, loadKek } from '../platform/crypto/sealing.ts';
 import { Secret } from '../platform/crypto/secret.ts';
 import type { KeyedRequest } from './idempotency.store.ts';
 

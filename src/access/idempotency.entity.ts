@@ -1,5 +1,4 @@
-import { count, id, instant, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, table, text, word, type Row } from '../platform/database/table.ts';
 
 /** The answer to a POST with an Idempotency-Key, which is repeated if the client sends the same request again. */
 export const IdempotentAnswer = table('idempotent_answers', {

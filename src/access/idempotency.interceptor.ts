@@ -2,7 +2,7 @@ import { Injectable, type CallHandler, type ExecutionContext, type NestIntercept
 import type { Response } from 'express';
 import { catchError, concatMap, from, type Observable } from 'rxjs';
 import { Secret } from '../platform/crypto/secret.ts';
-import type { Authenticated } from '../platform/http/caller.ts';
+import type { Authenticated } from '../platform/http/decorators.ts';
 import { documentOf } from '../platform/http/problem.ts';
 import { invalid } from '../kernel/refusal.ts';
 import { PROBLEM_JSON } from '../platform/http/problem.filter.ts';

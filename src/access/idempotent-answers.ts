@@ -1,8 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Keyring } from '../platform/crypto/kek.ts';
-import { seal, unseal } from '../platform/crypto/sealing.ts';
+import { Keyring, seal, unseal } from '../platform/crypto/sealing.ts';
 import { Secret } from '../platform/crypto/secret.ts';
 import { retryIfDuplicate } from '../platform/database/constraint.ts';
 import { Database } from '../platform/database/database.ts';

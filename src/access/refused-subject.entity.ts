@@ -1,5 +1,4 @@
-import { count, id, instant, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, table, text, word, type Row } from '../platform/database/table.ts';
 
 /** A user of the identity provider who is blocked here. */
 export const RefusedSubject = table('refused_subjects', {

@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import { iso } from '../kernel/time.ts';
-import { pageOf } from '../platform/http/paging.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { RefusedSubject } from './refused-subject.entity.ts';
-import { resource } from '../platform/http/resource.ts';
 
 export const newRefusal = z
   .strictObject({

@@ -1,6 +1,5 @@
 import type { TokenScope } from '../kernel/token-scopes.ts';
-import { count, flag, id, instant, json, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, flag, id, instant, json, table, word, type Row } from '../platform/database/table.ts';
 
 /** A bearer token. Only the hash of its secret is stored. */
 export const Token = table('tokens', {

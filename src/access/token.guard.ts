@@ -1,16 +1,19 @@
 import { Injectable, type CanActivate, type ExecutionContext } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
-import type { Response } from 'express';
-import type { FromAgent } from '../platform/http/agent.ts';
-import { callerOf, type Authenticated } from '../platform/http/caller.ts';
-import { forbidden } from '../kernel/refusal.ts';
+import type { Request, Response } from 'express';
 import {
   ALSO_WITHOUT_TOKEN,
   FOR_AGENTS,
   OPEN_TO_ALL,
   REQUIRED_SCOPE,
+  type Authenticated,
+  type FromAgent,
   type NeededScope,
-} from '../platform/http/requires.ts';
+} from '../platform/http/decorators.ts';
+import { remoteAddressOf } from '../platform/http/remote-address.ts';
+import { requestIdOf } from '../platform/http/request-id.ts';
+import type { Caller, Identity } from '../kernel/caller.ts';
+import { forbidden } from '../kernel/refusal.ts';
 import { Authenticate, isAnonymous } from './authenticate.ts';
 import { mayDo } from './rules/permission.ts';
 import { RateLimits } from './rate-limits.ts';
@@ -57,3 +60,21 @@ export class TokenGuard implements CanActivate {
     return this.reflector.getAllAndOverride<T | undefined>(key, [context.getHandler(), context.getClass()]);
   }
 }
+
+/** The caller of a request, from the token that it sent. */
+export const callerOf = (request: Request, { id, bearer, scopes, scope, person, ...identity }: Identity): Caller => ({
+  tokenId: id,
+  bearer,
+  scopes,
+  scope,
+  expiresAt: identity.expiresAt,
+  newResourceId: null,
+  actor: {
+    kind: 'token',
+    tokenId: id,
+    requestId: requestIdOf(request),
+    remoteAddress: remoteAddressOf(request),
+    ...person,
+  },
+  isStillValid: () => identity.isStillValid(),
+});

@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { label, time, uuid } from '../platform/http/schemas.ts';
+import { label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { Token } from './token.entity.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const scope = z.enum(TOKEN_SCOPES);
 

@@ -1,11 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Put, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { pageRequest, presentPage } from '../platform/http/paging.ts';
-import { Requires } from '../platform/http/requires.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   alertRulePageSchema,
   alertRuleSchema,

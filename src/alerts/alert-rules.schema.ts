@@ -2,10 +2,8 @@ import { z } from 'zod';
 import type { AlertRule } from './rules/rule.ts';
 import { settingsOf, type RuleInForce } from './rules/settings.ts';
 import { iso, type Instant } from '../kernel/time.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import { ruleName, severity } from './alerts.schema.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const A_WEEK = 7 * 86_400;
 const seconds = z.int().min(0).max(A_WEEK);

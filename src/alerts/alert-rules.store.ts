@@ -2,9 +2,8 @@ import { Injectable } from '@nestjs/common';
 import type { AlertRuleName } from './rules/rule.ts';
 import { rulesInForce, type RuleInForce } from './rules/settings.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { lockIfShared } from '../platform/database/rows.ts';
+import { entityRows, lockIfShared, rowsWhere } from '../platform/database/rows.ts';
 import { AlertRuleRow } from './alert.entity.ts';
-import { entityRows, rowsWhere } from '../platform/database/entity-rows.ts';
 
 export const ownerKey = (customerId: string | null): string => customerId ?? 'everybody';
 

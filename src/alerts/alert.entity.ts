@@ -2,8 +2,7 @@ import type { Resolution } from './rules/judge.ts';
 import type { Ticket } from './rules/notice.ts';
 import type { AlertRuleName, AlertSeverity, SubjectKind } from './rules/rule.ts';
 import type { Finding } from '../kernel/finding.ts';
-import { count, flag, id, instant, json, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, flag, id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
 import { optional } from '../platform/database/index-choice.ts';
 import type { Actor } from '../kernel/actor.ts';
 

@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES } from './rules/rule.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { findingSchema, idList, label, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, idList, label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { Alert } from './alert.entity.ts';
-import { resource } from '../platform/http/resource.ts';
 import { actorSchema } from '../audit/audit.schema.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { notesFor } from './rules/notes.ts';

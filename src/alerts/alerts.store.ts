@@ -4,14 +4,11 @@ import type { AlertRuleName, AlertSeverity } from './rules/rule.ts';
 import type { AlertSubject } from './rules/symptom.ts';
 import { type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { definedOnly } from '../platform/database/filters.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { insertRows, replaceRow } from '../platform/database/rows.ts';
+import { definedOnly, findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import { insertRows, marks, plainRows, replaceRow, rowsWhere } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Alert, PendingAlert } from './alert.entity.ts';
 import { changeRows } from '../platform/database/each-row.ts';
-import { marks, rowsWhere } from '../platform/database/entity-rows.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
 import { broadFilters } from '../platform/database/index-choice.ts';
 
 type AlertFilter = Partial<

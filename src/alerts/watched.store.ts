@@ -13,8 +13,7 @@ import type { State } from '../votes/rules/vote-state.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/store/vote.entity.ts';
 import type { AlertSource } from './alert-source.ts';
 import { changeRows } from '../platform/database/each-row.ts';
-import { entityRows, rowWhere } from '../platform/database/entity-rows.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
+import { entityRows, plainRows, rowWhere } from '../platform/database/rows.ts';
 import { indexed } from '../platform/database/index-choice.ts';
 
 /** Rows whose `evaluateAt` says when to evaluate the alert rules for them. */

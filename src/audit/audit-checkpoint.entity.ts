@@ -1,5 +1,4 @@
-import { count, id, instant, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, table, text, word, type Row } from '../platform/database/table.ts';
 
 /** The key that signs the log's checkpoints: one row, created at the first start. */
 export const AuditLogKeyRow = table('audit_log_key', {

@@ -1,6 +1,5 @@
 import type { Actor } from '../kernel/actor.ts';
-import { count, id, instant, json, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, json, table, word, type Row } from '../platform/database/table.ts';
 import { optional } from '../platform/database/index-choice.ts';
 
 /*

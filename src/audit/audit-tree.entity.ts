@@ -1,5 +1,4 @@
-import { count, instant, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, instant, table, text, word, type Row } from '../platform/database/table.ts';
 
 /** The size of the log. Every writer locks this row first, so that positions are assigned one after another. */
 export const AuditTreeRow = table('audit_tree', {

@@ -6,7 +6,7 @@ import type { Instant } from '../kernel/time.ts';
 import { sha256Bytes } from '../platform/crypto/digest.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows, insertMany, updatedRows } from '../platform/database/each-row.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
+import { plainRows } from '../platform/database/rows.ts';
 import { damaged } from './damaged.ts';
 
 /** Each tier above the leaves covers eight levels of the tree: 256 hashes of one tier make one of the next. */

@@ -1,11 +1,9 @@
 import { Controller, Get, Query } from '@nestjs/common';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { pageRequest, presentPage } from '../platform/http/paging.ts';
-import { TheCaller } from '../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { Requires } from '../platform/http/requires.ts';
 import { timeBound, auditPageSchema, auditQuery, presentAuditEvent } from './audit.schema.ts';
 import { AuditStore } from './audit.store.ts';
 import type { z } from 'zod';

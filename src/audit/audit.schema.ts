@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { AUDIT_KINDS } from './rules/event.ts';
 import { parseInstant, type Instant, iso } from '../kernel/time.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { pageOf, pageQuery, resource, time, uuid, withNames } from '../platform/http/schemas.ts';
 import type { AuditEventRow } from './audit-event.entity.ts';
-import { resource, withNames } from '../platform/http/resource.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { eventFor } from './rules/withheld.ts';
 

@@ -10,7 +10,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { insertMany } from '../platform/database/each-row.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
+import { plainRows } from '../platform/database/rows.ts';
 import { customerOf, narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { AuditEventRow } from './audit-event.entity.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';

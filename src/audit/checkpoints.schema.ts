@@ -2,10 +2,8 @@ import { z } from 'zod';
 import { vkeyText, type VerifierKey } from './rules/signed-note.ts';
 import { iso } from '../kernel/time.ts';
 import { ed25519Pem } from '../platform/crypto/ed25519.ts';
-import { pageOf } from '../platform/http/paging.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const size = z.coerce.number().int().min(1).max(Number.MAX_SAFE_INTEGER);
 const hash = z.string().describe('SHA-256, base64.');

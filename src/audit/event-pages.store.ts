@@ -3,9 +3,8 @@ import { theJob } from '../kernel/actor.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
-import { definedOnly } from '../platform/database/filters.ts';
+import { definedOnly, findPage, pageFrom, type Page, type PageRequest } from '../platform/database/page.ts';
 import { indexed } from '../platform/database/index-choice.ts';
-import { findPage, pageFrom, type Page, type PageRequest } from '../platform/database/page.ts';
 import { AuditEventRow, byAJob, byAPerson, byAToken } from './audit-event.entity.ts';
 import { canonicalJson } from './rules/leaf.ts';
 

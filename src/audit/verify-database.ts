@@ -3,7 +3,7 @@ import { fromBase64 } from './rules/base64.ts';
 import { LogCheck, type Bad, type LogCheckOptions } from './rules/check-log.ts';
 import { GrowingTree } from './rules/growing-tree.ts';
 import { canonicalJson } from './rules/leaf.ts';
-import type { PlainRow } from '../platform/database/plain-rows.ts';
+import type { PlainRow } from '../platform/database/rows.ts';
 import type { Snapshot } from '../platform/database/snapshot.ts';
 import type { StoredEvent } from './audit.store.ts';
 import { leafOf } from './export-rows.ts';

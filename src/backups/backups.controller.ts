@@ -1,9 +1,7 @@
 import { Controller, Get, Post } from '@nestjs/common';
 import { requireProvider } from '../changes/freeze/freeze-switch.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { Requires } from '../platform/http/requires.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { backupsSchema, presentBackups } from './backups.schema.ts';
 import { RegularBackups } from './regular-backups.ts';
 

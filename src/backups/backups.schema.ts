@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../kernel/iso-times.ts';
-import { resource } from '../platform/http/resource.ts';
-import { time } from '../platform/http/schemas.ts';
+import { resource, time } from '../platform/http/schemas.ts';
 import { BACKUP_STATES, type BackupStatus } from './rules/schedule.ts';
 
 export const backupsSchema = resource('Backups', {

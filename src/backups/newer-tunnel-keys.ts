@@ -4,7 +4,7 @@ import { openTunnelKey } from '../inventory/tunnels/tunnel-keys.ts';
 import type { TunnelKey } from '../inventory/tunnels/tunnel.entity.ts';
 import type { Config } from '../platform/config/config.ts';
 import { readKekFile } from '../platform/config/kek-file.ts';
-import { Keyring } from '../platform/crypto/kek.ts';
+import { Keyring } from '../platform/crypto/sealing.ts';
 import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
 import { openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import type { DatabasePlace } from './make-backup.ts';

@@ -1,4 +1,4 @@
-import type { PlainRow } from '../platform/database/plain-rows.ts';
+import type { PlainRow } from '../platform/database/rows.ts';
 import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
 import { openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import type { DatabasePlace } from './make-backup.ts';

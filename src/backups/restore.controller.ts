@@ -6,16 +6,13 @@ import { notFound } from '../kernel/refusal.ts';
 import { isoOrNull } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { Requires } from '../platform/http/requires.ts';
-import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { findingSchema, resource, time, uuid, withNames } from '../platform/http/schemas.ts';
 import { NoticeRestore } from './notice-restore.ts';
 import { RESTORE_CAUSES, type Restore } from './restore.entity.ts';
 import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
 import { summarize } from './rules/summary.ts';
-import { resource, withNames } from '../platform/http/resource.ts';
 
 const restoreSchema = resource('Restore', {
   id: uuid,

@@ -2,8 +2,7 @@ import type { AgentToken } from '../access/agent-token.entity.ts';
 import type { RefusedSubject } from '../access/refused-subject.entity.ts';
 import type { Token } from '../access/token.entity.ts';
 import type { Finding } from '../kernel/finding.ts';
-import { id, instant, json, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { id, instant, json, table, word, type Row } from '../platform/database/table.ts';
 
 /** `backup`: the database says itself that it is one. `hosts`: an arbiter knows of later events. `request`: a person said so. */
 export const RESTORE_CAUSES = ['backup', 'hosts', 'request'] as const;

@@ -1,7 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { iso, parseInstant, type Instant } from '../kernel/time.ts';
-import type { PlainRow } from '../platform/database/plain-rows.ts';
+import type { PlainRow } from '../platform/database/rows.ts';
 import { snapshotOfFile, type Snapshot } from '../platform/database/snapshot.ts';
 import type { Contents, FoundBackup } from './rules/ownership.ts';
 import type { StoredBackup } from './rules/schedule.ts';

@@ -6,9 +6,7 @@ import { InvitationLine, Tunnel } from '../inventory/tunnels/tunnel.entity.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows } from '../platform/database/each-row.ts';
-import { entityRows } from '../platform/database/entity-rows.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
-import { updateRow } from '../platform/database/rows.ts';
+import { entityRows, plainRows, updateRow } from '../platform/database/rows.ts';
 
 const ROUTES = 'SELECT via FROM nodes WHERE via IS NOT NULL';
 const WITH_VOTE = `cluster_id IN (SELECT id FROM clusters WHERE state = 'onboarded')`;

@@ -7,10 +7,9 @@ import { nextPhaseMove, type PhaseMove } from './rules/rollover.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import type { Campaign, CampaignMember } from './campaign.entity.ts';
+import type { Campaign, CampaignMember, Rollover } from './campaign.entity.ts';
 import { CampaignsStore } from './campaigns.store.ts';
 import { membersOf } from './members.ts';
-import type { Rollover } from './rollover.entity.ts';
 import { RolloversStore } from './rollovers.store.ts';
 
 /** Once every member of a phase has had its turn: adds those that are still missing, or enters the next phase. */

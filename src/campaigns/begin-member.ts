@@ -12,10 +12,9 @@ import { MINUTE_MS, plus, SECOND_MS, type Clock, type Instant } from '../kernel/
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
-import type { Campaign, CampaignMember } from './campaign.entity.ts';
+import type { Campaign, CampaignMember, Rollover } from './campaign.entity.ts';
 import { CampaignsStore } from './campaigns.store.ts';
 import { FlightsStore } from './flights.store.ts';
-import type { Rollover } from './rollover.entity.ts';
 import { RolloversStore } from './rollovers.store.ts';
 import type { MemberPhase, RolloverPhase } from './rules/campaign.ts';
 import { withRetry } from './rules/failover.ts';

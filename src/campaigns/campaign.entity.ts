@@ -1,8 +1,15 @@
 import type { Actor } from '../kernel/actor.ts';
-import type { CampaignKind, CampaignState, MemberPhase, MemberState, CampaignPace } from './rules/campaign.ts';
 import type { Finding } from '../kernel/finding.ts';
-import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
+import type {
+  CampaignKind,
+  CampaignState,
+  MemberPhase,
+  MemberState,
+  CampaignPace,
+  RolloverPhase,
+} from './rules/campaign.ts';
+import type { ClientMode } from './rules/rollover.ts';
 
 /** One change of many clusters, in waves: what was requested, and its progress. */
 export const Campaign = table('campaigns', {
@@ -51,3 +58,22 @@ export const CampaignMember = table('campaign_members', {
   .index(['customerId'], { name: 'campaign_members_by_customer' })
   .unique(['campaignId', 'phase', 'clusterId']);
 export type CampaignMember = Row<typeof CampaignMember>;
+
+/** The CAs and the current phase of a `ca-rollover` campaign. */
+export const Rollover = table('rollovers', {
+  /** The campaign's. */
+  id: id().primary(),
+  instanceId: id().indexed(),
+  arbiterId: id(),
+  fromCaId: id(),
+  toCaId: id(),
+  phase: word<RolloverPhase>(),
+  phaseSince: instant(),
+  /** When the phase reached its last target; null before that. */
+  overSince: instant().nullable(),
+  restMs: count(),
+  clients: word<ClientMode>(),
+  /** What the next phase currently waits for. */
+  waitsFor: json<readonly Finding[]>(),
+});
+export type Rollover = Row<typeof Rollover>;

@@ -8,9 +8,17 @@ import {
   USUAL_PACE,
 } from './rules/campaign.ts';
 import { CLIENT_MODES } from './rules/rollover.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { confirmed, findingSchema, outline, time, uuid } from '../platform/http/schemas.ts';
-import { resource, withNames } from '../platform/http/resource.ts';
+import {
+  confirmed,
+  findingSchema,
+  outline,
+  pageOf,
+  pageQuery,
+  resource,
+  time,
+  uuid,
+  withNames,
+} from '../platform/http/schemas.ts';
 
 const selector = z
   .strictObject({

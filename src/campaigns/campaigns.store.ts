@@ -1,19 +1,23 @@
 import { Injectable } from '@nestjs/common';
 import { In, type FindOptionsWhere } from 'typeorm';
 import { Cluster } from '../inventory/clusters/cluster.entity.ts';
-import { type Filter, pageInScope, definedOnly } from '../platform/database/filters.ts';
+import {
+  definedOnly,
+  findPage,
+  pageInScope,
+  type Filter,
+  type Page,
+  type PageRequest,
+} from '../platform/database/page.ts';
 import type { NewClusterCampaign } from './campaigns.schema.ts';
 import { NOT_BEGUN } from './members.ts';
 import type { MemberState } from './rules/campaign.ts';
 import type { VoteChange } from './rules/losses.ts';
-import type { Presence } from '../votes/rules/presence.ts';
+import type { Presence } from '../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { entityRows, marks } from '../platform/database/entity-rows.ts';
+import { entityRows, insertRows, marks, plainRows, updateRow, type PlainRow } from '../platform/database/rows.ts';
 import { broadFilters } from '../platform/database/index-choice.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { plainRows, type PlainRow } from '../platform/database/plain-rows.ts';
-import { insertRows, updateRow } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Campaign, CampaignMember } from './campaign.entity.ts';
 

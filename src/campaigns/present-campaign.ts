@@ -1,10 +1,9 @@
 import type { Finding } from '../kernel/finding.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { MINUTE_MS } from '../kernel/time.ts';
-import type { Campaign, CampaignMember } from './campaign.entity.ts';
+import type { Campaign, CampaignMember, Rollover } from './campaign.entity.ts';
 import type { Turn } from './members.ts';
 import { outlineOfWaves } from './outline-of-waves.ts';
-import type { Rollover } from './rollover.entity.ts';
 import { ROLLOVER_PHASES, type MemberPhase } from './rules/campaign.ts';
 import { progressOf } from './rules/progress.ts';
 import { waitsForPermit } from './rules/window.ts';

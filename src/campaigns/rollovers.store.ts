@@ -8,10 +8,8 @@ import type { PhaseTarget } from './rules/rollover.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
 import type { JobKindName } from '../changes/engine/records/job-requests.schema.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { plainRows, type PlainRow } from '../platform/database/plain-rows.ts';
-import { insertRows } from '../platform/database/rows.ts';
-import { Campaign, type CampaignMember } from './campaign.entity.ts';
-import { Rollover } from './rollover.entity.ts';
+import { insertRows, plainRows, type PlainRow } from '../platform/database/rows.ts';
+import { Campaign, Rollover, type CampaignMember } from './campaign.entity.ts';
 
 /** Campaigns in these states run, or can be resumed. */
 const NOT_OVER = ['running', 'paused', 'stopped'] as const;

@@ -13,11 +13,10 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
 import { DriveCampaigns } from './drive-campaigns.ts';
-import type { Campaign } from './campaign.entity.ts';
+import type { Campaign, Rollover } from './campaign.entity.ts';
 import type { NewRollover } from './campaigns.schema.ts';
 import { CampaignsStore } from './campaigns.store.ts';
 import { membersOf, type Turn } from './members.ts';
-import type { Rollover } from './rollover.entity.ts';
 import { RolloversStore } from './rollovers.store.ts';
 import { newCampaignOf, startedEvent } from './start-campaign.ts';
 

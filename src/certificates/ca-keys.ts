@@ -1,8 +1,7 @@
 import { Inject, Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import { error, fail, succeed, type Result } from '../kernel/finding.ts';
-import { Keyring } from '../platform/crypto/kek.ts';
+import { Keyring, seal, unseal } from '../platform/crypto/sealing.ts';
 import { generateKeys } from './x509/keys.ts';
-import { seal, unseal } from '../platform/crypto/sealing.ts';
 import { localSigner, type Signer } from './x509/signer.ts';
 import { KEY_TOKEN, type KeyToken } from './token/key-token.ts';
 import type { CertificateAuthority } from './certificate.entity.ts';

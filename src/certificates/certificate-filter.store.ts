@@ -1,7 +1,7 @@
 import { LessThan, Raw, type FindOperator, type FindOptionsWhere } from 'typeorm';
 import type { Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
-import { definedOnly, type Filter } from '../platform/database/filters.ts';
+import { definedOnly, type Filter } from '../platform/database/page.ts';
 import { broadFilters } from '../platform/database/index-choice.ts';
 import type { Certificate } from './certificate.entity.ts';
 

@@ -1,6 +1,5 @@
 import type { RevocationReason } from './rules/revocation.ts';
-import { count, id, instant, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, table, text, word, type Row } from '../platform/database/table.ts';
 import { optional } from '../platform/database/index-choice.ts';
 
 /** One generation of the CA of a qnetd instance. Its key never leaves the service, or the token that it was created in. */

@@ -2,14 +2,12 @@ import { z } from 'zod';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { ORIGINS } from './rules/origin.ts';
 import { iso } from '../kernel/time.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import { describePem } from './x509/describe-certificate.ts';
 import type { Certificate, CertificateAuthority } from './certificate.entity.ts';
 import type { RevocationListRow } from './revocation-list.entity.ts';
 import type { SightedCertificate } from './sighted-certificate.entity.ts';
 import { hasNoKey } from './rules/found-authority.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const state = z.enum(['reserved', 'issued', 'installed', 'superseded', 'discarded', 'revoked', 'found']);
 const origin = z.enum(ORIGINS);

@@ -1,11 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThanOrEqual, MoreThan, Not, Raw, type FindOptionsWhere } from 'typeorm';
-import { entityRows } from '../platform/database/entity-rows.ts';
-import { pageInScope } from '../platform/database/filters.ts';
+import { entityRows, insertRows, lockIfShared } from '../platform/database/rows.ts';
+import { findPage, pageInScope, type Page, type PageRequest } from '../platform/database/page.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { insertRows, lockIfShared } from '../platform/database/rows.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Certificate, CertificateAuthority, wasDelivered, type CertificateState } from './certificate.entity.ts';
 import { certificatesWhere, type CertificateFilter } from './certificate-filter.store.ts';

@@ -1,6 +1,5 @@
 import type { RevocationReason } from './rules/revocation.ts';
-import { count, id, instant, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, table, word, type Row } from '../platform/database/table.ts';
 
 /**
  * A revocation that was on an arbiter's list but not in this database, because the database was restored from an older backup. It is

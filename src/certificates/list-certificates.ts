@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
-import { definedOnly } from '../platform/database/filters.ts';
+import { definedOnly, mergedPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { parseInstant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
-import { mergedPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { Certificate } from './certificate.entity.ts';
 import { presentCertificate, presentFound, type CertificateQuery, presentAuthority } from './certificates.schema.ts';

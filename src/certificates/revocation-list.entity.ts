@@ -1,5 +1,4 @@
-import { count, id, instant, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, table, text, word, type Row } from '../platform/database/table.ts';
 
 /** The newest revocation list of a CA. Its number is recorded before the list is signed, so no number is used twice. */
 export const RevocationListRow = table('revocation_lists', {

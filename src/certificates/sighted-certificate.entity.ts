@@ -1,7 +1,6 @@
 import type { Finding } from '../kernel/finding.ts';
 import type { CertificateOrigin, SightedPurpose } from './rules/origin.ts';
-import { id, instant, json, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
 
 /** A certificate in the NSS database of one host under one nickname, whoever issued it. */
 export const SightedCertificate = table('sighted_certificates', {

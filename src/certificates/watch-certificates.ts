@@ -1,8 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import type { Repeat } from '../platform/clock/repeat.ts';
-import { Loops } from '../platform/clock/loops.ts';
+import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { RecordExpiry } from './record-expiry.ts';
 import { ScanHost } from './scan-host.ts';

@@ -1,5 +1,5 @@
 import type { Type } from '@nestjs/common';
-import { declaredSteps, type AnyDeclaration } from './engine/declare-step.ts';
+import { declaredSteps, type AnyDeclaration } from './engine/step.ts';
 import type { JobKind } from './engine/job-kind.ts';
 import type { JobKindName } from './engine/records/job-requests.schema.ts';
 import { DistrustCa } from './kinds/distrust-ca/distrust-ca.ts';

@@ -22,8 +22,7 @@ import { gatherFacts } from '../changes/engine/hosts/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CheckRestriction } from './check-restriction.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
-import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
-import { votePortOf } from '../inventory/arbiters/rules/redirect.ts';
+import { voteAddressOf, votePortOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 export type SessionTo = (host: { readonly id: string; readonly address: string }) => HostSession;
 

@@ -1,8 +1,6 @@
 import { Controller, Get, Param, Post } from '@nestjs/common';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { conformanceSchema, presentConformance } from './conformance.schema.ts';

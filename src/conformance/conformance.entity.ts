@@ -1,6 +1,5 @@
 import type { ConformanceState, StoredCheck } from './rules/judge.ts';
-import { count, id, instant, json, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, json, table, word, type Row } from '../platform/database/table.ts';
 
 /** The last check results of a cluster or an arbiter. */
 export const ConformanceRow = table('conformance_results', {

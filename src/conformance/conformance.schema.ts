@@ -5,10 +5,9 @@ import { CHECK_RESULTS } from './rules/check.ts';
 import { outcomeOf } from './rules/due.ts';
 import { CONFORMANCE_STATES, conformanceState, type StoredCheck } from './rules/judge.ts';
 import { iso } from '../kernel/time.ts';
-import { actionSchema, time, uuid } from '../platform/http/schemas.ts';
+import { actionSchema, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { ConformanceRow } from './conformance.entity.ts';
 import type { CheckedQnetd } from './serving-qnetd.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const checkSchema = resource('Check', {
   code: z.string().describe('Stable. Describes what is true if the check is met.'),

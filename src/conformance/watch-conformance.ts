@@ -7,8 +7,7 @@ import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clus
 import { EVERYTHING } from '../kernel/scope.ts';
 import { plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import type { Repeat } from '../platform/clock/repeat.ts';
-import { Loops } from '../platform/clock/loops.ts';
+import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { ReadVotes } from '../votes/read/read-votes.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';

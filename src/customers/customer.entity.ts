@@ -1,5 +1,4 @@
-import { count, flag, id, instant, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, flag, id, instant, table, text, word, type Row } from '../platform/database/table.ts';
 
 export const Customer = table('customers', {
   id: id().primary(),

@@ -2,10 +2,8 @@ import { z } from 'zod';
 import type { Finding } from '../kernel/finding.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { iso } from '../kernel/time.ts';
-import { pageOf } from '../platform/http/paging.ts';
-import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, label, pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { CustomerWithRefs } from './customers.store.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const externalRef = z.strictObject({
   system: z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'is 1 to 63 lower-case letters, digits or "-"'),

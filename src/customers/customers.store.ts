@@ -1,9 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { rowsWhere, rowWhere } from '../platform/database/entity-rows.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
-import { insertRows, lockIfShared } from '../platform/database/rows.ts';
+import { insertRows, lockIfShared, plainRows, rowsWhere, rowWhere } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import type { ColumnsExcept } from '../platform/database/table.ts';
 import { covers, type Scope } from '../kernel/scope.ts';

@@ -4,11 +4,8 @@ import type { Response } from 'express';
 import type { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { pageRequest, presentPage } from '../platform/http/paging.ts';
-import { Requires } from '../platform/http/requires.ts';
-import { idParam } from '../platform/http/schemas.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   deliveryPageSchema,
   deliveryParams,

@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { NOTICE_EVENTS } from '../kernel/notice.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { DeliveryWithLog } from './deliveries.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const state = z.enum(['pending', 'delivered', 'failed', 'cancelled']);
 

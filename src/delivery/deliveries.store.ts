@@ -3,9 +3,8 @@ import { In, IsNull, LessThan, MoreThan, Not, type FindOptionsWhere } from 'type
 import type { Finding } from '../kernel/finding.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { entityRows, marks } from '../platform/database/entity-rows.ts';
+import { entityRows, insertRows, marks, updateRow } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { insertRows, updateRow } from '../platform/database/rows.ts';
 import { Delivery, DeliveryAttempt, NoticeRow, type Channel } from './delivery.entity.ts';
 
 /** Earlier deliveries of the same thread to the same target. */

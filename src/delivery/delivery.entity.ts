@@ -1,7 +1,6 @@
 import type { Finding } from '../kernel/finding.ts';
 import type { NoticeEvent } from '../kernel/notice.ts';
-import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
 
 export const NoticeRow = table('notices', {
   /** The `webhook-id` of its messages. */

@@ -1,6 +1,5 @@
 import type { Language } from '../kernel/language.ts';
-import { flag, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { flag, table, word, type Row } from '../platform/database/table.ts';
 import { SUBSCRIBER_COLUMNS } from './subscriber.entity.ts';
 
 export const MailRecipient = table('mail_recipients', {

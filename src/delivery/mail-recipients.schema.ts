@@ -4,11 +4,9 @@ import { mailAddress } from '../kernel/mail-text.ts';
 import { CHOSEN_EVENTS } from '../kernel/notice.ts';
 import { iso } from '../kernel/time.ts';
 import { named } from '../inventory/hosts/hosts.schema.ts';
-import { pageOf } from '../platform/http/paging.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
 import { chosenEvents, lastFailure, monthlyTest } from './webhooks.schema.ts';
-import { resource } from '../platform/http/resource.ts';
 
 export const newMailRecipient = z
   .strictObject({

@@ -1,5 +1,4 @@
-import { count, id, instant, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, table, word, type Row } from '../platform/database/table.ts';
 import type { UsageKind } from './rules/mail-limits.ts';
 
 /** How much of a daily limit a customer has used. It is stored apart from recipients and deliveries, because a customer can delete those. */

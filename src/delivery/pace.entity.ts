@@ -1,5 +1,4 @@
-import { count, id, instant } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, table, type Row } from '../platform/database/table.ts';
 import type { Delivery } from './delivery.entity.ts';
 
 /** The pace of one receiver. It is stored, because all processes share its limit. */

@@ -1,5 +1,4 @@
-import { id, json, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { id, json, table, word, type Row } from '../platform/database/table.ts';
 import type { Labels } from './rules/receivers/format.ts';
 
 /** The labels under which the receiver of a webhook has an open problem. */

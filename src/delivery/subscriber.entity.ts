@@ -1,6 +1,5 @@
 import type { ChosenEvent } from '../kernel/notice.ts';
-import { count, flag, id, instant, json } from '../platform/database/columns.ts';
-import type { Row } from '../platform/database/table.ts';
+import { count, flag, id, instant, json, type Row } from '../platform/database/table.ts';
 
 /** The columns that webhooks and mail recipients share. */
 export const SUBSCRIBER_COLUMNS = {

@@ -1,8 +1,7 @@
 import type { FindOptionsWhere } from 'typeorm';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { entityRows } from '../platform/database/entity-rows.ts';
+import { entityRows, insertRows } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { insertRows } from '../platform/database/rows.ts';
 import type { Table } from '../platform/database/table.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Subscriber } from './subscriber.entity.ts';

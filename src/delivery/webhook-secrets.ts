@@ -2,8 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { succeed, type Result } from '../kernel/finding.ts';
 import { HOUR_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Keyring } from '../platform/crypto/kek.ts';
-import { seal, unseal, type SealedField } from '../platform/crypto/sealing.ts';
+import { Keyring, seal, unseal, type SealedField } from '../platform/crypto/sealing.ts';
 import { Secret } from '../platform/crypto/secret.ts';
 import type { Webhook } from './webhook.entity.ts';
 

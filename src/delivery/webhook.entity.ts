@@ -1,6 +1,5 @@
 import type { Finding } from '../kernel/finding.ts';
-import { flag, id, instant, json, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { flag, id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
 import { SUBSCRIBER_COLUMNS } from './subscriber.entity.ts';
 import type { FormatName, FormatOptions } from './rules/receivers/format.ts';
 

@@ -3,10 +3,8 @@ import { CHOSEN_EVENTS } from '../kernel/notice.ts';
 import { iso } from '../kernel/time.ts';
 import { shownUrl } from '../kernel/webhook-url.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
-import { pageOf } from '../platform/http/paging.ts';
-import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, label, pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { WebhookWithUrl } from './webhook.entity.ts';
-import { resource } from '../platform/http/resource.ts';
 import { FORMAT_NAMES } from './rules/receivers/format.ts';
 import { isTemplate } from './rules/receivers/template.ts';
 

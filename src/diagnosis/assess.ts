@@ -3,7 +3,7 @@ import { RefusedClients } from '../certificates/refused-clients.ts';
 import { placeOf, STOCK_INSTANCE } from '../corosync/qnetd/instance-place.ts';
 import { QNETD_PORT } from '../corosync/qnetd/nss.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
-import { votePortOf } from '../inventory/arbiters/rules/redirect.ts';
+import { votePortOf } from '../inventory/arbiters/rules/vote-address.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';

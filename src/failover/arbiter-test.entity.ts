@@ -1,6 +1,5 @@
 import type { Finding } from '../kernel/finding.ts';
-import { id, instant, json, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { id, instant, json, table, word, type Row } from '../platform/database/table.ts';
 import type { TestKind } from './rules/test-result.ts';
 
 /** The latest proof of an instance, or the latest test of its copy on the standby. Earlier ones are among the proofs. */

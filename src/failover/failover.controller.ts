@@ -8,9 +8,7 @@ import { notFound } from '../kernel/refusal.ts';
 import { DAY_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { Requires } from '../platform/http/requires.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import {

@@ -5,10 +5,9 @@ import type { QnetdNeed } from '../inventory/arbiters/dependencies.store.ts';
 import { addressField } from '../inventory/hosts/hosts.schema.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { iso } from '../kernel/time.ts';
-import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid, withNames } from '../platform/http/schemas.ts';
 import type { ArbiterTest } from './arbiter-test.entity.ts';
 import type { TestKind } from './rules/test-result.ts';
-import { resource, withNames } from '../platform/http/resource.ts';
 import { arbiterHostChange } from '../inventory/arbiters/arbiters.schema.ts';
 
 const asked = {

@@ -5,11 +5,8 @@ import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { pageQuery, presentPage } from '../platform/http/paging.ts';
-import { Requires } from '../platform/http/requires.ts';
-import { idParam } from '../platform/http/schemas.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { idParam, pageQuery, presentPage } from '../platform/http/schemas.ts';
 import { cursorOf, parseCursor, presentProof, proofPageSchema } from './proofs.schema.ts';
 
 @Controller('v1/arbiters/:id/proofs')

@@ -2,9 +2,7 @@ import { z } from 'zod';
 import type { Proof } from '../changes/engine/proofs/proof.entity.ts';
 import { PROOF_OUTCOMES, TEST_KINDS } from '../changes/rules/jobs/proof.ts';
 import { instant, iso } from '../kernel/time.ts';
-import { invalidCursor, pageOf } from '../platform/http/paging.ts';
-import { resource } from '../platform/http/resource.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { invalidCursor, pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 
 export const proofPageSchema = pageOf(
   resource('Proof', {

@@ -12,8 +12,7 @@ import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clus
 import { HostRefusal } from '../inventory/hosts/host-session.ts';
 import { CheckPermits } from '../inventory/permits/check-permits.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Repeat } from '../platform/clock/repeat.ts';
-import { Loops } from '../platform/clock/loops.ts';
+import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { SshFailure } from '../platform/ssh/ssh-failure.ts';
 

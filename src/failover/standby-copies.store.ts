@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
+import { plainRows } from '../platform/database/rows.ts';
 import { StandbyCopy } from './standby-copy.entity.ts';
 
 const NODES = `SELECT COUNT(*) AS total FROM clusters c JOIN nodes n ON n.cluster_id = c.id

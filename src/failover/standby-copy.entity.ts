@@ -1,6 +1,5 @@
 import type { Finding } from '../kernel/finding.ts';
-import { flag, id, instant, json, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { flag, id, instant, json, table, word, type Row } from '../platform/database/table.ts';
 
 /** The standby of Umpire's own server, if that also has a stopped copy of Umpire. There is at most one. */
 export const StandbyCopy = table('standby_copies', {

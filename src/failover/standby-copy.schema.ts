@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../kernel/iso-times.ts';
-import { resource } from '../platform/http/resource.ts';
-import { findingSchema, time } from '../platform/http/schemas.ts';
+import { findingSchema, resource, time } from '../platform/http/schemas.ts';
 import { COPY_STATES, type CopyStatus } from './rules/copy-status.ts';
 
 export const standbyCopySchema = resource('StandbyCopy', {

@@ -1,5 +1,4 @@
-import { compressedJson, id, instant, json, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { compressedJson, id, instant, json, table, word, type Row } from '../platform/database/table.ts';
 import type { GuestEvidence } from './rules/evidence/evidence.ts';
 import type { ReadingProblem, State } from './rules/next-state.ts';
 

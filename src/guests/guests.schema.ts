@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { isoOrNull } from '../kernel/time.ts';
-import { resource } from '../platform/http/resource.ts';
-import { idParam, time } from '../platform/http/schemas.ts';
+import { idParam, resource, time } from '../platform/http/schemas.ts';
 import { guestRecoverySchema, presentRecoveries } from '../votes/serve/events/cluster-events.schema.ts';
 import type { GuestsAnswer } from './predict-guests.ts';
 import { GUEST_TYPES } from './rules/evidence/evidence.ts';

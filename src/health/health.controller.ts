@@ -6,16 +6,22 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
-import { Answers, AnswersWithFile, Operation } from '../platform/http/answers.ts';
-import type { Authenticated } from '../platform/http/caller.ts';
+import {
+  Answers,
+  AnswersWithFile,
+  OpenToAll,
+  Operation,
+  OptionalToken,
+  problemAnswer,
+  type Authenticated,
+} from '../platform/http/decorators.ts';
 import { refusalFor } from '../kernel/findings/catalogue.ts';
 import { Refusal } from '../kernel/refusal.ts';
 import { cameFrom } from '../platform/http/remote-address.ts';
-import { OpenToAll, problemAnswer, OptionalToken } from '../platform/http/requires.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
 import { AllowedRanges } from '../platform/outgoing/addresses.ts';
 import { Readiness } from './readiness.ts';
-import { resource } from '../platform/http/resource.ts';
+import { resource } from '../platform/http/schemas.ts';
 import { packageFile } from '../platform/files/package-file.ts';
 import { VERSION } from '../platform/version.ts';
 

@@ -1,6 +1,5 @@
 import type { AlarmStage } from '../kernel/findings/service.ts';
-import { flag, id, instant, json } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { flag, id, instant, json, table, type Row } from '../platform/database/table.ts';
 
 /** What a worker tells the other processes that share its database. */
 export const Worker = table('workers', {

@@ -1,7 +1,6 @@
 import type { Assessment } from '../diagnosis/rules/cause.ts';
 import type { Actor } from '../kernel/actor.ts';
-import { count, flag, id, instant, json, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, flag, id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
 import { optional } from '../platform/database/index-choice.ts';
 import { NO_NOTES } from '../alerts/rules/notes.ts';
 import type { Ticket } from '../alerts/rules/notice.ts';

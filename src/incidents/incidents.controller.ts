@@ -2,11 +2,8 @@ import { Body, Controller, Get, Headers, Param, Patch, Query } from '@nestjs/com
 import type { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { pageRequest, presentPage } from '../platform/http/paging.ts';
-import { Requires } from '../platform/http/requires.ts';
-import { idParam } from '../platform/http/schemas.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { alertNotes, type AlertNotes } from '../alerts/alerts.schema.ts';
 import { incidentPageSchema, incidentQuery, incidentSchema } from './incidents.schema.ts';
 import { IncidentsStore } from './incidents.store.ts';

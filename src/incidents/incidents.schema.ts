@@ -1,8 +1,6 @@
 import { z } from 'zod';
 import { diagnosisSchema } from '../diagnosis/diagnosis.schema.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { resource } from '../platform/http/resource.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import { guestRecoverySchema } from '../votes/serve/events/cluster-events.schema.ts';
 import { alertSchema, severity } from '../alerts/alerts.schema.ts';
 

@@ -3,9 +3,8 @@ import { In, IsNull, LessThan, Raw, type FindOptionsWhere } from 'typeorm';
 import { customerOf, narrowed, type Scope } from '../kernel/scope.ts';
 import type { Instant, Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { entityRows, rowsWhere } from '../platform/database/entity-rows.ts';
+import { entityRows, insertRows, replaceRow, rowsWhere } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { insertRows, replaceRow } from '../platform/database/rows.ts';
 import { broadFilters } from '../platform/database/index-choice.ts';
 import { Incident, SightingRow } from './incident.entity.ts';
 

@@ -1,8 +1,7 @@
 import type { presentPlan } from '../changes/engine/records/jobs.schema.ts';
 import type { SshEndpoint } from '../inventory/hosts/rules/ssh-endpoint.ts';
 import type { Finding } from '../kernel/finding.ts';
-import { count, flag, id, instant, json } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, flag, id, instant, json, table, type Row } from '../platform/database/table.ts';
 import type { StoredStage } from './rules/stage.ts';
 
 /** What the user has said so far. */

@@ -2,12 +2,9 @@ import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nes
 import type { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { pageRequest, presentPage } from '../platform/http/paging.ts';
-import { Requires } from '../platform/http/requires.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { LocatedIn } from '../platform/http/resource-headers.ts';
-import { idParam } from '../platform/http/schemas.ts';
 import { ContinueOnboarding } from './continue-onboarding.ts';
 import {
   furtherLines,

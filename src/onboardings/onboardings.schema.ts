@@ -5,9 +5,7 @@ import { MAX_NODES } from '../inventory/clusters/rules/discovery.ts';
 import { fingerprintField, newCredential } from '../inventory/hosts/hosts.schema.ts';
 import { lineOptions } from '../inventory/tunnels/tunnels.schema.ts';
 import { iso } from '../kernel/time.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { resource } from '../platform/http/resource.ts';
-import { confirmed, findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
+import { confirmed, findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { OnboardingState } from './read-onboarding.ts';
 import { closedNodesIn, STAGES, unconfirmedKeysIn } from './rules/stage.ts';
 

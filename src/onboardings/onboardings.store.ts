@@ -4,8 +4,7 @@ import { notFound } from '../kernel/refusal.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { pageInScope, type Filter } from '../platform/database/filters.ts';
-import type { Page, PageRequest } from '../platform/database/page.ts';
+import { pageInScope, type Filter, type Page, type PageRequest } from '../platform/database/page.ts';
 import { insertRows, lockIfShared, updateRow } from '../platform/database/rows.ts';
 import { Onboarding } from './onboarding.entity.ts';
 

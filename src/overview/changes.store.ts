@@ -2,8 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { AuditEventRow } from '../audit/audit-event.entity.ts';
 import { customerOf, type Scope } from '../kernel/scope.ts';
 import type { Session } from '../platform/database/database.ts';
-import { entityRows } from '../platform/database/entity-rows.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
+import { entityRows, plainRows } from '../platform/database/rows.ts';
 
 const LOGGED = `WHERE seq > ? AND seq <= ?
   AND (CAST(? AS varchar) IS NULL OR customer_id = ? OR kind LIKE 'freeze.%') ORDER BY seq LIMIT ?`;

@@ -1,11 +1,8 @@
 import { Controller, Get, Query } from '@nestjs/common';
 import { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { Requires } from '../platform/http/requires.ts';
-import { resource } from '../platform/http/resource.ts';
-import { idList, uuid } from '../platform/http/schemas.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { idList, resource, uuid } from '../platform/http/schemas.ts';
 import { state } from '../votes/serve/votes.schema.ts';
 import { ListClusters } from './list-clusters.ts';
 

@@ -5,9 +5,7 @@ import type { Caller } from '../kernel/caller.ts';
 import { exactHits } from '../kernel/exact-hits.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { Requires } from '../platform/http/requires.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { foundVoteSchema, voteQuery, type VoteQuery } from './search.schema.ts';
 import { SearchStore } from './search.store.ts';
 

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { diagnosedVoteSchema } from '../diagnosis/diagnosis.schema.ts';
-import { resource } from '../platform/http/resource.ts';
-import { uuid } from '../platform/http/schemas.ts';
+import { resource, uuid } from '../platform/http/schemas.ts';
 
 const type = z.enum(['cluster', 'customer', 'arbiter']);
 

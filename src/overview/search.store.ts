@@ -5,7 +5,7 @@ import { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { folded } from '../kernel/folded.ts';
 import { customerOf, ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Session } from '../platform/database/database.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
+import { plainRows } from '../platform/database/rows.ts';
 import { literally } from './like.ts';
 import { MATCHES, type Hit, type SearchQuery } from './search.schema.ts';
 

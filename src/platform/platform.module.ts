@@ -3,7 +3,7 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from './clock/clock.ts';
 import { Loops } from './clock/loops.ts';
 import { CONFIG, type Config } from './config/config.ts';
-import { Keyring } from './crypto/kek.ts';
+import { Keyring } from './crypto/sealing.ts';
 import { Database } from './database/database.ts';
 import { EventStreams } from './http/event-stream.ts';
 import { Mailer } from './mail/mailer.ts';

@@ -6,9 +6,7 @@ import type { NodePath } from '../inventory/clusters/nodes.ts';
 import type { Caller } from '../kernel/caller.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Answers, MayAlsoAnswer, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { Requires } from '../platform/http/requires.ts';
+import { Answers, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { DeleteNode } from './delete-node.ts';
 import {

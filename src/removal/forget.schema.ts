@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { findingSchema, uuid } from '../platform/http/schemas.ts';
-import { resource } from '../platform/http/resource.ts';
+import { findingSchema, resource, uuid } from '../platform/http/schemas.ts';
 
 export const forgetCluster = z
   .strictObject({

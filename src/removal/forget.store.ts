@@ -6,7 +6,7 @@ import { ConformanceRow } from '../conformance/conformance.entity.ts';
 import { MaintenanceWindowRow } from '../inventory/maintenance/maintenance-window.entity.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { entityRows } from '../platform/database/entity-rows.ts';
+import { entityRows } from '../platform/database/rows.ts';
 import { indexed } from '../platform/database/index-choice.ts';
 import { Renewal } from '../renewal/renewal.entity.ts';
 import { RotationSchedule } from '../renewal/rotation-schedule.entity.ts';

@@ -2,9 +2,7 @@ import { z } from 'zod';
 import { RENEWED_KINDS, type RenewalSettings } from './rules/policy.ts';
 import type { PolicyInForce } from './rules/settings.ts';
 import { iso, MINUTE_MS, type Instant } from '../kernel/time.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
-import { resource } from '../platform/http/resource.ts';
+import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 
 const certificates = z.enum(RENEWED_KINDS);
 

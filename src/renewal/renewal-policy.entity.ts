@@ -1,6 +1,5 @@
 import type { RenewedKind } from './rules/policy.ts';
-import { count, id, instant, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, table, word, type Row } from '../platform/database/table.ts';
 
 /** How long certificates live and when they are renewed. Without a row, the defaults apply. */
 export const RenewalPolicyRow = table('renewal_policies', {

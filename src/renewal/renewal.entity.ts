@@ -1,7 +1,6 @@
 import type { Finding } from '../kernel/finding.ts';
 import type { RenewalReason } from './rules/reasons.ts';
-import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
-import { table, type Row } from '../platform/database/table.ts';
+import { count, id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
 
 /** `resting`: no certificate needs replacing. `due`: at least one does. `asked`: a job was requested. */
 export type RenewalState = 'resting' | 'due' | 'asked';

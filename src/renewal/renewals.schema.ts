@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { RENEWAL_REASONS } from './rules/reasons.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { Renewal } from './renewal.entity.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const reason = z.enum(RENEWAL_REASONS);
 const state = z.enum(['resting', 'due', 'asked']);

@@ -3,10 +3,8 @@ import { subjects, countSubjects, shownReason } from '../inventory/maintenance/m
 import { nextOpening } from '../kernel/schedule.ts';
 import { iso, type Instant } from '../kernel/time.ts';
 import { readSchedule } from '../platform/clock/cron.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
+import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { RotationSchedule } from './rotation-schedule.entity.ts';
-import { resource } from '../platform/http/resource.ts';
 import { reasonFor } from '../kernel/own-words.ts';
 import type { Scope } from '../kernel/scope.ts';
 

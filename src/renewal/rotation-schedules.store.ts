@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { IsNull } from 'typeorm';
-import { type Filter, pageInScope } from '../platform/database/filters.ts';
+import { pageInScope, type Filter, type Page, type PageRequest } from '../platform/database/page.ts';
 import type { WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import type { Page, PageRequest } from '../platform/database/page.ts';
 import { insertRows } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { RotationSchedule } from './rotation-schedule.entity.ts';

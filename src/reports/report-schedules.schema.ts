@@ -2,11 +2,9 @@ import { z } from 'zod';
 import { COVERED } from './rules/periods.ts';
 import { FRAMEWORKS, REPORT_LANGUAGES } from './rules/report-kind.ts';
 import { iso } from '../kernel/time.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { label, time, uuid } from '../platform/http/schemas.ts';
+import { label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { ReportSchedule } from './report.entity.ts';
 import { reportOptions } from './reports.schema.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const fields = {
   covers: z.enum(COVERED).describe('The last complete day, week (from Monday) or month in UTC.'),

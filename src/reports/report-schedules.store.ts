@@ -5,10 +5,9 @@ import type { Moments } from '../kernel/schedule.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { insertRows } from '../platform/database/rows.ts';
+import { insertRows, plainRows } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { ReportSchedule } from './report.entity.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
 
 @Injectable()
 export class ReportSchedulesStore {

@@ -16,7 +16,7 @@ import { Customer } from '../customers/customer.entity.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
 import { isNotRoutine } from '../changes/engine/proofs/routine-jobs.ts';
 import type { Session } from '../platform/database/database.ts';
-import { plainRows, type PlainRow } from '../platform/database/plain-rows.ts';
+import { plainRows, type PlainRow } from '../platform/database/rows.ts';
 import { indexed, optional } from '../platform/database/index-choice.ts';
 import { customerOf, ownedBy, type Scope } from '../kernel/scope.ts';
 import type { ReportQuestion } from './report-source.ts';

@@ -4,13 +4,10 @@ import type { z } from 'zod';
 import { MEDIA_TYPES } from './rules/report-kind.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, AnswersWithFile, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
+import { Answers, AnswersWithFile, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { pageRequest, presentPage } from '../platform/http/paging.ts';
-import { Requires } from '../platform/http/requires.ts';
+import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { LocatedIn } from '../platform/http/resource-headers.ts';
-import { idParam } from '../platform/http/schemas.ts';
 import {
   fileQuery,
   newReport,

@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { FRAMEWORKS, REPORT_FORMATS, REPORT_KINDS, REPORT_LANGUAGES } from './rules/report-kind.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
-import { pageOf, pageQuery } from '../platform/http/paging.ts';
-import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { FinishedReport, Report } from './report.entity.ts';
-import { resource } from '../platform/http/resource.ts';
 
 const kind = z.enum(REPORT_KINDS);
 const format = z.enum(REPORT_FORMATS);

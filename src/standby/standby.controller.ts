@@ -1,8 +1,6 @@
 import { Body, Controller, Post } from '@nestjs/common';
 import type { Caller } from '../kernel/caller.ts';
-import { Answers, Operation } from '../platform/http/answers.ts';
-import { TheCaller } from '../platform/http/caller.ts';
-import { Requires } from '../platform/http/requires.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { AddStandby } from './add-standby.ts';
 import { addedStandbySchema, newStandby, type NewStandby } from './standby.schema.ts';
 

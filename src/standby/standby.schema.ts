@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { newArbiter } from '../inventory/arbiters/arbiters.schema.ts';
 import { fingerprintField } from '../inventory/hosts/hosts.schema.ts';
-import { resource } from '../platform/http/resource.ts';
-import { findingSchema, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, resource, uuid } from '../platform/http/schemas.ts';
 
 export const newStandby = newArbiter
   .omit({ isolation: true, standbyFor: true })

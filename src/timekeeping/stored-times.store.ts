@@ -3,7 +3,7 @@ import { SECOND_MS, type Instant } from '../kernel/time.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows } from '../platform/database/each-row.ts';
-import { plainRows } from '../platform/database/plain-rows.ts';
+import { plainRows } from '../platform/database/rows.ts';
 import { STORED_TIMES, type Treatment } from './stored-times.ts';
 
 /** Processes whose clocks differ by less leave each other's times alone. */

@@ -8,8 +8,7 @@ import {
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { instant, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Loops } from '../platform/clock/loops.ts';
-import type { Repeat } from '../platform/clock/repeat.ts';
+import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { ReportSchedules } from '../reports/report-schedules.ts';
 import { StoredTimesStore, TOLERANCE_MS } from './stored-times.store.ts';

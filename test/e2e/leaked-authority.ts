@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { readKekFile } from '../../src/platform/config/kek-file.ts';
-import { Keyring } from '../../src/platform/crypto/kek.ts';
-import { unseal } from '../../src/platform/crypto/sealing.ts';
+import { Keyring, unseal } from '../../src/platform/crypto/sealing.ts';
 import type { Service } from './service.ts';
 
 /** A CA with its private key, both in PEM. */

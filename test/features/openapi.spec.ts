@@ -6,7 +6,7 @@ import { METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
 import { ModulesContainer } from '@nestjs/core';
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { FOR_AGENTS, OPEN_TO_ALL, REQUIRED_SCOPE } from '../../src/platform/http/requires.ts';
+import { FOR_AGENTS, OPEN_TO_ALL, REQUIRED_SCOPE } from '../../src/platform/http/decorators.ts';
 import { startApp, type TestApp } from './app.ts';
 import { JOB_KINDS } from '../../src/changes/engine/records/job-requests.schema.ts';
 import { MISSING } from '../../src/platform/http/openapi/examples.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { STEPS } from '../../src/changes/catalogue.ts';
-import { FORMER_STEPS, wordsFor } from '../../src/changes/engine/declare-step.ts';
+import { FORMER_STEPS, wordsFor } from '../../src/changes/engine/step.ts';
 import { SETTING_NAMES } from '../../src/platform/config/config.ts';
 import { PROJECT } from '../machine/build.ts';
 import { alertRulesPage } from '../reference/alert-rules-page.ts';

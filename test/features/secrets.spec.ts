@@ -9,9 +9,8 @@ import { CertificateAuthority } from '../../src/certificates/certificate.entity.
 import { REPORT_KINDS } from '../../src/reports/rules/report-kind.ts';
 import { DAY_MS, iso, plus } from '../../src/kernel/time.ts';
 import { SshCredential } from '../../src/inventory/hosts/ssh-credential.entity.ts';
-import { Keyring } from '../../src/platform/crypto/kek.ts';
+import { Keyring, unseal } from '../../src/platform/crypto/sealing.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
-import { unseal } from '../../src/platform/crypto/sealing.ts';
 import { Secret } from '../../src/platform/crypto/secret.ts';
 import { generateSshKey } from '../../src/platform/crypto/ssh-keys.ts';
 import { findRedis, RedisServer } from '../unit/platform/queue/redis-server.ts';

@@ -1,6 +1,5 @@
 import type { Finding } from '../../src/kernel/finding.ts';
-import type { Presence } from '../../src/votes/rules/presence.ts';
-import type { State } from '../../src/votes/rules/vote-state.ts';
+import type { Presence, State } from '../../src/votes/rules/vote-state.ts';
 import { plus, type Instant } from '../../src/kernel/time.ts';
 import { Cluster } from '../../src/inventory/clusters/cluster.entity.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';

@@ -188,7 +188,7 @@ export const VOTES: readonly SafetyPromise[] = [
     mutations: [
       {
         what: 'takes a round that has failed for a good one',
-        file: 'src/platform/clock/repeat.ts',
+        file: 'src/platform/clock/loops.ts',
         from: 'if (this.isRunComplete) this.work',
         to: 'this.work',
       },

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { LoopName, ScheduleName, TimerName } from '../../src/platform/clock/loop-registry.ts';
-import type { Repeat, RepeatedWork } from '../../src/platform/clock/repeat.ts';
+import type { Repeat, RepeatedWork } from '../../src/platform/clock/loops.ts';
 import type { Config } from '../../src/platform/config/config.ts';
 import type { RandomSource } from '../../src/platform/crypto/random.ts';
 import type { MailAnswer } from '../../src/platform/mail/mail-answer.ts';

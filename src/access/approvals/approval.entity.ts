@@ -3,8 +3,7 @@ import type { ApprovalState, ApprovedKind } from '../../kernel/approval.ts';
 import type { TokenActor } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { TokenScope } from '../../kernel/token-scopes.ts';
-import { count, id, instant, json, text, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { count, id, instant, json, table, text, word, type Row } from '../../platform/database/table.ts';
 
 /** Who requested or decided. */
 export interface Party {

@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { APPROVAL_STATES, APPROVED_KINDS, stateAt } from '../../kernel/approval.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
-import { pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { Approval, Party } from './approval.entity.ts';
-import { resource } from '../../platform/http/resource.ts';
 import { WITHHELD } from '../../kernel/own-words.ts';
 import type { Scope } from '../../kernel/scope.ts';
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
-import { Keyring } from '../../platform/crypto/kek.ts';
+import { Keyring } from '../../platform/crypto/sealing.ts';
 import { Database } from '../../platform/database/database.ts';
 import { SealedStore } from './sealed.store.ts';
 import type { Sealing, SealingKeyState } from './sealing.schema.ts';

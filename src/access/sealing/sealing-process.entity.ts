@@ -1,5 +1,4 @@
-import { id, instant, json, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { id, instant, json, table, word, type Row } from '../../platform/database/table.ts';
 
 /** A process that shares this database, and the key-encryption keys that it has. */
 export const SealingProcess = table('sealing_processes', {

@@ -1,9 +1,7 @@
 import { Controller, Get, Post } from '@nestjs/common';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { forbidden } from '../../kernel/refusal.ts';
-import { Requires } from '../../platform/http/requires.ts';
 import { Rekey } from './rekey.ts';
 import { rekeyedSchema, sealingSchema } from './sealing.schema.ts';
 import { ReadSealing } from './read-sealing.ts';

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { findingSchema } from '../../platform/http/schemas.ts';
-import { resource } from '../../platform/http/resource.ts';
+import { findingSchema, resource } from '../../platform/http/schemas.ts';
 
 export const sealingSchema = resource('Sealing', {
   keyId: z.string().describe('The key that seals new secrets: the first one in the key file.'),

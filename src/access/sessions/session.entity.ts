@@ -1,6 +1,5 @@
 import type { Person } from '../../kernel/actor.ts';
-import { instant, json, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { instant, json, table, word, type Row } from '../../platform/database/table.ts';
 
 /** What the identity provider said about a user at sign-in. */
 export interface SignedInPerson extends Person {

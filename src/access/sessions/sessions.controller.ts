@@ -8,16 +8,14 @@ import { explainProviderError, providerErrorIn, type ProviderError } from '../..
 import { notFound, Refusal, unauthenticated } from '../../kernel/refusal.ts';
 import { iso, MINUTE_MS } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { callerOf, TheCaller } from '../../platform/http/caller.ts';
+import { Answers, OpenToAll, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { cookieIn, cookieOptions, requireOwnSite, SESSION_COOKIE } from '../../platform/http/cookies.ts';
-import { OpenToAll, Requires } from '../../platform/http/requires.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { time } from '../../platform/http/schemas.ts';
+import { resource, time } from '../../platform/http/schemas.ts';
 import { newAttempt, type CodeFlow } from '../../platform/oidc/code-flow.ts';
 import { IssuerUnavailable } from '../../platform/oidc/ask-provider.ts';
 import { holderOf, shownIn } from '../authenticate.ts';
 import { OidcTokens } from '../oidc-tokens.ts';
+import { callerOf } from '../token.guard.ts';
 import { Sessions, type OpenedSession } from './sessions.ts';
 
 const ATTEMPT_COOKIE = 'umpire_sign_in';

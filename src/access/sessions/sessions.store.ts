@@ -2,8 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { LessThanOrEqual } from 'typeorm';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { entityRows } from '../../platform/database/entity-rows.ts';
-import { insertRows } from '../../platform/database/rows.ts';
+import { entityRows, insertRows } from '../../platform/database/rows.ts';
 import { BrowserSession } from './session.entity.ts';
 
 @Injectable()

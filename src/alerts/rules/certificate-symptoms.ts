@@ -1,5 +1,5 @@
 import type { RefusedClient } from '../../certificates/rules/refusal.ts';
-import { lifeStage, type Validity } from '../../certificates/rules/validity.ts';
+import { lifeStage, type Validity } from '../../certificates/rules/profile.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
 import { DAY_MS, earliestOf, iso, isoOrNull, plus, type Instant } from '../../kernel/time.ts';
 import { bad, verdictFrom, type Symptom } from './symptom.ts';

@@ -1,9 +1,8 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
-import type { Presence } from '../../votes/rules/presence.ts';
+import type { ArbiterVote, Presence, State } from '../../votes/rules/vote-state.ts';
 import { awaitsReading, hasProbablyStopped, hasSilentLoneNode, hasStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
-import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { AlertRuleName } from './rule.ts';
 import { REFUSALS } from '../../diagnosis/rules/access.ts';

@@ -13,7 +13,7 @@ import {
 } from '../rules/certificate-symptoms.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
-import type { Presence } from '../../votes/rules/presence.ts';
+import type { Presence } from '../../votes/rules/vote-state.ts';
 import { MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';

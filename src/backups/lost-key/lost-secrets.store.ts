@@ -6,8 +6,7 @@ import { CertificateAuthority } from '../../certificates/certificate.entity.ts';
 import { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { TunnelKey } from '../../inventory/tunnels/tunnel.entity.ts';
 import type { Instant } from '../../kernel/time.ts';
-import type { Keyring } from '../../platform/crypto/kek.ts';
-import { unseal } from '../../platform/crypto/sealing.ts';
+import { unseal, type Keyring } from '../../platform/crypto/sealing.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 
 /** The ids of the rows that have a secret which cannot be opened, by table. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { MIGRATIONS } from '../../../migrations/migrations.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { makeKekFile, readKekFile, type KekFile } from '../../platform/config/kek-file.ts';
-import { Keyring } from '../../platform/crypto/kek.ts';
+import { Keyring } from '../../platform/crypto/sealing.ts';
 import type { Database } from '../../platform/database/database.ts';
 import { openDatabase, type DatabaseOptions } from '../../platform/database/open-database.ts';
 import { sqliteFileIn } from '../../platform/database/sqlite-file.ts';

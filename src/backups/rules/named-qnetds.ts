@@ -1,5 +1,5 @@
 import type { ConfView } from '../../corosync/conf/read.ts';
-import { portsOf } from '../../inventory/arbiters/rules/redirect.ts';
+import { portsOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 /** An address and a port as one key. */
 export const qnetdAt = (address: string, port: number): string => `${address.toLowerCase()}:${port}`;

@@ -1,5 +1,5 @@
 import { error, type Finding } from '../../kernel/finding.ts';
-import type { Presence } from '../../votes/rules/presence.ts';
+import type { Presence } from '../../votes/rules/vote-state.ts';
 import { MINUTE_MS, SECOND_MS, iso, type Instant } from '../../kernel/time.ts';
 import type { MemberFacts } from './campaign.ts';
 

@@ -2,7 +2,7 @@ import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
 import { DerError, DerReader, Tag } from './der.ts';
 import { readExtensions, type ExtensionsReading } from './extensions.ts';
-import type { Validity } from './validity.ts';
+import type { Validity } from './profile.ts';
 
 export interface NameReading {
   /** The whole name in DER: NSS compares issuer and subject by these bytes. */

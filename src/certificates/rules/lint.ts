@@ -3,8 +3,7 @@ import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { sameBytes } from './bytes.ts';
 import { COMMON_NAME, type CertificateReading, type NameReading } from './certificate-reading.ts';
 import type { CertificateOrder } from './order.ts';
-import { keyUsages, type Profile } from './profile.ts';
-import type { Validity } from './validity.ts';
+import { keyUsages, type Profile, type Validity } from './profile.ts';
 
 /**
  * How a second, independent parser (OpenSSL's) reads the name and the times of the same certificate, whose encodings can be ambiguous.

@@ -1,9 +1,8 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import { iso } from '../../kernel/time.ts';
-import type { KeyFamily, Profile } from './profile.ts';
+import type { KeyFamily, Profile, Validity } from './profile.ts';
 import type { SerialNumber } from './serial.ts';
 import { SERVER_COMMON_NAME, type CommonName } from './subject.ts';
-import type { Validity } from './validity.ts';
 
 /** A public key that has passed the request rules. */
 export interface SubjectKey {

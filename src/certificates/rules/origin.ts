@@ -1,4 +1,4 @@
-import type { Validity } from './validity.ts';
+import type { Validity } from './profile.ts';
 import { DAY_MS } from '../../kernel/time.ts';
 import { Nickname } from '../../corosync/qnetd/nss.ts';
 

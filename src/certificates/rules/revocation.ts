@@ -1,7 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { SerialNumber } from './serial.ts';
-import { type Validity, wholeSecond } from './validity.ts';
+import { type Validity, wholeSecond } from './profile.ts';
 
 /**
  * The reasons for a revocation, with their codes in RFC 5280, 5.3.1. As the RFC recommends, `unspecified` has no code. Reasons for CAs and

@@ -1,8 +1,7 @@
 import type { CertificateOrder } from '../rules/order.ts';
-import type { Profile } from '../rules/profile.ts';
+import { validityAt, type Profile } from '../rules/profile.ts';
 import type { SerialNumber } from '../rules/serial.ts';
 import { caCommonName } from '../rules/subject.ts';
-import { validityAt } from '../rules/validity.ts';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { issueSelfSigned } from './issue.ts';

@@ -1,9 +1,8 @@
-import { keyUsages, type CertificateKind, type KeyFamily, type Profile } from '../rules/profile.ts';
+import { keyUsages, type CertificateKind, type KeyFamily, type Profile, type Validity } from '../rules/profile.ts';
 import { COMMON_NAME } from '../rules/certificate-reading.ts';
 import { Tag } from '../rules/der.ts';
 import { Extension, KEY_USAGE_BITS } from '../rules/extensions.ts';
 import type { CertificateOrder } from '../rules/order.ts';
-import type { Validity } from '../rules/validity.ts';
 import { bitString, boolean, encode, octetString, oid, sequence, smallInteger, tagged, type Asn1 } from './asn1.ts';
 import { bytesOf, der, shortText, timeText } from './der-writer.ts';
 import { algorithmIdentifier } from './signature-algorithm.ts';

@@ -1,5 +1,5 @@
 import { hash, X509Certificate } from 'node:crypto';
-import type { Validity } from '../rules/validity.ts';
+import type { Validity } from '../rules/profile.ts';
 import { instant } from '../../kernel/time.ts';
 import { decodePem } from '../../platform/crypto/pem.ts';
 import { parsePublicKey } from './public-key.ts';

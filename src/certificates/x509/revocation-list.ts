@@ -3,7 +3,7 @@ import { sameBytes } from '../rules/bytes.ts';
 import { Tag } from '../rules/der.ts';
 import { ListExtension, readRevocationList, type RevocationListReading } from '../rules/revocation-list-reading.ts';
 import { judgeList, REVOCATION_REASONS, type RevocationListOrder, type RevokedEntry } from '../rules/revocation.ts';
-import type { Validity } from '../rules/validity.ts';
+import type { Validity } from '../rules/profile.ts';
 import { error, fail, hasError, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { encode, oid } from './asn1.ts';
 import { der, derNumber, derTime } from './der-writer.ts';

@@ -9,7 +9,7 @@ import { actionFor } from '../../kernel/findings/catalogue.ts';
 import { Refusal } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Database } from '../../platform/database/database.ts';
-import type { Authenticated } from '../../platform/http/caller.ts';
+import type { Authenticated } from '../../platform/http/decorators.ts';
 
 export const NOWHERE: AdviceSubject = { clusterId: null, arbiterId: null, jobId: null };
 const PATH = /^\/v1\/(?:clusters\/(?<clusterId>[^/?]+)|arbiters\/(?<arbiterId>[^/?]+))/;

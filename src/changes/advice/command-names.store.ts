@@ -2,8 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { chunksOf } from '../../kernel/chunks.ts';
 import { covers, type Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { marks } from '../../platform/database/entity-rows.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { marks, plainRows } from '../../platform/database/rows.ts';
 
 /* A name is only offered if the command would find nothing else by it. */
 const CUSTOMERS = `SELECT id, name, id AS owner FROM customers AS one

@@ -9,9 +9,7 @@ import type { Caller } from '../../kernel/caller.ts';
 import { error } from '../../kernel/finding.ts';
 import { notFound, refused } from '../../kernel/refusal.ts';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, MayAlsoAnswer, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
-import { Requires } from '../../platform/http/requires.ts';
+import { Answers, MayAlsoAnswer, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 
 @Controller('v1/certificates')

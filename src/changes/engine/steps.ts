@@ -1,7 +1,6 @@
 import type { FactoryProvider } from '@nestjs/common';
-import type { AnyDeclaration, ServicesOf, Tokens } from './declare-step.ts';
+import type { AnyDeclaration, ServicesOf, Step, Tokens } from './step.ts';
 import { StepWatch } from './run/step-watch.ts';
-import type { Step } from './step.ts';
 
 /** The steps by the names that plans and the journal use for them. */
 export class Steps {

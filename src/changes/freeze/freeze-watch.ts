@@ -1,5 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { Repeat } from '../../platform/clock/repeat.ts';
+import { Repeat } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { FreezeStore } from './freeze.store.ts';
 import { ServiceFrozen } from './service-frozen.ts';

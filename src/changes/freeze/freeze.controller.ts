@@ -1,9 +1,7 @@
 import { Body, Controller, Delete, Get, Headers, Post } from '@nestjs/common';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { Requires } from '../../platform/http/requires.ts';
 import { freezeSchema, newFreeze, presentFreeze, type NewFreeze } from './freeze.schema.ts';
 import { FreezeStore } from './freeze.store.ts';
 import { FreezeSwitch } from './freeze-switch.ts';

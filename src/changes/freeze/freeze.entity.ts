@@ -1,6 +1,5 @@
 import type { Actor } from '../../kernel/actor.ts';
-import { count, flag, instant, json, text, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { count, flag, instant, json, table, text, word, type Row } from '../../platform/database/table.ts';
 
 /**
  * The switch that stops all work on hosts, on every instance that shares the database. A migration creates its only row.

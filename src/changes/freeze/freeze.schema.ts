@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { iso } from '../../kernel/time.ts';
 import type { Scope } from '../../kernel/scope.ts';
-import { time } from '../../platform/http/schemas.ts';
+import { resource, time, withNames } from '../../platform/http/schemas.ts';
 import type { Freeze } from './freeze.entity.ts';
-import { resource, withNames } from '../../platform/http/resource.ts';
 
 export const newFreeze = z
   .strictObject({

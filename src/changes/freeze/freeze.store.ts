@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { rowWhere } from '../../platform/database/entity-rows.ts';
-import { updateRow } from '../../platform/database/rows.ts';
+import { rowWhere, updateRow } from '../../platform/database/rows.ts';
 import { Freeze } from './freeze.entity.ts';
 
 const NAME = 'service';

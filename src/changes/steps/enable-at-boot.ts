@@ -1,5 +1,4 @@
-import { hostStep } from '../engine/declare-step.ts';
-import type { HostStepWork } from '../engine/step.ts';
+import { hostStep, type HostStepWork } from '../engine/step.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 
 interface QnetdInput {

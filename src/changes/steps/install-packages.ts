@@ -1,5 +1,4 @@
-import { hostStep } from '../engine/declare-step.ts';
-import type { HostStepWork, StepWork } from '../engine/step.ts';
+import { hostStep, type HostStepWork, type StepWork } from '../engine/step.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClustersStore } from '../../inventory/clusters/clusters.store.ts';

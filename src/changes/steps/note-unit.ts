@@ -1,5 +1,4 @@
-import { hostStep } from '../engine/declare-step.ts';
-import type { HostStepWork } from '../engine/step.ts';
+import { hostStep, type HostStepWork } from '../engine/step.ts';
 import type { SeenNode } from '../rules/gates/situation.ts';
 import type { Stage } from '../rules/jobs/plan.ts';
 import { answer } from '../../corosync/facts/sections.ts';

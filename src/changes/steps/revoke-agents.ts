@@ -1,6 +1,5 @@
 import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
-import { jobStep } from '../engine/declare-step.ts';
-import type { StepWork } from '../engine/step.ts';
+import { jobStep, type StepWork } from '../engine/step.ts';
 import { theJob } from '../../kernel/actor.ts';
 import { Database } from '../../platform/database/database.ts';
 import { NewestViews } from '../../votes/store/newest-views.ts';

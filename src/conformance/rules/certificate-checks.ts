@@ -1,6 +1,5 @@
 import type { CertificateOrigin } from '../../certificates/rules/origin.ts';
-import type { Validity } from '../../certificates/rules/validity.ts';
-import { lifeStage } from '../../certificates/rules/validity.ts';
+import { lifeStage, type Validity } from '../../certificates/rules/profile.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
 import { failed, met, metIf, unknown, type CheckVerdict } from './check.ts';
 import { removeCertificates, type Fix } from './fixes.ts';

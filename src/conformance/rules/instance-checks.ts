@@ -1,4 +1,4 @@
-import type { Redirect } from '../../inventory/arbiters/rules/redirect.ts';
+import type { Redirect } from '../../inventory/arbiters/rules/vote-address.ts';
 import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { InstancePlace } from '../../corosync/qnetd/instance-place.ts';

@@ -1,4 +1,4 @@
-import { lifeStage, type Validity } from '../../certificates/rules/validity.ts';
+import { lifeStage, type Validity } from '../../certificates/rules/profile.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
 import { failed, met, type Check } from './check.ts';
 

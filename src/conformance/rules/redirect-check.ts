@@ -1,4 +1,4 @@
-import type { Redirect } from '../../inventory/arbiters/rules/redirect.ts';
+import type { Redirect } from '../../inventory/arbiters/rules/vote-address.ts';
 import type { Action } from '../../kernel/action.ts';
 import { union, without, type AddressRanges } from '../../kernel/address-ranges.ts';
 import { metIf, unknown, type CheckVerdict } from './check.ts';

@@ -4,8 +4,7 @@ import type { NetDevice } from './net-device.ts';
 import { readConf } from './read.ts';
 import { nodeVotes } from './read-nodes.ts';
 import { readQuorumOptions, type QuorumOptions } from './read-quorum.ts';
-import { isWithin, type CorosyncConf } from './tree.ts';
-import { itemsOf, sectionsOf } from './walk.ts';
+import { isWithin, itemsOf, sectionsOf, type CorosyncConf } from './tree.ts';
 
 /** What is known of the device that is to be added. */
 export interface Intent {

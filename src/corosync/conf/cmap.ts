@@ -1,6 +1,5 @@
 import { numberOf } from './known-keys.ts';
-import type { CorosyncConf } from './tree.ts';
-import { walk } from './walk.ts';
+import { walk, type CorosyncConf } from './tree.ts';
 
 /** A value as corosync's configuration map holds it after parsing (`corosync-cmapctl` shows it). */
 export interface StoredValue {

@@ -2,8 +2,7 @@ import type { NetDevice } from './net-device.ts';
 import { DEFAULT_PORT, type ConfDevice } from './read-device.ts';
 import { replaced, rewrite, without, withValue } from './rewrite.ts';
 import { item, styleOf } from './style.ts';
-import { joinPath, type CorosyncConf, type Entry, type Section } from './tree.ts';
-import { itemsOf, sectionsOf } from './walk.ts';
+import { itemsOf, joinPath, sectionsOf, type CorosyncConf, type Entry, type Section } from './tree.ts';
 
 /** Whether a device has the settings that this service is responsible for. Heuristics, tie breaker and timeouts are the administrator's. */
 export const hasSettingsOf = ({ net, votes }: ConfDevice, wanted: NetDevice): boolean =>

@@ -1,8 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import { rawLines } from './print.ts';
 import { replaced, rewrite, withValue } from './rewrite.ts';
-import { isWithin, type CorosyncConf, type Item } from './tree.ts';
-import { itemsOf } from './walk.ts';
+import { isWithin, itemsOf, type CorosyncConf, type Item } from './tree.ts';
 
 /**
  * Proves that a change touched nothing but `quorum.device`, `quorum.two_node`, `quorum.expected_votes` and the value of

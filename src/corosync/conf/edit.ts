@@ -8,8 +8,7 @@ import { DEFAULT_PORT } from './read-device.ts';
 import { countNodes } from './read-nodes.ts';
 import { replaced, rewrite, without, withValue } from './rewrite.ts';
 import { item, styleOf, type Style } from './style.ts';
-import { isWithin, type CorosyncConf, type Entry, type Item, type Section } from './tree.ts';
-import { itemsOf, sectionsOf } from './walk.ts';
+import { isWithin, itemsOf, sectionsOf, type CorosyncConf, type Entry, type Item, type Section } from './tree.ts';
 
 /**
  * The two_node and expected_votes lines that were removed from a file for a device, with their positions. They are stored until the device is removed, and contain

@@ -1,6 +1,5 @@
 import { error, type Finding } from '../../kernel/finding.ts';
-import type { CorosyncConf, Item, Section, Visit } from './tree.ts';
-import { itemsOf, sectionsOf } from './walk.ts';
+import { itemsOf, sectionsOf, type CorosyncConf, type Item, type Section, type Visit } from './tree.ts';
 
 /** PVE allows several of these sections, but only one of any other. */
 const LISTS = ['node', 'interface'];

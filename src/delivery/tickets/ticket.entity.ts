@@ -1,5 +1,4 @@
-import { id, instant, text, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { id, instant, table, text, word, type Row } from '../../platform/database/table.ts';
 import type { TicketLink } from './rules/ticket.ts';
 
 /** The latest ticket of a webhook's receiver for a problem. An alert shows only one, but each receiver keeps its own. */

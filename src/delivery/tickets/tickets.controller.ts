@@ -1,8 +1,7 @@
 import { Body, Controller, Param, Post, Req } from '@nestjs/common';
 import { z } from 'zod';
-import { Answers, Operation } from '../../platform/http/answers.ts';
+import { Answers, OpenToAll, Operation, problemAnswer } from '../../platform/http/decorators.ts';
 import type { WithSignedBody } from '../../platform/http/body.ts';
-import { OpenToAll, problemAnswer } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { HearTickets } from './hear-tickets.ts';
 

@@ -1,10 +1,9 @@
 import type { Obstacle } from '../../corosync/facts/obstacle.ts';
-import type { Redirect } from '../../inventory/arbiters/rules/redirect.ts';
+import type { Redirect } from '../../inventory/arbiters/rules/vote-address.ts';
 import { jobRequest, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import type { Presence } from '../../votes/rules/presence.ts';
+import type { ArbiterVote, Presence, State } from '../../votes/rules/vote-state.ts';
 import type { VoteFindingCode } from '../../votes/rules/vote-finding.ts';
-import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { LoginFacts } from './access.ts';
 import { KEYS, type Cause, type CauseCode } from './cause.ts';
 import { forbiddenWindows, signForJob } from './restricted.ts';

@@ -1,7 +1,6 @@
-import { count, flag, id, instant, json, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { count, flag, id, instant, json, table, word, type Row } from '../../platform/database/table.ts';
 import type { FormerHost } from './rules/former-host.ts';
-import type { Redirect } from './rules/redirect.ts';
+import type { Redirect } from './rules/vote-address.ts';
 
 /** A host that runs corosync-qnetd. It belongs to the MSP and serves many customers. */
 export const Arbiter = table('arbiters', {

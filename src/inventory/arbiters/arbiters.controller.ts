@@ -1,14 +1,11 @@
 import { Body, Controller, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { pageQuery, pageRequest, presentPage } from '../../platform/http/paging.ts';
+import { idParam, pageQuery, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
-import { Requires } from '../../platform/http/requires.ts';
 import { LocatedIn } from '../../platform/http/resource-headers.ts';
-import { idParam } from '../../platform/http/schemas.ts';
 import {
   arbiterChange,
   arbiterPageSchema,

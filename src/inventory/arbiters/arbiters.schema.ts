@@ -2,12 +2,9 @@ import { z } from 'zod';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import { iso } from '../../kernel/time.ts';
 import { addressField, hostChange, sshAccess, viaField } from '../hosts/hosts.schema.ts';
-import { pageOf } from '../../platform/http/paging.ts';
-import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, label, pageOf, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { isLoopback } from './rules/vote-address.ts';
-import { votePortOf } from './rules/redirect.ts';
+import { isLoopback, votePortOf } from './rules/vote-address.ts';
 
 const VOTE_ADDRESS = 'The address that nodes dial for their vote; null if that is `address`.';
 

@@ -2,13 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { In, IsNull } from 'typeorm';
 import { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
-import { insertRows } from '../../platform/database/rows.ts';
+import { insertRows, plainRows, rowsWhere, rowWhere } from '../../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Cluster } from '../clusters/cluster.entity.ts';
 import { Arbiter, QnetdInstance } from './arbiter.entity.ts';
-import { rowsWhere, rowWhere } from '../../platform/database/entity-rows.ts';
 import { indexed } from '../../platform/database/index-choice.ts';
 import type { ColumnsExcept } from '../../platform/database/table.ts';
 

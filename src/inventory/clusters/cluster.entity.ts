@@ -3,8 +3,7 @@ import type { Dependency } from '../arbiters/rules/dependency.ts';
 import type { Restriction } from '../permits/rules/restriction.ts';
 import type { FirewallTrace } from './rules/firewall-trace.ts';
 import type { Leftovers } from './rules/leftovers.ts';
-import { count, id, instant, json, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { count, id, instant, json, table, word, type Row } from '../../platform/database/table.ts';
 
 export type ClusterKind = 'pve' | 'corosync';
 

@@ -1,6 +1,6 @@
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
+import { plainRows, type PlainRow } from '../../platform/database/rows.ts';
 import type { Cluster, Node } from './cluster.entity.ts';
 
 /* Plain SQL, because these are read at nearly every check of a qnetd. */

@@ -1,10 +1,8 @@
 import { Body, Controller, Get, Headers, Param, Patch, Post } from '@nestjs/common';
 import type { Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { Requires } from '../../platform/http/requires.ts';
 import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { hostChange, type HostChange } from '../hosts/hosts.schema.ts';

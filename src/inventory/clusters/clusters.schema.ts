@@ -11,12 +11,11 @@ import {
   viaField,
 } from '../hosts/hosts.schema.ts';
 import { endpointKey, type SshEndpoint } from '../hosts/rules/ssh-endpoint.ts';
-import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Node } from './cluster.entity.ts';
 import type { ClusterWithNodes } from './clusters.store.ts';
 import { MAX_NODES } from './rules/discovery.ts';
-import { resource } from '../../platform/http/resource.ts';
 
 export const newNode = z
   .strictObject({

@@ -2,8 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { warning, type Finding } from '../../kernel/finding.ts';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { marks } from '../../platform/database/entity-rows.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { marks, plainRows } from '../../platform/database/rows.ts';
 
 type Sighting = { readonly address: string; readonly fingerprint: string | null; readonly cluster_id: string | null };
 

@@ -1,6 +1,5 @@
 import type { Chooser } from '../../kernel/chooser.ts';
-import { count, flag, id, instant, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { count, flag, id, instant, table, word, type Row } from '../../platform/database/table.ts';
 
 /**
  * An SSH host key that a user has confirmed, or still has to. There is one row per registered host, so an address that two customers

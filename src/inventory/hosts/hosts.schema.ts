@@ -1,12 +1,10 @@
 import { z } from 'zod';
 import { hostAddress, hostKeyFingerprint, userName, usualAddress } from '../../kernel/names.ts';
 import type { Result } from '../../kernel/finding.ts';
-import { pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { HostKey } from './host-key.entity.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
-import { resource } from '../../platform/http/resource.ts';
 
 /** A field that is checked by one of the functions in `kernel/names.ts`. */
 export const named = <T>(make: (text: string) => Result<T>, description: string) =>

@@ -1,5 +1,4 @@
-import { id, instant, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { id, instant, table, word, type Row } from '../../platform/database/table.ts';
 
 /** The identity of this installation: one row, shared by all processes that use the database. */
 export const InstallationRow = table('installation', {

@@ -1,7 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { count, flag, id, instant, json, text, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { count, flag, id, instant, json, table, text, word, type Row } from '../../platform/database/table.ts';
 
 /**
  * `installing`: the other key is the new one, and is being added to the hosts. `removing`: the new key is in use, and the old one is being

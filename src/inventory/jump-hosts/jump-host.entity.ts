@@ -1,5 +1,4 @@
-import { count, id, instant, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { count, id, instant, table, word, type Row } from '../../platform/database/table.ts';
 
 /** An SSH server that forwards the service's connections to hosts behind it. It is always reached directly. */
 export const JumpHost = table('jump_hosts', {

@@ -1,8 +1,6 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
-import { pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { label, time, uuid } from '../../platform/http/schemas.ts';
+import { label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { addressField, hostChange, sshAccess } from '../hosts/hosts.schema.ts';
 import type { JumpHost } from './jump-host.entity.ts';
 

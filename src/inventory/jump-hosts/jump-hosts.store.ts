@@ -2,11 +2,8 @@ import { Injectable } from '@nestjs/common';
 import { IsNull } from 'typeorm';
 import { covers, type Scope } from '../../kernel/scope.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { rowWhere } from '../../platform/database/entity-rows.ts';
-import { pageInScope } from '../../platform/database/filters.ts';
-import type { Page, PageRequest } from '../../platform/database/page.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
-import { insertRows } from '../../platform/database/rows.ts';
+import { insertRows, plainRows, rowWhere } from '../../platform/database/rows.ts';
+import { pageInScope, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { JumpHost } from './jump-host.entity.ts';
 
 /** A former host of an arbiter may still have to be stopped through it. */

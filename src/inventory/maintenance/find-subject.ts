@@ -5,7 +5,7 @@ import { notFound } from '../../kernel/refusal.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { ArbitersStore } from '../arbiters/arbiters.store.ts';
 import { ClustersStore } from '../clusters/clusters.store.ts';
-import type { Filter } from '../../platform/database/filters.ts';
+import type { Filter } from '../../platform/database/page.ts';
 
 export interface Subject {
   readonly customerId: string | null;

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { entityRows } from '../../platform/database/entity-rows.ts';
+import { entityRows } from '../../platform/database/rows.ts';
 import { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 
 /** What only the windows need that Umpire opens for HA's maintenance mode. */

@@ -1,10 +1,8 @@
 import { z } from 'zod';
-import { pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { time, uuid } from '../../platform/http/schemas.ts';
+import { pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Subject } from './find-subject.ts';
 import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
-import { resource } from '../../platform/http/resource.ts';
 import { reasonFor, WITHHELD } from '../../kernel/own-words.ts';
 import type { Scope } from '../../kernel/scope.ts';
 

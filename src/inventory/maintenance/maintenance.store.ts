@@ -1,12 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { plus, type Instant, type Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import type { Page, PageRequest } from '../../platform/database/page.ts';
-import { insertRows } from '../../platform/database/rows.ts';
+import { pageInScope, type Filter, type Page, type PageRequest } from '../../platform/database/page.ts';
+import { entityRows, insertRows } from '../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
-import { type Filter, pageInScope } from '../../platform/database/filters.ts';
 import { MaintenanceWindowRow } from './maintenance-window.entity.ts';
-import { entityRows } from '../../platform/database/entity-rows.ts';
 
 type WindowFilter = Filter<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'arbiterId'>;
 

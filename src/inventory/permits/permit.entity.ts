@@ -1,6 +1,5 @@
 import type { Permit } from '../../kernel/permit.ts';
-import { id, instant, text, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { id, instant, table, text, word, type Row } from '../../platform/database/table.ts';
 
 /** A person whose SSH key may sign permits. A node learns of a change only through a `restrict` job. */
 export const Signer = table('signers', {

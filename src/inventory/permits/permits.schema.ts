@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { resource, withNames } from '../../platform/http/resource.ts';
-import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, label, resource, time, uuid, withNames } from '../../platform/http/schemas.ts';
 import { OUTDATED_PARTS } from './rules/restriction.ts';
 
 /* With these limits, an allow-list and a window fit into the header that a gate reads. */

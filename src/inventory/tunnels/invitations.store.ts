@@ -3,9 +3,8 @@ import { LessThan, MoreThan } from 'typeorm';
 import { narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { rowWhere } from '../../platform/database/entity-rows.ts';
+import { insertRows, lockIfShared, lockNameIfShared, rowWhere, updateRow } from '../../platform/database/rows.ts';
 import { pageFrom, type Page, type PageRequest } from '../../platform/database/page.ts';
-import { insertRows, lockIfShared, lockNameIfShared, updateRow } from '../../platform/database/rows.ts';
 import { InvitationLine, SetupScript } from './tunnel.entity.ts';
 
 export type LinesToRevoke = { readonly invitationId: string } | { readonly tokenId: string };

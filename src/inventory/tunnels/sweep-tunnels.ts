@@ -2,8 +2,7 @@ import { Inject, Injectable, type BeforeApplicationShutdown, type OnApplicationB
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { plus, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Loops } from '../../platform/clock/loops.ts';
-import type { Repeat } from '../../platform/clock/repeat.ts';
+import { Loops, type Repeat } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { InvitationsStore } from './invitations.store.ts';
 import { UNUSED_MS } from './rules/enrolment.ts';

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Instant } from '../../kernel/time.ts';
-import { Keyring } from '../../platform/crypto/kek.ts';
-import { seal, unseal } from '../../platform/crypto/sealing.ts';
+import { Keyring, seal, unseal } from '../../platform/crypto/sealing.ts';
 import { generateSshKey, readSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { retryIfDuplicate } from '../../platform/database/constraint.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';

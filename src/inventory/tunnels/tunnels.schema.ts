@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { DAY_MS, SECOND_MS } from '../../kernel/time.ts';
-import { pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { label, time, uuid } from '../../platform/http/schemas.ts';
+import { label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { Invitation } from './invitations.ts';
 import { MAX_INVITATION_MS } from './rules/enrolment.ts';
 import { INVITATION_STATES } from './rules/invitation-state.ts';

@@ -3,11 +3,8 @@ import { IsNull } from 'typeorm';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { entityRows, rowWhere } from '../../platform/database/entity-rows.ts';
-import { pageInScope, type Filter } from '../../platform/database/filters.ts';
-import type { Page, PageRequest } from '../../platform/database/page.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
-import { insertRows, updateRow } from '../../platform/database/rows.ts';
+import { entityRows, insertRows, plainRows, rowWhere, updateRow } from '../../platform/database/rows.ts';
+import { pageInScope, type Filter, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { Node } from '../clusters/cluster.entity.ts';
 import { Tunnel } from './tunnel.entity.ts';
 

@@ -2,12 +2,9 @@ import { Controller, Delete, Headers, Param, Post } from '@nestjs/common';
 import { z } from 'zod';
 import { credentialSchema, presentCredential } from '../../inventory/hosts/hosts.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
-import { Requires } from '../../platform/http/requires.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { LocatedIn } from '../../platform/http/resource-headers.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { findingSchema, idParam } from '../../platform/http/schemas.ts';
+import { findingSchema, idParam, resource } from '../../platform/http/schemas.ts';
 import { KeyRotations } from './key-rotations.ts';
 import { SeparateKeys } from './separate-keys.ts';
 

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { SshCredential } from '../../inventory/hosts/ssh-credential.entity.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { plainRows } from '../../platform/database/rows.ts';
 import { sharedUnasked, type CustomerKeyUse, type KeyUse } from './rules/shared-keys.ts';
 
 const USES = `SELECT h.credential_id AS "credentialId", h.customer_id AS "customerId", c.name AS "customerName"

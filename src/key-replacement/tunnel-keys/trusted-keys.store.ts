@@ -4,8 +4,7 @@ import { Node } from '../../inventory/clusters/cluster.entity.ts';
 import { InvitationLine, Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { entityRows, rowWhere } from '../../platform/database/entity-rows.ts';
-import { updateRow } from '../../platform/database/rows.ts';
+import { entityRows, rowWhere, updateRow } from '../../platform/database/rows.ts';
 
 const WITHOUT_NEXT = `trusted_keys IS NULL OR trusted_keys <> 'current-and-next'`;
 

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import type { TunnelWithState } from '../../inventory/tunnels/tunnels.ts';
 import { endpointText, type Endpoint } from '../../platform/config/tunnel-config.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { findingSchema, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, resource, uuid } from '../../platform/http/schemas.ts';
 import { MOVE_STATES, moveStateOf } from './rules/progress.ts';
 
 export const tunnelMove = z

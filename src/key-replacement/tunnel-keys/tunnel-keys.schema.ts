@@ -6,8 +6,7 @@ import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { quoted } from '../../kernel/shell-word.ts';
 import { iso } from '../../kernel/time.ts';
 import type { TunnelConfig } from '../../platform/config/tunnel-config.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { ReplacementProgress } from './key-replacement.ts';
 import { NODE_STATES, phaseOf, PHASES, stateOf } from './rules/progress.ts';
 

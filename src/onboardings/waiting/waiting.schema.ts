@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { iso } from '../../kernel/time.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { WAITING_STATES } from './rules/state.ts';
 import type { WaitingCluster } from './waiting-clusters.ts';
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Session } from '../../platform/database/database.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { plainRows } from '../../platform/database/rows.ts';
 import type { RecordedNode } from './rules/holds.ts';
 
 const NODES = `SELECT c.id AS "clusterId", c.name AS "clusterName", c.state, n.via, k.fingerprint

@@ -2,12 +2,8 @@ import { Controller, Get, Query } from '@nestjs/common';
 import { z } from 'zod';
 import { auditEventSchema, auditQuery, timeBound } from '../../audit/audit.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
-import { pageOf, pageRequest, presentPage } from '../../platform/http/paging.ts';
-import { Requires } from '../../platform/http/requires.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { uuid } from '../../platform/http/schemas.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { pageOf, pageRequest, presentPage, resource, uuid } from '../../platform/http/schemas.ts';
 import { ListActivity } from './list-activity.ts';
 
 const activityQuery = auditQuery.omit({ jobId: true }).extend({

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { incidentSchema } from '../../incidents/incidents.schema.ts';
 import { backupsSchema } from '../../backups/backups.schema.ts';
 import { windowSchema } from '../../inventory/maintenance/maintenance.schema.ts';
-import { resource } from '../../platform/http/resource.ts';
+import { resource } from '../../platform/http/schemas.ts';
 import { WATCHER_STATES } from './rules/watcher.ts';
 
 const total = z.int().min(0);

@@ -4,8 +4,7 @@ import { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-wi
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { entityRows } from '../../platform/database/entity-rows.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { entityRows, plainRows } from '../../platform/database/rows.ts';
 import type { Condition } from '../cluster-conditions.ts';
 
 /** How many there are, and the first few. */

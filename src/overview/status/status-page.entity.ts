@@ -1,5 +1,4 @@
-import { id, instant, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import { id, instant, table, word, type Row } from '../../platform/database/table.ts';
 
 /** Anyone with the key can see the names and states of this customer's clusters. */
 export const StatusPageRow = table('status_pages', {

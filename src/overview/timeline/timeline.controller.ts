@@ -1,9 +1,7 @@
 import { Controller, Get, Param } from '@nestjs/common';
 import { Incidents } from '../../incidents/incidents.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
-import { Requires } from '../../platform/http/requires.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { MakeTimeline } from './make-timeline.ts';
 import { timelineSchema } from './timeline.schema.ts';

@@ -4,8 +4,7 @@ import { actorSchema } from '../../audit/audit.schema.ts';
 import { jobSchema } from '../../changes/engine/records/jobs.schema.ts';
 import { deliverySchema } from '../../delivery/deliveries.schema.ts';
 import { incidentSchema } from '../../incidents/incidents.schema.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { clusterEventSchema } from '../../votes/serve/events/cluster-events.schema.ts';
 import { ENTRY_KINDS } from './rules/entries.ts';
 

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
-import { Keyring, type Kek } from '../crypto/kek.ts';
+import { Keyring, type Kek } from '../crypto/sealing.ts';
 import { readKekFile, type KekFile } from './kek-file.ts';
 
 /**

@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
-import { loadKek, loadKeks, type Kek } from '../crypto/kek.ts';
+import { loadKek, loadKeks, type Kek } from '../crypto/sealing.ts';
 import { randomKek, randomUUIDv7 } from '../crypto/random.ts';
 import { Secret } from '../crypto/secret.ts';
 

@@ -1,5 +1,5 @@
 import type { Transaction } from './database.ts';
-import type { PlainRow } from './plain-rows.ts';
+import type { PlainRow } from './rows.ts';
 import { numbered, preparedFor, type Bound } from './prepared.ts';
 
 export type { Bound };

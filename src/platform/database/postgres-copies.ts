@@ -1,5 +1,5 @@
 import type { Period } from '../../kernel/time.ts';
-import type { PlainRow } from './plain-rows.ts';
+import type { PlainRow } from './rows.ts';
 import { connectToTables } from './postgres-schema.ts';
 import { snapshotOfPostgres } from './snapshot.ts';
 import { openFile, tablesIn } from './sqlite-file.ts';

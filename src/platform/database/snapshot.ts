@@ -1,6 +1,6 @@
 import Sqlite from 'better-sqlite3';
 import { types, type CustomTypesConfig } from 'pg';
-import type { PlainRow } from './plain-rows.ts';
+import type { PlainRow } from './rows.ts';
 import { connectToTables } from './postgres-schema.ts';
 
 /** A consistent, read-only view of all tables, even while a service is writing. */

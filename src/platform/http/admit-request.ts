@@ -1,9 +1,8 @@
 import type { CallHandler, ExecutionContext, NestInterceptor } from '@nestjs/common';
 import type { Response } from 'express';
 import type { Observable } from 'rxjs';
-import type { FromAgent } from './agent.ts';
+import type { Authenticated, FromAgent } from './decorators.ts';
 import { readBody } from './body.ts';
-import type { Authenticated } from './caller.ts';
 import { ConnectionLimit } from './connection-limit.ts';
 
 /** Connections that are not serving a request with a valid token: in a TLS handshake, sending headers, idle, or anonymous. */

@@ -8,7 +8,7 @@ import {
 import { Reflector } from '@nestjs/core';
 import type { Response } from 'express';
 import { map, type Observable } from 'rxjs';
-import { ANSWER_SCHEMAS, type AnswerSchemas } from './answers.ts';
+import { ANSWER_SCHEMAS, type AnswerSchemas } from './decorators.ts';
 
 /**
  * Checks each answer against the schema of its status before it is sent. Fields that the schema does not name are left out; an answer that

@@ -1,9 +1,12 @@
 import { z } from 'zod';
 import { FINDING_CODES, remedyFor } from '../../kernel/findings/catalogue.ts';
 import { flawInName } from '../../kernel/one-line.ts';
+import type { Page, PageRequest } from '../database/page.ts';
+import { invalid, type Refusal } from '../../kernel/refusal.ts';
 import { KNOWN_VALUES } from './openapi/growing-sets.ts';
 
-/** Small schemas that the resources' schemas share. */
+/* What the schemas of all resources are built from: common fields, names beside ids, and pages. */
+
 export const uuid = z.uuid().toLowerCase();
 /** In a query. Parses to an array. */
 export const idList = z
@@ -90,3 +93,62 @@ export const confirmed = z
   .describe(
     'The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.',
   );
+
+/** The fields that hold the id of something with a name, each with the field for that name. */
+export const NAME_FIELDS = {
+  customerId: 'customerName',
+  clusterId: 'clusterName',
+  arbiterId: 'arbiterName',
+  standbyFor: 'standbyForName',
+  credentialId: 'credentialName',
+  tokenId: 'tokenName',
+} as const;
+export type IdField = keyof typeof NAME_FIELDS;
+
+const name = z.string().nullable().default(null).describe('null if it no longer exists, or the token may not see it.');
+
+/** An object in an answer. Each id gets a field for its name, which is filled in just before the answer is sent. */
+export const withNames = <Shape extends z.ZodRawShape>(shape: Shape): z.ZodObject<Shape> => {
+  const fields = Object.entries(shape).flatMap((field) => {
+    const nameField = NAME_FIELDS[field[0] as IdField] as string | undefined;
+    return nameField === undefined || nameField in shape ? [field] : [field, [nameField, name]];
+  });
+  return z.object(Object.fromEntries(fields) as Shape);
+};
+
+/** The same, with a name of its own in the API document and in generated clients. */
+export const resource = <Shape extends z.ZodRawShape>(id: string, shape: Shape): z.ZodObject<Shape> =>
+  withNames(shape).meta({ id });
+
+/** The query fields of every list; a route adds its filters with `.extend`. */
+export const pageQuery = z.strictObject({
+  limit: z.coerce.number().int().min(1).max(500).default(50).describe('How many items, at most 500.'),
+  cursor: z.string().max(200).optional().describe('`nextCursor` from the previous page.'),
+});
+
+/** @param more further fields of the page */
+export const pageOf = <T extends z.ZodType>(item: T, more: z.ZodRawShape = {}) =>
+  z
+    .object({
+      items: z.array(item),
+      nextCursor: z.string().nullable().describe('Pass it as `cursor` to get the next page; null on the last page.'),
+      ...more,
+    })
+    .meta({ id: `${item.meta()?.id ?? ''}Page` });
+
+const CURSOR = /^[0-9a-f-]{36}$/;
+
+export const invalidCursor = (): Refusal => invalid('invalid_cursor');
+
+/** @throws Refusal `invalid_cursor` */
+export const pageRequest = (query: { limit: number; cursor?: string | undefined }): PageRequest => {
+  if (query.cursor === undefined) return { limit: query.limit, after: null };
+  const after = Buffer.from(query.cursor, 'base64url').toString('latin1');
+  if (!CURSOR.test(after)) throw invalidCursor();
+  return { limit: query.limit, after };
+};
+
+export const presentPage = <T>(page: Page<T>): { items: readonly T[]; nextCursor: string | null } => ({
+  items: page.items,
+  nextCursor: page.next === null ? null : Buffer.from(page.next, 'latin1').toString('base64url'),
+});

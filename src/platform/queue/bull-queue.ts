@@ -4,10 +4,8 @@ import { withinMs } from '../clock/within.ts';
 import type { Bull, BullQueue, Payload } from './bull.ts';
 import { BullWorkers, type WorkerTimings } from './bull-workers.ts';
 import { Complaints } from './complaints.ts';
-import { ManagedQueue } from './managed-queue.ts';
-import type { QueueReport, WorkCounts } from './queue.ts';
+import { ask, ManagedQueue, type QueueReport, type WorkCounts } from './queue.ts';
 import { Schedules } from './schedules.ts';
-import { ask } from './unavailable.ts';
 import { WorkRunner } from './work-runner.ts';
 
 export interface BullQueueParts {

@@ -2,7 +2,7 @@ import type { EventEmitter } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { PgPool, PgPoolClient, PgQueryResult } from 'bullmq';
 import { sqlStateOf, type Pool, type QueryResultRow } from '../database/postgres-pool.ts';
-import { messageOf } from './unavailable.ts';
+import { messageOf } from './queue.ts';
 
 /** The SQLSTATE with which BullMQ's own functions refuse something; BullMQ translates it. */
 const BULLMQ_REFUSES = 'BM001';

@@ -1,8 +1,7 @@
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { warning } from '../../kernel/finding.ts';
 import type { Clock } from '../../kernel/time.ts';
-import type { QueueReport } from './queue.ts';
-import { messageOf } from './unavailable.ts';
+import { messageOf, type QueueReport } from './queue.ts';
 
 /** While the store is down, its clients report an error at every attempt. */
 const QUIET_MS = 60_000;

@@ -1,8 +1,6 @@
 import { fail, succeed, type Result } from '../../kernel/finding.ts';
-import { ManagedQueue } from './managed-queue.ts';
+import { ManagedQueue, unavailable, type QueueReport, type WorkCounts } from './queue.ts';
 import { MemoryLine } from './memory-line.ts';
-import type { QueueReport, WorkCounts } from './queue.ts';
-import { unavailable } from './unavailable.ts';
 import { WorkRunner } from './work-runner.ts';
 
 /** The queue of a process that works alone. It ends with the process; the sweep at the next start wakes what is unfinished. */
@@ -68,3 +66,6 @@ export class MemoryQueue extends ManagedQueue {
     return line;
   }
 }
+
+/** The queue for work that must stay in this process, because it uses the connections that this process keeps open. */
+export class LocalQueue extends MemoryQueue {}

@@ -1,8 +1,7 @@
 import { warning } from '../../kernel/finding.ts';
 import type { Clock } from '../../kernel/time.ts';
-import type { ManagedQueue } from './managed-queue.ts';
+import type { ManagedQueue, QueueReport } from './queue.ts';
 import { MemoryQueue } from './memory-queue.ts';
-import type { QueueReport } from './queue.ts';
 
 export interface QueuePlace {
   /** `redis://…`, or null. */

@@ -9,10 +9,9 @@ import {
   type OnApplicationShutdown,
 } from '@nestjs/common';
 import type { Finding } from '../../kernel/finding.ts';
-import { LocalQueue } from './local-queue.ts';
-import { ManagedQueue } from './managed-queue.ts';
+import { LocalQueue } from './memory-queue.ts';
+import { ManagedQueue, WorkQueue } from './queue.ts';
 import { openQueue, type QueuePlace } from './open-queue.ts';
-import { WorkQueue } from './queue.ts';
 
 export interface QueueOptions extends QueuePlace {
   /** Whether this process works, or only wakes others. */

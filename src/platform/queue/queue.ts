@@ -1,4 +1,6 @@
-import type { Finding, Result } from '../../kernel/finding.ts';
+import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
+import { withinMs } from '../clock/within.ts';
+import type { BullQueue } from './bull.ts';
 
 /** What a processor is told besides the id. */
 export interface WorkContext {
@@ -69,3 +71,42 @@ export abstract class WorkQueue {
 
 /** Receives what went wrong in the background. */
 export type QueueReport = (finding: Finding) => void;
+
+/** The queue as the application manages it. */
+export abstract class ManagedQueue extends WorkQueue {
+  protected readonly processors = new Map<string, WorkProcessor>();
+
+  register(processor: WorkProcessor): void {
+    if (this.processors.has(processor.name)) throw new Error(`two processors for the work "${processor.name}"`);
+    this.processors.set(processor.name, processor);
+  }
+
+  /** Begins to process work for every registered processor. */
+  abstract start(): void;
+
+  /** Takes no more work, asks running work to end, and waits for it, `boundMs` at most. */
+  abstract stop(boundMs: number): Promise<void>;
+
+  /** Gives up connections. Afterwards the queue refuses everything. */
+  abstract close(): Promise<void>;
+}
+
+/** How long the queue may take to answer; a little more than a connection attempt. */
+const ANSWER_MS = 2_500;
+
+/** Why the queue did not do what was asked. `reason` is the driver's message, which names hosts and files but no secrets. */
+export const unavailable = (operation: string, reason: string): Finding =>
+  error('queue_unavailable', 'queue', { operation, reason });
+
+/** @returns the queue's answer, or a finding when there was none in time */
+export const ask = async <T>(operation: string, store: BullQueue, question: () => Promise<T>): Promise<Result<T>> => {
+  try {
+    // A command to a store that was never reached would run much later, when nobody wants it any more.
+    await withinMs(ANSWER_MS, store.waitUntilReady());
+    return succeed(await withinMs(ANSWER_MS, question()));
+  } catch (failure) {
+    return fail(unavailable(operation, messageOf(failure)));
+  }
+};
+
+export const messageOf = (failure: unknown): string => (failure instanceof Error ? failure.message : String(failure));

@@ -1,7 +1,6 @@
 import { error, info, warning, type Finding, type Result } from '../../kernel/finding.ts';
 import { withinMs } from '../clock/within.ts';
-import type { QueueReport, WorkOutcome, WorkProcessor } from './queue.ts';
-import { messageOf } from './unavailable.ts';
+import { messageOf, type QueueReport, type WorkOutcome, type WorkProcessor } from './queue.ts';
 
 export interface RunnerParts {
   readonly report: QueueReport;

@@ -1,4 +1,4 @@
-import type { Validity } from '../../certificates/rules/validity.ts';
+import type { Validity } from '../../certificates/rules/profile.ts';
 import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { lifeOf, windowFor, type RenewalPolicy } from './policy.ts';
 

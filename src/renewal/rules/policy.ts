@@ -1,5 +1,9 @@
-import { certificateProfile, usualValidityMinutes, type Profile } from '../../certificates/rules/profile.ts';
-import type { Validity } from '../../certificates/rules/validity.ts';
+import {
+  certificateProfile,
+  usualValidityMinutes,
+  type Profile,
+  type Validity,
+} from '../../certificates/rules/profile.ts';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import { DAY_MS, MINUTE_MS } from '../../kernel/time.ts';
 

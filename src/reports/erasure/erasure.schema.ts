@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { iso } from '../../kernel/time.ts';
-import { time, uuid } from '../../platform/http/schemas.ts';
+import { resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { Erased } from './erase-customer.ts';
 import { ERASURE_RULES } from './rules/erasure-rules.ts';
-import { resource } from '../../platform/http/resource.ts';
 
 export const erasureRequest = z
   .strictObject({

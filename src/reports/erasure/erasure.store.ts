@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { changeRows } from '../../platform/database/each-row.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { plainRows } from '../../platform/database/rows.ts';
 import type { ErasingRule } from './rules/erasure-rules.ts';
 import { JOBS_BESIDE, mayNameCustomer, type JobBeside } from './rules/jobs-beside.ts';
 

@@ -3,10 +3,9 @@ import { Injectable } from '@nestjs/common';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
-import type { Presence } from '../../votes/rules/presence.ts';
+import { plainRows } from '../../platform/database/rows.ts';
+import type { Presence, State } from '../../votes/rules/vote-state.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
-import type { State } from '../../votes/rules/vote-state.ts';
 import { MAY_BE_UNWELL } from '../../votes/store/unwell-clusters.ts';
 import { freshUntilOf } from '../../votes/store/shared-times/shared-time.entity.ts';
 

@@ -4,12 +4,8 @@ import { presentTally, tallySchema } from '../../guests/guests.schema.ts';
 import type { GuestVerdict } from '../../guests/rules/protection.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { narrowed } from '../../kernel/scope.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
-import { invalidCursor, pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { Requires } from '../../platform/http/requires.ts';
-import { resource } from '../../platform/http/resource.ts';
-import { uuid } from '../../platform/http/schemas.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { invalidCursor, pageOf, pageQuery, resource, uuid } from '../../platform/http/schemas.ts';
 import { FindGuestExposure, type ClusterGuests } from './find-guest-exposure.ts';
 
 const guestExposureQuery = pageQuery.extend({ customerId: uuid.optional() });

@@ -3,8 +3,7 @@ import { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-wi
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { entityRows, marks } from '../../platform/database/entity-rows.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { entityRows, marks, plainRows } from '../../platform/database/rows.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
 import { MAY_BE_UNWELL } from '../../votes/store/unwell-clusters.ts';
 import { VoteStateRow } from '../../votes/store/vote.entity.ts';

@@ -1,8 +1,6 @@
 import { Controller, Get, Header } from '@nestjs/common';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { Requires } from '../../platform/http/requires.ts';
 import { fleetSummarySchema, presentFleet } from './fleet.schema.ts';
 import { SummariseFleet } from './summarise-fleet.ts';
 

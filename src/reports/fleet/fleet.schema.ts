@@ -5,10 +5,9 @@ import { presentCopy, standbyCopySchema } from '../../failover/standby-copy.sche
 import { warning } from '../../kernel/finding.ts';
 import { MAX_NAMED } from '../../kernel/in-order.ts';
 import { iso, isoOrNull } from '../../kernel/time.ts';
-import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { BadCluster, InstanceHealth } from './fleet.store.ts';
 import type { FleetSummary } from './summarise-fleet.ts';
-import { resource } from '../../platform/http/resource.ts';
 import { lossesSchema, presence, state } from '../../votes/serve/votes.schema.ts';
 
 const count = z.int().min(0);

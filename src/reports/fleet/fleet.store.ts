@@ -4,16 +4,15 @@ import { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.
 import type { Finding } from '../../kernel/finding.ts';
 import type { JobState } from '../../changes/rules/jobs/progress.ts';
 import { limitsOf } from '../../votes/rules/cadence.ts';
-import type { Presence } from '../../votes/rules/presence.ts';
+import type { Presence, State } from '../../votes/rules/vote-state.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
 import { isFresh } from '../../votes/rules/views.ts';
-import type { State } from '../../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
 import { Job } from '../../changes/engine/records/job.entity.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { endpointText } from '../../platform/config/tunnel-config.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
+import { plainRows, type PlainRow } from '../../platform/database/rows.ts';
 import { customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { InstanceStateRow, VoteStateRow } from '../../votes/store/vote.entity.ts';
 import { freshUntilOf, lastAtOf } from '../../votes/store/shared-times/shared-time.entity.ts';

@@ -5,12 +5,11 @@ import { Certificate, CertificateAuthority } from '../../certificates/certificat
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import type { ConformanceState } from '../../conformance/rules/judge.ts';
 import { linesFrom } from '../../votes/store/lines.store.ts';
-import type { Presence } from '../../votes/rules/presence.ts';
-import type { State } from '../../votes/rules/vote-state.ts';
+import type { Presence, State } from '../../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
 import { Freeze } from '../../changes/freeze/freeze.entity.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
+import { plainRows, type PlainRow } from '../../platform/database/rows.ts';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { VoteStateRow } from '../../votes/store/vote.entity.ts';
 import { freshUntilOf, lastAtOf } from '../../votes/store/shared-times/shared-time.entity.ts';

@@ -4,7 +4,7 @@ import type { Job } from '../../changes/engine/records/job.entity.ts';
 import { JobEnds } from '../../changes/engine/records/job-ends.ts';
 import { GaugeFamily, labelText } from '../../platform/metrics/exposition.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
-import { LocalQueue } from '../../platform/queue/local-queue.ts';
+import { LocalQueue } from '../../platform/queue/memory-queue.ts';
 import { WorkQueue } from '../../platform/queue/queue.ts';
 
 /** Seconds. A verification takes a few, onboarding many nodes takes minutes. */

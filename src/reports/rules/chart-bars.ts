@@ -1,4 +1,4 @@
-import type { Presence } from '../../votes/rules/presence.ts';
+import type { Presence } from '../../votes/rules/vote-state.ts';
 import type { Stretch } from '../../votes/rules/stretches.ts';
 import { DAY_MS, type Instant, type Period } from '../../kernel/time.ts';
 

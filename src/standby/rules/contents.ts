@@ -1,5 +1,5 @@
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
-import type { Redirect } from '../../inventory/arbiters/rules/redirect.ts';
+import type { Redirect } from '../../inventory/arbiters/rules/vote-address.ts';
 
 interface Qnetd {
   readonly customerId: string | null;

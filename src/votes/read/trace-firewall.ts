@@ -10,7 +10,7 @@ import { SECOND_MS } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { evaluateTrace } from '../rules/firewall/trace.ts';
 import { testPort } from './test-port.ts';
-import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
+import { votePortOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 /** A node's test takes five seconds. */
 const TEST_SECONDS = 6;

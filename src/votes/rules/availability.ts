@@ -2,7 +2,7 @@ import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/ma
 import type { Instant, Period } from '../../kernel/time.ts';
 import { Interruptions, type Interruption, type Part } from './interruptions.ts';
 import type { Running } from './phases.ts';
-import type { Presence } from './presence.ts';
+import type { Presence } from './vote-state.ts';
 import type { Stretch } from './stretches.ts';
 
 /** Milliseconds for each presence of the vote. */

@@ -7,7 +7,7 @@ import { hasForcedVotes } from './forced-vote-rules.ts';
 import { findingsIn } from './healthy-cluster.ts';
 import { lossesSurvived } from './losses.ts';
 import { effectiveVote, opinionOf } from './opinion.ts';
-import type { Presence } from './presence.ts';
+import type { ArbiterVote, Presence, SourceState, State, Votes, VoteState } from './vote-state.ts';
 import { quorateSituation } from './present-situation.ts';
 import { loweredByPushes } from './pushes.ts';
 import { isSupersededBy } from './rings.ts';
@@ -18,7 +18,6 @@ import { hasTwoVotes } from './split-brain.ts';
 import { verdictOf } from './verdict.ts';
 import { ageMs, isFresh, type ClusterViews } from './views.ts';
 import { voteInfo, type VoteFinding } from './vote-finding.ts';
-import type { ArbiterVote, SourceState, State, Votes, VoteState } from './vote-state.ts';
 
 /**
  * Names the nodes that print more than is stored. During an outage the readings of healthy nodes keep changing too, so their rate counts

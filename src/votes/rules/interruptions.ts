@@ -1,8 +1,7 @@
 import { DAY_MS, type Instant, type Period } from '../../kernel/time.ts';
 import type { ClusterEvent } from './events/event.ts';
-import type { Presence } from './presence.ts';
+import type { Presence, State } from './vote-state.ts';
 import type { Stretch } from './stretches.ts';
-import type { State } from './vote-state.ts';
 
 /** The part of a stretch that lies in the period. */
 export interface Part {

@@ -1,6 +1,6 @@
 import type { Instant } from '../../kernel/time.ts';
 import type { ClusterEvent, EventKind } from './events/event.ts';
-import type { Presence } from './presence.ts';
+import type { Presence } from './vote-state.ts';
 
 /** Whether some node of a cluster had quorum. */
 export type Running = 'ran' | 'stopped' | 'unknown';

@@ -1,11 +1,10 @@
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { fewerLosses } from './losses.ts';
-import type { Presence } from './presence.ts';
+import type { Presence, State, VoteState } from './vote-state.ts';
 import { isUnproven } from './verdict.ts';
 import { ageMs, isFresh, type NodeView, type ClusterViews } from './views.ts';
 import { voteInfo, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
-import type { State, VoteState } from './vote-state.ts';
 
 /**
  * From best to worst. Reports, for which a node's token is enough, can move a cluster down this list but never up. `unseen` is an `unknown`

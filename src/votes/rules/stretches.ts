@@ -1,8 +1,7 @@
 import type { Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from './events/event.ts';
 import { phasesOf, type Phase, type Running } from './phases.ts';
-import type { Presence } from './presence.ts';
-import type { State } from './vote-state.ts';
+import type { Presence, State } from './vote-state.ts';
 
 /** The part of a transition that availability needs. */
 export interface PresenceChange {

@@ -1,7 +1,6 @@
 import type { NodeId } from '../../kernel/names.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { LossesSurvived } from './losses.ts';
-import type { Presence } from './presence.ts';
 import type { DeviceVoteOfNode } from './risk-rules.ts';
 import type { VoteFinding } from './vote-finding.ts';
 
@@ -45,3 +44,10 @@ export interface VoteState {
   readonly lossesSurvived: LossesSurvived;
   readonly sources: readonly SourceState[];
 }
+
+/**
+ * Whether the external vote was present, for availability over time. `present`: the cluster is healthy. `degraded`: the vote counts, but
+ * something else is wrong. `absent`: the vote does not count, or no partition is quorate. `unknown`: there is no fresh evidence; this never
+ * counts as present.
+ */
+export type Presence = 'present' | 'degraded' | 'absent' | 'unknown';

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { resource } from '../../platform/http/resource.ts';
-import { findingSchema } from '../../platform/http/schemas.ts';
+import { findingSchema, resource } from '../../platform/http/schemas.ts';
 
 const figure = (meaning: string) => z.int().nullable().describe(`${meaning} null until enough was measured.`);
 

@@ -1,8 +1,6 @@
 import { Body, Controller, Param, Post } from '@nestjs/common';
-import { TheAgent } from '../../platform/http/agent.ts';
+import { Answers, Operation, RequiresAgent, TheAgent } from '../../platform/http/decorators.ts';
 import { type Agent } from '../../kernel/agent.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { RequiresAgent } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { report, type AgentReport } from './reports.schema.ts';
 import { AcceptReport } from './accept-report.ts';

@@ -4,13 +4,10 @@ import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/c
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, Operation } from '../../platform/http/answers.ts';
-import { TheCaller } from '../../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { pageRequest, presentPage } from '../../platform/http/paging.ts';
+import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
-import { Requires } from '../../platform/http/requires.ts';
-import { idParam } from '../../platform/http/schemas.ts';
 import { ClusterEventsStore } from '../store/events/cluster-events.store.ts';
 import {
   historyQuery,

@@ -2,10 +2,8 @@ import { z } from 'zod';
 import { EVENT_SOURCES } from '../rules/events/event.ts';
 import type { VoteState } from '../rules/vote-state.ts';
 import { iso, parseInstant, type Instant } from '../../kernel/time.ts';
-import { pageOf, pageQuery } from '../../platform/http/paging.ts';
-import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { VoteTransition } from '../store/vote.entity.ts';
-import { resource } from '../../platform/http/resource.ts';
 
 export const state = z.enum(['ok', 'at-risk', 'lost', 'unknown']).meta({ id: 'VoteState' });
 export const presence = z.enum(['present', 'degraded', 'absent', 'unknown']);

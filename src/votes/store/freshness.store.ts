@@ -3,7 +3,7 @@ import type { Heard } from '../rules/cadence.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow, type Bound } from '../../platform/database/each-row.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { plainRows } from '../../platform/database/rows.ts';
 import { freshUntilOf, lastAtOf } from './shared-times/shared-time.entity.ts';
 import type { Source } from './source.ts';
 import type { VoteStateRow } from './vote.entity.ts';

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow } from '../../platform/database/each-row.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { plainRows } from '../../platform/database/rows.ts';
 import type { MeasuredCluster } from '../rules/lines/extent.ts';
 import type { ClusterLines } from '../rules/lines/line.ts';
 

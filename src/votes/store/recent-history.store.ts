@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { entityRows, marks } from '../../platform/database/entity-rows.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { entityRows, marks, plainRows } from '../../platform/database/rows.ts';
 import { VoteTransition } from './vote.entity.ts';
 
 /** The newest transitions of clusters. */

@@ -1,10 +1,18 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { ClusterLines } from '../rules/lines/line.ts';
 import type { InstanceCondition } from '../rules/instance-state.ts';
-import type { Presence } from '../rules/presence.ts';
-import type { ArbiterVote, State, VoteState } from '../rules/vote-state.ts';
-import { computedInstant, count, id, instant, json, text, word } from '../../platform/database/columns.ts';
-import { table, type Row } from '../../platform/database/table.ts';
+import type { ArbiterVote, Presence, State, VoteState } from '../rules/vote-state.ts';
+import {
+  computedInstant,
+  count,
+  id,
+  instant,
+  json,
+  table,
+  text,
+  word,
+  type Row,
+} from '../../platform/database/table.ts';
 import { freshUntilOf } from './shared-times/shared-time.entity.ts';
 
 /**

@@ -4,8 +4,7 @@ import { instant, type Instant, type Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../../platform/database/each-row.ts';
 import { findPageByTime, type Page, type PageRequest } from '../../platform/database/page.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
-import { forUpdateIfShared } from '../../platform/database/rows.ts';
+import { forUpdateIfShared, plainRows, rowsWhere, rowWhere } from '../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import { needsSecondReading } from '../rules/split-brain.ts';
 import type { Extension } from './shared-times/shared-times.store.ts';
@@ -27,7 +26,6 @@ import {
   TRANSITION_COLUMNS,
 } from './vote-statements.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
-import { rowsWhere, rowWhere } from '../../platform/database/entity-rows.ts';
 
 const bound = (value: Bound | object = null): Bound =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;

@@ -1,6 +1,5 @@
 import { Injectable, type BeforeApplicationShutdown } from '@nestjs/common';
-import { Loops } from '../../platform/clock/loops.ts';
-import type { Repeat } from '../../platform/clock/repeat.ts';
+import { Loops, type Repeat } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { VotesStore } from '../store/votes.store.ts';
 import { WatchVotes } from './watch-votes.ts';

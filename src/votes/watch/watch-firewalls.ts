@@ -10,7 +10,7 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import { MINUTE_MS, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
-import { LocalQueue } from '../../platform/queue/local-queue.ts';
+import { LocalQueue } from '../../platform/queue/memory-queue.ts';
 import type { WorkOutcome } from '../../platform/queue/queue.ts';
 import { ConnectionPool } from '../read/connection-pool.ts';
 import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';

@@ -1,6 +1,5 @@
 import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
-import { Loops } from '../../platform/clock/loops.ts';
-import type { Repeat } from '../../platform/clock/repeat.ts';
+import { Loops, type Repeat } from '../../platform/clock/loops.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import { WatchVotes } from './watch-votes.ts';
 

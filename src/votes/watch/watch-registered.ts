@@ -5,7 +5,7 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
-import { LocalQueue } from '../../platform/queue/local-queue.ts';
+import { LocalQueue } from '../../platform/queue/memory-queue.ts';
 import type { WorkOutcome } from '../../platform/queue/queue.ts';
 import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
 import { ReadVotes } from '../read/read-votes.ts';

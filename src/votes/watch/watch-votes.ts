@@ -4,7 +4,7 @@ import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { LocalQueue } from '../../platform/queue/local-queue.ts';
+import { LocalQueue } from '../../platform/queue/memory-queue.ts';
 import type { WorkContext, WorkOutcome } from '../../platform/queue/queue.ts';
 import { ReadJournals } from '../read/read-journals.ts';
 import { ReadVotes } from '../read/read-votes.ts';

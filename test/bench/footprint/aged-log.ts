@@ -4,9 +4,8 @@ import { checkpointBody, signedNote, verifierKey } from '../../../src/audit/rule
 import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { sha256Bytes } from '../../../src/platform/crypto/digest.ts';
 import { generateEd25519, signEd25519 } from '../../../src/platform/crypto/ed25519.ts';
-import type { Keyring } from '../../../src/platform/crypto/kek.ts';
+import { seal, type Keyring } from '../../../src/platform/crypto/sealing.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
-import { seal } from '../../../src/platform/crypto/sealing.ts';
 import type { Row } from './sample.ts';
 
 const TILE_WIDTH = 256;

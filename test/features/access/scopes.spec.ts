@@ -6,7 +6,7 @@ import { cannotGrant, mayDo } from '../../../src/access/rules/permission.ts';
 import type { RateLimits } from '../../../src/access/rate-limits.ts';
 import { TokenGuard } from '../../../src/access/token.guard.ts';
 import { TOKEN_SCOPES, type TokenScope } from '../../../src/kernel/token-scopes.ts';
-import { OpenToAll, Requires } from '../../../src/platform/http/requires.ts';
+import { OpenToAll, Requires } from '../../../src/platform/http/decorators.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { startApp, type IssuedToken, type TestApp } from '../app.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, inject, it, onTestFinished } from 'vitest';
 import { MIGRATIONS } from '../../../migrations/migrations.ts';
-import { FORMER_STEPS } from '../../../src/changes/engine/declare-step.ts';
+import { FORMER_STEPS } from '../../../src/changes/engine/step.ts';
 import { MigrationRefused, openDatabase } from '../../../src/platform/database/open-database.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Freeze } from '../../../src/changes/freeze/freeze.entity.ts';
-import { Repeat } from '../../../src/platform/clock/repeat.ts';
+import { Repeat } from '../../../src/platform/clock/loops.ts';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';
 import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
 import { versionIn } from '../fake-cluster.ts';

@@ -12,8 +12,7 @@ import { ALLOWED } from '../delivery/receiver.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
 import { RealClock } from './real-clock.ts';
 import { SealedStore } from '../../../src/access/sealing/sealed.store.ts';
-import { Keyring } from '../../../src/platform/crypto/kek.ts';
-import { unseal } from '../../../src/platform/crypto/sealing.ts';
+import { Keyring, unseal } from '../../../src/platform/crypto/sealing.ts';
 import { freePort } from '../../machine/free-port.ts';
 import { TestIssuer } from '../access/issuer.ts';
 

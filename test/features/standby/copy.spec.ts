@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ASK_STANDBY, SCRIPTS } from '../../../src/corosync/scripts.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
-import { Keyring } from '../../../src/platform/crypto/kek.ts';
+import { Keyring } from '../../../src/platform/crypto/sealing.ts';
 import { VERSION } from '../../../src/platform/version.ts';
 import { SettingsFiles } from '../../../src/standby/settings-files.ts';
 import { Sandbox } from '../../unit/corosync/scripts/sandbox/sandbox.ts';

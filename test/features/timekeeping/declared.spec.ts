@@ -2,7 +2,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ENTITIES } from '../../../src/entities.ts';
-import { instant } from '../../../src/platform/database/columns.ts';
+import { instant } from '../../../src/platform/database/table.ts';
 import { STORED_TIMES } from '../../../src/timekeeping/stored-times.ts';
 import { startApp } from '../app.ts';
 
@@ -49,7 +49,6 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'onboardings/prune-onboardings.ts': INTERVAL,
   'onboardings/waiting/drop-waiting-hosts.ts': STORED,
   'onboardings/waiting/read-waiting-hosts.ts': 'isReadingDue compares the time of each reading with hasElapsed',
-  'platform/clock/repeat.ts': INTERVAL,
   'platform/clock/loops.ts': INTERVAL,
   'platform/http/event-stream.ts': INTERVAL,
   'platform/tunnel/link/link.ts': INTERVAL,

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { LocalQueue } from '../../../src/platform/queue/local-queue.ts';
+import { LocalQueue } from '../../../src/platform/queue/memory-queue.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 

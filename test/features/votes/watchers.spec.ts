@@ -1,6 +1,6 @@
 /** @module-tag thorough */
 import { afterEach, describe, expect, inject, it, vi } from 'vitest';
-import { LocalQueue } from '../../../src/platform/queue/local-queue.ts';
+import { LocalQueue } from '../../../src/platform/queue/memory-queue.ts';
 import { FreshnessStore } from '../../../src/votes/store/freshness.store.ts';
 import { ReadVotes } from '../../../src/votes/read/read-votes.ts';
 import { WatchVotes } from '../../../src/votes/watch/watch-votes.ts';

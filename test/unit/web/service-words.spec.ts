@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ALERT_RULES } from '../../../src/alerts/rules/rule.ts';
 import { STEPS } from '../../../src/changes/catalogue.ts';
-import { FORMER_STEPS } from '../../../src/changes/engine/declare-step.ts';
+import { FORMER_STEPS } from '../../../src/changes/engine/step.ts';
 import { LINES } from '../../../src/kernel/findings/lines.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { MINOR_EVENTS } from '../../../web/words/service/events.ts';

@@ -1,5 +1,4 @@
-import { compressedJson, id } from '../../../platform/database/columns.ts';
-import { table, type Row } from '../../../platform/database/table.ts';
+import { compressedJson, id, table, type Row } from '../../../platform/database/table.ts';
 import type { JobEvent, TranscriptEntry } from '../records/job.entity.ts';
 
 export type Output = Pick<TranscriptEntry, 'stdout' | 'stderr'>;

@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Instant } from '../../../kernel/time.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
-import { plainRows } from '../../../platform/database/plain-rows.ts';
-import { insertRows, lockIfShared } from '../../../platform/database/rows.ts';
+import { insertRows, lockIfShared, plainRows } from '../../../platform/database/rows.ts';
 import { JobEvent, TranscriptEntry } from '../records/job.entity.ts';
 import { HAS_SHARED_OUTPUT } from '../../rules/jobs/shared-output.ts';
 import { JobArchive, type Output } from './job-archive.entity.ts';

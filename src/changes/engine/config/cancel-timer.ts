@@ -1,8 +1,7 @@
 import type { ConfigChange } from './config-change.ts';
 import { disarm, keep } from './restore-timer.ts';
 import { configStateOf } from './running-config.ts';
-import { hostStep } from '../declare-step.ts';
-import type { HostStepWork } from '../step.ts';
+import { hostStep, type HostStepWork } from '../step.ts';
 
 export interface TimerInput {
   /** The job that set the timer, and its change. */

@@ -10,7 +10,7 @@ import { Database } from '../../../platform/database/database.ts';
 import type { PermitWait } from '../../rules/jobs/frozen.ts';
 import { isAllowed, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { clustersReachedBy, minutesForJob, minutesForStage } from '../../rules/jobs/window.ts';
-import { needsWindow } from '../declare-step.ts';
+import { needsWindow } from '../step.ts';
 import type { JobKind, JobTarget } from '../job-kind.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';
 

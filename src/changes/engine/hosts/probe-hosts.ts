@@ -16,8 +16,7 @@ import type { CertificateAuthority } from '../../../certificates/certificate.ent
 import { databaseUnreadable, seenCertificates } from '../../../certificates/seen-certificates.ts';
 import type { CaStanding } from '../../../certificates/rules/rollover-authority.ts';
 import type { Finding } from '../../../kernel/finding.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
-import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 
 type OpenHost = PlanRequest<unknown>['openHost'];
 

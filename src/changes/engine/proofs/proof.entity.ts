@@ -1,5 +1,4 @@
-import { flag, id, instant, word } from '../../../platform/database/columns.ts';
-import { table, type Row } from '../../../platform/database/table.ts';
+import { flag, id, instant, table, word, type Row } from '../../../platform/database/table.ts';
 import type { ProofOutcome, TestKind } from '../../rules/jobs/proof.ts';
 
 /**

@@ -9,8 +9,7 @@ import { DAY_MS, instant, type Clock, type Period } from '../../../kernel/time.t
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
-import { plainRows, type PlainRow } from '../../../platform/database/plain-rows.ts';
-import { insertRows, updateRow } from '../../../platform/database/rows.ts';
+import { insertRows, plainRows, updateRow, type PlainRow } from '../../../platform/database/rows.ts';
 
 /** PostgreSQL returns 64-bit numbers as text. */
 interface Counted extends PlainRow {

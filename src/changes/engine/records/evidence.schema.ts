@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { iso } from '../../../kernel/time.ts';
-import { time, uuid } from '../../../platform/http/schemas.ts';
+import { resource, time, uuid } from '../../../platform/http/schemas.ts';
 import type { JobEvidence } from './job-records.ts';
-import { resource } from '../../../platform/http/resource.ts';
 
 const digest = z.string().regex(/^[0-9a-f]{64}$/);
 

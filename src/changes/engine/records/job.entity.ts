@@ -3,8 +3,7 @@ import type { SshLogin } from '../../../kernel/ssh-login.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { JobState, StepState } from '../../rules/jobs/progress.ts';
 import type { Plan } from '../../rules/jobs/plan.ts';
-import { count, flag, id, instant, json, text, word } from '../../../platform/database/columns.ts';
-import { table, type Row } from '../../../platform/database/table.ts';
+import { count, flag, id, instant, json, table, text, word, type Row } from '../../../platform/database/table.ts';
 import { optional } from '../../../platform/database/index-choice.ts';
 
 /** The request, its plan and its progress. Together with the steps this is the journal of record; the queue only wakes workers. */

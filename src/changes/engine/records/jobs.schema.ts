@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { actorSchema } from '../../../audit/audit.schema.ts';
 import { configChangesIn } from '../config/config-diff.ts';
-import { wordsFor } from '../declare-step.ts';
+import { wordsFor } from '../step.ts';
 import { outlineOf } from '../plan/plan-outline.ts';
 import { kind } from './job-requests.schema.ts';
 import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
@@ -9,9 +9,16 @@ import { actionsOf, JOB_ACTIONS } from '../../rules/jobs/actions.ts';
 import { type Plan, isAllowed } from '../../rules/jobs/plan.ts';
 import { questionsIn } from '../../rules/jobs/questions.ts';
 import { iso, isoOrNull } from '../../../kernel/time.ts';
-import { pageOf, pageQuery } from '../../../platform/http/paging.ts';
-import { resource } from '../../../platform/http/resource.ts';
-import { findingSchema, outline, subjectName, time, uuid } from '../../../platform/http/schemas.ts';
+import {
+  findingSchema,
+  outline,
+  pageOf,
+  pageQuery,
+  resource,
+  subjectName,
+  time,
+  uuid,
+} from '../../../platform/http/schemas.ts';
 
 const state = z.enum(['queued', 'running', 'done', 'undone', 'frozen', 'cancelled']);
 

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { CertificateState } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
-import { wordsFor } from '../declare-step.ts';
+import { wordsFor } from '../step.ts';
 import { JobTools } from '../job-tools.ts';
 import { JobContext } from '../plan/job-context.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';

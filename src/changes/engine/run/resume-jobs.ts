@@ -4,8 +4,7 @@ import { ReachHosts, type HostRef } from '../../../inventory/hosts/reach-hosts.t
 import { ReadHosts } from '../../../inventory/hosts/read-hosts.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
 import { answersDifferently } from '../../../inventory/permits/window-probe.ts';
-import { Loops } from '../../../platform/clock/loops.ts';
-import type { Repeat } from '../../../platform/clock/repeat.ts';
+import { Loops, type Repeat } from '../../../platform/clock/loops.ts';
 import { FreezeStore } from '../../freeze/freeze.store.ts';
 import { JobContext } from '../plan/job-context.ts';
 import { JobControl } from './job-control.ts';

@@ -7,8 +7,7 @@ import {
 } from '@nestjs/common';
 import { WatchCertificates } from '../../../certificates/watch-certificates.ts';
 import { ReadHostKeys } from '../../../inventory/hosts/read-host-keys.ts';
-import { Loops } from '../../../platform/clock/loops.ts';
-import type { Repeat } from '../../../platform/clock/repeat.ts';
+import { Loops, type Repeat } from '../../../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../../../platform/config/config.ts';
 import { WorkQueue } from '../../../platform/queue/queue.ts';
 import { PruneHistory } from '../../../votes/store/prune-history.ts';

@@ -1,6 +1,5 @@
 import { Authorities } from '../../../certificates/authorities.ts';
-import { hostStep } from '../../engine/declare-step.ts';
-import type { PassedOn, HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { restoreDatabase, trustCa, type TrustPlace } from '../../steps/certificates/trust-authority.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';

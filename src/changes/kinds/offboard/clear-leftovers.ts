@@ -1,8 +1,7 @@
 import { AuditStore } from '../../../audit/audit.store.ts';
 import type { ConfigText } from '../../engine/config/config-change.ts';
-import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
+import { hostStep, type HostStepWork, type PassedOn, type ServicesOf } from '../../engine/step.ts';
 import type { Job } from '../../engine/records/job.entity.ts';
-import type { PassedOn, HostStepWork } from '../../engine/step.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';

@@ -1,8 +1,7 @@
 import { AuditStore } from '../../../audit/audit.store.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
-import { jobStep, type ServicesOf } from '../../engine/declare-step.ts';
-import type { StepWork } from '../../engine/step.ts';
+import { jobStep, type ServicesOf, type StepWork } from '../../engine/step.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';

@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import { hostStep } from '../../engine/declare-step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
-import type { HostStepWork } from '../../engine/step.ts';
 import { proveVotePath } from './prove-vote-path.ts';
 import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
 import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
@@ -12,8 +11,7 @@ import { nodesToTry } from '../../steps/qnetd/nodes-to-try.ts';
 import { probedPort } from '../../steps/qnetd/probed-port.ts';
 import { proveVote } from '../../steps/qnetd/prove-vote.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
-import { hasSeparateVoteAddress, voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { hasSeparateVoteAddress, voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 
 const options = z.strictObject(customerOption);
 

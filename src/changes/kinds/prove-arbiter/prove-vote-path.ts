@@ -1,5 +1,4 @@
-import { jobStep } from '../../engine/declare-step.ts';
-import { passedOn, StepFailure, type PassedOn, type StepWork } from '../../engine/step.ts';
+import { jobStep, passedOn, StepFailure, type PassedOn, type StepWork } from '../../engine/step.ts';
 import { tryIfReached } from '../../steps/certificates/try-certificate.ts';
 import type { NodeToTry } from '../../steps/qnetd/nodes-to-try.ts';
 import { missedQnetd, type Trial } from '../../../corosync/qnetd/trial.ts';

@@ -1,7 +1,6 @@
 import { findOutdatedNodes, rejoinNode } from '../../engine/config/rejoin-nodes.ts';
-import { hostStep } from '../../engine/declare-step.ts';
+import { hostStep, StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { clusterOf, type PlanRequest } from '../../engine/job-kind.ts';
-import { StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { cannotRejoin } from '../../rules/jobs/rejoin.ts';
 import { info } from '../../../kernel/finding.ts';

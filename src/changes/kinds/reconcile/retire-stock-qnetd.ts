@@ -1,5 +1,4 @@
-import { hostStep } from '../../engine/declare-step.ts';
-import { passedOn, type PassedOn, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, passedOn, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { info, warning } from '../../../kernel/finding.ts';

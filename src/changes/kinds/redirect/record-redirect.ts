@@ -1,11 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { AuditStore } from '../../../audit/audit.store.ts';
-import { jobStep, type ServicesOf } from '../../engine/declare-step.ts';
-import { StepFailure, type StepWork } from '../../engine/step.ts';
+import { jobStep, StepFailure, type ServicesOf, type StepWork } from '../../engine/step.ts';
 import { takenSources } from './rules/decide.ts';
 import type { RedirectChange } from '../../steps/port/set-redirect.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import { votePortOf, type Redirect } from '../../../inventory/arbiters/rules/redirect.ts';
+import { votePortOf, type Redirect } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';

@@ -1,5 +1,4 @@
-import { hostStep } from '../../engine/declare-step.ts';
-import { StepFailure, type HostStepWork, type PassedOn } from '../../engine/step.ts';
+import { hostStep, StepFailure, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { gateLeft } from '../../steps/access/rules/gate-on-node.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { SCRIPTS, UMPIRE_GATE } from '../../../corosync/scripts.ts';

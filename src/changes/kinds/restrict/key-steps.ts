@@ -1,5 +1,4 @@
-import { hostStep } from '../../engine/declare-step.ts';
-import { StepFailure, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { RestrictKey } from './restrict-key.ts';
 import { error } from '../../../kernel/finding.ts';
 

@@ -1,8 +1,14 @@
 import { AuditStore } from '../../../audit/audit.store.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
-import { hostStep, jobStep, type ServicesOf } from '../../engine/declare-step.ts';
-import type { PassedOn, StepWork, HostStepWork } from '../../engine/step.ts';
+import {
+  hostStep,
+  jobStep,
+  type HostStepWork,
+  type PassedOn,
+  type ServicesOf,
+  type StepWork,
+} from '../../engine/step.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { startInstance, type RunInput } from '../../steps/qnetd/run-qnetd.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';

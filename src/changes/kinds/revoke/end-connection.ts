@@ -1,6 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { hostStep } from '../../engine/declare-step.ts';
-import { StepFailure, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { section } from '../../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { qnetdListTool } from '../../../corosync/tools/qnetd-tool.ts';

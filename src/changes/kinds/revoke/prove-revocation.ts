@@ -1,6 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { hostStep } from '../../engine/declare-step.ts';
-import { passedOn, StepFailure, type PassedOn, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, passedOn, StepFailure, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { tryIfReached, proveAcceptance } from '../../steps/certificates/try-certificate.ts';
 import type { Trial } from '../../../corosync/qnetd/trial.ts';
 import { error, warning } from '../../../kernel/finding.ts';

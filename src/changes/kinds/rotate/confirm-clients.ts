@@ -1,5 +1,4 @@
-import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
-import { StepFailure, type HostStepWork, requireOutput } from '../../engine/step.ts';
+import { hostStep, requireOutput, StepFailure, type HostStepWork, type ServicesOf } from '../../engine/step.ts';
 import { ConnectedClients } from '../../steps/qnetd/connected-clients.ts';
 import {
   notedClients,

@@ -1,6 +1,5 @@
-import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
+import { hostStep, StepFailure, type HostStepWork, type ServicesOf } from '../../engine/step.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
-import { StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { nodeVoteFinding } from './rules/node-vote.ts';
 import type { RotationProof } from './rules/proof.ts';
 import { tryCertificate, type TrialInput } from '../../steps/certificates/try-certificate.ts';

@@ -1,6 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
-import { StepFailure, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, StepFailure, type HostStepWork, type ServicesOf } from '../../engine/step.ts';
 import { releaseHeldClients, restartInHandOver, type RestartProgress } from './restart-in-hand-over.ts';
 import { ConnectedClients } from '../../steps/qnetd/connected-clients.ts';
 import { restartFindings } from '../../steps/qnetd/rules/restart.ts';

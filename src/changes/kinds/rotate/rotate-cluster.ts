@@ -17,8 +17,7 @@ import { buildDatabase, issueCertificate, requestKey } from '../../steps/certifi
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { trialOf } from '../../steps/certificates/try-certificate.ts';
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
-import { hostStep } from '../../engine/declare-step.ts';
-import { requireOutput, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, requireOutput, type HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { decideRotation, type RotationDecision } from './rules/decide.ts';
 import { proveCertificate } from './prove-certificate.ts';

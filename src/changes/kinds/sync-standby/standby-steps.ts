@@ -1,7 +1,6 @@
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
-import { hostStep, jobStep } from '../../engine/declare-step.ts';
-import { StepFailure, type StepWork, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, jobStep, StepFailure, type HostStepWork, type StepWork } from '../../engine/step.ts';
 import { STOCK_INSTANCE } from '../../../corosync/qnetd/instance-place.ts';
 import { QNETD_PORT } from '../../../corosync/qnetd/nss.ts';
 import type { PortTest } from '../../../corosync/qnetd/port-test.ts';

@@ -3,7 +3,7 @@ import { IsNull, Not } from 'typeorm';
 import { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
 import type { Session } from '../../../platform/database/database.ts';
-import { plainRows } from '../../../platform/database/plain-rows.ts';
+import { plainRows } from '../../../platform/database/rows.ts';
 
 /** A host that a credential logs in to. */
 export interface KeyUser extends HostRef {

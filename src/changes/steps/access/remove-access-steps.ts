@@ -1,5 +1,4 @@
-import { hostStep, jobStep } from '../../engine/declare-step.ts';
-import { passedOn, type PassedOn, type HostStepWork, type StepWork } from '../../engine/step.ts';
+import { hostStep, jobStep, passedOn, type HostStepWork, type PassedOn, type StepWork } from '../../engine/step.ts';
 import type { Access } from './access.ts';
 import { KeyUsersStore } from './key-users.store.ts';
 import { RemoveGate } from './remove-gate.ts';

@@ -1,5 +1,4 @@
-import { hostStep } from '../../engine/declare-step.ts';
-import type { PassedOn, HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { deleteForGood } from '../delete-for-good.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { type Finding, warning } from '../../../kernel/finding.ts';

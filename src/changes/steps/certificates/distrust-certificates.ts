@@ -1,6 +1,5 @@
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
-import { hostStep } from '../../engine/declare-step.ts';
-import type { HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import type { InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
 import { revokedNickname } from '../../../corosync/qnetd/nss.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';

@@ -1,6 +1,5 @@
 import { IssueCertificate, type IssuedPem } from '../../../certificates/issue-certificate.ts';
-import { hostStep } from '../../engine/declare-step.ts';
-import { type HostStepWork, requireOutput } from '../../engine/step.ts';
+import { hostStep, requireOutput, type HostStepWork } from '../../engine/step.ts';
 import { trustCa } from './trust-authority.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { ChangeOptions, HostSession } from '../../../inventory/hosts/host-session.ts';

@@ -1,5 +1,4 @@
-import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
-import { StepFailure, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, StepFailure, type HostStepWork, type ServicesOf } from '../../engine/step.ts';
 import { tryCertificate, type TrialInput } from './try-certificate.ts';
 import { CheckArbiterPort } from '../port/check-arbiter-port.ts';
 import { handshakeFailed, portClosed, type FailedDial } from '../port/rules/findings.ts';

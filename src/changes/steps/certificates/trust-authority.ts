@@ -1,6 +1,5 @@
 import { Authorities, type CaPem } from '../../../certificates/authorities.ts';
-import { hostStep } from '../../engine/declare-step.ts';
-import type { HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 

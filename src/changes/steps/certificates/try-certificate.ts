@@ -1,12 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { hostStep } from '../../engine/declare-step.ts';
+import { hostStep, passedOn, StepFailure, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import type { JobTarget } from '../../engine/job-kind.ts';
-import { passedOn, StepFailure, type PassedOn, type HostStepWork } from '../../engine/step.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import { readTrial, type Trial } from '../../../corosync/qnetd/trial.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
 import { error, warning } from '../../../kernel/finding.ts';
 import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';

@@ -11,8 +11,7 @@ import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { rejoinNodes } from '../../engine/config/rejoin-nodes.ts';
 import { armAndWrite, disarm } from '../../engine/config/restore-timer.ts';
 import { configStateOf, ensureRunning, type ConfigState } from '../../engine/config/running-config.ts';
-import { hostStep, jobStep } from '../../engine/declare-step.ts';
-import { type StepWork, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, jobStep, type HostStepWork, type StepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
 

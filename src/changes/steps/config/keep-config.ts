@@ -1,7 +1,6 @@
 import type { ConfigChange } from '../../engine/config/config-change.ts';
 import { keep } from '../../engine/config/restore-timer.ts';
-import { hostStep } from '../../engine/declare-step.ts';
-import type { HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
 
 interface Input {

@@ -1,6 +1,5 @@
 import type { ConfigChange } from '../../engine/config/config-change.ts';
-import { hostStep } from '../../engine/declare-step.ts';
-import type { HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { reload, type WriteInput } from './corosync-config.ts';
 
 export const reloadConfig = (change: ConfigChange) => {

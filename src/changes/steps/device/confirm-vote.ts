@@ -1,5 +1,4 @@
-import { jobStep } from '../../engine/declare-step.ts';
-import type { StepWork } from '../../engine/step.ts';
+import { jobStep, type StepWork } from '../../engine/step.ts';
 import { untilStable } from '../until-stable.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';

@@ -28,8 +28,7 @@ import { isInHandOver, type Sides } from '../hand-over/rules/sides.ts';
 import { forgetPackages, installPackages } from '../install-packages.ts';
 import { admitNodes } from '../port/firewall.ts';
 import type { WatchdogPlan } from '../watchdogs/watchdogs.ts';
-import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 
 /** The cluster and the instance that is to serve it. */

@@ -1,6 +1,5 @@
 import { AuditStore } from '../../../audit/audit.store.ts';
-import { jobStep, type ServicesOf } from '../../engine/declare-step.ts';
-import type { StepWork } from '../../engine/step.ts';
+import { jobStep, type ServicesOf, type StepWork } from '../../engine/step.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { theJob } from '../../../kernel/actor.ts';

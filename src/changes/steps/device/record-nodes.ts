@@ -1,7 +1,6 @@
 import { SightingsStore } from '../../../certificates/sightings.store.ts';
-import { jobStep } from '../../engine/declare-step.ts';
+import { jobStep, type StepWork } from '../../engine/step.ts';
 import { clusterIdOf } from '../../engine/job-kind.ts';
-import type { StepWork } from '../../engine/step.ts';
 import type { NodeFacts } from '../../../corosync/facts/node-facts.ts';
 import { FollowCluster } from '../../../inventory/clusters/follow-cluster.ts';
 import type { FoundCluster, FoundNode } from '../../../inventory/clusters/rules/found-cluster.ts';

@@ -1,8 +1,7 @@
 import { AuditStore } from '../../../audit/audit.store.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
-import { jobStep } from '../../engine/declare-step.ts';
-import type { StepWork } from '../../engine/step.ts';
+import { jobStep, type StepWork } from '../../engine/step.ts';
 import { NO_DEVICE, recordDevice } from './record-device.ts';
 import { recordBrought } from '../install-packages.ts';
 import type { SetAside } from '../../../corosync/conf/edit.ts';

@@ -1,6 +1,5 @@
 import { databaseUnreadable, readCertificates } from '../../../certificates/seen-certificates.ts';
-import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
-import { StepFailure, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, StepFailure, type HostStepWork, type ServicesOf } from '../../engine/step.ts';
 import { refuseServers, ServerCertificates } from './server-certificates.ts';
 import { revokedNickname, TrustFlags } from '../../../corosync/qnetd/nss.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';

@@ -1,5 +1,4 @@
-import { hostStep } from '../../engine/declare-step.ts';
-import type { HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import type { UnstagedStep } from '../../rules/jobs/plan.ts';
 import { oldHostUnconfirmed } from './rules/departure.ts';
 import { probeClients } from '../qnetd/connected-clients.ts';

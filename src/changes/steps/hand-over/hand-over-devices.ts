@@ -1,7 +1,6 @@
 import { votesToReload, type ConfigChange, type ConfigNode } from '../../engine/config/config-change.ts';
 import { awaitPveLock } from '../../engine/config/pve-lock.ts';
-import { jobStep } from '../../engine/declare-step.ts';
-import { StepFailure, type StepWork } from '../../engine/step.ts';
+import { jobStep, StepFailure, type StepWork } from '../../engine/step.ts';
 import { restoreConfig, reload, swap, writtenOn } from '../config/corosync-config.ts';
 import { startDevice, stopDeviceAgain } from '../device/qdevice.ts';
 import { onEach } from '../on-each.ts';

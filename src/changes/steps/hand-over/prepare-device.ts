@@ -1,5 +1,4 @@
-import { hostStep } from '../../engine/declare-step.ts';
-import type { HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { prepareNode, type HandedNode } from './node-orders.ts';
 import type { Sides } from './rules/sides.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';

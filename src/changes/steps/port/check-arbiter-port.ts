@@ -13,8 +13,7 @@ import type { SeenNode } from '../../rules/gates/situation.ts';
 import { refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { addressesToAdmit } from './firewall.ts';
 import { loopbackAddress, portClosed, portFirewalled, type FailedDial } from './rules/findings.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
-import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 
 type OpenHost = PlanRequest<unknown>['openHost'];
 

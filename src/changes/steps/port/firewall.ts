@@ -1,6 +1,5 @@
 import { AuditStore } from '../../../audit/audit.store.ts';
-import { hostStep, jobStep, type ServicesOf } from '../../engine/declare-step.ts';
-import type { StepWork, HostStepWork } from '../../engine/step.ts';
+import { hostStep, jobStep, type HostStepWork, type ServicesOf, type StepWork } from '../../engine/step.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import { FirewallRules, type Port } from './firewall-rules.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';

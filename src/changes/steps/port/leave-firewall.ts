@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { hostStep } from '../../engine/declare-step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { clusterOf, type JobTarget } from '../../engine/job-kind.ts';
-import type { HostStepWork } from '../../engine/step.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import { isAllowed, withLastStages, type Plan, type Stage } from '../../rules/jobs/plan.ts';
 import { DecideAdmitted } from './decide-admitted.ts';

@@ -1,10 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { hostStep } from '../../engine/declare-step.ts';
-import type { HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
-import type { Redirect } from '../../../inventory/arbiters/rules/redirect.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { voteAddressOf, type Redirect } from '../../../inventory/arbiters/rules/vote-address.ts';
 
 export interface RedirectChange {
   readonly before: Redirect | null;

@@ -3,7 +3,7 @@ import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { Revocations } from '../../../certificates/revocations.ts';
 import { SERVER_COMMON_NAME } from '../../../certificates/rules/subject.ts';
-import { lifeStage } from '../../../certificates/rules/validity.ts';
+import { lifeStage } from '../../../certificates/rules/profile.ts';
 import type { PlanRequest } from '../../engine/job-kind.ts';
 import { JobsStore } from '../../engine/records/jobs.store.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';

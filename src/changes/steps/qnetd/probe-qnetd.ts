@@ -1,7 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
-import { hostStep } from '../../engine/declare-step.ts';
-import { StepFailure, type HostStepWork, requireOutput } from '../../engine/step.ts';
+import { hostStep, requireOutput, StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { issueCertificate } from '../certificates/host-certificate.ts';
 import { chooseTarget, type ProbedPort } from './probed-port.ts';
 import { probeQnetd, type QnetdProbe } from '../../../corosync/probe/qnetd-probe.ts';

@@ -1,7 +1,6 @@
 import { unwrap } from '../../../certificates/authorities.ts';
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
-import { jobStep } from '../../engine/declare-step.ts';
-import type { StepWork } from '../../engine/step.ts';
+import { jobStep, type StepWork } from '../../engine/step.ts';
 import { chooseTarget, type ProbedPort } from './probed-port.ts';
 import { splitStandIns } from '../../../corosync/probe/split-stand-ins.ts';
 import { standInName } from '../../../corosync/qnetd/voting.ts';

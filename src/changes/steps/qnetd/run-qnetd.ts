@@ -1,5 +1,4 @@
-import { hostStep } from '../../engine/declare-step.ts';
-import type { HostStepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { STOCK_INSTANCE, type InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';

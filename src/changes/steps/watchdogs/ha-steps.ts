@@ -1,6 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { jobStep } from '../../engine/declare-step.ts';
-import type { StepWork } from '../../engine/step.ts';
+import { jobStep, type StepWork } from '../../engine/step.ts';
 import { REARM_HA, SCRIPTS } from '../../../corosync/scripts.ts';
 import { warning } from '../../../kernel/finding.ts';
 

@@ -1,5 +1,5 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
-import { PROBLEM_CONTENT } from '../requires.ts';
+import { PROBLEM_CONTENT } from '../decorators.ts';
 
 export type Operation = NonNullable<OpenAPIObject['paths'][string]['get']>;
 

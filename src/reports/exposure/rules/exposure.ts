@@ -1,8 +1,7 @@
 import type { Finding } from '../../../kernel/finding.ts';
-import type { Presence } from '../../../votes/rules/presence.ts';
+import type { Presence, State } from '../../../votes/rules/vote-state.ts';
 import { hasStopped } from '../../../votes/rules/split-brain.ts';
 import type { VoteFindingCode } from '../../../votes/rules/vote-finding.ts';
-import type { State } from '../../../votes/rules/vote-state.ts';
 
 /** Most urgent first. `unprotected`: two nodes that have no vote from Umpire. */
 export const EXPOSURES = ['stopped', 'exposed', 'unknown', 'unprotected'] as const;

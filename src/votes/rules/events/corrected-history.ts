@@ -1,9 +1,8 @@
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
-import type { Presence } from '../presence.ts';
+import type { Presence, State } from '../vote-state.ts';
 import { hasTwoVotes } from '../split-brain.ts';
 import { voteError } from '../vote-finding.ts';
-import type { State } from '../vote-state.ts';
 import { BRIEF_MS, briefDoubtsIn } from './brief-doubts.ts';
 import { asSeenLate, ERROR_MS, type NamedNode } from './corrected-events.ts';
 import { ofCluster, type Condition, type EventDraft, type EventKind } from './event.ts';

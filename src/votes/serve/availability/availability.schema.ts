@@ -13,10 +13,9 @@ import {
   type Period,
 } from '../../../kernel/time.ts';
 import { invalid } from '../../../kernel/refusal.ts';
-import { findingSchema, time, uuid } from '../../../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid } from '../../../platform/http/schemas.ts';
 import { clusterEventSchema, presentClusterEvent } from '../events/cluster-events.schema.ts';
 import type { AvailabilityReport, ShownInterruption } from './report-availability.ts';
-import { resource } from '../../../platform/http/resource.ts';
 
 const LONGEST_PERIOD_MS = 366 * DAY_MS;
 const MAX_EVENTS = 20;

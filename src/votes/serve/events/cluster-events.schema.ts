@@ -1,8 +1,6 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../../../kernel/iso-times.ts';
-import { pageOf, pageQuery } from '../../../platform/http/paging.ts';
-import { resource } from '../../../platform/http/resource.ts';
-import { time, uuid } from '../../../platform/http/schemas.ts';
+import { pageOf, pageQuery, resource, time, uuid } from '../../../platform/http/schemas.ts';
 import {
   DOWN_CAUSES,
   EVENT_KINDS,

@@ -1,10 +1,8 @@
 import { Controller, Get, Inject, Param, Query } from '@nestjs/common';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
-import { Answers, Operation } from '../../../platform/http/answers.ts';
-import { TheCaller } from '../../../platform/http/caller.ts';
+import { Answers, Operation, Requires, TheCaller } from '../../../platform/http/decorators.ts';
 import { type Caller } from '../../../kernel/caller.ts';
-import { Requires } from '../../../platform/http/requires.ts';
 import { idParam } from '../../../platform/http/schemas.ts';
 import { clientPageSchema, clientQuery, presentClients, type ClientQuery } from './clients.schema.ts';
 import { ArbiterRisk } from './arbiter-risk.ts';

@@ -3,12 +3,10 @@ import type { Finding } from '../../../kernel/finding.ts';
 import { arbiterUnreadable } from '../../rules/view-rules.ts';
 import { ageMs } from '../../rules/views.ts';
 import { iso, type Instant } from '../../../kernel/time.ts';
-import { pageOf, pageQuery } from '../../../platform/http/paging.ts';
-import { findingSchema, time, uuid } from '../../../platform/http/schemas.ts';
+import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../../../platform/http/schemas.ts';
 import { clientPage } from './client-page.ts';
 import type { ClientRow, ListedClients } from './arbiter-risk.ts';
 import type { InstanceView } from './instance-views.ts';
-import { resource } from '../../../platform/http/resource.ts';
 
 export const clientQuery = pageQuery.extend({ cursor: z.string().max(1_000).optional() });
 export type ClientQuery = z.output<typeof clientQuery>;

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { iso } from '../../../kernel/time.ts';
-import { findingSchema, time, uuid } from '../../../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid } from '../../../platform/http/schemas.ts';
 import { withImpact, type ArbiterImpact, type InstanceImpact } from './arbiter-risk.ts';
-import { resource } from '../../../platform/http/resource.ts';
 
 const impactSchema = resource('ClusterImpact', {
   clusterId: uuid.nullable().describe('null for a connected cluster that is not registered.'),

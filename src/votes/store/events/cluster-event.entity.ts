@@ -1,6 +1,5 @@
-import { flag, id, instant, json, word } from '../../../platform/database/columns.ts';
+import { flag, id, instant, json, table, word } from '../../../platform/database/table.ts';
 import { optional } from '../../../platform/database/index-choice.ts';
-import { table } from '../../../platform/database/table.ts';
 import type { DownCause, EventKind, EventSource, SeenReason } from '../../rules/events/event.ts';
 import type { GuestRecovery } from '../../rules/events/guest-recovery.ts';
 

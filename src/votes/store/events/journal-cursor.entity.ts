@@ -1,5 +1,4 @@
-import { id, instant, json } from '../../../platform/database/columns.ts';
-import { table, type Row } from '../../../platform/database/table.ts';
+import { id, instant, json, table, type Row } from '../../../platform/database/table.ts';
 import type { NodeCursor } from '../../rules/events/cursor.ts';
 
 /** How far the journals of a cluster's nodes have been read. It changes only after something has happened. */

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
-import { rowWhere } from '../../../platform/database/entity-rows.ts';
+import { rowWhere } from '../../../platform/database/rows.ts';
 import { JournalCursor } from './journal-cursor.entity.ts';
 
 @Injectable()

@@ -1,5 +1,4 @@
-import { id, instant } from '../../../platform/database/columns.ts';
-import { table, type Row } from '../../../platform/database/table.ts';
+import { id, instant, table, type Row } from '../../../platform/database/table.ts';
 
 /** The time of each row that refers to this one is at least `at`. Only the process that created it moves it. */
 export const SharedTimeRow = table('shared_times', {

@@ -2,8 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Instant } from '../../../kernel/time.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
 import { changeRows, eachRow } from '../../../platform/database/each-row.ts';
-import { marks } from '../../../platform/database/entity-rows.ts';
-import { plainRows } from '../../../platform/database/plain-rows.ts';
+import { marks, plainRows } from '../../../platform/database/rows.ts';
 import { SharedTimeRow } from './shared-time.entity.ts';
 
 /** The new time of a row whose content has stayed the same. */

@@ -1,5 +1,4 @@
-import { id, instant, word } from '../../../platform/database/columns.ts';
-import { table, type Row } from '../../../platform/database/table.ts';
+import { id, instant, table, word, type Row } from '../../../platform/database/table.ts';
 
 /** Which process watches an arbiter and its clusters. Empty on SQLite. */
 export const WatchLease = table('watch_leases', {

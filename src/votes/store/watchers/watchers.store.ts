@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
 import { changeRows, eachRow, updatedRows, type Bound } from '../../../platform/database/each-row.ts';
-import { plainRows } from '../../../platform/database/plain-rows.ts';
+import { plainRows } from '../../../platform/database/rows.ts';
 import { LEASE_MS, type Lease } from '../../rules/leases.ts';
 import type { CheckRequest } from './watchers.entity.ts';
 

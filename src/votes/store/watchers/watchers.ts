@@ -1,11 +1,10 @@
 import { Injectable, Logger, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import { SECOND_MS } from '../../../kernel/time.ts';
-import { Loops } from '../../../platform/clock/loops.ts';
-import type { Repeat } from '../../../platform/clock/repeat.ts';
+import { Loops, type Repeat } from '../../../platform/clock/loops.ts';
 import { withinMs } from '../../../platform/clock/within.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { LocalQueue } from '../../../platform/queue/local-queue.ts';
+import { LocalQueue } from '../../../platform/queue/memory-queue.ts';
 import { leasesToTake } from '../../rules/leases.ts';
 import type { CheckRequest } from './watchers.entity.ts';
 import { WatchersStore, type StoredLease } from './watchers.store.ts';

@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SshCredential } from '../../../../src/inventory/hosts/ssh-credential.entity.ts';
 import { sealedKeyPlace } from '../../../../src/inventory/hosts/reach-hosts.ts';
-import { Keyring } from '../../../../src/platform/crypto/kek.ts';
-import { unseal } from '../../../../src/platform/crypto/sealing.ts';
+import { Keyring, unseal } from '../../../../src/platform/crypto/sealing.ts';
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { startApp, type TestApp } from '../../app.ts';
 

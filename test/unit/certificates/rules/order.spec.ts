@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { judgeOrder, type CertificateOrder } from '../../../../src/certificates/rules/order.ts';
-import { defaultProfile } from '../../../../src/certificates/rules/profile.ts';
+import { defaultProfile, validityAt } from '../../../../src/certificates/rules/profile.ts';
 import { serialNumber } from '../../../../src/certificates/rules/serial.ts';
 import { clientCommonName, SERVER_COMMON_NAME } from '../../../../src/certificates/rules/subject.ts';
-import { validityAt } from '../../../../src/certificates/rules/validity.ts';
 import { clusterName } from '../../../../src/kernel/names.ts';
 import { DAY_MS, instant, plus } from '../../../../src/kernel/time.ts';
 import { must } from '../x509/authority.ts';

@@ -1,7 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { certificateProfile, defaultProfile, type Profile } from '../../../../src/certificates/rules/profile.ts';
-import { lifeStage, renewalTime, validityAt, type Validity } from '../../../../src/certificates/rules/validity.ts';
+import {
+  certificateProfile,
+  defaultProfile,
+  lifeStage,
+  renewalTime,
+  validityAt,
+  type Profile,
+  type Validity,
+} from '../../../../src/certificates/rules/profile.ts';
 import { DAY_MS, HOUR_MS, instant, plus, SECOND_MS, type Instant } from '../../../../src/kernel/time.ts';
 
 const NOW = instant(Date.UTC(2026, 10, 22, 10, 0, 0, 123));

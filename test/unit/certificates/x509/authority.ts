@@ -1,7 +1,11 @@
 import type { CertificateOrder, SubjectKey } from '../../../../src/certificates/rules/order.ts';
-import { defaultProfile, type CertificateKind, type Profile } from '../../../../src/certificates/rules/profile.ts';
+import {
+  defaultProfile,
+  validityAt,
+  type CertificateKind,
+  type Profile,
+} from '../../../../src/certificates/rules/profile.ts';
 import { clientCommonName, SERVER_COMMON_NAME } from '../../../../src/certificates/rules/subject.ts';
-import { validityAt } from '../../../../src/certificates/rules/validity.ts';
 import type { Result } from '../../../../src/kernel/finding.ts';
 import { clusterName } from '../../../../src/kernel/names.ts';
 import { instant, type Instant } from '../../../../src/kernel/time.ts';

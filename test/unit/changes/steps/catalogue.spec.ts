@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { STEPS } from '../../../../src/changes/catalogue.ts';
-import { FORMER_STEPS, jobStep, wordsFor } from '../../../../src/changes/engine/declare-step.ts';
+import { FORMER_STEPS, jobStep, wordsFor } from '../../../../src/changes/engine/step.ts';
 import { deleteOldDatabases } from '../../../../src/changes/steps/certificates/delete-old-databases.ts';
 import { confirmVote } from '../../../../src/changes/steps/device/confirm-vote.ts';
 import { enableQdevice } from '../../../../src/changes/steps/enable-at-boot.ts';

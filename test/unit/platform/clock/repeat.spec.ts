@@ -1,6 +1,6 @@
 import type { Logger } from '@nestjs/common';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Repeat } from '../../../../src/platform/clock/repeat.ts';
+import { Repeat } from '../../../../src/platform/clock/loops.ts';
 
 describe('repeated work', () => {
   const logged: unknown[] = [];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseSerialNumber } from '../../../../src/certificates/rules/serial.ts';
-import { loadKek } from '../../../../src/platform/crypto/kek.ts';
+import { loadKek } from '../../../../src/platform/crypto/sealing.ts';
 import {
   drawFrom,
   randomKek,

@@ -1,9 +1,16 @@
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Keyring, loadKek, type Kek } from '../../../../src/platform/crypto/kek.ts';
+import {
+  Keyring,
+  loadKek,
+  reseal,
+  seal,
+  unseal,
+  type Kek,
+  type SealedField,
+} from '../../../../src/platform/crypto/sealing.ts';
 import { randomKek } from '../../../../src/platform/crypto/random.ts';
-import { reseal, seal, unseal, type SealedField } from '../../../../src/platform/crypto/sealing.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 
 const freshKek = (): Kek => {

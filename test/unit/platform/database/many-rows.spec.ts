@@ -3,9 +3,8 @@ import * as fc from 'fast-check';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import type { Database } from '../../../../src/platform/database/database.ts';
 import { changeRows, eachRow } from '../../../../src/platform/database/each-row.ts';
-import { rowsWhere, rowWhere } from '../../../../src/platform/database/entity-rows.ts';
+import { insertRows, rowsWhere, rowWhere } from '../../../../src/platform/database/rows.ts';
 import { findPage, type Page } from '../../../../src/platform/database/page.ts';
-import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { onPostgres, PostgresServer } from '../postgres-server.ts';
 import { Note, openTestDatabase, type TestDatabase } from './open-test-database.ts';
 

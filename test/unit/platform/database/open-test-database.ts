@@ -2,10 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Table, type MigrationInterface, type QueryRunner } from 'typeorm';
-import { id, word } from '../../../../src/platform/database/columns.ts';
+import { id, table, word, type Row } from '../../../../src/platform/database/table.ts';
 import type { Database } from '../../../../src/platform/database/database.ts';
 import { openDatabase } from '../../../../src/platform/database/open-database.ts';
-import { table, type Row } from '../../../../src/platform/database/table.ts';
 
 /** A dummy row: these tests are about the database, not about any entity. */
 export const Note = table('notes', { id: id().primary(), words: word() });

@@ -5,7 +5,7 @@ import { lastValueFrom, of } from 'rxjs';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { AnswerCheck } from '../../../../src/platform/http/answer-check.ts';
-import { Answers, MayAlsoAnswer } from '../../../../src/platform/http/answers.ts';
+import { Answers, MayAlsoAnswer } from '../../../../src/platform/http/decorators.ts';
 
 const plan = z.object({ allowed: z.boolean() });
 const job = z.object({ id: z.string(), startedAt: z.string().nullable() });

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pageQuery, pageRequest, presentPage } from '../../../../src/platform/http/paging.ts';
+import { pageQuery, pageRequest, presentPage } from '../../../../src/platform/http/schemas.ts';
 import { Refusal } from '../../../../src/kernel/refusal.ts';
 
 describe('pages', () => {

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { validityAt } from '../../../../src/certificates/rules/validity.ts';
+import { validityAt } from '../../../../src/certificates/rules/profile.ts';
 import { renewalPolicy, windowBounds, type RenewalPolicy } from '../../../../src/renewal/rules/policy.ts';
 import type { CaState, OnRecord, RenewalInput } from '../../../../src/renewal/rules/reasons.ts';
 import { DAY_MS, instant, plus, type Instant } from '../../../../src/kernel/time.ts';

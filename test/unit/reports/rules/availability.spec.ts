@@ -10,7 +10,7 @@ import {
 } from '../../../../src/reports/rules/kinds/availability.ts';
 import { withWorstInterruptions } from '../../../../src/reports/rules/listed-interruptions.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
-import type { Presence } from '../../../../src/votes/rules/presence.ts';
+import type { Presence } from '../../../../src/votes/rules/vote-state.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
 import { DAY_MS, instant, plus } from '../../../../src/kernel/time.ts';
 import { availability, stretchesOf } from '../../votes/rules/accounts.ts';

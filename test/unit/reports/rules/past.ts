@@ -8,7 +8,7 @@ import { Stories } from '../../../../src/reports/rules/stories.ts';
 import { Worst } from '../../../../src/reports/rules/worst.ts';
 import type { ClusterEvent } from '../../../../src/votes/rules/events/event.ts';
 import { rankOfEvent } from '../../../../src/votes/rules/interruptions.ts';
-import type { Presence } from '../../../../src/votes/rules/presence.ts';
+import type { Presence } from '../../../../src/votes/rules/vote-state.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
 import { availability, stretchesOf } from '../../votes/rules/accounts.ts';
 

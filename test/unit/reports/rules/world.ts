@@ -21,7 +21,7 @@ import {
   type ReportLanguage,
 } from '../../../../src/reports/rules/report-kind.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
-import type { Presence } from '../../../../src/votes/rules/presence.ts';
+import type { Presence } from '../../../../src/votes/rules/vote-state.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
 import type { ClusterEvent, EventKind } from '../../../../src/votes/rules/events/event.ts';
 import { event } from '../../votes/rules/accounts.ts';

@@ -3,9 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/rules/window.ts';
 import type { PresenceTimes } from '../../../../src/votes/rules/availability.ts';
 import { EVENT_KINDS } from '../../../../src/votes/rules/events/event.ts';
-import type { Presence } from '../../../../src/votes/rules/presence.ts';
+import type { Presence, State } from '../../../../src/votes/rules/vote-state.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
-import type { State } from '../../../../src/votes/rules/vote-state.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { availability, event } from './accounts.ts';
 

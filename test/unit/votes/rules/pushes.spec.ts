@@ -1,10 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Presence } from '../../../../src/votes/rules/presence.ts';
+import type { Presence, State, VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import type { NodeView, ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { isUnproven } from '../../../../src/votes/rules/verdict.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { State, VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { singleFaults } from './faulty-worlds.ts';
 import {

@@ -1,7 +1,7 @@
 import { configOf } from '../../../rules/gates/node-config.ts';
 import type { NodeFound } from '../../../rules/gates/situation.ts';
 import type { QnetdCluster } from '../../../../corosync/tools/qnetd-list.ts';
-import type { Redirect } from '../../../../inventory/arbiters/rules/redirect.ts';
+import type { Redirect } from '../../../../inventory/arbiters/rules/vote-address.ts';
 import { error, type Finding } from '../../../../kernel/finding.ts';
 import { isWithin, overlaps } from '../../../../kernel/ip-range.ts';
 import { plainAddress } from '../../../../votes/rules/addresses.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../../../src/changes/rules/jobs/actions.ts';
 import { stoppedByFreeze, stuck, targetGone } from '../../../../../src/changes/rules/jobs/frozen.ts';
 import '../../../../../src/changes/catalogue.ts';
-import { wordsFor } from '../../../../../src/changes/engine/declare-step.ts';
+import { wordsFor } from '../../../../../src/changes/engine/step.ts';
 import { givenUp, type GivenUpJob } from '../../../../../src/changes/rules/jobs/given-up.ts';
 import { advance, type JobProgress } from '../../../../../src/changes/rules/jobs/progress.ts';
 import { isRetryDue, PAUSES_MS } from '../../../../../src/changes/rules/jobs/resumption.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { Finding } from '../../../../../src/kernel/finding.ts';
-import type { ManagedQueue } from '../../../../../src/platform/queue/managed-queue.ts';
+import type { ManagedQueue } from '../../../../../src/platform/queue/queue.ts';
 import { unhinderedMs } from '../../../../runner/cpu-time.ts';
 import type { QueueTest } from '../conformance.ts';
 import { eventually } from '../eventually.ts';
