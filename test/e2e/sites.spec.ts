@@ -112,7 +112,12 @@ describeWorld('Customers behind routers', { env }, (world) => {
     await Promise.all(nodes.map((node) => node.cut()));
     const secondsWithout = async () => (await inquorate()).map(({ start, end }) => (end - start) / 1000 > 10);
     await expect.poll(secondsWithout, PATIENTLY).toEqual([true, true]);
-    await Promise.all(nodes.map((node) => node.plug()));
+    // corosync answers no sampler for seconds while two nodes join, so quorum has to return before that.
+    for (const node of nodes) {
+      await node.plug();
+      const isQuorate = async () => (await sampler.record()).samples(node.name).at(-1)?.quorum?.quorate;
+      await expect.poll(isQuorate, PATIENTLY).toBe(true);
+    }
     await allAreOk();
     const near = (at: number) => expect.toSatisfy((time: string) => Math.abs(Date.parse(time) - at) < 3000);
     const losses = await inquorate();
