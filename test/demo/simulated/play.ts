@@ -4,7 +4,7 @@ import { Client } from '../../e2e/client.ts';
 import { CLUSTERS } from '../../features/pictures/customers.ts';
 import { DAYS, daysAgo, playMonth } from '../../features/pictures/month.ts';
 import { GENEROUS } from '../../features/app.ts';
-import { SimulatedFleet, type Registered } from '../../features/pictures/simulated-fleet.ts';
+import { Installation, type Registered } from '../../features/pictures/installation.ts';
 import { ask, ended } from '../../features/reports/reports-app.ts';
 import { dashboardAt, type Demo } from '../setting.ts';
 import { voteTable } from '../vote-table.ts';
@@ -17,7 +17,7 @@ import { Power } from './power.ts';
 const PROVIDER = 'Example IT Services (simulation)';
 
 /** @returns the path of its file */
-const makeSummary = async ({ app: { admin } }: SimulatedFleet, { customerId }: Registered): Promise<string> => {
+const makeSummary = async ({ app: { admin } }: Installation, { customerId }: Registered): Promise<string> => {
   const [from, to] = [DAYS - 1, 0].map((days) => new Date(daysAgo(days)).toISOString());
   const path = await ask(admin, { kind: 'summary', format: 'pdf', customerId, from, to });
   await ended(admin, path);
@@ -58,16 +58,16 @@ export const play = async (demo: Demo, address: Address | null): Promise<void> =
     access: { ...GENEROUS, metricsAllow: [] },
   };
   say('starting Umpire');
-  const fleet = cleanup.use(await SimulatedFleet.start(daysAgo(DAYS), config));
+  const umpire = cleanup.use(await Installation.start(daysAgo(DAYS), config));
   say('onboarding six Proxmox VE clusters, and playing their past month');
-  const { bakery } = await playMonth(fleet);
+  const { bakery } = await playMonth(umpire);
   stop.throwIfAborted();
-  const waiting = await fleet.register(CLUSTERS.vet);
-  await fleet.runInRealTime();
-  const links = linksFor(waiting, bakery, await makeSummary(fleet, bakery));
-  front.behind = { url: fleet.app.url, links, power: new Power(fleet.sites) };
+  const waiting = await umpire.register(CLUSTERS.vet);
+  await umpire.runInRealTime();
+  const links = linksFor(waiting, bakery, await makeSummary(umpire, bakery));
+  front.behind = { url: umpire.app.url, links, power: new Power(umpire.sites) };
 
-  const { token } = await fleet.app.tokenFor({ scopes: ['admin'], name: 'visitor' });
+  const { token } = await umpire.app.tokenFor({ scopes: ['admin'], name: 'visitor' });
   const client = new Client(front.url, token);
   show(`\n${voteTable(await untilAllAreOk(client, await onboarded(client), stop))}\n`);
   if (demo.once) return;

@@ -1,5 +1,6 @@
 import { SECOND_MS } from '../../../src/kernel/time.ts';
-import { NODES, type NodeNumber, type SimulatedSite } from '../../features/pictures/simulated-site.ts';
+import type { SimulatedNode } from '../../fleet/cluster.ts';
+import type { ProxmoxCluster } from '../../fleet/proxmox-cluster.ts';
 
 /**
  * Proxmox VE takes two to three minutes. This is usually before Umpire's first reading, so the visitor need not wait for the second.
@@ -16,37 +17,36 @@ export interface PowerSwitch {
 
 /** The power of the simulated nodes, and HA's answer to its loss. */
 export class Power {
-  readonly #sites: readonly SimulatedSite[];
-  readonly #recoveries = new Map<SimulatedSite, NodeJS.Timeout>();
+  readonly #sites: readonly ProxmoxCluster[];
+  readonly #recoveries = new Map<ProxmoxCluster, NodeJS.Timeout>();
 
-  constructor(sites: readonly SimulatedSite[]) {
+  constructor(sites: readonly ProxmoxCluster[]) {
     this.#sites = sites;
   }
 
   /** The simulated journals cannot tell of a lost quorum, so only one node of a cluster with a vote can be off. */
   get switches(): PowerSwitch[] {
     return this.#sites.flatMap((site) => {
-      const { down, nodes } = site.hosts.cluster;
-      const off = NODES.find((id) => down.has(id));
+      const off = site.nodes.find((node) => site.isOff(node));
       if (off) return this.#switchOf(site, off, 'Switch on', () => this.#switchOn(site, off));
-      if (!nodes.every(({ runsDevice }) => runsDevice)) return [];
-      return NODES.map((id) => this.#switchOf(site, id, 'Cut the power of', () => this.#cut(site, id)));
+      if (site.nodes.some(({ qnetd }) => qnetd === null)) return [];
+      return site.nodes.map((node) => this.#switchOf(site, node, 'Cut the power of', () => this.#cut(site, node)));
     });
   }
 
-  #switchOf(site: SimulatedSite, id: NodeNumber, action: string, flip: () => void): PowerSwitch {
-    const label = `${site.plan.customer} / ${site.plan.name}: ${action} ${site.nameOf(id)}`;
+  #switchOf(site: ProxmoxCluster, node: SimulatedNode, action: string, flip: () => void): PowerSwitch {
+    const label = `${site.plan.customer} / ${site.plan.name}: ${action} ${site.nameOf(node)}`;
     return { id: label.replace(/\W+/g, '-'), label, flip };
   }
 
-  #cut(site: SimulatedSite, id: NodeNumber): void {
-    site.switchOff(id, 'crash');
-    this.#recoveries.set(site, setTimeout(() => site.recoverGuests(id), HA_MS).unref());
+  #cut(site: ProxmoxCluster, node: SimulatedNode): void {
+    site.switchOff(node, 'crash');
+    this.#recoveries.set(site, setTimeout(() => site.recoverGuests(node), HA_MS).unref());
   }
 
-  #switchOn(site: SimulatedSite, id: NodeNumber): void {
+  #switchOn(site: ProxmoxCluster, node: SimulatedNode): void {
     clearTimeout(this.#recoveries.get(site));
-    site.switchOn(id);
+    site.switchOn(node);
     site.returnGuests();
   }
 }

@@ -1,20 +1,6 @@
-import type { SiteGuest } from '../../unit/guests/site.ts';
+import type { ClusterPlan, GuestPlan } from '../../fleet/proxmox-cluster.ts';
 
 /* The fleet in the pictures and in the simulated demo. Its customers are made up. */
-
-interface GuestPlan extends Partial<Pick<SiteGuest, 'type' | 'ha'>> {
-  readonly config: string;
-  readonly node: 1 | 2;
-}
-
-export interface ClusterPlan {
-  readonly customer: string;
-  readonly name: string;
-  /** The names of its nodes, without their number. */
-  readonly nodes: string;
-  readonly subnet: string;
-  readonly guests: readonly GuestPlan[];
-}
 
 const vm = (name: string, node: 1 | 2, storage = 'nas'): GuestPlan => ({
   config: `name: ${name}\ncores: 2\nmemory: 4096\nscsi0: ${storage}:${name}-disk-0`,

@@ -11,27 +11,27 @@ import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { VERSION } from '../../../src/platform/version.ts';
 import { DESKTOP, launchBrowser, SCREENSHOTS, Visitor } from '../../browser/browser.ts';
 import { ask, ended, fileOf } from '../reports/reports-app.ts';
+import { Installation } from './installation.ts';
 import { crash, DAYS, daysAgo, playMonth, type Month } from './month.ts';
-import { SimulatedFleet } from './simulated-fleet.ts';
 
 /* The pictures of the manual. `npm run pictures` replaces those in docs/images. */
 
 const FOLDER = process.env['UMPIRE_PICTURES'] ?? SCREENSHOTS;
 
-let fleet: SimulatedFleet, month: Month, browser: Browser, visitor: Visitor;
+let umpire: Installation, month: Month, browser: Browser, visitor: Visitor;
 
 beforeAll(async () => {
   mkdirSync(FOLDER, { recursive: true });
-  fleet = await SimulatedFleet.start(daysAgo(DAYS));
-  [month, browser] = await Promise.all([playMonth(fleet), launchBrowser()]);
-  await fleet.passUntil(Date.now() - 9 * MINUTE_MS);
-  await crash(fleet, month.dental, 2);
-  await fleet.passUntil(Date.now());
-  await fleet.app.nobody.get('/metrics').expect(200);
-  visitor = await Visitor.of(browser, fleet.app.url, { timezoneId: 'UTC' });
-  await visitor.signIn((await fleet.app.tokenFor({ scopes: ['admin'], name: 'support' })).token);
+  umpire = await Installation.start(daysAgo(DAYS));
+  [month, browser] = await Promise.all([playMonth(umpire), launchBrowser()]);
+  await umpire.passUntil(Date.now() - 9 * MINUTE_MS);
+  await crash(umpire, month.dental, month.dental.site.nodes[1]);
+  await umpire.passUntil(Date.now());
+  await umpire.app.nobody.get('/metrics').expect(200);
+  visitor = await Visitor.of(browser, umpire.app.url, { timezoneId: 'UTC' });
+  await visitor.signIn((await umpire.app.tokenFor({ scopes: ['admin'], name: 'support' })).token);
 });
-afterAll(() => Promise.all([browser.close(), fleet[Symbol.asyncDispose]()]));
+afterAll(() => Promise.all([browser.close(), umpire[Symbol.asyncDispose]()]));
 
 /** With a palette, a file has a third of the size. */
 const save = (name: string, input: Buffer): void =>
@@ -43,7 +43,7 @@ const save = (name: string, input: Buffer): void =>
  */
 const takePicture = async (name: string, path: string, last: string): Promise<string> => {
   const { page } = visitor;
-  await fleet.passUntil(Date.now());
+  await umpire.passUntil(Date.now());
   await page.goto(path);
   await page.locator(last).waitFor();
   await visitor.settled();
@@ -73,7 +73,7 @@ it('shows the timeline of a crash', async () => {
 });
 
 it('shows the summary for the customer', async () => {
-  const { admin } = fleet.app;
+  const { admin } = umpire.app;
   const [from, to] = [DAYS - 1, 0].map((days) => new Date(daysAgo(days)).toISOString());
   const path = await ask(admin, { kind: 'summary', format: 'pdf', customerId: month.bakery.customerId, from, to });
   expect(await ended(admin, path)).toMatchObject({ state: 'done' });
@@ -87,19 +87,20 @@ it('shows a hatched, a dashed and a dotted block', async () => {
   const { page } = visitor;
   const { site, clusterId } = month.bakery;
   const pictureOf = async (look: string): Promise<string> => {
-    await fleet.pass(5 * SECOND_MS, 5 * SECOND_MS);
+    await umpire.pass(5 * SECOND_MS, 5 * SECOND_MS);
     await page.goto(`/clusters/${clusterId}`);
     await page.locator(`.seat.${look}`).first().waitFor();
     const picture = await page.locator('.seats').screenshot({ animations: 'disabled' });
     return `<img style="display: block" src="data:image/png;base64,${picture.toString('base64')}">`;
   };
   await page.setViewportSize(DESKTOP);
-  site.hosts.cluster.unconnected.add(2);
+  const [, node] = site.nodes;
+  node.isCutOff = true;
   const hatched = await pictureOf('weak');
-  site.hosts.cluster.unconnected.clear();
-  site.switchOff(2, 'crash');
+  node.isCutOff = false;
+  site.switchOff(node, 'crash');
   const dashed = await pictureOf('missing');
-  site.switchOn(2);
+  site.switchOn(node);
   site.loseInternet();
   const dotted = await pictureOf('unknown');
 

@@ -3,14 +3,21 @@ import type { ArbiterViewContent } from '../../../src/votes/rules/instance-state
 import { instant } from '../../../src/kernel/time.ts';
 import { NewestView } from '../../../src/votes/store/newest-view.ts';
 import { parseArbiterReading } from '../../../src/votes/store/raw-reading.ts';
-import { arbiterTools, type Condition } from '../../bench/readings/fleet.ts';
+import { STOCK_PORT } from '../../fleet/arbiter.ts';
+import { SimulatedCluster } from '../../fleet/cluster.ts';
+import { SimulatedFleet } from '../../fleet/fleet.ts';
 import { anyError } from '../../unit/any-finding.ts';
 
 const ON_RECORD = { readingId: 'r1', digest: 'd1', firstAt: instant(1), lastAt: instant(1) };
 
 /** A reading of an arbiter with three clusters. */
-const said = (...conditions: readonly Condition[]): ArbiterViewContent =>
-  parseArbiterReading({ tools: arbiterTools(conditions.map((condition, cluster) => ({ cluster, condition }))) });
+const said = (...conditions: readonly ('well' | 'without-arbiter')[]): ArbiterViewContent => {
+  const fleet = new SimulatedFleet();
+  const qnetd = fleet.addArbiter('127.250.0.1').qnetdOn(STOCK_PORT).prepare();
+  for (const [at, condition] of conditions.entries())
+    if (condition === 'well') new SimulatedCluster(fleet, `cluster-${at}`, `127.1.${at}.`).onboardAt(qnetd);
+  return parseArbiterReading({ tools: qnetd.tools });
+};
 
 const clustersOf = ({ reading }: ArbiterViewContent) => (reading.kind === 'known' ? reading.value : expect.fail());
 

@@ -13,23 +13,25 @@ export class Boot {
   /** The time of its last line. */
   end: number | null = null;
   wasShutDown = false;
+  readonly now: () => number;
 
-  constructor(id: string, start: number) {
+  constructor(id: string, start: number, now = (): number => Date.now()) {
     this.id = id;
     this.start = start;
+    this.now = now;
   }
 
   log(words: string): void {
-    this.entries.push({ at: Date.now(), words });
+    this.entries.push({ at: this.now(), words });
   }
 
   logFailure(failure: Failure): void {
-    this.failures.push({ at: Date.now(), failure });
+    this.failures.push({ at: this.now(), failure });
   }
 
   /** @param silentMs how long nothing has been logged, apart from corosync and its device */
   close(silentMs: number): void {
     const lastLines = [this.entries.at(-1)?.at ?? 0, this.failures.at(-1)?.at ?? 0, this.start + 1_000];
-    this.end = Math.max(Date.now() - silentMs, ...lastLines);
+    this.end = Math.max(this.now() - silentMs, ...lastLines);
   }
 }

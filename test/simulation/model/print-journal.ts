@@ -2,6 +2,8 @@ import type { Boot } from './boot.ts';
 import { CONNECT_TIMEOUT_MS } from './device.ts';
 import type { Node } from './node.ts';
 
+type Host = Pick<Node, 'boots' | 'clockAheadMs'>;
+
 const MOST_BOOTS = 10;
 const FIRST_LINE_MS = 500;
 /** Failures that are further apart belong to different series. */
@@ -23,9 +25,9 @@ const seriesOf = (failures: Boot['failures']): Boot['entries'] => {
   return series.map(({ from, to }) => ({ at: to, words: `unconnected ${to - from}` }));
 };
 
-const bootLines = ({ clockAheadMs }: Node, boot: Boot, sinceMs: number): string[] => {
+const bootLines = ({ clockAheadMs }: Host, boot: Boot, sinceMs: number): string[] => {
   const { id, start, entries, failures } = boot;
-  const end = boot.end ?? Date.now();
+  const end = boot.end ?? boot.now();
   const ends = [start + FIRST_LINE_MS, end].flatMap((at) => [at - start, at + clockAheadMs]);
   const isNew = ({ at }: { readonly at: number }): boolean => at - start > sinceMs;
   const news = [...seriesOf(failures.filter(isNew)), ...entries.filter(isNew).toReversed()];
@@ -38,7 +40,7 @@ const bootLines = ({ clockAheadMs }: Node, boot: Boot, sinceMs: number): string[
 };
 
 /** `look-journal.sh`: the boots from that one on, each backwards. */
-export const printJournal = (node: Node, bootId: string, sinceSeconds: number): string =>
+export const printJournal = (node: Host, bootId: string, sinceSeconds: number): string =>
   node.boots
     .slice(node.boots.findIndex(({ id }) => id === bootId))
     .slice(-MOST_BOOTS)

@@ -7,22 +7,22 @@ import { HOUR_MS, instant, type Instant } from '../../../src/kernel/time.ts';
 import type { Config } from '../../../src/platform/config/config.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import type { SshConnection, SshTarget } from '../../../src/platform/ssh/ssh.ts';
+import { STOCK_PORT } from '../../fleet/arbiter.ts';
+import { SimulatedFleet } from '../../fleet/fleet.ts';
+import { ProxmoxCluster, type ClusterPlan } from '../../fleet/proxmox-cluster.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp, TestClock, type TestApp } from '../app.ts';
 import { created, eventually, takeForPrepared } from '../changes/jobs-app.ts';
 import { unmetIn } from '../conformance/conformance-app.ts';
 import { ALLOWED, registerAt } from '../delivery/receiver.ts';
 import { ARBITER_ADDRESS } from '../fake-cluster.ts';
-import type { ClusterPlan } from './customers.ts';
-import { SimulatedArbiter } from './simulated-arbiter.ts';
-import { SimulatedSite } from './simulated-site.ts';
 import { simulateVotePort } from './vote-port.ts';
 
 /** While nothing happens, the hosts are read only this often, so that a month passes quickly. */
 const QUIET_STEP_MS = 48 * HOUR_MS;
 
 export interface Registered {
-  readonly site: SimulatedSite;
+  readonly site: ProxmoxCluster;
   readonly clusterId: string;
   readonly customerId: string;
 }
@@ -35,11 +35,10 @@ class FleetClock extends TestClock {
   }
 }
 
-/** The real service with simulated sites, one arbiter, a chat that gets its messages, and a clock that is moved by hand. */
-export class SimulatedFleet implements AsyncDisposable {
+/** The real service with a simulated fleet, a chat that gets its messages, and a clock that is moved by hand. */
+export class Installation implements AsyncDisposable {
   readonly #clock = new FleetClock();
-  readonly #sites: SimulatedSite[] = [];
-  readonly #arbiter = new SimulatedArbiter(this.#clock, this.#sites);
+  readonly #fleet = new SimulatedFleet<ProxmoxCluster>(this.#clock);
   readonly #customers = new Map<string, string>();
   readonly #backups = mkdtempSync(join(tmpdir(), 'umpire-backups-'));
   readonly #votePort = simulateVotePort();
@@ -48,28 +47,27 @@ export class SimulatedFleet implements AsyncDisposable {
   #credentialId = '';
   #arbiterId = '';
 
-  static async start(at: number, config: Partial<Config> = {}): Promise<SimulatedFleet> {
-    const fleet = new SimulatedFleet();
+  static async start(at: number, config: Partial<Config> = {}): Promise<Installation> {
+    const installation = new Installation();
     await using failed = new AsyncDisposableStack();
-    await failed.use(fleet).#setUp(at, config);
+    await failed.use(installation).#setUp(at, config);
     failed.move();
-    return fleet;
+    return installation;
   }
 
   get app(): TestApp {
     return this.#app ?? assert.fail();
   }
 
-  get sites(): readonly SimulatedSite[] {
-    return this.#sites;
+  get sites(): readonly ProxmoxCluster[] {
+    return this.#fleet.clusters;
   }
 
   async register(plan: ClusterPlan): Promise<Registered> {
-    const site = new SimulatedSite(plan, this.#clock, (serial) => this.#arbiter.refuses(serial));
-    this.#sites.push(site);
+    const site = this.#fleet.addCluster(new ProxmoxCluster(this.#fleet, plan));
     const customerId = this.#customers.get(plan.customer) ?? (await this.app.customer(plan.customer));
     this.#customers.set(plan.customer, customerId);
-    const nodes = site.addresses.map((address) => this.#hostAt(address));
+    const nodes = site.nodes.map(({ address }) => this.#hostAt(address));
     const cluster = { customerId, arbiterId: this.#arbiterId, name: plan.name, kind: 'pve', nodes };
     return { site, customerId, clusterId: await created(this.app.admin, '/v1/clusters', cluster) };
   }
@@ -113,7 +111,7 @@ export class SimulatedFleet implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all([this.#app?.close(), this.#chat?.close()]);
-    for (const site of this.#sites) site[Symbol.dispose]();
+    for (const site of this.sites) site[Symbol.dispose]();
     this.#votePort[Symbol.dispose]();
     rmSync(this.#backups, { recursive: true, force: true });
   }
@@ -134,7 +132,8 @@ export class SimulatedFleet implements AsyncDisposable {
     });
     const arbiter = { name: 'votes.msp.example', isolation: 'shared', ...this.#hostAt(ARBITER_ADDRESS) };
     this.#arbiterId = await created(admin, '/v1/arbiters', arbiter);
-    // The fake arbiter cannot be prepared, but a rotation gives it a certificate too.
+    // Debian's own qnetd cannot be prepared here, but a rotation gives it a certificate too.
+    this.#fleet.addArbiter(ARBITER_ADDRESS).qnetdOn(STOCK_PORT).prepare();
     await takeForPrepared(this.app, this.#arbiterId);
     await this.#runJob({ kind: 'rotate', arbiterId: this.#arbiterId });
     await registerAt(this.app, this.#chat, { name: 'on-call chat', format: 'slack' });
@@ -156,15 +155,15 @@ export class SimulatedFleet implements AsyncDisposable {
   }
 
   readonly #login = ({ address }: SshTarget): Promise<SshConnection> => {
-    const site = this.#sites.find(({ addresses }) => addresses.includes(address));
-    if (!site && address !== ARBITER_ADDRESS) return Promise.reject(new SshFailure('ssh_unreachable', address));
+    const host = this.#fleet.hosts.get(address);
+    if (!host) return Promise.reject(new SshFailure('ssh_unreachable', address));
     const close = (): Promise<void> => Promise.resolve();
     return Promise.resolve({
       host: address,
       isOpen: true,
       run: () => assert.fail(),
       forward: () => assert.fail(),
-      script: (...call) => (site ? site.run(address, ...call) : this.#arbiter.run(...call)),
+      script: async (...call) => ({ ...(await host.run(...call)), startedAt: this.#clock.now(), durationMs: 1 }),
       close,
       [Symbol.asyncDispose]: close,
     });
