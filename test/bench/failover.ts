@@ -1,4 +1,3 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
 import {
   campaignDone,
   hasVote,
@@ -9,28 +8,24 @@ import {
   type TestsView,
 } from '../e2e/arbiter-life.ts';
 import { Inventory } from '../e2e/inventory.ts';
-import { Service } from '../e2e/service.ts';
 import type { LabHost } from '../lab/host.ts';
-import { Lab } from '../lab/lab.ts';
+import type { Lab } from '../lab/lab.ts';
 import { eachOf, until } from '../lab/waiting.ts';
-import { done, inLab } from './lab/in-lab.ts';
+import { done, inLab, optionsOf, PATIENTLY, record, secondsSince } from './shared/bench.ts';
+import { MeasuredService } from './shared/measured-service.ts';
 
 /*
  * How long it takes until all clusters have their vote back after their arbiter has lost power for good. Compared with a plain reboot of
- * that arbiter in the same run. `UMPIRE_BENCH_CLUSTERS` (20) clusters of two nodes, each of its own customer. Fails if a node is inquorate,
- * or a cluster is connected to two hosts.
+ * that arbiter in the same run. Each cluster has two nodes and its own customer. Fails if a node is inquorate, or a cluster is
+ * connected to two hosts.
  */
-const COUNT = Number(process.env['UMPIRE_BENCH_CLUSTERS'] ?? 20);
+const { clusters: COUNT } = optionsOf({ clusters: 20 });
 const CLUSTERS = Array.from({ length: COUNT }, (_, index) => `f${index + 1}`);
-const PATIENTLY = { withinMs: 900_000, everyMs: 1_000 };
-
-/** Sampling 80 nodes takes half of a machine with two cores, so a larger fleet is sampled in part. */
-const SAMPLED = COUNT <= 20 ? CLUSTERS : CLUSTERS.filter((_, index) => index % 8 === 0);
 
 /** From the call until every node has said that it has the vote. */
-const timed = async (lab: Lab, call: () => Promise<unknown>) => {
+const timed = async (lab: Lab, call: () => Promise<unknown>): Promise<number> => {
   const nodes = lab.clusters.flatMap((cluster) => cluster.nodes);
-  const sampler = lab.sampler(SAMPLED);
+  const sampler = lab.sampler(CLUSTERS);
   await sampler.start();
   const hasNoVote = async (): Promise<boolean> => {
     for (const node of nodes) if (await hasVote(node)) return false;
@@ -38,17 +33,16 @@ const timed = async (lab: Lab, call: () => Promise<unknown>) => {
   };
   await until('all nodes have noticed the loss', hasNoVote, PATIENTLY);
   const begun = Date.now();
-  const seconds = untilVoted(nodes).then(() => (Date.now() - begun) / 1_000);
+  const seconds = untilVoted(nodes).then(() => secondsSince(begun));
   await Promise.all([call(), seconds]);
-  const record = await sampler.stop();
-  if (record.inquorate().length > 0) throw new Error(`inquorate: ${JSON.stringify(record.inquorate())}`);
-  return { seconds: await seconds, samples: record.count(), largestGapMs: Math.round(record.largestGapMs()) };
+  const inquorate = (await sampler.stop()).inquorate();
+  if (inquorate.length > 0) throw new Error(`inquorate: ${JSON.stringify(inquorate)}`);
+  return seconds;
 };
 
-const measure = async (): Promise<void> => {
-  const lab = await Lab.attach();
+const measure = async (lab: Lab): Promise<void> => {
   const { arbiter, spareArbiter: spare } = lab;
-  const service = await Service.start();
+  await using service = await MeasuredService.start();
   const { client } = service;
   const inventory = await Inventory.begin(client, lab, { isolation: 'per-customer' });
   const path = `/v1/arbiters/${inventory.arbiterId}`;
@@ -66,57 +60,44 @@ const measure = async (): Promise<void> => {
     await until('half of the clusters have moved', left, PATIENTLY);
     await old.powerOn();
   };
-  const results: Record<string, Awaited<ReturnType<typeof timed>>> = {};
+  const seconds: Record<string, number> = {};
   const note = async (what: string, call: () => Promise<unknown>): Promise<void> => {
-    const result = (results[what] = await timed(lab, call));
-    const ratio = (result.seconds / (results['reboot']?.seconds ?? NaN)).toFixed(1);
-    process.stdout.write(
-      `${what}: ${result.seconds} s, ${ratio} times a reboot; ${result.samples} samples, at most ${result.largestGapMs} ms apart\n`,
-    );
+    seconds[what] = await timed(lab, call);
+    console.log(`${what}: ${seconds[what]} s`);
   };
-  try {
-    const owners: [string, Inventory][] = [];
-    for (const name of CLUSTERS) owners.push([name, await inventory.another(name)]);
-    for (const [, owner] of owners) done(await owner.prepareArbiter());
-    await eachOf(owners, 2, async ([name, owner]) => void done(await owner.onboard(await owner.register(name))));
+  const owners: [string, Inventory][] = [];
+  for (const name of CLUSTERS) owners.push([name, await inventory.another(name)]);
+  for (const [, owner] of owners) done(await owner.prepareArbiter());
+  await eachOf(owners, 2, async ([name, owner]) => void done(await owner.onboard(await owner.register(name))));
 
-    await arbiter.powerOff();
-    await note('reboot', () => arbiter.powerOn());
+  await arbiter.powerOff();
+  await note('reboot', () => arbiter.powerOn());
 
-    await lab.reset('arbiter');
-    await note('rebuild at the same address', () => replace('rebuild'));
+  await lab.reset('arbiter');
+  await note('rebuild at the same address', () => replace('rebuild'));
 
-    await client.post('/v1/arbiters', {
-      name: 'standby',
-      credentialId: inventory.credentialId,
-      ...hostOf(spare),
-      standbyFor: inventory.arbiterId,
-    });
-    await until(
-      'the standby is ready',
-      async () => (await client.get<TestsView>(`${path}/tests`)).standby?.ready === true,
-      PATIENTLY,
-    );
-    await arbiter.powerOff();
-    await note('standby at another address', () => replace('promote-standby', {}, returning(arbiter)));
+  await client.post('/v1/arbiters', {
+    name: 'standby',
+    credentialId: inventory.credentialId,
+    ...hostOf(spare),
+    standbyFor: inventory.arbiterId,
+  });
+  await until(
+    'the standby is ready',
+    async () => (await client.get<TestsView>(`${path}/tests`)).standby?.ready === true,
+    PATIENTLY,
+  );
+  await arbiter.powerOff();
+  await note('standby at another address', () => replace('promote-standby', {}, returning(arbiter)));
 
-    const { standby } = await client.get<TestsView>(`${path}/tests`);
-    await spare.powerOff();
-    await lab.reset('arbiter');
-    const forget = async () =>
-      (await client.ask('DELETE', `/v1/arbiters/${standby?.id}`, undefined, { 'if-match': '*' })).status === 204;
-    await until('the standby is deleted', forget, PATIENTLY);
-    await note('rebuild at another address', () => replace('rebuild', hostOf(arbiter), returning(spare)));
-  } finally {
-    await service.stop();
-  }
-  mkdirSync('bench-results', { recursive: true });
-  writeFileSync('bench-results/failover.json', `${JSON.stringify({ clusters: COUNT, results }, null, 2)}\n`);
+  const { standby } = await client.get<TestsView>(`${path}/tests`);
+  await spare.powerOff();
+  await lab.reset('arbiter');
+  const forget = async () =>
+    (await client.ask('DELETE', `/v1/arbiters/${standby?.id}`, undefined, { 'if-match': '*' })).status === 204;
+  await until('the standby is deleted', forget, PATIENTLY);
+  await note('rebuild at another address', () => replace('rebuild', hostOf(arbiter), returning(spare)));
+  record({ clusters: COUNT, seconds });
 };
 
-await inLab(
-  CLUSTERS.map((name) => `${name}:2`),
-  import.meta.filename,
-  measure,
-  { arbiter: 'fresh', spareArbiter: true },
-);
+await inLab({ clusters: CLUSTERS, arbiter: 'fresh', spareArbiter: true }, measure);

@@ -1,86 +1,98 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
-import { z } from 'zod';
-import { SECOND_MS } from '../../src/kernel/time.ts';
-import { requireBuild } from './fleet-load/measured-service.ts';
-import { shown, type Figures } from './footprint/figures.ts';
-import { missedGoals } from './footprint/goals.ts';
-import { runFootprint } from './footprint/run-footprint.ts';
-import { readSample } from './footprint/sample.ts';
+import { setTimeout as wait } from 'node:timers/promises';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../src/kernel/time.ts';
+import { until } from '../lab/waiting.ts';
+import { ageDatabase } from './footprint/age-database.ts';
+import { timesPerDay } from './footprint/calendar.ts';
+import { openPages } from './footprint/pages.ts';
+import { NIGHTLY, readSample, subjectsIn, type Sample, type Subject } from './footprint/sample.ts';
+import type { Statement } from './footprint/timed-service.ts';
+import { optionsOf, PATIENTLY, record, RESULTS, shown, sum, temporaryDirectory } from './shared/bench.ts';
+import { MB, MeasuredService } from './shared/measured-service.ts';
+import { seedFleet } from './shared/seed.ts';
 
 /*
- * What a healthy fleet costs, when it is new and after years: `npm run build && npm run bench -- footprint [--clusters 30,300,3000]
- * [--years 0,3] [--faults 4] [--processes 1] [--seconds 300] [--sample FILE] [--copy-to DIRECTORY]`. The built service has its default
- * settings, each customer has its own qnetd, and no node has an agent. See docs/explanation/sizing.md.
- *
- * It first takes one real cluster in the lab through all that the years bring. `--sample` names a file for the result, which later runs
- * use again. `--copy-to` leaves the aged data directory there.
+ * What a healthy fleet costs, when it is new and after years. The service has its default settings, each customer has its own qnetd, and
+ * no node has an agent. It first takes one real cluster in the lab through all that the years bring. `--sample` names a file for the
+ * result, which later runs use again.
  */
-const { values } = parseArgs({
-  options: {
-    clusters: { type: 'string', default: '30,300,3000' },
-    years: { type: 'string', default: '0,3' },
-    faults: { type: 'string', default: '4' },
-    processes: { type: 'string', default: '1' },
-    seconds: { type: 'string', default: '300' },
-    sample: { type: 'string' },
-    'copy-to': { type: 'string' },
-  },
+const options = optionsOf({ clusters: [30, 300, 3_000], years: [0, 3], seconds: 300, sample: '' });
+const RECORDER = join(import.meta.dirname, 'footprint/record-sample.ts');
+const MAIN = join(import.meta.dirname, 'footprint/timed-service.ts');
+/** The service needs this long for the first figures of the connections. */
+const WARM_UP_MS = 3 * MINUTE_MS;
+
+/** Each figure may grow with the fleet, and only the database with its age, at most in proportion. These differences are chance. */
+const NOISE = { databaseMb: 1, memoryMb: 50, percentOfCore: 1, writtenMbPerDay: 20, longestStatementMs: 30 };
+const TOLERANCE = 1.25;
+
+type Figure = keyof typeof NOISE;
+type Run = Readonly<Record<Figure | 'clusters' | 'years', number>>;
+
+const limitsOf = ({ clusters, years }: Run): Partial<Record<Figure, number>> => ({
+  longestStatementMs: 50,
+  ...(clusters === 300 && { writtenMbPerDay: 120, memoryMb: 290, ...(years <= 3 && { databaseMb: 250 }) }),
 });
-const count = z.coerce.number().int().positive();
-const amount = z.coerce.number().nonnegative();
-const ascending = (numbers: readonly number[]): number[] => numbers.toSorted((a, b) => a - b);
-const SIZES = ascending(z.array(count).parse(values.clusters.split(',')));
-const AGES = ascending(z.array(amount).parse(values.years.split(',')));
-const SETTINGS = {
-  faults: amount.parse(values.faults),
-  processes: count.parse(values.processes),
-  idleMs: count.parse(values.seconds) * SECOND_MS,
-  copyTo: values['copy-to'],
-};
-const SAMPLE = resolve(values.sample ?? 'bench-results/footprint.sample');
-const RESULT = 'bench-results/footprint.json';
-const LARGEST_PARTS = 10;
 
-const recordSample = (): void => {
-  console.log('one real cluster');
-  const env = { ...process.env, UMPIRE_BENCH_SAMPLE: SAMPLE };
-  execFileSync(process.execPath, [join(import.meta.dirname, 'footprint/record-sample.ts')], { stdio: 'inherit', env });
+const limitAfter = (small: Run, large: Run, name: Figure): number => {
+  const age = name === 'databaseMb' && large.years > small.years ? large.years / small.years : 1;
+  return small[name] * (large.clusters / small.clusters) * age * TOLERANCE + NOISE[name];
 };
 
-const largestOf = (amounts: Readonly<Record<string, number>>, unit = 1): string =>
-  Object.entries(amounts)
-    .toSorted(([, a], [, b]) => b - a)
-    .slice(0, LARGEST_PARTS)
-    .map(([name, value]) => `${name} ${shown(value / unit)}`)
-    .join(', ');
+const runs: Run[] = [];
 
-const print = (figures: Figures, missed: readonly string[]): void => {
-  const { measures, longestStatement, bytesByTable, dailyMbByWork, changesByTable } = figures;
-  for (const [name, value] of Object.entries(measures) as [string, number][])
-    console.log(`  ${name.padEnd(24)}${shown(value)}`);
-  console.log(`  MB stored: ${largestOf(bytesByTable, 1e6)}`);
-  console.log(`  MB of daily work: ${largestOf(dailyMbByWork)}`);
-  console.log(`  changes while watching: ${largestOf(changesByTable)}`);
-  console.log(`  longest statement: ${longestStatement.replace(/\s+/g, ' ').slice(0, 300)}`);
-  console.log(missed.length === 0 ? '  all goals are met' : `  missed: ${missed.join('; ')}`);
+const missedGoals = (run: Run): (string | false)[] =>
+  (Object.keys(NOISE) as Figure[]).map((name) => {
+    const smaller = runs.filter(({ clusters, years }) => clusters <= run.clusters && years <= run.years);
+    const limit = Math.min(limitsOf(run)[name] ?? Infinity, ...smaller.map((small) => limitAfter(small, run, name)));
+    return run[name] > limit && `${name} is above ${shown(limit)}`;
+  });
+
+/** Ages a fleet, lets the service watch it while nothing happens, and then opens its pages. */
+const measure = async (clusters: number, years: number, sample: Sample): Promise<void> => {
+  const idleMs = options.seconds * SECOND_MS;
+  using directory = temporaryDirectory();
+  using fleet = await seedFleet(directory.path, clusters);
+  const databaseBytes = ageDatabase(directory.path, sample, years);
+  await using service = await MeasuredService.start({ dataDirectory: directory.path, env: NIGHTLY, main: MAIN });
+  const subjects = subjectsIn(service.file);
+  const allAreOk = (): boolean => service.count("vote_states WHERE state = 'ok'") === clusters;
+  await until('every node was read', () => fleet.readings >= 2 * clusters && allAreOk(), PATIENTLY);
+  await wait(WARM_UP_MS);
+
+  await service.ask();
+  const readingsBefore = fleet.readings;
+  const idle = await service.spentOn(() => wait(idleMs));
+  const readingsPerMinute = ((fleet.readings - readingsBefore) * MINUTE_MS) / idleMs;
+  const { memoryMb } = service;
+  await openPages(service.client, subjects[0] as Subject, sample);
+  const longest = await service.ask<Statement>();
+  // What jobs, proofs and scans write in a day is what they wrote for the real cluster, times the fleet.
+  const workBytes = sum(timesPerDay(subjects).map(([name, times]) => times * sample.episodes[name].writtenBytes));
+  const run: Run = {
+    clusters,
+    years,
+    databaseMb: shown(databaseBytes / MB),
+    memoryMb,
+    percentOfCore: shown(100 * idle.shareOfCore),
+    writtenMbPerDay: shown((idle.writtenBytes * (DAY_MS / idleMs) + workBytes) / MB),
+    longestStatementMs: shown(longest.ms),
+  };
+  record({ ...run, longestStatement: longest.sql }, [
+    ...missedGoals(run),
+    // A service that has stopped watching would meet all other goals.
+    readingsPerMinute * TOLERANCE < 2 * clusters && 'the nodes were not read once a minute',
+    !allAreOk() && 'a cluster is not ok',
+    ...service.logged('warning'),
+  ]);
+  runs.push(run);
 };
 
-requireBuild();
-mkdirSync('bench-results', { recursive: true });
-if (values.sample === undefined) rmSync(SAMPLE, { force: true });
-if (!existsSync(SAMPLE)) recordSample();
-const sample = readSample(SAMPLE);
-const runs: (Figures & { readonly missed: readonly string[] })[] = [];
-for (const clusters of SIZES)
-  for (const years of AGES) {
-    console.log(`${clusters} clusters, ${years} years`);
-    const figures = await runFootprint({ ...SETTINGS, clusters, years }, sample);
-    const missed = missedGoals(figures, runs, SETTINGS.processes === 1);
-    print(figures, missed);
-    runs.push({ ...figures, missed });
-    writeFileSync(RESULT, `${JSON.stringify({ settings: SETTINGS, runs }, null, 2)}\n`);
-    if (missed.length > 0) process.exitCode = 1;
-  }
+const file = resolve(options.sample || `${RESULTS}/footprint.sample`);
+mkdirSync(RESULTS, { recursive: true });
+if (options.sample === '' || !existsSync(file))
+  execFileSync(process.execPath, [...process.execArgv, RECORDER, file], { stdio: 'inherit' });
+for (const clusters of options.clusters)
+  for (const years of options.years) await measure(clusters, years, readSample(file));

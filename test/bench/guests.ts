@@ -1,26 +1,25 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { readFileSync } from 'node:fs';
+import { MIGRATIONS } from '../../migrations/migrations.ts';
+import { ENTITIES } from '../../src/entities.ts';
+import { GuestsStore } from '../../src/guests/guests.store.ts';
 import { reportIn } from '../../src/guests/rules/evidence/read-report.ts';
 import { EVERY_MS } from '../../src/guests/rules/next-state.ts';
+import { StoreReadings } from '../../src/guests/store-readings.ts';
 import { DAY_MS, plus } from '../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
+import { openDatabase } from '../../src/platform/database/open-database.ts';
+import { ClusterEventsStore } from '../../src/votes/store/events/cluster-events.store.ts';
 import { Site } from '../unit/guests/site.ts';
-import { built } from './footprint/built.ts';
+import { optionsOf, record, temporaryDirectory } from './shared/bench.ts';
+import { figureOf, MB, processorMsIn } from './shared/measured-service.ts';
 
 /*
- * What it costs to read the guests: `npm run build && npm run bench -- guests [--clusters 300,3000] [--guests 10,100,1000]`. The real
- * script runs on plain files, so the time of pmxcfs is not included. The service's part is parsing, predicting and storing, without SSH.
- * Every guest is replicated, so that each reading has new figures.
+ * What it costs to read the guests. The real script runs on plain files, so the time of pmxcfs is not included. The service's part is
+ * parsing, predicting and storing, without SSH. Every guest is replicated, so that each reading has new figures.
  */
-const { values } = parseArgs({
-  options: { clusters: { type: 'string', default: '300,3000' }, guests: { type: 'string', default: '10,100,1000' } },
-});
-const numbers = (text: string): number[] => text.split(',').map(Number);
-const RESULTS = 'bench-results';
+const options = optionsOf({ clusters: [300, 3_000], guests: [10, 100, 1_000] });
 const BATCH = 25;
 const RUNS = 20;
-const TICK_MS = 10;
 const FAILURES = [
   { down: ['pve1'], quorate: ['pve2'] },
   { down: ['pve2'], quorate: ['pve1'] },
@@ -40,13 +39,8 @@ const siteWith = (count: number): Site => {
   return site.write('replication.cfg', ids.map((id) => `local: ${id}-0\n\ttarget pve2\n`).join('\n'));
 };
 
-/** Fields 16 and 17 of proc(5). */
-const childrenMs = (): number => {
-  const [user = 0, system = 0] =
-    readFileSync('/proc/self/stat', 'utf8').split(') ')[1]?.split(' ').slice(13, 15).map(Number) ?? [];
-  return (user + system) * TICK_MS;
-};
-const writtenBytes = (): number => Number(/^wchar: (\d+)/m.exec(readFileSync('/proc/self/io', 'utf8'))?.[1]);
+const childrenMs = (): number => processorMsIn(readFileSync('/proc/self/stat', 'utf8')).children;
+const writtenBytes = (): number => figureOf(process.pid, 'io', 'wchar');
 
 const onNode = (guests: number) => {
   using site = siteWith(guests);
@@ -55,23 +49,12 @@ const onNode = (guests: number) => {
   return { guests, processorMs: (childrenMs() - before) / RUNS, bytes: outputs[0]?.length };
 };
 
-const source = <T>(path: string): Promise<T> => built<T>(`src/${path}.js`);
-const { openDatabase } = await source<typeof import('../../src/platform/database/open-database.ts')>(
-  'platform/database/open-database',
-);
-const { ENTITIES } = await source<typeof import('../../src/entities.ts')>('entities');
-const { GuestsStore } = await source<typeof import('../../src/guests/guests.store.ts')>('guests/guests.store');
-const { StoreReadings } = await source<typeof import('../../src/guests/store-readings.ts')>('guests/store-readings');
-const { ClusterEventsStore } = await source<typeof import('../../src/votes/store/events/cluster-events.store.ts')>(
-  'votes/store/events/cluster-events.store',
-);
-const { MIGRATIONS } = await built<typeof import('../../migrations/migrations.ts')>('migrations/migrations.js');
-
 /** The first round stores the evidence, and is not measured. */
 const inService = async (clusters: number, guests: number) => {
   using site = siteWith(guests);
   const printed = ['pve1', 'pve2'].map((node) => site.printedOn(node).stdout.trim());
-  const dataDirectory = mkdtempSync(join(RESULTS, 'guests-'));
+  using directory = temporaryDirectory();
+  const dataDirectory = directory.path;
   const database = await openDatabase({ url: null, dataDirectory, entities: ENTITIES, migrations: MIGRATIONS });
   const store = new StoreReadings(database, new GuestsStore(), new ClusterEventsStore());
   const owners = Array.from({ length: clusters }, () => ({ id: randomUUIDv7(), customerId: randomUUIDv7() }));
@@ -85,17 +68,11 @@ const inService = async (clusters: number, guests: number) => {
   const [usage, bytes] = [process.cpuUsage(), writtenBytes()];
   for (const number of [1, 2, 3]) await round(number);
   const { user, system } = process.cpuUsage(usage);
-  const writtenMbADay = Math.round((((writtenBytes() - bytes) / 3) * DAY_MS) / EVERY_MS / 1e6);
+  const writtenMbADay = Math.round((((writtenBytes() - bytes) / 3) * DAY_MS) / EVERY_MS / MB);
   await database.close();
-  rmSync(dataDirectory, { recursive: true });
   return { clusters, guests, percentOfCore: Number(((user + system) / 3 / 10 / EVERY_MS).toFixed(2)), writtenMbADay };
 };
 
-mkdirSync(RESULTS, { recursive: true });
-const nodes = numbers(values.guests).map(onNode);
-const service = [];
-for (const clusters of numbers(values.clusters)) service.push(await inService(clusters, 10));
-service.push(await inService(numbers(values.clusters)[0] ?? 1, 100));
-console.table(nodes);
-console.table(service);
-writeFileSync(join(RESULTS, 'guests.json'), `${JSON.stringify({ nodes, service }, null, 2)}\n`);
+for (const guests of options.guests) record(onNode(guests));
+for (const clusters of options.clusters) record(await inService(clusters, 10));
+record(await inService(options.clusters[0] ?? 1, 100));

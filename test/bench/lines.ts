@@ -1,12 +1,11 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { withBadLine, type LineQuality } from '../lab/bad-line.ts';
 import type { LabHost } from '../lab/host.ts';
-import { Lab, type LabCluster } from '../lab/lab.ts';
+import type { Lab, LabCluster } from '../lab/lab.ts';
 import type { Interval } from '../lab/record.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import { until } from '../lab/waiting.ts';
-import { inLab } from './lab/in-lab.ts';
+import { inLab, optionsOf, record, secondsOf, secondsSince, sum } from './shared/bench.ts';
 
 /*
  * Which delay and loss the vote of a two-node cluster endures on its line to the arbiter. With corosync's default timers, it measures
@@ -14,35 +13,33 @@ import { inLab } from './lab/in-lab.ts';
  * It takes a quarter of an hour, most of it waiting.
  */
 const LINES: readonly LineQuality[] = [
-  { roundTripMs: 0, lossPercent: 0 },
   { roundTripMs: 100, lossPercent: 5 },
   { roundTripMs: 500, lossPercent: 5 },
   { roundTripMs: 500, lossPercent: 20 },
   { roundTripMs: 1000, lossPercent: 5 },
   { roundTripMs: 1000, lossPercent: 20 },
   { roundTripMs: 2000, lossPercent: 5 },
-  { roundTripMs: 2000, lossPercent: 20 },
 ];
-const TRIALS = 3;
+const { trials: TRIALS } = optionsOf({ trials: 3 });
 const CLUSTERS = ['a', 'b', 'c', 'd'];
-const RESULT = 'bench-results/lines.json';
 
 const HOLD_MS = 60_000;
 /** Corosync waits up to 30 s for the device's vote, after it has noticed the failure. */
 const AFTER_FAILURE_MS = 45_000;
 const CONNECT_SECONDS = 30;
 
+/** The times are in seconds. */
 interface Trial extends LineQuality {
   /** Summed over both nodes, while nothing else failed. */
-  readonly withoutVoteMs: number;
+  readonly withoutVote: number;
   /** Of the survivor, after the other node was cut off. */
-  readonly inquorateMs: number;
+  readonly inquorate: number;
   /** From the start of a device to its vote; null if it got none. */
-  readonly connectMs: number | null;
+  readonly connecting: number | null;
 }
 
-const totalMs = (intervals: readonly Interval[]): number =>
-  intervals.reduce((sum, { start, end }) => sum + end - start, 0);
+const secondsIn = (intervals: readonly Interval[]): number =>
+  secondsOf(sum(intervals.map(({ start, end }) => end - start)));
 
 const getsVote = async (node: LabHost, seconds: number): Promise<boolean> => {
   const loop = "until corosync-qdevice-tool -sv 2>&1 | grep -q 'Yes (cast vote)'; do sleep 0.25; done";
@@ -56,7 +53,7 @@ const untilHealthy = async ({ name, nodes }: LabCluster): Promise<void> => {
   await until(`${name} has all its votes`, isHealthy, { withinMs: 180_000, everyMs: 1_000 });
 };
 
-const holdAndFail = async (lab: Lab, { name }: LabCluster): Promise<Pick<Trial, 'withoutVoteMs' | 'inquorateMs'>> => {
+const holdAndFail = async (lab: Lab, { name }: LabCluster): Promise<Pick<Trial, 'withoutVote' | 'inquorate'>> => {
   const failing = lab.host(`${name}-1`);
   const sampler = lab.sampler([name]);
   await sampler.start();
@@ -66,57 +63,33 @@ const holdAndFail = async (lab: Lab, { name }: LabCluster): Promise<Pick<Trial, 
   await pause(AFTER_FAILURE_MS);
   const failed = await sampler.stop();
   await failing.plug();
-  return { withoutVoteMs: totalMs(held.withoutDeviceVote()), inquorateMs: totalMs(failed.inquorate(`${name}-2`)) };
+  return { withoutVote: secondsIn(held.withoutDeviceVote()), inquorate: secondsIn(failed.inquorate(`${name}-2`)) };
 };
 
 const connect = async (node: LabHost): Promise<number | null> => {
   await node.run('systemctl restart corosync-qdevice');
-  const begun = performance.now();
-  return (await getsVote(node, CONNECT_SECONDS)) ? Math.round(performance.now() - begun) : null;
+  const begun = Date.now();
+  return (await getsVote(node, CONNECT_SECONDS)) ? secondsSince(begun) : null;
 };
 
 const runTrial = async (lab: Lab, cluster: LabCluster, line: LineQuality): Promise<Trial> => {
   await untilHealthy(cluster);
-  const connectMs = await withBadLine(lab, cluster.nodes, line, () => connect(lab.host(`${cluster.name}-2`)));
+  const connecting = await withBadLine(lab, cluster.nodes, line, () => connect(lab.host(`${cluster.name}-2`)));
   await untilHealthy(cluster);
   const endured = await withBadLine(lab, cluster.nodes, line, () => holdAndFail(lab, cluster));
-  return { ...line, ...endured, connectMs };
+  return { ...line, ...endured, connecting };
 };
 
-const seconds = (ms: number | null): string => (ms === null ? 'never' : (ms / 1000).toFixed(1));
-
-const summary = (title: LineQuality, trials: readonly Trial[]): string =>
-  [
-    `${title.roundTripMs} ms, ${title.lossPercent} % lost`.padEnd(20),
-    `without the vote ${trials.map(({ withoutVoteMs }) => seconds(withoutVoteMs)).join('/')} s,`,
-    `survivor without quorum ${trials.map(({ inquorateMs }) => seconds(inquorateMs)).join('/')} s,`,
-    `connected after ${trials.map(({ connectMs }) => seconds(connectMs)).join('/')} s\n`,
-  ].join(' ');
-
-const measure = async (): Promise<void> => {
-  const lab = await Lab.attach();
+const measure = async (lab: Lab): Promise<void> => {
   await prepareStockArbiter(lab);
   for (const name of CLUSTERS) await setUpByStockFlow(lab, name);
   const waiting = Array.from({ length: TRIALS }, () => LINES).flat();
   const trials: Trial[] = [];
   const work = async (cluster: LabCluster): Promise<void> => {
-    for (let line = waiting.shift(); line !== undefined; line = waiting.shift()) {
-      const trial = await runTrial(lab, cluster, line);
-      trials.push(trial);
-      process.stderr.write(summary(line, [trial]));
-    }
+    for (let line = waiting.shift(); line; line = waiting.shift()) trials.push(await runTrial(lab, cluster, line));
   };
   await Promise.all(lab.clusters.map(work));
-  for (const line of LINES) {
-    const own = trials.filter((one) => one.roundTripMs === line.roundTripMs && one.lossPercent === line.lossPercent);
-    process.stdout.write(summary(line, own));
-  }
-  mkdirSync('bench-results', { recursive: true });
-  writeFileSync(RESULT, `${JSON.stringify({ trials }, null, 2)}\n`);
+  record(trials.toSorted((a, b) => a.roundTripMs - b.roundTripMs || a.lossPercent - b.lossPercent));
 };
 
-await inLab(
-  CLUSTERS.map((name) => `${name}:2`),
-  import.meta.filename,
-  measure,
-);
+await inLab({ clusters: CLUSTERS, arbiter: 'stock' }, measure);

@@ -1,62 +1,55 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
-import { z } from 'zod';
-import { SECOND_MS } from '../../src/kernel/time.ts';
-import { stayOnLastCore } from './fleet-load/cores.ts';
-import { requireBuild } from './fleet-load/measured-service.ts';
-import { GOALS, missedGoals, readingsPerMinute, timesOf } from './outage/goals.ts';
-import { PROVIDER_RECEIVERS } from './outage/receivers.ts';
-import { runOutage, type Figures } from './outage/run-outage.ts';
-import { FAULTS } from './outage/world.ts';
+import { setTimeout as wait } from 'node:timers/promises';
+import { MINUTE_MS, SECOND_MS } from '../../src/kernel/time.ts';
+import { until } from '../lab/waiting.ts';
+import { optionsOf, record, secondsSince, temporaryDirectory } from './shared/bench.ts';
+import { MeasuredService, stayOnLastCore } from './shared/measured-service.ts';
+import { seedFleet } from './shared/seed.ts';
 
 /*
- * One dead or rebooting arbiter, or Umpire's own lost uplink, from beginning to end: `npm run build && npm run bench -- outage
- * [--fault arbiter,reboot,uplink] [--clusters 30,300,3000] [--seconds 360] [--profile]`. The built service has its default settings and one core.
- * Each customer has its own qnetd, and no node has an agent. See docs/explanation/sizing.md.
+ * One dead arbiter, from a healthy fleet until it is healthy again. The service has its default settings and one core. Each customer has
+ * its own qnetd, and no node has an agent. By default the outage outlasts the five minutes after which `vote_at_risk` opens.
  */
-const { values } = parseArgs({
-  options: {
-    fault: { type: 'string', default: FAULTS.join() },
-    clusters: { type: 'string', default: '30,300,3000' },
-    // Longer than the five minutes after which alerts are updated and `vote_at_risk` opens.
-    seconds: { type: 'string', default: '360' },
-    profile: { type: 'boolean', default: false },
-  },
-});
-const count = z.coerce.number().int().positive();
-const CHOSEN = z.array(z.enum(FAULTS)).parse(values.fault.split(','));
-const SIZES = z.array(count).parse(values.clusters.split(','));
-const OUTAGE_MS = count.parse(values.seconds) * SECOND_MS;
-const RESULT = 'bench-results/outage.json';
+const { clusters: SIZES, seconds } = optionsOf({ clusters: [30, 300, 3_000], seconds: 360 });
+const GOALS = { recordedSeconds: 60, healthySeconds: 90 };
+const HEALTHY_MS = 30 * SECOND_MS;
 
-const print = (figures: Figures, missed: readonly string[]): void => {
-  for (const receiver of [...PROVIDER_RECEIVERS, 'customer' as const]) {
-    const times = timesOf(figures, receiver);
-    console.log(
-      `  ${receiver}: ${times.length} messages`,
-      times
-        .slice(0, 5)
-        .map((seconds) => `${seconds} s`)
-        .join(', '),
-    );
-  }
-  console.log(`  readings of each node while it waits: ${readingsPerMinute(figures)} a minute`);
-  console.log(`  incidents: ${figures.incidents}, alerts: ${JSON.stringify(figures.alerts)}`);
-  console.log(missed.length === 0 ? '  all goals are met' : `  missed: ${missed.join('; ')}`);
+const secondsUntil = async (what: string, isSo: () => boolean): Promise<number> => {
+  const begunAt = Date.now();
+  await until(what, isSo, { withinMs: 5 * MINUTE_MS, everyMs: 250 });
+  return secondsSince(begunAt);
 };
 
-requireBuild();
+const measure = async (clusters: number): Promise<void> => {
+  using directory = temporaryDirectory();
+  using fleet = await seedFleet(directory.path, clusters);
+  await using service = await MeasuredService.start({ dataDirectory: directory.path });
+  service.confineToFirstCore();
+  const allAre = (state: string) => (): boolean => service.count(`vote_states WHERE ${state}`) === clusters;
+  const allAreOk = allAre("state = 'ok'");
+  // Once every node has been read, the service has the connections that it would have on any day.
+  await secondsUntil('every node was read', () => fleet.readings >= 2 * clusters && allAreOk());
+  await wait(HEALTHY_MS);
+
+  fleet.setPower(false);
+  const [recordedSeconds] = await Promise.all([
+    secondsUntil('all clusters are without the vote', allAre("state = 'at-risk' AND presence = 'absent'")),
+    wait(seconds * SECOND_MS),
+  ]);
+  const returnedAt = Date.now();
+  fleet.setPower(true);
+  const healthySeconds = await secondsUntil('all clusters are ok', allAreOk);
+  const areResolved = (table: string): boolean => service.count(`${table} WHERE state = 'open'`) === 0;
+  await secondsUntil('everything is resolved', () => ['alerts', 'incidents'].every(areResolved));
+
+  const incidents = service.count('incidents');
+  record({ clusters, incidents, recordedSeconds, healthySeconds }, [
+    incidents !== 1 && 'the outage is not one incident',
+    recordedSeconds > GOALS.recordedSeconds && 'it was recorded too late',
+    healthySeconds > GOALS.healthySeconds && 'the recovery took too long',
+    service.count(`alerts WHERE opened_at >= ${returnedAt}`) > 0 && 'alerts were opened after their cause had ended',
+    ...service.logged('error'),
+  ]);
+};
+
 stayOnLastCore();
-mkdirSync('bench-results', { recursive: true });
-const runs: (Figures & { readonly missed: readonly string[] })[] = [];
-for (const fault of CHOSEN)
-  for (const clusters of SIZES) {
-    console.log(`${fault}, ${clusters} clusters`);
-    const outageMs = fault === 'reboot' ? GOALS.silentSeconds * SECOND_MS : OUTAGE_MS;
-    const figures = await runOutage({ fault, clusters, outageMs, profile: values.profile });
-    const missed = missedGoals(figures);
-    print(figures, missed);
-    runs.push({ ...figures, missed });
-    writeFileSync(RESULT, `${JSON.stringify({ goals: GOALS, runs }, null, 2)}\n`);
-    if (missed.length > 0) process.exitCode = 1;
-  }
+for (const clusters of SIZES) await measure(clusters);

@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { buildWhenStale } from '../machine/build.ts';
 
 /*
  * Runs one benchmark, or lists them all: `npm run bench -- [NAME [ARGUMENT…]]`. Every other .ts file of this directory is one;
- * it begins with a comment that says what it measures, prints its ratios and writes them to bench-results/NAME.json.
+ * it begins with a comment that says what it measures, prints its figures and writes them to bench-results/NAME.json.
  */
 const EXIT_USAGE = 64;
 
@@ -21,24 +22,18 @@ const about = (name: string): string => {
     .replace(/^\s*\* ?/gm, '')
     .replace(/\s+/g, ' ')
     .trim();
-  return words.split(/(?<=\.)\s|: `/)[0] ?? '';
+  return words.split(/(?<=\.)\s/)[0] ?? '';
 };
 
 const fileOf = (name: string): string => join(import.meta.dirname, `${name}.ts`);
 
-/** The exact name, or the only one with this prefix. */
-const chosen = (given: string): string | undefined => {
-  const [first, ...more] = benches.filter((bench) => bench === given || bench.startsWith(`${given}-`));
-  return benches.includes(given) ? given : more.length === 0 ? first : undefined;
-};
-
-const [given, ...args] = process.argv.slice(2);
-const name = given === undefined ? undefined : chosen(given);
-if (name !== undefined) {
-  process.exitCode = spawnSync(process.execPath, [fileOf(name), ...args], { stdio: 'inherit' }).status ?? 1;
+const [name, ...args] = process.argv.slice(2);
+if (name !== undefined && benches.includes(name)) {
+  const argv = ['--import', join(import.meta.dirname, 'shared/from-build.ts'), fileOf(name), ...args];
+  process.exitCode = (await buildWhenStale()) || (spawnSync(process.execPath, argv, { stdio: 'inherit' }).status ?? 1);
 } else {
-  if (given !== undefined) process.stderr.write(`no benchmark ${given}\n`);
+  if (name !== undefined) process.stderr.write(`no benchmark ${name}\n`);
   process.stdout.write('npm run bench -- NAME, where NAME is one of\n');
-  for (const bench of benches) process.stdout.write(`  ${bench.padEnd(12)}${about(bench)}\n`);
-  process.exitCode = given === undefined ? 0 : EXIT_USAGE;
+  for (const bench of benches) process.stdout.write(`  ${bench.padEnd(18)}${about(bench)}\n`);
+  process.exitCode = name === undefined ? 0 : EXIT_USAGE;
 }

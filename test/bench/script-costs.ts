@@ -1,63 +1,102 @@
-import { writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
 import { campaignDone, hostOf, untilVoted, type Replacement } from '../e2e/arbiter-life.ts';
 import type { Client } from '../e2e/client.ts';
 import { Inventory } from '../e2e/inventory.ts';
-import { Service } from '../e2e/service.ts';
-import { Lab } from '../lab/lab.ts';
+import type { LabHost } from '../lab/host.ts';
+import type { Lab } from '../lab/lab.ts';
 import { until } from '../lab/waiting.ts';
-import { COSTS_FILE } from './fleet-failover/costs.ts';
-import { commandsOfJob, costsOf, timeLogin, type Command } from './fleet-failover/timed-scripts.ts';
-import { done, inLab } from './lab/in-lab.ts';
+import { done, inLab, optionsOf, PATIENTLY, record } from './shared/bench.ts';
+import { MeasuredService } from './shared/measured-service.ts';
+import type { Costs } from './shared/slow-hosts.ts';
 
 /*
- * How long each script of a failover takes on real hosts. One cluster follows its arbiter through a rebuild and several promotions, and the
- * shortest run of each script counts, because the lab's hosts share their cores. The result replaces the costs of `fleet-failover`.
+ * How long each script takes on real hosts, which `fleet-onboarding` and `fleet-failover` need. One cluster is onboarded several times,
+ * each time for a new customer, and then follows its arbiter through a rebuild and several promotions. The shortest run of each script
+ * counts, because the lab's hosts share their cores. Copy the figures to `shared/costs.json`.
  */
-const PROMOTIONS = 6;
-const PATIENTLY = { withinMs: 300_000, everyMs: 1_000 };
+const { rounds } = optionsOf({ rounds: 5 });
 
-const commandsOf = async (client: Client, campaignId: string): Promise<Command[]> => {
-  const { items } = await client.get<{ items: { jobId: string }[] }>(`/v1/campaigns/${campaignId}/members`);
-  return (await Promise.all(items.map(({ jobId }) => commandsOfJob(client, jobId)))).flat();
+interface Command {
+  readonly host: string;
+  readonly command: string;
+  readonly durationMs: number;
+}
+
+/** It includes the work of the client. */
+const timeLogin = (lab: Lab, { address }: LabHost): Command => {
+  const settings = ['StrictHostKeyChecking=no', 'UserKnownHostsFile=/dev/null', 'KexAlgorithms=curve25519-sha256'];
+  const options = ['-q', '-F', '/dev/null', '-i', lab.privateKey, ...settings.map((setting) => `-o${setting}`)];
+  const begunAt = performance.now();
+  execFileSync('ssh', [...options, `root@${address}`, 'true']);
+  return { host: address, command: 'login', durationMs: Math.round(performance.now() - begunAt) };
 };
 
-const measure = async (): Promise<void> => {
-  const lab = await Lab.attach();
-  const { arbiter, spareArbiter: spare } = lab;
-  const service = await Service.start();
-  const { client } = service;
+const shortestOf = (commands: readonly Command[] = []): Record<string, number> => {
+  const byScript = Map.groupBy(commands, ({ command }) => /\S+\.sh/.exec(command)?.[0] ?? command);
+  const shortest = (name: string): number => Math.min(...(byScript.get(name) ?? []).map((run) => run.durationMs));
+  return Object.fromEntries([...byScript.keys()].toSorted().map((name) => [name, shortest(name)]));
+};
+
+const costsOf = async (lab: Lab, client: Client, jobIds: readonly string[]): Promise<Costs> => {
   const commands: Command[] = [];
-  try {
-    const inventory = await Inventory.begin(client, lab, { isolation: 'per-customer' });
-    const path = `/v1/arbiters/${inventory.arbiterId}`;
-    const replace = async (action: string, body = {}): Promise<void> => {
-      const { campaignId } = await client.post<Replacement>(`${path}/${action}`, body);
-      await campaignDone(client, campaignId);
-      await untilVoted(lab.cluster('duo').nodes);
-      commands.push(...(await commandsOf(client, campaignId)));
-      commands.push(timeLogin(lab, spare), timeLogin(lab, lab.host('duo-1')));
-    };
-    done(await inventory.prepareArbiter());
-    done(await inventory.onboard(await inventory.register('duo')));
-    await lab.reset('arbiter');
-    await replace('rebuild', { ...hostOf(spare), oldHostIsOff: true });
-    const { credentialId, arbiterId: standbyFor } = inventory;
-    await client.post('/v1/arbiters', { name: 'standby', credentialId, ...hostOf(arbiter), standbyFor });
-    const sync = { kind: 'sync-standby', arbiterId: standbyFor, options: { customerId: inventory.customerId } };
-    // It is refused while the service runs one by itself.
-    const isReady = (): Promise<boolean> =>
-      client.run(sync).then(
-        ({ state }) => state === 'done',
-        () => false,
-      );
-    for (let round = 0; round < PROMOTIONS; round += 1) {
-      await until('the standby is ready', isReady, PATIENTLY);
-      await replace('promote-standby');
-    }
-  } finally {
-    await service.stop();
+  for (const id of jobIds) {
+    commands.push(...(await client.get<{ commands: Command[] }>(`/v1/jobs/${id}/evidence`)).commands);
+    commands.push(timeLogin(lab, lab.spareArbiter), timeLogin(lab, lab.host('duo-1')));
   }
-  writeFileSync(COSTS_FILE, `${JSON.stringify(costsOf(commands, [arbiter, spare]), null, 2)}\n`);
+  const arbiters = [lab.arbiter.address, lab.spareArbiter.address];
+  const { arbiter, node } = Object.groupBy(commands, ({ host }) => (arbiters.includes(host) ? 'arbiter' : 'node'));
+  return { arbiter: shortestOf(arbiter), node: shortestOf(node) };
 };
 
-await inLab(['duo:2'], import.meta.filename, measure, { arbiter: 'fresh', spareArbiter: true });
+const onboardings = async (lab: Lab): Promise<Costs> => {
+  await using service = await MeasuredService.start();
+  const { client } = service;
+  const first = await Inventory.begin(client, lab, { isolation: 'per-customer' });
+  const jobIds: string[] = [];
+  for (let round = 0; round < rounds; round += 1) {
+    const inventory = await first.another(`Customer ${round}`);
+    jobIds.push(done(await inventory.prepareArbiter()).id);
+    const clusterId = await inventory.register('duo');
+    jobIds.push(done(await inventory.onboard(clusterId)).id);
+    done(await client.run({ kind: 'offboard', clusterId }));
+    await client.ask('DELETE', `/v1/clusters/${clusterId}`, undefined, { 'if-match': '*' });
+  }
+  return await costsOf(lab, client, jobIds);
+};
+
+const failovers = async (lab: Lab): Promise<Costs> => {
+  await using service = await MeasuredService.start();
+  const { client } = service;
+  const inventory = await Inventory.begin(client, lab, { isolation: 'per-customer' });
+  const { credentialId, arbiterId, customerId } = inventory;
+  const jobIds: string[] = [];
+  const replace = async (action: string, body = {}): Promise<void> => {
+    const { campaignId } = await client.post<Replacement>(`/v1/arbiters/${arbiterId}/${action}`, body);
+    await campaignDone(client, campaignId);
+    await untilVoted(lab.cluster('duo').nodes);
+    const { items } = await client.get<{ items: { jobId: string }[] }>(`/v1/campaigns/${campaignId}/members`);
+    jobIds.push(...items.map(({ jobId }) => jobId));
+  };
+  done(await inventory.prepareArbiter());
+  done(await inventory.onboard(await inventory.register('duo')));
+  await lab.reset('arbiter');
+  await replace('rebuild', { ...hostOf(lab.spareArbiter), oldHostIsOff: true });
+  await client.post('/v1/arbiters', { name: 'standby', credentialId, ...hostOf(lab.arbiter), standbyFor: arbiterId });
+  // It is refused while the service runs one by itself.
+  const isReady = (): Promise<boolean> =>
+    client.run({ kind: 'sync-standby', arbiterId, options: { customerId } }).then(
+      ({ state }) => state === 'done',
+      () => false,
+    );
+  for (let round = 0; round < rounds; round += 1) {
+    await until('the standby is ready', isReady, PATIENTLY);
+    await replace('promote-standby');
+  }
+  return await costsOf(lab, client, jobIds);
+};
+
+await inLab({ clusters: ['duo'], arbiter: 'fresh', spareArbiter: true }, async (lab) => {
+  const onboarding = await onboardings(lab);
+  for (const name of ['arbiter', 'duo']) await lab.reset(name);
+  record({ failover: await failovers(lab), onboarding });
+});

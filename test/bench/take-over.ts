@@ -1,22 +1,21 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { SCRIPTS } from '../../src/corosync/scripts.ts';
 import { hasVote, printedKeysOf } from '../e2e/arbiter-life.ts';
 import { INSTALL, unpackPackage } from '../e2e/unpacked-package.ts';
 import type { LabHost } from '../lab/host.ts';
-import { Lab } from '../lab/lab.ts';
+import type { Lab } from '../lab/lab.ts';
 import { NAME_SERVER_PACKAGES, NameServer } from '../lab/name-server.ts';
 import { unpackOn } from '../lab/packages.ts';
-import { inLab } from './lab/in-lab.ts';
+import { inLab, optionsOf, record, secondsSince } from './shared/bench.ts';
 
 /*
- * How long `umpire take-over` needs until the qnetds of 300 customers accept nodes, and until real nodes have their vote. `SITES=20` of
+ * How long `umpire take-over` needs until the qnetds of 300 customers accept nodes, and until real nodes have their vote. `--sites` of
  * the customers have a real cluster, the first one restricted and behind a router. The other qnetds are copies of a real customer's,
  * on further ports, and a real node then tries its certificate at each. Exits with 1 if that takes over 60 s, or one refuses the node.
  */
-const QNETDS = 300;
-const SITES = Number(process.env['SITES'] ?? 20);
+const { qnetds: QNETDS, sites: SITES } = optionsOf({ qnetds: 300, sites: 20 });
 const FIRST_PORT = 5410;
 const GOAL_SECONDS = 60;
 const NAME = 'votes.example';
@@ -24,7 +23,6 @@ const NAMES = Array.from({ length: SITES }, (_, index) => `s${index + 1}`);
 const PORTS = Array.from({ length: QNETDS }, (_, index) => FIRST_PORT + index);
 const PATIENTLY = { timeoutMs: 1_800_000 };
 
-const say = (line: string): void => void process.stdout.write(`${line}\n`);
 const umpire = (host: LabHost, args: string) => host.run(`/usr/local/bin/umpire ${args}`, PATIENTLY);
 
 const inviteSite = async (lab: Lab): Promise<void> => {
@@ -73,7 +71,7 @@ const answers = (host: string, port: number): Promise<boolean> =>
 /** @returns the seconds since `start` until it is true of all */
 const secondsUntil = async <Item>(start: number, items: readonly Item[], isSo: (item: Item) => Promise<boolean>) => {
   for (const item of items) while (!(await isSo(item))) await wait(250);
-  return Math.round((performance.now() - start) / 100) / 10;
+  return secondsSince(start);
 };
 
 const refusingPorts = async (node: LabHost): Promise<number[]> => {
@@ -86,8 +84,7 @@ const refusingPorts = async (node: LabHost): Promise<number[]> => {
   return refusing;
 };
 
-const measure = async (): Promise<void> => {
-  const lab = await Lab.attach();
+const measure = async (lab: Lab): Promise<void> => {
   const second = lab.host('second');
   for (const name of Object.keys(NAME_SERVER_PACKAGES)) await unpackOn([lab.host('dns')], name);
   const dns = new NameServer(lab.host('dns'));
@@ -101,26 +98,19 @@ const measure = async (): Promise<void> => {
   await secondsUntil(0, nodes, async (node) => !(await hasVote(node)));
 
   await dns.publish(NAME, second.address);
-  const start = performance.now();
+  const start = Date.now();
   const takingOver = second.run('/usr/local/bin/umpire take-over --old-host-is-off', {
     ...PATIENTLY,
     allowFailure: true,
   });
   const qnetdSeconds = await secondsUntil(start, PORTS, (port) => answers(second.address, port));
   const voteSeconds = await secondsUntil(start, nodes, hasVote);
-  say((await takingOver).stderr);
+  console.log((await takingOver).stderr);
   const refusing = await refusingPorts(lab.host('s2-1'));
-  say(`${QNETDS} qnetds answer after ${qnetdSeconds} s, and ${refusing.length} of them refuse a node`);
-  say(`${nodes.length} nodes have their vote after at most ${voteSeconds} s`);
-  mkdirSync('bench-results', { recursive: true });
-  const result = { qnetds: QNETDS, nodes: nodes.length, qnetdSeconds, voteSeconds, refusing };
-  writeFileSync('bench-results/take-over.json', `${JSON.stringify(result, null, 2)}\n`);
-  if (qnetdSeconds > GOAL_SECONDS || refusing.length > 0) process.exitCode = 1;
+  record({ qnetds: QNETDS, nodes: nodes.length, qnetdSeconds, voteSeconds }, [
+    qnetdSeconds > GOAL_SECONDS && 'the qnetds took too long',
+    refusing.length > 0 && `the qnetds on ${refusing.join(', ')} refuse a node`,
+  ]);
 };
 
-await inLab(
-  NAMES.map((name, index) => (index === 0 ? `${name}:2:nat` : `${name}:2`)),
-  import.meta.filename,
-  measure,
-  { arbiter: 'fresh', otherHosts: ['second', 'dns'] },
-);
+await inLab({ clusters: ['s1:2:nat', ...NAMES.slice(1)], arbiter: 'fresh', otherHosts: ['second', 'dns'] }, measure);

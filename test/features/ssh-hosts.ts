@@ -103,5 +103,5 @@ export const argsIn = (line: string): string[] => {
 
 export const payloadIn = (input: string): Payload =>
   Object.fromEntries(
-    [...input.matchAll(/^(PAYLOAD_[A-Z0-9_]+)='?([^']*?)'?$/gm)].map(([, name = '', value = '']) => [name, value]),
+    [...input.matchAll(/^(PAYLOAD_[A-Z0-9_]+)=('?)([^']*?)\2$/gm)].map(([, name = '', , value = '']) => [name, value]),
   );

@@ -1,109 +1,86 @@
-import { Agent, request } from 'node:http';
-import { nodeTools } from '../readings/fleet.ts';
-import { percentiles } from './percentiles.ts';
-import type { AgentSeed, Generated } from './messages.ts';
-import { conditionNow, secondOfDay, sharedQnetdOf } from './world.ts';
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { Agent as HttpAgent, request, type IncomingMessage } from 'node:http';
+import { MINUTE_MS } from '../../../src/kernel/time.ts';
+import { randomTokenSecret, randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { hashToken } from '../../../src/platform/crypto/token-hash.ts';
+import type { SimulatedFleet } from '../../fleet/fleet.ts';
+import type { Sections } from '../../fleet/host.ts';
+import { openStored } from '../shared/measured-service.ts';
+import { inserterOf, type Row } from '../shared/seed.ts';
 
-/** The interval between a node's reports. */
-const EVERY_MS = 60_000;
 const TICK_MS = 25;
 const CONNECTIONS = 128;
-/** Coprime to every count of nodes that ends in zeros: neighbours do not report one after the other. */
+/** A prime, so that every node has its turn, and neighbours do not report one after the other. */
 const STRIDE = 7_919;
 
+interface Agent {
+  readonly path: string;
+  readonly token: string;
+  readonly read: () => Sections;
+}
+
 /** The agents of all nodes, each reporting once a minute at its own offset, over connections that stay open. */
-export class SimulatedAgents {
-  private readonly url: URL;
-  private readonly agents: readonly AgentSeed[];
+export class Agents {
+  sent = 0;
+  readonly failures = new Set<string>();
+  readonly #agents: Agent[] = [];
   /** Uses its connections in turn. Otherwise one may be idle for so long that the service closes it just as it is used again. */
-  private readonly http = new Agent({ keepAlive: true, maxSockets: CONNECTIONS, scheduling: 'fifo' });
-  private readonly acknowledged = new Map<string, number>();
-  private readonly failures: Record<string, number> = {};
-  private readonly counts = { sent: 0, acknowledged: 0 };
-  private latencies: number[] = [];
-  private begunAt = 0;
-  private timer: NodeJS.Timeout | null = null;
-  private underWay = 0;
+  readonly #http = new HttpAgent({ keepAlive: true, maxSockets: CONNECTIONS, scheduling: 'fifo' });
+  readonly #underWay = new Set<Promise<unknown>>();
+  #timer?: NodeJS.Timeout;
 
-  constructor(url: string, agents: readonly AgentSeed[]) {
-    this.url = new URL(url);
-    this.agents = agents;
+  /** Gives each node of a seeded fleet a token. */
+  constructor(dataDirectory: string, fleet: SimulatedFleet) {
+    using file = openStored(dataDirectory);
+    const insert = inserterOf(file);
+    const find = file.prepare<[string], Row>(
+      'SELECT id AS node_id, cluster_id, customer_id FROM nodes WHERE address = ?',
+    );
+    file.exec('BEGIN');
+    for (const cluster of fleet.clusters)
+      for (const node of cluster.nodes) {
+        const id = randomUUIDv7();
+        const token = `ump_${id}_${randomTokenSecret().reveal()}`;
+        const owners = find.get(node.address) ?? assert.fail();
+        insert('agent_tokens', { id, ...owners, secret_hash: hashToken(token), sequence: 0, created_at: 0 });
+        const path = `/v1/clusters/${String(owners['cluster_id'])}/readings`;
+        this.#agents.push({ path, token, read: () => cluster.toolsOf(node) });
+      }
+    file.exec('COMMIT');
   }
 
-  begin(): void {
-    this.begunAt = performance.now();
-    this.timer = setInterval(() => this.sendDue(), TICK_MS);
-  }
-
-  measure(): void {
-    this.latencies = [];
+  begin(url: string): void {
+    const begunAt = performance.now();
+    const isDue = (): boolean => begunAt + (this.sent * MINUTE_MS) / this.#agents.length <= performance.now();
+    this.#timer = setInterval(() => {
+      // An agent writes its report when it has a connection, not before.
+      while (isDue() && this.#underWay.size < CONNECTIONS) {
+        const sending: Promise<unknown> = this.#sendNext(url)
+          .catch((thrown: Error) => this.failures.add(thrown.message))
+          .finally(() => this.#underWay.delete(sending));
+        this.#underWay.add(sending);
+      }
+    }, TICK_MS);
   }
 
   /** Stops sending, and waits for every answer. */
-  async end(): Promise<Omit<Generated, 'looks' | 'cpuMs'>> {
-    if (this.timer) clearInterval(this.timer);
-    while (this.underWay > 0) await new Promise((resolve) => setTimeout(resolve, TICK_MS));
-    this.http.destroy();
-    return {
-      ...this.counts,
-      failures: this.failures,
-      sequences: Object.fromEntries(this.acknowledged),
-      pushMs: percentiles(this.latencies),
-      measured: this.latencies.length,
-    };
+  async end(): Promise<void> {
+    clearInterval(this.#timer);
+    await Promise.all(this.#underWay);
+    this.#http.destroy();
   }
 
-  private sendDue(): void {
-    const now = performance.now() - this.begunAt;
-    const { length } = this.agents;
-    // An agent writes its report when it has a connection, not before.
-    for (let dueAt = this.dueAt(); dueAt <= now && this.underWay < CONNECTIONS; dueAt = this.dueAt()) {
-      const agent = this.agents[(this.counts.sent * STRIDE) % length];
-      if (agent) this.send(agent, Math.floor(this.counts.sent / length) + 1, this.begunAt + dueAt);
-    }
-  }
-
-  /** When the next report is due, in milliseconds since the beginning. */
-  private dueAt(): number {
-    return (this.counts.sent * EVERY_MS) / this.agents.length;
-  }
-
-  private send({ cluster, node, nodeId, clusterId, token }: AgentSeed, sequence: number, dueAt: number): void {
-    this.counts.sent += 1;
-    this.underWay += 1;
-    const tools = nodeTools(cluster, node, conditionNow(cluster), secondOfDay(), sharedQnetdOf(cluster));
-    const body = JSON.stringify({ sequence, sentAt: new Date().toISOString(), tools });
-    const sending = request(
-      {
-        agent: this.http,
-        host: this.url.hostname,
-        port: this.url.port,
-        method: 'POST',
-        path: `/v1/clusters/${clusterId}/readings`,
-        headers: {
-          authorization: `Bearer ${token}`,
-          'content-type': 'application/json',
-          'content-length': Buffer.byteLength(body),
-        },
-      },
-      (response) => {
-        response.resume().on('end', () => {
-          this.underWay -= 1;
-          this.latencies.push(performance.now() - dueAt);
-          if (response.statusCode !== 204) return this.fail(`status ${response.statusCode}`);
-          this.counts.acknowledged += 1;
-          this.acknowledged.set(nodeId, sequence);
-        });
-      },
-    );
-    sending.on('error', (thrown: NodeJS.ErrnoException) => {
-      this.underWay -= 1;
-      this.fail(thrown.code ?? thrown.message);
-    });
-    sending.end(body);
-  }
-
-  private fail(why: string): void {
-    this.failures[why] = (this.failures[why] ?? 0) + 1;
+  async #sendNext(url: string): Promise<void> {
+    const { length } = this.#agents;
+    const { path, token, read } = this.#agents[(this.sent * STRIDE) % length] ?? assert.fail();
+    const sequence = Math.floor(this.sent / length) + 1;
+    this.sent += 1;
+    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+    const sending = request(url + path, { agent: this.#http, method: 'POST', headers });
+    sending.end(JSON.stringify({ sequence, sentAt: new Date().toISOString(), tools: read() }));
+    const [response] = (await once(sending, 'response')) as [IncomingMessage];
+    await once(response.resume(), 'end');
+    if (response.statusCode !== 204) throw new Error(`status ${response.statusCode}`);
   }
 }

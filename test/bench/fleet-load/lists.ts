@@ -1,5 +1,25 @@
-import type { Client } from '../../e2e/client.ts';
-import { percentiles, type Percentiles } from './percentiles.ts';
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { setTimeout as wait } from 'node:timers/promises';
+import { parentPort } from 'node:worker_threads';
+import { Client } from '../../e2e/client.ts';
+import { median, shown } from '../shared/bench.ts';
+
+/* A thread with the load from people and Prometheus: five lists a second in turn, and a scrape every 15 s. A failed request ends it. */
+
+export interface ListsOrder {
+  readonly url: string;
+  readonly token: string;
+  readonly forMs: number;
+}
+
+export interface ListTimes {
+  /** By path. */
+  readonly medianMs: Readonly<Record<string, number>>;
+  readonly scrapeMs: number;
+  /** The highest number of unknown votes in a summary. */
+  readonly mostUnknown: number;
+}
 
 const SUMMARY = '/v1/fleet/summary';
 const PATHS = [
@@ -14,61 +34,35 @@ const PATHS = [
   '/v1/audit/events',
   '/v1/me',
 ];
-const EVERY_MS = 200;
-const SCRAPE_EVERY_MS = 15_000;
 
-/** Concurrent load from users and Prometheus: five lists a second in turn, and a scrape every 15 s. */
-export class Lists {
-  private readonly took = new Map<string, number[]>();
-  private readonly timers: NodeJS.Timeout[] = [];
-  private readonly client: Client;
-  private asked = 0;
-  failures = 0;
-  /** The highest number of unknown votes in a summary. */
-  mostUnknown = 0;
+const parent = parentPort ?? assert.fail();
+const [{ url, token, forMs }] = (await once(parent, 'message')) as [ListsOrder];
+const client = new Client(url, token);
+let mostUnknown = 0;
 
-  constructor(client: Client) {
-    this.client = client;
-  }
+const list = async (path: string): Promise<void> => {
+  const body = await client.get<{ clusters: { byState: { unknown: number } } }>(path);
+  if (path === SUMMARY) mostUnknown = Math.max(mostUnknown, body.clusters.byState.unknown);
+};
 
-  begin(): void {
-    this.timers.push(setInterval(() => void this.ask(PATHS[this.asked++ % PATHS.length] ?? ''), EVERY_MS));
-    this.timers.push(setInterval(() => void this.scrape(), SCRAPE_EVERY_MS));
-  }
+/** Drops the answer: decoding its megabytes would be counted against the lists that are being timed. */
+const scrape = async (): Promise<void> => {
+  const response = await fetch(`${url}/metrics`, { headers: { authorization: `Bearer ${token}` } });
+  assert.ok(response.ok);
+  await response.body?.pipeTo(new WritableStream());
+};
 
-  /** @returns milliseconds by path, and of all lists together */
-  end(): Readonly<Record<string, Percentiles>> {
-    this.timers.forEach(clearInterval);
-    const { '/metrics': scrapes = [], ...lists } = Object.fromEntries(this.took);
-    const all = percentiles(Object.values(lists).flat());
-    const each = Object.entries(lists).map(([path, times]) => [path, percentiles(times)]);
-    return { all, ...Object.fromEntries(each), '/metrics': percentiles(scrapes) };
-  }
-
-  private async ask(path: string): Promise<void> {
-    await this.timed(path, () => (path === SUMMARY ? this.readSummary() : this.client.get(path)));
-  }
-
-  private async readSummary(): Promise<void> {
-    const { clusters } = await this.client.get<{ clusters: { byState: { unknown: number } } }>(SUMMARY);
-    this.mostUnknown = Math.max(this.mostUnknown, clusters.byState.unknown);
-  }
-
-  /** Drops the answer: decoding its megabytes here would be counted against the lists that are being timed. */
-  private async scrape(): Promise<void> {
-    const headers = { authorization: `Bearer ${this.client.token}` };
-    await this.timed('/metrics', async () =>
-      (await fetch(`${this.client.url}/metrics`, { headers })).body?.pipeTo(new WritableStream()),
-    );
-  }
-
-  private async timed(path: string, work: () => Promise<unknown>): Promise<void> {
+/** It keeps its pace even if answers are late. */
+const medianMsOf = async (request: () => Promise<void>, everyMs: number, firstMs = 0): Promise<number> => {
+  const times = Array.from({ length: Math.ceil(forMs / everyMs) }, async (_, round) => {
+    await wait(firstMs + round * everyMs);
     const begun = performance.now();
-    try {
-      await work();
-      this.took.set(path, [...(this.took.get(path) ?? []), performance.now() - begun]);
-    } catch {
-      this.failures += 1;
-    }
-  }
-}
+    await request();
+    return performance.now() - begun;
+  });
+  return shown(median(await Promise.all(times)));
+};
+
+const lists = PATHS.map(async (path, at) => [path, await medianMsOf(() => list(path), 200 * PATHS.length, 200 * at)]);
+const [scrapeMs, entries] = await Promise.all([medianMsOf(scrape, 15_000), Promise.all(lists)]);
+parent.postMessage({ medianMs: Object.fromEntries(entries), scrapeMs, mostUnknown } satisfies ListTimes);

@@ -1,16 +1,14 @@
-import { join } from 'node:path';
 import type Sqlite from 'better-sqlite3';
 import { DAY_MS } from '../../../src/kernel/time.ts';
-import { makeKekFile } from '../../../src/platform/config/kek-file.ts';
 import { generateEd25519 } from '../../../src/platform/crypto/ed25519.ts';
-import { Keyring, seal } from '../../../src/platform/crypto/sealing.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
-import { openStored } from '../fleet-load/seed.ts';
-import { AgedLog, type Insert } from './aged-log.ts';
-import { calendarOf, type History } from './calendar.ts';
+import { seal, type Keyring } from '../../../src/platform/crypto/sealing.ts';
+import { openStored } from '../shared/measured-service.ts';
+import { inserterOf, keyringIn, type Row } from '../shared/seed.ts';
+import { AgedLog } from './aged-log.ts';
+import { calendarOf } from './calendar.ts';
 import { copier } from './copy-rows.ts';
-import type { Episode, Row, Sample } from './sample.ts';
-import { subjectsIn } from './subjects.ts';
+import { subjectsIn, type Episode, type Sample } from './sample.ts';
 
 /** The default retentions. The service would delete any older row. */
 const KEPT_DAYS: Readonly<Record<string, number>> = {
@@ -33,18 +31,6 @@ const rowsAfter = (days: number, { rows }: Episode, { archives }: Sample): [tabl
   return Object.entries({ ...rows, ...replaced }).filter(([table]) => days < (KEPT_DAYS[table] ?? Infinity));
 };
 
-const inserterOf = (file: Sqlite.Database): Insert => {
-  const statements = new Map<string, Sqlite.Statement>();
-  return (table, row) => {
-    const columns = Object.keys(row);
-    const statement =
-      statements.get(table) ??
-      file.prepare(`INSERT INTO ${table} ("${columns.join('", "')}") VALUES (${columns.map(() => '?').join(', ')})`);
-    statements.set(table, statement);
-    statement.run(Object.values(row));
-  };
-};
-
 /** The service checks that it can open its secrets. Nothing is signed with this key. */
 const withOwnKey = (authority: Row, keyring: Keyring): Row => {
   const place = { table: 'certificate_authorities', column: 'sealed_private_key', id: String(authority['id']) };
@@ -59,10 +45,13 @@ const supersedeCertificates = (file: Sqlite.Database, now: number): void => {
     UPDATE certificates SET expired_at = not_after WHERE not_after < ${now}`);
 };
 
-/** Gives a seeded fleet its history, by copying what the service stored for one real cluster. */
-export const ageDatabase = (dataDirectory: string, sample: Sample, history: History): void => {
+/**
+ * Gives a seeded fleet its history, by copying what the service stored for one real cluster.
+ * @returns the size of the database in bytes
+ */
+export const ageDatabase = (dataDirectory: string, sample: Sample, years: number): number => {
   using file = openStored(dataDirectory);
-  const keyring = new Keyring(makeKekFile(join(dataDirectory, 'kek')).kek);
+  const keyring = keyringIn(dataDirectory);
   const insert = inserterOf(file);
   const now = Date.now();
   file.function('new_id', () => randomUUIDv7());
@@ -74,7 +63,7 @@ export const ageDatabase = (dataDirectory: string, sample: Sample, history: Hist
     if (table === 'audit_events') log.append(row);
     else insert(table, table === 'certificate_authorities' ? withOwnKey(row, keyring) : row);
   };
-  for (const { name, subject, at } of calendarOf(subjectsIn(file), history, now)) {
+  for (const { name, subject, at } of calendarOf(subjectsIn(file), years, now)) {
     const episode = sample.episodes[name];
     const copy = copier(sample, episode, subject, at);
     for (const [table, rows] of rowsAfter((now - at) / DAY_MS, episode, sample))
@@ -82,4 +71,5 @@ export const ageDatabase = (dataDirectory: string, sample: Sample, history: Hist
   }
   supersedeCertificates(file, now);
   file.exec(`UPDATE audit_tree SET size = ${log.size}; COMMIT`);
+  return file.prepare('SELECT page_count * page_size FROM pragma_page_count, pragma_page_size').pluck().get() as number;
 };

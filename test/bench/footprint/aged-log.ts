@@ -4,14 +4,12 @@ import { checkpointBody, signedNote, verifierKey } from '../../../src/audit/rule
 import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { sha256Bytes } from '../../../src/platform/crypto/digest.ts';
 import { generateEd25519, signEd25519 } from '../../../src/platform/crypto/ed25519.ts';
-import { seal, type Keyring } from '../../../src/platform/crypto/sealing.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
-import type { Row } from './sample.ts';
+import { seal, type Keyring } from '../../../src/platform/crypto/sealing.ts';
+import type { Insert, Row } from '../shared/seed.ts';
 
 const TILE_WIDTH = 256;
 const KEY_PLACE = { table: 'audit_log_key', column: 'sealed_private_key', id: 'this' };
-
-export type Insert = (table: string, row: Row) => void;
 
 /** Writes an audit log that `umpire audit verify` accepts, with a checkpoint for each hour that had events. */
 export class AgedLog {

@@ -3,13 +3,9 @@ import { DAY_MS } from '../../../src/kernel/time.ts';
 import { LONGEST_REST_MS } from '../../../src/renewal/rules/progress.ts';
 import type { EpisodeName, Subject } from './sample.ts';
 
-export const YEAR_DAYS = 365;
-
-export interface History {
-  readonly years: number;
-  /** How often in a year each cluster loses its vote for so long that people are told. */
-  readonly faults: number;
-}
+const YEAR_DAYS = 365;
+/** How often in a year each cluster loses its vote for so long that people are told. */
+const FAULTS = 4;
 
 interface Routine {
   readonly name: EpisodeName;
@@ -31,7 +27,7 @@ const UPKEEP: readonly Routine[] = [
 ];
 
 /** Certificates are renewed after two thirds of their life. */
-const routinesOf = ({ faults }: History): readonly Routine[] => [
+const HISTORY: readonly Routine[] = [
   { name: 'preparation', of: 'customerId', everyDays: Infinity },
   { name: 'onboarding', of: 'clusterId', everyDays: Infinity },
   { name: 'proof', of: 'customerId', everyDays: 1 },
@@ -40,7 +36,7 @@ const routinesOf = ({ faults }: History): readonly Routine[] => [
   { name: 'renewal', of: 'clusterId', everyDays: RENEWAL_DAYS },
   { name: 'expiry', of: 'clusterId', everyDays: RENEWAL_DAYS },
   { name: 'serverRenewal', of: 'customerId', everyDays: 550 },
-  ...(faults > 0 ? [{ name: 'fault', of: 'clusterId', everyDays: YEAR_DAYS / faults } as const] : []),
+  { name: 'fault', of: 'clusterId', everyDays: YEAR_DAYS / FAULTS },
 ];
 
 export interface Occurrence {
@@ -55,21 +51,21 @@ const subjectsOf = ({ of }: Routine, clusters: readonly Subject[]): readonly Sub
 ];
 
 /** How often each episode happens in this fleet on an average day. */
-export const timesPerDay = (clusters: readonly Subject[], history: History): [name: EpisodeName, times: number][] =>
-  [...routinesOf(history), ...UPKEEP]
+export const timesPerDay = (clusters: readonly Subject[]): [name: EpisodeName, times: number][] =>
+  [...HISTORY, ...UPKEEP]
     .filter(({ everyDays }) => everyDays < Infinity)
     .map((routine) => [routine.name, subjectsOf(routine, clusters).length / routine.everyDays]);
 
 /** All that has happened to a fleet that was onboarded in one day, in order. The clusters take turns, and the last day is quiet. */
-export const calendarOf = (clusters: readonly Subject[], history: History, now: number): Occurrence[] => {
+export const calendarOf = (clusters: readonly Subject[], years: number, now: number): Occurrence[] => {
   const end = now - DAY_MS;
-  const begin = end - history.years * YEAR_DAYS * DAY_MS;
+  const begin = end - years * YEAR_DAYS * DAY_MS;
   const timesOf = ({ everyDays }: Routine, turn: number): number[] => {
     if (everyDays === Infinity) return [begin - DAY_MS * (1 - turn)];
-    const count = Math.ceil((history.years * YEAR_DAYS) / everyDays - turn);
+    const count = Math.ceil((years * YEAR_DAYS) / everyDays - turn);
     return Array.from({ length: count }, (_, index) => begin + (index + turn) * everyDays * DAY_MS);
   };
-  const all = routinesOf(history).flatMap((routine) =>
+  const all = HISTORY.flatMap((routine) =>
     subjectsOf(routine, clusters).flatMap((subject, index, { length }) =>
       timesOf(routine, index / length).map((at) => ({ name: routine.name, subject, at: Math.round(at) })),
     ),

@@ -1,8 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { deserialize, serialize } from 'node:v8';
+import type Sqlite from 'better-sqlite3';
+import type { Row, Value } from '../shared/seed.ts';
 
-export type Value = string | number | Uint8Array | null;
-export type Row = Readonly<Record<string, Value>>;
+/** Proofs run every night, as by default, but half a day from now. */
+export const NIGHTLY = { UMPIRE_ARBITER_TESTS_CRON: `17 ${(new Date().getHours() + 12) % 24} * * *` };
 
 /** The tables to which time adds rows. */
 export const HISTORY_TABLES = [
@@ -30,7 +32,6 @@ export interface Episode {
   /** The rows that it added, by table. */
   readonly rows: Readonly<Record<string, readonly Row[]>>;
   readonly writtenBytes: number;
-  readonly nodeLogins: number;
 }
 
 export type EpisodeName =
@@ -60,6 +61,14 @@ export interface Subject {
   readonly firstNodeId: string;
   readonly secondNodeId: string;
 }
+
+const SUBJECTS = `
+  SELECT cluster.customer_id AS customerId, cluster.arbiter_id AS arbiterId, instance_id AS instanceId, ca_id AS caId, cluster.id AS clusterId,
+    min(node.id) AS firstNodeId, max(node.id) AS secondNodeId
+  FROM clusters cluster JOIN qnetd_instances instance ON instance.id = instance_id JOIN nodes node ON node.cluster_id = cluster.id
+  GROUP BY cluster.id ORDER BY cluster.id`;
+
+export const subjectsIn = (file: Sqlite.Database): Subject[] => file.prepare<[], Subject>(SUBJECTS).all();
 
 /** What the service stored for one real cluster. */
 export interface Sample {

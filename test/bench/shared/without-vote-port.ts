@@ -2,10 +2,9 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { Step } from '../../../src/changes/engine/step.ts';
 import { loadService } from '../../e2e/internals.ts';
 
-/* The measured service. Simulated arbiters speak only SSH, so the steps that connect to a qnetd wait for its round trips instead. */
+/* The built service. Simulated arbiters speak only SSH, so the steps that connect to a qnetd wait for its round trips instead. */
 const OVER_THE_VOTE_PORT = ['probe-qnetd', 'prove-vote', 'reach-standby'];
-const ROUND_TRIPS = 4;
-const delayMs = ROUND_TRIPS * Number(process.env['UMPIRE_BENCH_ROUND_TRIP_MS']);
+const delayMs = 4 * Number(process.env['UMPIRE_BENCH_ROUND_TRIP_MS']);
 
 const { Steps } = await loadService();
 const find = Reflect.get(Steps.prototype, 'find');
@@ -14,4 +13,4 @@ Steps.prototype.find = function (name): Step | undefined {
   return step && OVER_THE_VOTE_PORT.includes(name) ? { ...step, do: () => wait(delayMs, null) } : step;
 };
 
-await import('../fleet-load/watched-service.ts');
+await import(new URL('../../../dist/src/main.js', import.meta.url).href);
