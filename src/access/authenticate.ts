@@ -3,18 +3,65 @@ import type { Request } from 'express';
 import type { Agent } from '../kernel/agent.ts';
 import type { Identity } from '../kernel/caller.ts';
 import { HOLDER_HEADER, holderIn } from '../kernel/holder.ts';
-import { Refusal, unauthenticated } from '../kernel/refusal.ts';
+import { Refusal, unauthenticated, tooOften } from '../kernel/refusal.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { cookieIn, requireOwnSite, SESSION_COOKIE } from '../platform/http/cookies.ts';
 import { networkOf, remoteAddressOf } from '../platform/http/remote-address.ts';
+import { SECOND_MS, type Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { hashToken } from '../platform/crypto/token-hash.ts';
 import { AuthenticateAgent } from './authenticate-agent.ts';
-import { Lockout } from './lockout.ts';
 import { OidcTokens } from './oidc-tokens.ts';
 import { OpaqueTokens } from './opaque-tokens.ts';
 import { Sessions } from './sessions/sessions.ts';
+import { setMostRecent } from './most-recent.ts';
+import { counted, isLocked, type Guesses } from './rules/guesses.ts';
 
 /** RFC 6750, section 2.1; the scheme's name in any case (RFC 9110, section 11.1). */
 const BEARER = /^bearer +(?<token>[\x21-\x7e]+)$/i;
+
+/** Attackers may use more addresses than this; then the oldest ones are forgotten. */
+const ADDRESSES = 10_000;
+const KNOWN = 100_000;
+
+/**
+ * Locks addresses from which somebody guesses tokens. Many users may share one address behind a proxy or NAT, so a token that was
+ * accepted from there before still works during the lock. Any other token is refused without a lookup, even if it would be valid.
+ */
+@Injectable()
+export class Lockout {
+  private readonly guesses = new Map<string, Guesses>();
+  private readonly known = new Map<string, true>();
+  private readonly allowed: number;
+
+  constructor(
+    @Inject(CLOCK) private readonly clock: Clock,
+    @Inject(CONFIG) { access }: Config,
+  ) {
+    this.allowed = access.lockAfter;
+  }
+
+  /** @param network from `networkOf` @throws a problem: 429 `locked_out` */
+  requireOpen(network: string, shown: string): void {
+    const guesses = this.guesses.get(network);
+    const now = this.clock.now();
+    if (!guesses || !isLocked(guesses, now) || this.known.has(placeOf(network, shown))) return;
+    const seconds = ((guesses.lockedUntil ?? now) - now) / SECOND_MS;
+    throw tooOften('locked_out', seconds);
+  }
+
+  noteWrong(network: string, shown: string): void {
+    const guesses = counted(this.guesses.get(network), hashToken(shown), this.allowed, this.clock.now());
+    setMostRecent(this.guesses, network, guesses, ADDRESSES);
+    this.known.delete(placeOf(network, shown));
+  }
+
+  noteRight(network: string, shown: string): void {
+    setMostRecent(this.known, placeOf(network, shown), true, KNOWN);
+  }
+}
+
+const placeOf = (network: string, shown: string): string => `${network} ${hashToken(shown)}`;
 
 /** Identifies the caller of a request. */
 @Injectable()

@@ -6,13 +6,11 @@ import { CheckpointsController } from './checkpoints.controller.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
 import { AuditCheckpoints } from './checkpoints.ts';
 import { ExportAudit } from './export-audit.ts';
-import { ExportController } from './export.controller.ts';
-import { ExportsAtOnce } from './exports-at-once.ts';
-import { KeepCheckpoints } from './keep-checkpoints.ts';
+import { ExportController, ExportsAtOnce } from './export.controller.ts';
+import { KeepCheckpoints, RecheckLog } from './keep-checkpoints.ts';
 import { LogKey } from './log-key.ts';
 import { CheckpointFiles } from './checkpoint-files.ts';
 import { Prove } from './prove.ts';
-import { RecheckLog } from './recheck-log.ts';
 
 /** Global, because every room writes audit events. */
 @Global()

@@ -1,14 +1,15 @@
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { Controller, Get, Logger, Query, Res } from '@nestjs/common';
+import { Controller, Get, Logger, Query, Res, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
 import { z } from 'zod';
 import { AnswersWithFile, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { type Caller } from '../kernel/caller.ts';
+import type { Caller } from '../kernel/caller.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
+import { customerOf, type Scope } from '../kernel/scope.ts';
+import { tooOften } from '../kernel/refusal.ts';
 import { timeBound } from './audit.schema.ts';
 import { EXPORT_FORMATS, ExportAudit, type ExportFormat } from './export-audit.ts';
-import { ExportsAtOnce } from './exports-at-once.ts';
 
 const exportQuery = z.strictObject({
   format: z.enum(EXPORT_FORMATS).default('ndjson'),
@@ -22,6 +23,28 @@ const TYPES: Readonly<Record<ExportFormat, string>> = {
   csv: 'text/csv; charset=utf-8; header=present',
   cef: 'text/plain; charset=utf-8',
 };
+
+const AT_MOST = 4;
+const RETRY_SECONDS = 30;
+
+/** Limits how many exports run at once per customer, and for the MSP, so that slow readers block only their own organisation. */
+@Injectable()
+export class ExportsAtOnce {
+  private readonly running: (string | null)[] = [];
+
+  /** Runs the work. @throws a problem: 429 `too_many_exports` */
+  async run(scope: Scope, work: () => Promise<void>): Promise<void> {
+    const whose = customerOf(scope);
+    if (this.running.filter((other) => other === whose).length >= AT_MOST)
+      throw tooOften('too_many_exports', RETRY_SECONDS, { max: AT_MOST });
+    this.running.push(whose);
+    try {
+      await work();
+    } finally {
+      this.running.splice(this.running.indexOf(whose), 1);
+    }
+  }
+}
 
 @Controller('v1/audit/export')
 export class ExportController {

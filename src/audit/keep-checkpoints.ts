@@ -1,20 +1,24 @@
+import { setImmediate as turn } from 'node:timers/promises';
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
-import { HOUR_MS, type Clock } from '../kernel/time.ts';
+import { HOUR_MS, DAY_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
 import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';
 import { CheckpointFiles } from './checkpoint-files.ts';
 import { AuditCheckpoints } from './checkpoints.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
-import { isDamage } from './damaged.ts';
+import { isDamage, damaged } from './damaged.ts';
 import { LogKey } from './log-key.ts';
-import { RecheckLog } from './recheck-log.ts';
+import type { LeafRange } from './rules/merkle.ts';
+import { AuditStore } from './audit.store.ts';
+import { isAsWritten } from './export-rows.ts';
 
 const FILES_PER_RUN = 50;
 
@@ -23,6 +27,61 @@ export type CheckpointListener = (tx: Transaction, checkpoint: AuditCheckpointRo
 
 /** Called with one sentence that says how the log was changed. */
 export type DamageListener = (tx: Transaction, detail: string) => Promise<void>;
+
+/** As many events as one stored hash covers: some milliseconds of work. */
+const PIECE = 256;
+
+/**
+ * Computes the hashes of the log again from its rows, one part at a time and everything about once a day. Signing only reads the hashes,
+ * so this check finds rows that were changed without their hash.
+ */
+@Injectable()
+export class RecheckLog {
+  constructor(
+    private readonly database: Database,
+    private readonly audit: AuditStore,
+    private readonly tree: AuditTreeStore,
+    private readonly kept: CheckpointsStore,
+    private readonly checkpoints: AuditCheckpoints,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /**
+   * Checks the next part when it is due, and a damaged part every time.
+   * @throws a problem: `audit_log_damaged`; nothing is signed until the part is restored
+   */
+  async run(): Promise<void> {
+    const size = await this.tree.size(this.database.read);
+    const { from, at, damage } = await this.tree.rechecked(this.database.read);
+    const now = this.clock.now();
+    const isTime = hasElapsed(at, DAY_MS / Math.ceil(size / PIECE), now);
+    if (size === 0 || (damage === null && !isTime)) return;
+    const piece = { from: from < size ? from : 0, to: Math.min(size, from + PIECE) };
+    try {
+      await this.recheck(piece);
+    } catch (thrown) {
+      if (isDamage(thrown) && thrown.detail !== damage)
+        await this.database.write((tx) => this.tree.noteDamage(tx, piece.from, thrown.detail));
+      throw thrown;
+    }
+    const next = piece.to < size ? piece.to : 0;
+    await this.database.write((tx) => this.tree.markIntact(tx, next, now, damage));
+  }
+
+  private async recheck({ from, to }: LeafRange): Promise<void> {
+    const events = await this.audit.between(this.database.read, EVERYTHING, { from, to }, PIECE);
+    for (let seq = from; seq < to; seq += 1) {
+      const event = events[seq - from];
+      if (!event || Number(event.seq) !== seq || !isAsWritten(event)) throw damaged(`event ${seq} was changed`);
+    }
+    await turn();
+    await this.tree.verify(this.database.read, to);
+    for (const checkpoint of await this.kept.between(this.database.read, from + 1, to)) {
+      await turn();
+      await this.checkpoints.verify(checkpoint);
+    }
+  }
+}
 
 /** Stores a checkpoint after a configured number of events, and at the latest an hour after the previous one if there were any events. */
 @Injectable()

@@ -40,7 +40,7 @@ import { PlanNewHost } from './kinds/prepare-arbiter/plan-new-host.ts';
 import { CheckDeparture } from './kinds/reconcile/check-departure.ts';
 import { FindNodes } from './kinds/reconcile/find-nodes.ts';
 import { InspectCluster } from './kinds/reconcile/inspect-cluster.ts';
-import { RestrictKey } from './kinds/restrict/restrict-key.ts';
+import { RestrictKey } from './kinds/restrict/key-steps.ts';
 import { PlanClusterRotation } from './kinds/rotate/rotate-cluster.ts';
 import { PlanServerRotation } from './kinds/rotate/rotate-server.ts';
 import { ProveWithoutJob } from './proofs/prove-without-job.ts';

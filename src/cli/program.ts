@@ -49,7 +49,7 @@ import { addHelp, everydayHelp } from './help.ts';
 import { addLocal } from './local.ts';
 import { addVoteAddress } from './commands/vote-address.ts';
 
-/** `tasks.ts` has the order in which the help lists them. */
+/** `help.ts` has the order in which the help lists them. */
 const ADDERS: readonly ((program: Command) => void)[] = [
   addAlerts,
   addApi,

@@ -5,9 +5,7 @@ import { GuestsController } from './guests.controller.ts';
 import { GuestsStore } from './guests.store.ts';
 import { MarkGuest } from './mark-guest.ts';
 import { PredictGuests } from './predict-guests.ts';
-import { ReadGuests } from './read-guests.ts';
-import { StoreReadings } from './store-readings.ts';
-import { WatchGuests } from './watch-guests.ts';
+import { ReadGuests, StoreReadings, WatchGuests } from './watch-guests.ts';
 
 @Module({
   imports: [ClustersModule, VotesModule],

@@ -5,11 +5,25 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
-import { Database } from '../platform/database/database.ts';
+import { Database, type Transaction } from '../platform/database/database.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
-import { GuestsStore } from './guests.store.ts';
-import { ReadGuests } from './read-guests.ts';
-import { StoreReadings, type ClusterReading } from './store-readings.ts';
+import { answer } from '../corosync/facts/sections.ts';
+import { SCRIPTS } from '../corosync/scripts.ts';
+import type { Node } from '../inventory/clusters/cluster.entity.ts';
+import { hostFailure } from '../inventory/hosts/host-session.ts';
+import type { Finding } from '../kernel/finding.ts';
+import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
+import { ReadingSessions } from '../votes/read/reading-sessions.ts';
+import { NewestViews } from '../votes/store/newest-views.ts';
+import { nodeSource } from '../votes/store/source.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
+import type { ClusterEvent } from '../votes/rules/events/event.ts';
+import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
+import { GuestsStore, type Owner } from './guests.store.ts';
+import type { NodeReport, GuestEvidence } from './rules/evidence/evidence.ts';
+import { reportIn } from './rules/evidence/read-report.ts';
+import { singleFailures } from './rules/failures.ts';
+import { eventsNeededSince, firstState, nextState, type ReadingProblem, type Reading, type State } from './rules/next-state.ts';
 
 /** Clusters that are read together share a commit, and are due together again. */
 const BATCH = 25;
@@ -17,6 +31,108 @@ const BATCH = 25;
 const MOST = 250;
 /** However often people ask. */
 const SHORTEST_PAUSE_MS = 2 * SECOND_MS;
+
+/** The script gives up after six seconds. */
+const READ_MS = 8 * SECOND_MS;
+
+interface ClusterReading {
+  readonly cluster: Owner;
+  readonly reading: Reading;
+}
+
+/** What a reading changes. The evidence is null, and an event is left out, if it stays as it is. */
+interface Change {
+  readonly cluster: Owner;
+  readonly before: State | null;
+  readonly state: State;
+  readonly evidence: GuestEvidence | null;
+  readonly events: readonly ClusterEvent[];
+}
+
+const differ = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
+const versionOf = (state: State | null): unknown => state && [state.triedAt, state.notNeeded, state.confirmations];
+
+/** Stores what readings have changed: the evidence, the state, and the guests of the nodes that were down. */
+@Injectable()
+export class StoreReadings {
+  constructor(
+    private readonly database: Database,
+    private readonly guests: GuestsStore,
+    private readonly events: ClusterEventsStore,
+  ) {}
+
+  /** They share one commit. The predictions are made before it, so that a large cluster holds up no other writer. */
+  async run(readings: readonly ClusterReading[]): Promise<void> {
+    const yielder = new EventLoopYielder();
+    const changes: Change[] = [];
+    for (const one of readings) {
+      await yielder.yieldIfDue();
+      changes.push(await this.changeBy(one));
+    }
+    await this.database.write(async (tx) => {
+      for (const change of changes) await this.store(tx, change);
+    });
+  }
+
+  private async changeBy({ cluster, reading }: ClusterReading): Promise<Change> {
+    const session = this.database.read;
+    const before = await this.guests.state(session, cluster.id);
+    const start = before ?? firstState(reading.at);
+    const stored = await this.guests.evidence(session, cluster.id);
+    const known = await this.events.since(session, cluster.id, eventsNeededSince(start));
+    const { state, evidence, events } = nextState(start, stored, reading, known);
+    const changed = events.filter(({ guests }, index) => differ(guests, known[index]?.guests));
+    return { cluster, before, state, evidence: differ(evidence, stored) ? evidence : null, events: changed };
+  }
+
+  /** Meanwhile, somebody may have marked a guest, or asked for a later reading. The cluster then is still due, or no longer. */
+  private async store(tx: Transaction, { cluster, before, state, evidence, events }: Change): Promise<void> {
+    const row = await this.guests.stateForChange(tx, cluster.id);
+    if (differ(versionOf(row), versionOf(before)) || (row && row.triedAt > state.triedAt)) return;
+    if (evidence) await this.guests.putEvidence(tx, cluster, evidence);
+    for (const { id, guests } of events) await this.events.setGuests(tx, id, guests ?? []);
+    await this.guests.putState(tx, cluster, row, state, state.triedAt);
+  }
+}
+
+const problemOf = ({ code }: Finding): ReadingProblem => {
+  if (code === 'ssh_output_too_large') return 'too_large';
+  return code === 'signature_needed' || code === 'window_needed' ? 'refused' : 'node_absent';
+};
+
+/** Asks the nodes of a Proxmox VE cluster about its guests, over the connections in which their votes are read. */
+@Injectable()
+export class ReadGuests {
+  constructor(
+    private readonly sessions: ReadingSessions,
+    private readonly views: NewestViews,
+    private readonly votes: EvaluateVotes,
+    private readonly watchers: Watchers,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async run(cluster: ClusterWithNodes): Promise<Reading> {
+    const at = this.clock.now();
+    const results = await Promise.all(cluster.nodes.map((node) => this.ofNode(node)));
+    if (this.watchers.owns(cluster.arbiterId)) await this.sessions.release(cluster.nodes);
+    else await this.sessions.close(cluster.nodes);
+    const { views } = await this.votes.run(cluster);
+    return { at, results, failures: singleFailures(views, 'healthy', cluster.nodes) };
+  }
+
+  /** A node that did not answer for its vote is not waited for. */
+  private async ofNode(node: Node): Promise<NodeReport | ReadingProblem> {
+    const view = await this.views.of(nodeSource(node));
+    if (view && 'unreachable' in view.content) return 'node_absent';
+    try {
+      const sections = await this.sessions.to(node).read(SCRIPTS.lookGuests, { timeoutMs: READ_MS });
+      const report = reportIn(answer(sections, 'guestFacts') ?? '', this.clock.now());
+      return typeof report === 'string' || report.node.name === node.name ? report : 'unreadable';
+    } catch (thrown) {
+      return problemOf(hostFailure(thrown));
+    }
+  }
+}
 
 /** Reads the guests of each onboarded Proxmox VE cluster that this process watches: regularly, after a failure, and on request. */
 @Injectable()

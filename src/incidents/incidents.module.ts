@@ -7,7 +7,7 @@ import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.t
 import { NamesModule } from '../inventory/names/names.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { BreaksSource } from './breaks-source.ts';
-import { CompleteIncident } from './complete-incident.ts';
+import { CompleteIncident, UpdateIncidents } from './update-incidents.ts';
 import { DigestStore } from './digest.store.ts';
 import { GatherEvidence } from './gather-evidence.ts';
 import { GatherFacts } from './gather-facts.ts';
@@ -21,7 +21,6 @@ import { SendDigest } from './send-digest.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
 import { SightingsStore } from './sightings.store.ts';
 import { StoreOutage } from './store-outage.ts';
-import { UpdateIncidents } from './update-incidents.ts';
 
 @Module({
   imports: [MaintenanceModule, ArbitersModule, ClustersModule, NamesModule, VotesModule, DiagnosisModule, AlertsModule],

@@ -51,7 +51,7 @@ const FOR_CHECKPOINTS = handled('audit/keep-checkpoints.ts');
 /** Every column that holds a time. A test fails for one that is missing. */
 export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treatment | readonly Treatment[]>>>> = {
   audit_events: { at: RECORD },
-  audit_tree: { rechecked_at: handled('audit/recheck-log.ts') },
+  audit_tree: { rechecked_at: handled('audit/keep-checkpoints.ts') },
   audit_log_key: { created_at: FOR_CHECKPOINTS },
   audit_checkpoints: { created_at: FOR_CHECKPOINTS, filed_at: RECORD },
 
@@ -60,7 +60,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
     created_at: RECORD,
     expires_at: GIVEN,
     old_secret_until: GIVEN,
-    last_used_at: handled('access/token-use.ts'),
+    last_used_at: handled('access/opaque-tokens.ts'),
   },
   agent_tokens: { created_at: RECORD, reported_at: RECORD },
   refused_subjects: { created_at: RECORD },

@@ -4,7 +4,7 @@ import { ENTITIES } from '../../src/entities.ts';
 import { GuestsStore } from '../../src/guests/guests.store.ts';
 import { reportIn } from '../../src/guests/rules/evidence/read-report.ts';
 import { EVERY_MS } from '../../src/guests/rules/next-state.ts';
-import { StoreReadings } from '../../src/guests/store-readings.ts';
+import { StoreReadings } from '../../src/guests/watch-guests.ts';
 import { DAY_MS, plus } from '../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
 import { openDatabase } from '../../src/platform/database/open-database.ts';

@@ -1,8 +1,7 @@
 import type { Argument, Command, Option } from 'commander';
 import { anchorOf } from '../../scripts/manual/render.ts';
-import { commandAt } from '../../src/cli/help.ts';
+import { commandAt, TASKS } from '../../src/cli/help.ts';
 import { makeProgram } from '../../src/cli/program.ts';
-import { TASKS } from '../../src/cli/tasks.ts';
 import { code, page, table } from './markdown.ts';
 
 const nameOf = (command: Command): string => (command.parent ? `${nameOf(command.parent)} ` : '') + command.name();

@@ -2,7 +2,6 @@ import { Body, Controller, Param, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
-import { newRevocation } from './revocation.schema.ts';
 import { RequestJob } from '../engine/plan/request-job.ts';
 import { jobSchema, planSchema, presentJob, presentPlan } from '../engine/records/jobs.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
@@ -10,7 +9,19 @@ import { error } from '../../kernel/finding.ts';
 import { notFound, refused } from '../../kernel/refusal.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, MayAlsoAnswer, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { idParam } from '../../platform/http/schemas.ts';
+import { idParam, confirmed } from '../../platform/http/schemas.ts';
+import { dryRun } from '../engine/records/job-requests.schema.ts';
+import { revocationOptions } from '../kinds/revoke/revocation-options.ts';
+
+
+
+/** The body of POST /v1/certificates/{id}/revoke, where the path names the certificate. */
+const newRevocation = revocationOptions
+  .extend({
+    dryRun,
+    confirmed,
+  })
+  .meta({ id: 'NewRevocation' });
 
 @Controller('v1/certificates')
 export class RevokeCertificateController {

@@ -10,20 +10,118 @@ import { JobTools } from '../engine/job-tools.ts';
 import { JobContext } from '../engine/plan/job-context.ts';
 import type { PlannedJob } from '../engine/plan/request-job.ts';
 import { ProofsStore } from '../engine/proofs/proofs.store.ts';
-import type { Job } from '../engine/records/job.entity.ts';
+import type { Job, JobStep } from '../engine/records/job.entity.ts';
 import { StepGates } from '../engine/run/step-gates.ts';
-import { StepRunner } from '../engine/run/step-runner.ts';
+import { StepRunner, type StepJournal } from '../engine/run/step-runner.ts';
 import { Steps } from '../engine/steps.ts';
-import { MemoryJournal } from './memory-journal.ts';
-import { ProofSeries } from './proof-series.ts';
-import { RoutineVoteProof } from './routine-vote-proof.ts';
 import { causeOf, ROUTINE_STEPS, type TestKind } from '../rules/jobs/proof.ts';
-import { SECOND_MS } from '../../kernel/time.ts';
+import { SECOND_MS, type Clock } from '../../kernel/time.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import { nextMove } from '../rules/jobs/progress.ts';
+import type { AuditStore } from '../../audit/audit.store.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
+import { sha256 } from '../../platform/crypto/digest.ts';
+import type { Database, Transaction } from '../../platform/database/database.ts';
+import { RoutineVoteProof } from './routine-vote-proof.ts';
 
 const LEASE_TRIES = 30;
 
 /** `postponed`: a job works on the qnetd, or the proof was interrupted. It is still due. */
 export type ProofEnd = 'passed' | 'became-job' | 'postponed';
+
+interface Subject {
+  readonly arbiterId: string;
+  readonly jobKind: TestKind;
+}
+
+/** The audit events of proofs that run one after the other on an arbiter: one before the first, and one after the last. */
+class ProofSeries implements AsyncDisposable {
+  private readonly serials: string[] = [];
+  private passed = 0;
+  private commands = 0;
+
+  constructor(
+    private readonly database: Database,
+    private readonly audit: AuditStore,
+    private readonly subject: Subject,
+  ) {}
+
+  /** No host is changed before the audit log has the intent (invariant 22). */
+  async announce(tx: Transaction): Promise<void> {
+    if (this.serials.length > 0) return;
+    await this.audit.record(tx, THE_SERVICE, null, { kind: 'proofs.started', data: { ...this.subject } });
+  }
+
+  /** Call it once the proof's row is committed. */
+  countStarted(serial: string): void {
+    this.serials.push(serial);
+  }
+
+  countEnded(hasPassed: boolean, commands: number): void {
+    this.passed += Number(hasPassed);
+    this.commands += commands;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    const { subject, serials, passed, commands } = this;
+    if (serials.length === 0) return;
+    const serialsSha256 = sha256(serials.map((serial) => `${serial}\n`).join(''));
+    const data = { ...subject, total: serials.length, passed, commands, serialsSha256 };
+    await this.database.write((tx) => this.audit.record(tx, THE_SERVICE, null, { kind: 'proofs.ended', data }));
+  }
+}
+
+/** The journal of a job that is not stored. It only moves forward: to undo anything, the job is stored first. */
+class MemoryJournal implements StepJournal {
+  readonly job: Job;
+
+  constructor(
+    planned: Job,
+    public steps: readonly JobStep[],
+    private readonly clock: Clock,
+  ) {
+    this.job = { ...planned, state: 'running', startedAt: clock.now() };
+  }
+
+  /** The positions of the steps to run next; null once all are done or one has failed. */
+  get nextStage(): readonly number[] | null {
+    const move = nextMove({ ...this.job, steps: this.steps });
+    return move?.kind === 'do' ? move.positions : null;
+  }
+
+  get currentStep(): string | null {
+    return this.steps.find(({ state }) => state === 'running')?.name ?? null;
+  }
+
+  step(position: number): JobStep {
+    const step = this.steps[position];
+    if (!step) throw new Error(`no step ${position} in job ${this.job.id}`);
+    return step;
+  }
+
+  async begin(_kind: string, positions: readonly number[]): Promise<void> {
+    for (const position of positions)
+      await this.change(position, { state: 'running', attempts: 1, startedAt: this.clock.now() });
+  }
+
+  tryAgain(position: number, finding: Finding): Promise<void> {
+    return this.change(position, { attempts: this.step(position).attempts + 1, finding });
+  }
+
+  remember(position: number, output: JobStep['output']): Promise<void> {
+    return this.change(position, { output });
+  }
+
+  settle(kind: string, position: number, change: Partial<JobStep> = {}): Promise<void> {
+    const state = kind === 'step-done' ? 'done' : 'failed';
+    return this.change(position, { ...change, state, endedAt: this.clock.now() });
+  }
+
+  private change(position: number, change: Partial<JobStep>): Promise<void> {
+    this.steps = this.steps.with(position, { ...this.step(position), ...change });
+    return Promise.resolve();
+  }
+}
 
 /**
  * Runs a planned proof like a job, with the same steps, lease, fence and freeze switch, but stores only one row. If it fails, the whole job

@@ -1,4 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { UmpireError, type Umpire } from '../../../client/umpire.ts';
 import { fromBase64 } from '../../audit/rules/base64.ts';
 import { verifyExport, type Verified } from '../../audit/rules/check-export.ts';
@@ -11,7 +12,8 @@ import { verifyEd25519 } from '../../platform/crypto/ed25519.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { failureText } from '../failure.ts';
 import type { Session } from '../session.ts';
-import { saveCheckpoint, savedCheckpoint, type SavedCheckpoint } from './saved-checkpoints.ts';
+import { parseJson } from '../../kernel/json.ts';
+import { CONFIG_DIRECTORY } from '../sign-in/contexts.ts';
 
 export interface VerifyFlags {
   readonly key?: string;
@@ -117,3 +119,31 @@ export const verifyService = async (session: Session, flags: VerifyFlags): Promi
   session.terminal.done(result.lines.join('\n'), result);
   return EXITS[result.verdict];
 };
+
+/** The state of a service's log when this user last verified it. */
+interface SavedCheckpoint extends TreeHead {
+  readonly vkey: string;
+  readonly verifiedAt: string;
+}
+
+/** By the address of the service, because an attacker who rewrites the log could also change the log's name. */
+type Saved = Readonly<Record<string, SavedCheckpoint>>;
+
+const FILE = join(CONFIG_DIRECTORY, 'audit-checkpoints.json');
+
+const readAll = (): Saved => {
+  const json = existsSync(FILE) ? parseJson(readFileSync(FILE, 'utf8')) : {};
+  if (typeof json === 'object' && json !== null) return json as Saved;
+  throw new Error(`${FILE} is damaged. Put a copy in its place, or delete it.`);
+};
+
+const savedCheckpoint = (url: string): SavedCheckpoint | undefined => readAll()[url];
+
+const saveCheckpoint = (url: string, checkpoint: SavedCheckpoint): void => {
+  mkdirSync(CONFIG_DIRECTORY, { recursive: true, mode: 0o700 });
+  const draft = `${FILE}.${process.pid}`;
+  writeFileSync(draft, `${JSON.stringify({ ...readAll(), [url]: checkpoint }, null, 2)}\n`);
+  renameSync(draft, FILE);
+};
+
+

@@ -3,7 +3,6 @@ import { wrongUsage } from '../exit.ts';
 import { nameKey, referencesOf } from '../onboarding/records.ts';
 import { hasUrl } from '../receivers/receivers.ts';
 import { compareCluster } from './compare-clusters.ts';
-import { compareJumpHost } from './compare-jump-hosts.ts';
 import { differences, type Comparison } from './comparison.ts';
 import type { Fleet } from './fleet-file.ts';
 import { clustersByCustomer, type FleetState } from './fleet-state.ts';
@@ -162,3 +161,33 @@ const compareWebhook = (
     return state === 'disabled' ? umpire.webhooks.update(made, { state }) : made;
   });
 };
+
+const compareJumpHost = (fleet: Comparison, { name, customer, ...host }: Fleet['jumpHosts'][number]): void => {
+  const { jumpHosts } = fleet.session.umpire;
+  const what = `jump host ${name}`;
+  const owner = customer === undefined ? undefined : fleet.named('customer', customer);
+  const present = fleet.state.jumpHosts.find(
+    (one) => nameKey(one.name) === nameKey(name) && one.customerId === (owner?.id ?? null),
+  );
+  if (present) {
+    const change = fleet.hostChange(host, present, customer);
+    return fleet.change(what, change, () => jumpHosts.update(present, change.body()));
+  }
+  const credential = fleet.credentialOfNew(host.credential, customer);
+  const { address, sshPort, hostKey: hostKeyFingerprint } = host;
+  fleet.add(
+    what,
+    async () =>
+      jumpHosts.create({
+        name,
+        customerId: owner?.id,
+        address,
+        sshPort,
+        hostKeyFingerprint,
+        credentialId: await credential(),
+      }),
+    `jump host ${customer ?? ''}/${name}`,
+  );
+};
+
+

@@ -10,7 +10,7 @@ import { inKnownHosts } from './known-hosts.ts';
 import { LOOPBACK } from './local-sshd.ts';
 import { hostLabel, placeOf, type HostLogin } from './login.ts';
 import type { PinnedHost, SshFlags } from './own-ssh.ts';
-import { requireSilence } from './scan-failure.ts';
+import { proxyOf } from './ssh-config.ts';
 
 export interface TrustFlags extends SshFlags {
   readonly hostKeys?: string;
@@ -184,3 +184,17 @@ export class Trust {
     return { flags: this.flags, mayAsk, say: (text) => this.session.terminal.say(text) };
   }
 }
+
+const NO_ANSWER = ['ssh_connection_refused', 'ssh_connect_timeout', 'ssh_unreachable'];
+
+/** For a host whose key the service could not read. @throws Stop if there is more to say than that nothing answers */
+const requireSilence = (login: HostLogin, finding: Finding | null | undefined): null => {
+  if (finding && (!NO_ANSWER.includes(finding.code) || 'connections' in finding.params))
+    throw new Stop(EXIT.no, finding.code, `${hostLabel(login)}: ${finding.message}`);
+  const proxy = login.via ? null : proxyOf(login);
+  if (proxy === null) return null;
+  const message = `Umpire gets no answer from SSH at ${hostLabel(login)}. Your own ssh gets there with "${proxy}", but Umpire does not read your SSH configuration. Name its jump host with --via.`;
+  throw new Stop(EXIT.no, 'ssh_unreachable', message);
+};
+
+

@@ -1,10 +1,48 @@
 import { Controller, Get, Param } from '@nestjs/common';
+import { z } from 'zod';
 import { Incidents } from '../../incidents/incidents.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { idParam } from '../../platform/http/schemas.ts';
+import { idParam, findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
+import { ruleName } from '../../alerts/alerts.schema.ts';
+import { actorSchema } from '../../audit/audit.schema.ts';
+import { jobSchema } from '../../changes/engine/records/jobs.schema.ts';
+import { deliverySchema } from '../../delivery/deliveries.schema.ts';
+import { incidentSchema } from '../../incidents/incidents.schema.ts';
+import { clusterEventSchema } from '../../votes/serve/events/cluster-events.schema.ts';
 import { MakeTimeline } from './make-timeline.ts';
-import { timelineSchema } from './timeline.schema.ts';
+import { ENTRY_KINDS } from './rules/entries.ts';
+
+
+
+const message = deliverySchema.pick({ event: true, state: true }).extend({
+  channel: z.enum(['webhook', 'mail']),
+  recipient: z.string().nullable().describe('The mail address, or the webhook’s name. null without the scope `admin`.'),
+});
+
+const entry = resource('TimelineEntry', {
+  at: time,
+  kind: z.enum(ENTRY_KINDS),
+  source: z
+    .enum(['check', 'journal', 'umpire'])
+    .describe('check: Umpire saw it on a host. journal: a node logged it. umpire: it was done in or by Umpire.'),
+  customerId: uuid.nullable().default(null),
+  clusterId: uuid.nullable().default(null),
+  event: clusterEventSchema.optional().describe('For `event.began` and `event.ended`.'),
+  findings: z.array(findingSchema).optional().describe('For `vote.changed`: what is new since the last change.'),
+  alert: z.object({ id: uuid, rule: ruleName, summary: z.string() }).optional(),
+  message: message.optional(),
+  job: jobSchema.pick({ id: true, kind: true, options: true, state: true }).optional(),
+  actor: actorSchema.nullable().optional().describe('Who did it, or requested the job.'),
+  resolution: incidentSchema.shape.resolution.optional(),
+  ticket: z.string().nullable().optional().describe('For `incident.ticket-changed`; null if the link was removed.'),
+  until: time.nullable().optional().describe('For `incident.muted`; null if muting was ended.'),
+});
+
+const timelineSchema = resource('Timeline', {
+  items: z.array(entry).describe('Oldest first.'),
+  complete: z.boolean().describe('False if there were too many entries of one kind, and some are left out.'),
+});
 
 @Controller('v1/incidents/:id/timeline')
 export class TimelineController {

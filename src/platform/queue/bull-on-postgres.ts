@@ -1,17 +1,12 @@
-import {
-  assertSchemaCompatibility,
-  LATEST_SCHEMA_VERSION,
-  PostgresConnection,
-  runMigrations,
-  SchemaMigrationRequiredError,
-  type BackendFactory,
-} from 'bullmq';
+import type { EventEmitter } from 'node:events';
+import { setTimeout as wait } from 'node:timers/promises';
+import { assertSchemaCompatibility, LATEST_SCHEMA_VERSION, PostgresConnection, runMigrations, SchemaMigrationRequiredError, type BackendFactory, type PgPool, type PgPoolClient, type PgQueryResult } from 'bullmq';
 import { STATEMENT_MS, type TransactionSettings } from '../database/postgres-client.ts';
-import { openPool, sqlStateOf, type PoolClient } from '../database/postgres-pool.ts';
+import { openPool, sqlStateOf, type PoolClient, type Pool, type QueryResultRow } from '../database/postgres-pool.ts';
 import { QUEUE_SCHEMA } from '../database/postgres-schema.ts';
 import { bullOn, type Bull } from './bull.ts';
-import { BullmqPool } from './bullmq-pool.ts';
 import { PollingBackend, WorkPoll } from './postgres-poll.ts';
+import { messageOf } from './queue.ts';
 
 const CONNECTIONS = 5;
 
@@ -23,6 +18,62 @@ const SETTINGS: TransactionSettings = { schema: QUEUE_SCHEMA, statementMs: STATE
 
 /** SQLSTATE insufficient_privilege. */
 const FORBIDDEN = '42501';
+
+/** The SQLSTATE with which BullMQ's own functions refuse something; BullMQ translates it. */
+const BULLMQ_REFUSES = 'BM001';
+
+/** The pause before a worker that could not connect may try again. BullMQ's own is a tenth of a second. */
+const RECONNECT_MS = 1_000;
+
+/**
+ * Lets BullMQ survive an unreachable PostgreSQL. Its workers pause and retry only after `ECONNREFUSED` (`isNotConnectionError`), which a
+ * lost connection to PostgreSQL seldom is. After any other error they ask again without a pause.
+ */
+class BullmqPool implements PgPool {
+  readonly #pool: Pool;
+
+  constructor(pool: Pool) {
+    this.#pool = pool;
+  }
+
+  async query<R>(text: string, params?: readonly unknown[]): Promise<PgQueryResult<R>> {
+    try {
+      return await this.#pool.query<R & QueryResultRow>(text, params as unknown[]);
+    } catch (failure) {
+      throw sqlStateOf(failure) === BULLMQ_REFUSES ? failure : this.#toRetry(failure);
+    }
+  }
+
+  async connect(): Promise<PgPoolClient> {
+    try {
+      return await this.#pool.connect();
+    } catch (failure) {
+      await wait(RECONNECT_MS, undefined, { ref: false });
+      throw this.#toRetry(failure);
+    }
+  }
+
+  end(): Promise<void> {
+    return this.#pool.end();
+  }
+
+  on(event: string, listener: (subject: never) => void): this {
+    (this.#pool as EventEmitter).on(event, listener as (...subjects: unknown[]) => void);
+    return this;
+  }
+
+  removeAllListeners(event?: string): this {
+    (this.#pool as EventEmitter).removeAllListeners(event);
+    return this;
+  }
+
+  /** Reports the failure too, because BullMQ retries after `ECONNREFUSED` without a word. */
+  #toRetry(failure: unknown): Error {
+    const error = Object.assign(new Error(messageOf(failure), { cause: failure }), { code: 'ECONNREFUSED' });
+    this.#pool.emit('error', error);
+    return error;
+  }
+}
 
 /** This database cannot hold the queue. The message says what to change. */
 export class DatabaseUnfitForQueue extends Error {}

@@ -1,16 +1,17 @@
 import type { NodeId } from '../../kernel/names.ts';
 import type { QuorumFlag, QuorumStatus } from '../../corosync/tools/quorumtool.ts';
+import type { QuorumMember } from '../../corosync/tools/quorumtool-members.ts';
 import { configuredNodesAreOurs, membersAreOurs } from './agreement-rules.ts';
-import { connectionOf, countsAsCalculated } from './connection.ts';
 import type { Partition } from './device-vote.ts';
-import { valueOf, type Evidence } from './evidence.ts';
+import { valueOf, type Evidence, type NodeEvidence } from './evidence.ts';
 import { hasForcedVotes } from './forced-vote-rules.ts';
-import { opinionOf, ownVotes } from './opinion.ts';
-import { allIdsAreKnown, inventoryIds, isTwoNode, ownCluster, sameIds } from './rule.ts';
+import { opinionOf, ownVotes, countsDeviceVotes, effectiveVote, isConnected, rowVote } from './opinion.ts';
+import { allIdsAreKnown, inventoryIds, isTwoNode, ownCluster, sameIds, clientsOf } from './rule.ts';
 import { activePartitionOf, namesOf, type Situation, type Unknown } from './situation.ts';
 import { comparedValuesIn } from './compared-values.ts';
 import { verdictOf } from './verdict.ts';
-import { whatIf } from './what-if.ts';
+import { whatIf, type NodeOutcome } from './what-if.ts';
+import { arbiterRunsTheAlgorithm, hasNoStrangers, isListedOnce } from './arbiter-rules.ts';
 
 /** With these, votequorum changes the rules as nodes leave (votequorum(5)). */
 const NOT_CALCULATED: readonly QuorumFlag[] = ['LastManStanding', 'AutoTieBreaker', 'AllowDownscale'];
@@ -100,3 +101,54 @@ export const presentSituation = (evidence: Evidence): Situation | Unknown => {
 /** The same for figures about further losses, which only a quorate cluster has. */
 export const quorateSituation = (evidence: Evidence): Situation | Unknown =>
   verdictOf(evidence) === 'quorate' ? presentSituation(evidence) : { unknown: 'no partition is known to be quorate.' };
+
+/** Whether the device of a running node is connected to qnetd, so that the node can get the vote. */
+type Connection = 'connected' | 'disconnected' | 'unconfirmed';
+
+/** Nodes exchange their flags, so the row of a node that cannot be read is taken from another member. */
+const rowOf = ({ nodes }: Evidence, node: NodeEvidence): QuorumMember | undefined =>
+  [node, ...nodes].flatMap(({ quorum }) => valueOf(quorum)?.members ?? []).find(({ nodeId }) => nodeId === node.nodeId);
+
+/** @returns null if the node's side does not tell: a device that does not vote may be cut off, or may have been refused */
+const nodeSaysConnected = (evidence: Evidence, node: NodeEvidence): boolean | null => {
+  const row = rowOf(evidence, node);
+  if (node.device.kind === 'down') return false;
+  if (row && (row.device === null || row.device === 'not-registered' || !row.device.alive)) return false;
+  const daemon = valueOf(node.device);
+  if (daemon) return isConnected(daemon);
+  return row && rowVote(row) === 'cast' ? true : null;
+};
+
+/** Whether qnetd decides among the registered nodes alone, and by the registered algorithm. */
+const isPredictable = (evidence: Evidence): boolean =>
+  (isListedOnce(evidence) ?? hasNoStrangers(evidence) ?? arbiterRunsTheAlgorithm(evidence)) === null;
+
+/**
+ * `connected` needs the arbiter's word, because the views of nodes are older, and their flags outlast the connection. Without qnetd
+ * nobody is connected, whatever the nodes last reported.
+ */
+const connectionOf = (evidence: Evidence, node: NodeEvidence): Connection => {
+  if (evidence.inventory.device === null || evidence.clusters.kind === 'down') return 'disconnected';
+  const nodeSays = nodeSaysConnected(evidence, node);
+  if (evidence.clusters.kind !== 'known') return nodeSays === false ? 'disconnected' : 'unconfirmed';
+  const clients = clientsOf(evidence, node).length;
+  if (clients === 0) return nodeSays === true ? 'unconfirmed' : 'disconnected';
+  return clients === 1 && nodeSays !== false && isPredictable(evidence) ? 'connected' : 'unconfirmed';
+};
+
+/** Whether the arbiter and the node both report the vote that was calculated for this connected node. */
+const countsAsCalculated = (
+  evidence: Evidence,
+  node: NodeEvidence,
+  outcomes: readonly NodeOutcome[],
+): boolean => {
+  const { device } = evidence.inventory;
+  const hasVote = outcomes.some(({ nodeId, votes, partition }) => nodeId === node.nodeId && votes > partition.length);
+  if (clientsOf(evidence, node).some((client) => effectiveVote(client) !== (hasVote ? 'ack' : 'nack'))) return false;
+  const status = valueOf(node.quorum);
+  if (status && device) return countsDeviceVotes(status, device) === hasVote;
+  const row = rowOf(evidence, node);
+  return row === undefined || (rowVote(row) === 'cast') === hasVote;
+};
+
+

@@ -1,8 +1,7 @@
 import { rejoinFacts, type RejoinFacts } from '../../../src/changes/rules/jobs/rejoin.ts';
 import { arbiterFacts, type ArbiterFacts } from '../../../src/corosync/facts/arbiter-facts.ts';
-import { haState, type HaState } from '../../../src/corosync/facts/ha-state.ts';
+import { haState, nodeFacts, type HaState, type NodeFacts } from '../../../src/corosync/facts/node-facts.ts';
 import type { HostFacts } from '../../../src/corosync/facts/host-facts.ts';
-import { nodeFacts, type NodeFacts } from '../../../src/corosync/facts/node-facts.ts';
 import { heardPortsOf, peerKeysOf, ringOf, type Ring } from '../../../src/corosync/facts/ring.ts';
 import { readSections, section, type Sections } from '../../../src/corosync/facts/sections.ts';
 import * as printed from '../../unit/corosync/tools/printed-tools.ts';

@@ -3,17 +3,21 @@ import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { distrustObstacles } from '../../../certificates/rules/rollover-authority.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
-import { deleteAuthority, distrustAuthority } from './remove-authority.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { CaTrust, caOptions, type CaOptions, type TrustSituation } from '../../steps/certificates/ca-trust.ts';
 import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
 import { proveHandshake } from '../../steps/certificates/prove-handshake.ts';
 import { trialOf } from '../../steps/certificates/try-certificate.ts';
 import { TrustFlags } from '../../../corosync/qnetd/nss.ts';
-import { hasError, type Finding } from '../../../kernel/finding.ts';
+import { hasError, warning, type Finding } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
+import { Authorities } from '../../../certificates/authorities.ts';
+import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
+import { restoreDatabase, trustCa, type TrustPlace } from '../../steps/certificates/trust-authority.ts';
+import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
 
 @Injectable()
 export class DistrustCa implements JobKind<CaOptions> {
@@ -83,3 +87,58 @@ const stepsFor = (
       .map(({ id, subject, database }) => deleteOldDatabases(subject, id, { live: database })),
   );
 };
+
+interface Input extends TrustPlace {
+  readonly caId: string;
+  /** Node votes that must be online, so that the cluster keeps quorum whatever the devices do. null on an arbiter. */
+  readonly votes: number | null;
+}
+
+/** Has one host refuse all certificates of a CA from the next handshake on. The CA stays in the database for the undo. */
+const distrustAuthority = hostStep({
+  name: 'distrust-authority',
+  title: 'Stop trusting the CA',
+  undoTitle: 'Trust it again',
+  needsNoWindow: true,
+  uses: { authorities: Authorities },
+  touchesQuorum: (direction, { votes }: Input) => direction === 'do' && votes !== null,
+
+  async do({ host, input: { caId, database, votes, stage } }: HostStepWork<Input>, { authorities }): Promise<void> {
+    const { nickname, sha256 } = await authorities.pemOf(caId);
+    const onNode = votes === null || stage === null ? [] : [String(votes), stage];
+    await host().change(SCRIPTS.distrustCa, { args: [database, nickname, sha256, ...onNode] });
+  },
+
+  /** On an arbiter, this step is planned only if the CA was trusted with exactly these flags. */
+  async undo({ host, input }: HostStepWork<Input>, { authorities }): Promise<void> {
+    if (input.stage !== null) return restoreDatabase(host(), input.stage, input.database);
+    await trustCa(host(), input, await authorities.pemOf(input.caId));
+  },
+});
+
+type Deletion = Pick<Input, 'caId' | 'database'>;
+
+/** Deletes a CA that is no longer trusted, and its revocation list, from a live database. If this fails, the CA stays without any trust. */
+const deleteAuthority = hostStep({
+  name: 'delete-authority',
+  title: 'Delete the CA from the host',
+  needsNoWindow: true,
+  lasting: true,
+  uses: { authorities: Authorities },
+
+  async do(
+    { host, subject, input: { caId, database } }: HostStepWork<Deletion, PassedOn>,
+    { authorities },
+  ): Promise<PassedOn> {
+    const { nickname, sha256 } = await authorities.pemOf(caId);
+    const deletion = () => host().change(SCRIPTS.withdrawCa, { args: [database, nickname, sha256] });
+    return deleteForGood(deletion, (cause) => kept(subject, cause));
+  },
+
+  undo: null,
+});
+
+const kept = (subject: string, cause: Finding): Finding =>
+  warning('old_ca_kept', subject, { cause: cause.code, detail: cause.message });
+
+

@@ -1,17 +1,19 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import { hostStep, type HostStepWork } from '../../engine/step.ts';
+import { hostStep, jobStep, passedOn, StepFailure, type HostStepWork, type PassedOn, type StepWork } from '../../engine/step.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
-import { proveVotePath } from './prove-vote-path.ts';
 import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
 import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
 import { admitNodes } from '../../steps/port/firewall.ts';
-import { nodesToTry } from '../../steps/qnetd/nodes-to-try.ts';
+import { nodesToTry, type NodeToTry } from '../../steps/qnetd/nodes-to-try.ts';
 import { probedPort } from '../../steps/qnetd/probed-port.ts';
 import { proveVote } from '../../steps/qnetd/prove-vote.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { hasSeparateVoteAddress, voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { tryIfReached } from '../../steps/certificates/try-certificate.ts';
+import { missedQnetd, type Trial } from '../../../corosync/qnetd/trial.ts';
+import { error, warning } from '../../../kernel/finding.ts';
 
 const options = z.strictObject(customerOption);
 
@@ -64,3 +66,41 @@ const renewSettings = hostStep({
   /** The present settings are right whatever the job finds. */
   undo: null,
 });
+
+interface Input {
+  /** What nodes dial. */
+  readonly address: string;
+  readonly port: number;
+  readonly nodes: readonly NodeToTry[];
+}
+
+/**
+ * Has real nodes make a test handshake, which shows that the address and port that they dial lead to this qnetd. Their open connections
+ * do not show that, because they outlast a redirect or a firewall rule.
+ */
+const proveVotePath = jobStep({
+  name: 'prove-vote-path',
+  title: 'Check that the nodes can reach qnetd',
+  needsNoWindow: true,
+
+  async do({ subject, hostOf, input: { address, port, nodes } }: StepWork<Input, PassedOn>): Promise<PassedOn> {
+    const trials = await Promise.all(
+      nodes.map(({ id, clusterName }) =>
+        tryIfReached({ host: () => hostOf(id), input: { address, port, clusterName } }),
+      ),
+    );
+    const nodesWhose = (holds: (trial: Trial) => boolean): string[] =>
+      nodes.filter((_, index) => trials[index] && holds(trials[index])).map((node) => node.name);
+    const isProven = trials.some(({ verdict }) => verdict === 'accepted');
+    const closed = { address, port, nodes: nodesWhose(missedQnetd) };
+    if (closed.nodes.length === 0)
+      return isProven ? {} : passedOn(warning('vote_path_unproven', subject, { address, port }));
+    // If others get through, the fault is that of one site and not of the arbiter.
+    if (isProven) return passedOn(warning('vote_path_closed', subject, closed));
+    throw new StepFailure(error('vote_path_closed', subject, closed));
+  },
+
+  undo: null,
+});
+
+

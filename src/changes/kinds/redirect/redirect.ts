@@ -1,15 +1,14 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { probeArbiter, probeNodes } from '../../engine/hosts/probe-hosts.ts';
 import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
-import { recordRedirect } from './record-redirect.ts';
-import { mayDial, missedNodes, takenSources } from './rules/decide.ts';
 import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
 import { hostFindings } from '../../rules/gates/host-gates.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { forgetPackages, installPackages } from '../../steps/install-packages.ts';
 import { ranges } from '../../steps/port/ranges.ts';
-import { setRedirect } from '../../steps/port/set-redirect.ts';
+import { setRedirect, type RedirectChange } from '../../steps/port/set-redirect.ts';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
@@ -21,6 +20,10 @@ import { EVERYTHING } from '../../../kernel/scope.ts';
 import { SECOND_MS, type Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
+import { AuditStore } from '../../../audit/audit.store.ts';
+import { jobStep, StepFailure, type ServicesOf, type StepWork } from '../../engine/step.ts';
+import { theJob } from '../../../kernel/actor.ts';
+import { mayDial, missedNodes, takenSources } from './rules/decide.ts';
 
 const HTTPS_PORT = 443;
 const HIGHEST_PORT = 1023;
@@ -150,3 +153,47 @@ export class RedirectKind implements JobKind<Options> {
     return names;
   }
 }
+
+const USES = { database: Database, arbiters: ArbitersStore, audit: AuditStore };
+type Services = ServicesOf<typeof USES>;
+
+/** Records which port the nodes are to dial. */
+const recordRedirect = jobStep({
+  name: 'record-redirect',
+  title: 'Record the port that nodes dial',
+  undoTitle: 'Restore the previous record',
+  needsNoWindow: true,
+  uses: USES,
+
+  do(work: StepWork<RedirectChange>, services): Promise<void> {
+    return store(services, work, work.input.after);
+  },
+
+  undo(work: StepWork<RedirectChange>, services): Promise<void> {
+    return store(services, work, work.input.before);
+  },
+});
+
+const store = (
+  { database, arbiters, audit }: Services,
+  { job, subject }: StepWork<RedirectChange>,
+  redirect: Redirect | null,
+): Promise<void> =>
+  database.write(async (tx) => {
+    // A job for another customer may have declared the same address since this one was planned.
+    await arbiters.hold(tx, job.arbiterId);
+    const all = await arbiters.instancesOf(tx, EVERYTHING, job.arbiterId);
+    const instance = all.find(({ id }) => id === job.instanceId);
+    if (!instance || isDeepStrictEqual(instance.redirect, redirect)) return;
+    const { id: instanceId, arbiterId, customerId, port } = instance;
+    const [taken] = redirect ? takenSources(subject, instanceId, redirect, all) : [];
+    if (taken) throw new StepFailure(taken);
+    await arbiters.storeRedirect(tx, instanceId, redirect);
+    const votePort = votePortOf({ port, redirect });
+    await audit.record(tx, theJob(job.id), customerId, {
+      kind: 'instance.redirected',
+      data: { instanceId, arbiterId, port, votePort, sources: redirect?.sources ?? [] },
+    });
+  });
+
+

@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
@@ -5,16 +6,11 @@ import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { judgeRevocation } from '../../../certificates/rules/judge-revocation.ts';
 import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
-import { endConnection } from './end-connection.ts';
-import { proveRevocation } from './prove-revocation.ts';
-import { recordRevocation } from './record-revocation.ts';
-import { revocationOptions } from './revocation-options.ts';
-import { arbiterFindings, databaseFindings } from './rules/arbiter.ts';
 import { gateFindings } from '../../rules/gates/gates.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
 import { publishRevocations } from '../../steps/certificates/publish-revocations.ts';
-import { proveAcceptance, trialOf } from '../../steps/certificates/try-certificate.ts';
+import { proveAcceptance, trialOf, tryIfReached } from '../../steps/certificates/try-certificate.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
@@ -24,6 +20,12 @@ import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { quorumOf } from '../../../votes/rules/arithmetic.ts';
+import { hostStep, passedOn, StepFailure, type HostStepWork, type PassedOn } from '../../engine/step.ts';
+import type { Trial } from '../../../corosync/qnetd/trial.ts';
+import { endConnection } from './end-connection.ts';
+import { recordRevocation } from './record-revocation.ts';
+import { revocationOptions } from './revocation-options.ts';
+import { arbiterFindings, databaseFindings } from './rules/arbiter.ts';
 
 const options = revocationOptions
   .extend({
@@ -141,3 +143,55 @@ const notThere = (cluster: string): Finding => error('certificate_not_of_cluster
 const noConnection = (cluster: string): Finding => error('no_connection_to_end', cluster);
 
 const cannotBeTried = (subject: string): Finding => warning('refusal_cannot_be_tried', subject);
+
+interface Input {
+  readonly address: string;
+  readonly port: number;
+  readonly clusterName: string;
+}
+
+type Work = HostStepWork<Input, Trial & PassedOn>;
+
+/** A running qnetd reads a new list about every 60 s (53 s measured). The rest is for a busy arbiter. */
+const PATIENCE_MS = 120_000;
+const PAUSE_MS = 1_000;
+
+/**
+ * Waits until qnetd refuses the node's certificate. If the node is unreachable by now, that is no reason to undo the revocation: the step
+ * only warns that it could not be verified.
+ */
+const proveRevocation = hostStep({
+  name: 'prove-revocation',
+  title: 'Wait until qnetd refuses the certificate',
+  needsNoWindow: true,
+
+  async do(work: Work): Promise<Trial & PassedOn> {
+    const { subject, hostId, outputOf } = work;
+    const trial = await refusedInTime(work);
+    if (trial.verdict === 'accepted') throw new StepFailure(stillAccepted(subject));
+    const control = outputOf(proveAcceptance, hostId);
+    const isProof = trial.verdict === 'refused' && control?.verdict === 'accepted';
+    return isProof ? trial : { ...trial, ...passedOn(notProven(subject, control, trial)) };
+  },
+
+  undo: null,
+});
+
+const refusedInTime = async (work: Work): Promise<Trial> => {
+  const until = performance.now() + PATIENCE_MS;
+  for (;;) {
+    const trial = await tryIfReached(work);
+    if (trial.verdict === 'refused' || performance.now() > until) return trial;
+    await wait(PAUSE_MS, undefined, { signal: work.signal });
+  }
+};
+
+const stillAccepted = (subject: string) => error('revocation_not_effective', subject, { seconds: PATIENCE_MS / 1000 });
+
+const notProven = (subject: string, control: Trial | null, trial: Trial) =>
+  warning('revocation_not_proven', subject, {
+    before: control?.verdict ?? 'not tried',
+    after: trial.verdict,
+  });
+
+

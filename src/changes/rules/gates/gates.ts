@@ -1,11 +1,32 @@
-import type { Finding } from '../../../kernel/finding.ts';
+import { error, type Finding } from '../../../kernel/finding.ts';
+import { signOf } from '../../../corosync/facts/signs.ts';
 import { CLUSTER_GATES } from './cluster-gates.ts';
-import { DEVICE_GATES } from './device-gates.ts';
 import { withoutNulls } from './gate.ts';
 import { hostFindings } from './host-gates.ts';
-import { NODE_GATES } from './node-gates.ts';
+import { NODE_GATES, type NodeGate } from './node-gates.ts';
 import { ofNode } from './shared-address.ts';
 import { seenArbiter, seenNodes, whyUnreachable, type ClusterSituation, type SeenNode } from './situation.ts';
+
+
+
+/** Conditions for the device on each node of a cluster that has one. */
+export const DEVICE_GATES: readonly NodeGate[] = [
+  {
+    because: 'if the device’s vote is already missing, one more failure may cost the quorum',
+    check: ({ address, facts }) => {
+      const isActive = facts.units.get('corosync-qdevice.service')?.active === 'active';
+      if (isActive && facts.device.kind !== 'down') return null;
+      return error('qdevice_down', address);
+    },
+  },
+  {
+    because: 'a device that hangs casts no vote and cannot be controlled',
+    check: ({ address, facts }) => {
+      if (!signOf(facts.signs, 'hung', 'qdevice')) return null;
+      return error('qdevice_hung', address);
+    },
+  },
+];
 
 /**
  * Why this cluster cannot be changed now, whatever the change is: hosts that could not be checked, and every gate that is closed. Each kind

@@ -4,23 +4,12 @@ import type { Destination, PlanRequest } from '../../engine/job-kind.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
 import { deleteOldDatabases } from '../certificates/delete-old-databases.ts';
-import {
-  buildDatabase,
-  installCertificate,
-  issueCertificate,
-  requestKey,
-  type NssPlace,
-} from '../certificates/host-certificate.ts';
+import { buildDatabase, installCertificate, issueCertificate, requestKey, type NssPlace } from '../certificates/host-certificate.ts';
 import { nodePlace } from '../certificates/nss-places.ts';
 import { proveHandshake } from '../certificates/prove-handshake.ts';
 import { awaitConfig, guardConfig, writeConfig } from '../config/corosync-config.ts';
 import { keepConfig } from '../config/keep-config.ts';
 import { reloadConfig } from '../config/reload-config.ts';
-import { confirmVote } from './confirm-vote.ts';
-import { supportStage } from './install-support.ts';
-import { holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
-import { recordMove } from './record-move.ts';
-import type { ConfigEdit, DeviceWork } from './rules/device-work.ts';
 import { arrivalStage, refusalStages } from '../former-hosts/stages.ts';
 import { handOverStages } from '../hand-over/hand-over-stages.ts';
 import { clearHandOver } from '../hand-over/prepare-device.ts';
@@ -30,6 +19,18 @@ import { admitNodes } from '../port/firewall.ts';
 import type { WatchdogPlan } from '../watchdogs/watchdogs.ts';
 import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
+import { AuditStore } from '../../../audit/audit.store.ts';
+import { jobStep, type ServicesOf, type StepWork } from '../../engine/step.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import { theJob } from '../../../kernel/actor.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { confirmVote } from './confirm-vote.ts';
+import { supportStage } from './install-support.ts';
+import { holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
+import type { ConfigEdit, DeviceWork } from './rules/device-work.ts';
 
 /** The cluster and the instance that is to serve it. */
 export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: number }> {
@@ -158,3 +159,55 @@ export const acceptOddNodeRisk = z
   .boolean()
   .default(false)
   .describe('Confirms that you have read the warnings about odd numbers of nodes.');
+
+interface Input {
+  readonly clusterId: string;
+  readonly fromInstanceId: string;
+  readonly toInstanceId: string;
+}
+
+const USES = {
+  database: Database,
+  clusters: ClustersStore,
+  arbiters: ArbitersStore,
+  audit: AuditStore,
+  clock: CLOCK,
+} as const;
+type Services = ServicesOf<typeof USES>;
+
+/** Records which qnetd instance serves a cluster now. */
+const recordMove = jobStep({
+  name: 'record-move',
+  title: 'Record the move',
+  undoTitle: 'Restore the previous record',
+  needsNoWindow: true,
+  uses: USES,
+
+  async do(work: StepWork<Input>, services): Promise<void> {
+    await storeInstance(services, work, work.input.toInstanceId);
+  },
+
+  undo(work: StepWork<Input>, services): Promise<void> {
+    return storeInstance(services, work, work.input.fromInstanceId);
+  },
+});
+
+const storeInstance = async (
+  { database, clusters, arbiters, audit, clock }: Services,
+  { job, input: { clusterId } }: StepWork<Input>,
+  instanceId: string,
+): Promise<void> => {
+  await database.write(async (tx) => {
+    const cluster = await clusters.find(tx, EVERYTHING, clusterId);
+    if (!cluster || cluster.instanceId === instanceId) return;
+    const { name, customerId, instanceId: fromInstanceId } = cluster;
+    const { arbiterId } = (await arbiters.findInstance(tx, instanceId)) ?? cluster;
+    await clusters.moveTo(tx, { id: clusterId, arbiterId, instanceId, updatedAt: clock.now() });
+    await audit.record(tx, theJob(job.id), customerId, {
+      kind: 'cluster.moved',
+      data: { clusterId, name, fromInstanceId, toInstanceId: instanceId },
+    });
+  });
+};
+
+

@@ -2,11 +2,10 @@ import { formatValue } from 'hucre';
 import { DAY_MS } from '../../../kernel/time.ts';
 import { wrongUsage } from '../../exit.ts';
 import { clean, isFilled, type Cell, type SheetTable } from '../table.ts';
-import { columnNumber, isIn, rangeIn, type CellPosition } from './places.ts';
+import { columnNumber, isIn, rangeIn, type CellPosition, type Range } from './places.ts';
 import { cellsIn, type StoredCell, type StoredSheet } from './stored-sheet.ts';
-import { ruleOfFormat, ruleOfTable } from './striking-rules.ts';
-import type { CellStyle, Styles } from './styles.ts';
-import { numberIn, type Element } from './xml.ts';
+import { strikeOf, type CellStyle, type Styles } from './styles.ts';
+import { numberIn, childOf, childrenOf, type Element } from './xml.ts';
 
 /** A worksheet, with all else that decides what it shows. */
 export interface Worksheet {
@@ -145,3 +144,29 @@ export const worksheetTable = (worksheet: Worksheet): SheetTable => {
   }));
   return { unit: 'row', rows: rows.filter(isFilled), hiddenColumns: sheet.hiddenColumns, isTooWide: sheet.isTooWide };
 };
+
+/** It strikes some of its cells through. A workbook does not store which ones. */
+interface StrikingRule {
+  /** How the user finds it. */
+  readonly name: string;
+  readonly ranges: readonly Range[];
+}
+
+const ruleOfFormat = (format: Element, { added }: Styles): StrikingRule | undefined => {
+  const strikes = (rule: Element): boolean => {
+    // A rule in an extension has its format with it.
+    const own = childOf(rule, 'dxf');
+    return own ? strikeOf(childOf(own, 'font')) : added[numberIn(rule, 'dxfId')] === true;
+  };
+  const where = (format.attributes.get('sqref') ?? childOf(format, 'sqref')?.text ?? '').trim();
+  if (where === '' || !childrenOf(format, 'cfRule').some(strikes)) return undefined;
+  return { name: `the conditional format of ${where.slice(0, 40)}`, ranges: where.split(/[\s,]+/).map(rangeIn) };
+};
+
+const ruleOfTable = (table: Element, { strikingTables }: Styles): StrikingRule | undefined => {
+  const style = childOf(table, 'tableStyleInfo')?.attributes.get('name');
+  if (style === undefined || !strikingTables.has(style)) return undefined;
+  return { name: `the table style "${style}"`, ranges: [rangeIn(table.attributes.get('ref'))] };
+};
+
+

@@ -1,7 +1,82 @@
-import { REQUESTS } from './example-requests.ts';
 import { ANSWER_VALUES } from './example-values.ts';
 import { knownValuesOf } from './growing-sets.ts';
 import { nameIn, resolved, type Components, type JsonSchema } from './json-schema.ts';
+import { address, arbiterId, clusterId, credentialId, cron, customerId, fingerprint, from, timeZone, to, url } from './example-story.ts';
+import { PERMIT, TEXTS } from './example-texts.ts';
+
+
+
+const tool = (stdout: string) => ({ exitCode: 0, stdout, stderr: '' });
+
+/** By the name of the schema. */
+const REQUESTS: Readonly<Record<string, object>> = {
+  AgentReport: {
+    sequence: 812,
+    sentAt: from,
+    tools: { quorum: tool('Quorum information\n…'), device: tool('Qdevice information\n…') },
+  },
+  AlertChange: { taken: true, ticket: { system: 'psa', id: 'T-2042' } },
+  AlertRuleSettings: { enabled: true, severity: 'critical', afterSeconds: 60, resolveAfterSeconds: 120 },
+  ArbiterChange: { name: 'arb-fra-2' },
+  ClusterChange: { name: 'hansen-pve' },
+  CredentialChange: { name: 'arbiters' },
+  CustomerChange: { requiresApproval: true },
+  DefaultCredential: { customerId },
+  ForgetArbiter: { dryRun: true, withClusters: true },
+  ForgetCluster: { dryRun: true },
+  HostChange: { address: '192.0.2.21' },
+  HostKeyConfirmation: { fingerprint },
+  JumpHostChange: { address: '198.51.100.21' },
+  KeptAccess: { ids: ['019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17'] },
+  NewArbiter: { name: 'arb-fra-1', address: '192.0.2.2', credentialId, hostKeyFingerprint: fingerprint },
+  NewCampaign: { kind: 'rotation', selector: { customerId }, reason: 'An administrator has left', dryRun: true },
+  NewCluster: { customerId, arbiterId, address, hostKeys: [fingerprint] },
+  NewCredential: { name: 'arbiters', user: 'root', generate: true },
+  NewCustomer: { name: 'Bäckerei Hansen', externalRefs: [{ system: 'psa', id: '4711' }] },
+  NewDiscovery: { customerId, address, hostKeys: [fingerprint] },
+  NewErasure: { name: 'Bäckerei Hansen' },
+  NewFreeze: { reason: 'Network maintenance in Frankfurt (Anna)' },
+  NewInvitation: { customerId, nodes: 2 },
+  NewJob: { kind: 'onboard', clusterId, dryRun: true },
+  NewStandby: { name: 'second', address: '192.0.2.3', credentialId, hostKeyFingerprint: fingerprint },
+  NewJumpHost: { name: 'bastion', customerId, address: '198.51.100.20', credentialId, hostKeyFingerprint: fingerprint },
+  MailRecipientChange: { monthlyTest: true },
+  NewMailRecipient: { address: 'noc@msp.example' },
+  NewMaintenanceWindow: {
+    clusterId,
+    from: '2026-12-26T20:00:00+01:00',
+    to: '2026-12-26T22:00:00+01:00',
+    reason: 'New disks',
+  },
+  NewNode: { address: '192.0.2.13', hostKeyFingerprint: fingerprint },
+  NewOnboarding: { customerId, nodes: [{ address }], hostKeys: [fingerprint] },
+  OnboardingApproval: { confirmed: ['step write-config on pve-1'] },
+  OnboardingInput: { hostKeys: [fingerprint] },
+  FurtherLines: {},
+  NewPermit: { text: PERMIT, signature: 'U1NIU0lH' },
+  NewRefusedSubject: { subject: 'anna', reason: 'Has left the company' },
+  NewRenewalPolicy: { validityMinutes: 129_600 },
+  NewReport: { kind: 'availability', format: 'pdf', customerId, from, to },
+  NewReportSchedule: { kind: 'availability', format: 'pdf', customerId, covers: 'month', cron: '0 6 1 * *', timeZone },
+  NewRevocation: { reason: 'keyCompromise', now: true },
+  NewRotationSchedule: { customerId, cron, timeZone, durationMinutes: 120, reason: 'Sunday nights only' },
+  NewScan: { address },
+  NewSigner: { name: 'anna', publicKey: TEXTS['publicKey'] },
+  RemoveCluster: { dryRun: true },
+  NewToken: { name: 'night shift', scopes: ['operate'] },
+  NewWebhook: { name: 'ticket system', url },
+  Promotion: { oldHostIsOff: true, dryRun: true },
+  Rebuild: { hostKeyFingerprint: fingerprint, oldHostIsOff: true },
+  Rejection: { reason: 'The customer has not agreed yet' },
+  RenewalPolicyChange: { renewBeforeMinutes: 43_200 },
+  SecretRotation: { overlapHours: 24 },
+  TicketReport: { ticket: { id: 'T-2042', state: 'closed' } },
+  TokenRotation: { overlapMinutes: 60 },
+  TunnelKeySwitch: { without: [] },
+  TunnelMove: {},
+  WebhookChange: { state: 'disabled' },
+  WindowsToClose: { customerId },
+};
 
 /** Stands for a text that has no example yet. A test looks for it. */
 export const MISSING = 'string';

@@ -1,7 +1,12 @@
 import { z } from 'zod';
-import { iso } from '../../../kernel/time.ts';
-import { findingSchema, resource, time, uuid } from '../../../platform/http/schemas.ts';
-import { withImpact, type ArbiterImpact, type InstanceImpact } from './arbiter-risk.ts';
+import { iso, type Instant } from '../../../kernel/time.ts';
+import { findingSchema, resource, time, uuid, pageOf, pageQuery } from '../../../platform/http/schemas.ts';
+import type { Finding } from '../../../kernel/finding.ts';
+import { arbiterUnreadable } from '../../rules/view-rules.ts';
+import { ageMs } from '../../rules/views.ts';
+import { withImpact, type ArbiterImpact, type InstanceImpact, type ClientRow, type ListedClients } from './arbiter-risk.ts';
+import { clientPage } from './client-page.ts';
+import type { InstanceView } from './instance-views.ts';
 
 const impactSchema = resource('ClusterImpact', {
   clusterId: uuid.nullable().describe('null for a connected cluster that is not registered.'),
@@ -9,6 +14,83 @@ const impactSchema = resource('ClusterImpact', {
   name: z.string(),
   reason: findingSchema,
 });
+
+export const clientQuery = pageQuery.extend({ cursor: z.string().max(1_000).optional() });
+export type ClientQuery = z.output<typeof clientQuery>;
+
+const clientSchema = resource('ArbiterClient', {
+  instanceId: uuid,
+  clusterName: z.string().describe('As given by the client.'),
+  clusterId: uuid.nullable().describe('The registered cluster of this name; null if there is none.'),
+  customerId: uuid.nullable(),
+  nodeId: z.int(),
+  address: z.string(),
+  port: z.int(),
+  tls: z.object({ active: z.boolean(), certificateVerified: z.boolean() }),
+  vote: z
+    .object({
+      sent: z.enum(['ack', 'nack', 'askLater', 'waitForReply', 'noChange']),
+      stands: z.enum(['ack', 'nack']).nullable().describe('The vote now in force; qnetd prints it in brackets.'),
+    })
+    .nullable()
+    .describe('null until qnetd has first answered the client.'),
+  heartbeatMs: z.number(),
+});
+
+export const clientPageSchema = pageOf(clientSchema, {
+  instances: z.array(
+    z.object({
+      instanceId: uuid,
+      name: z.string(),
+      port: z.int(),
+      at: time.nullable().describe('When qnetd was read; null before the first reading.'),
+      ageMs: z.int().nullable(),
+      fresh: z.boolean(),
+      finding: findingSchema.nullable().describe('Why the clients are unknown.'),
+      connected: z
+        .int()
+        .nullable()
+        .describe('All connections, including clients that never named a cluster; null for a customer’s token.'),
+    }),
+  ),
+});
+
+/** qnetd listens on IPv6 and prints IPv4 clients as mapped addresses (RFC 4291, 2.5.5.2). */
+const MAPPED = /^::ffff:(?=\d+\.)/;
+
+const presentClient = ({ instanceId, clusterName, cluster, client }: ClientRow) => ({
+  instanceId,
+  clusterName,
+  clusterId: cluster?.id ?? null,
+  customerId: cluster?.customerId ?? null,
+  ...client,
+  address: client.address.replace(MAPPED, ''),
+});
+
+const findingIn = (view: InstanceView['view'], isWhole: boolean): Finding | null => {
+  if (view === null || view.reading.kind === 'known') return null;
+  return isWhole ? view.reading.finding : arbiterUnreadable(view.reading.finding);
+};
+
+const presentView = ({ instance, view, isFresh }: InstanceView, isWhole: boolean, now: Instant) => ({
+  instanceId: instance.id,
+  name: instance.name,
+  port: instance.port,
+  at: view && iso(view.at),
+  ageMs: view && ageMs(view, now),
+  fresh: isFresh,
+  finding: findingIn(view, isWhole),
+  connected: isWhole && view?.status?.kind === 'known' ? view.status.value.connectedClients : null,
+});
+
+export const presentClients = (listed: ListedClients, { limit, cursor }: ClientQuery, now: Instant) => {
+  const { items, nextCursor } = clientPage(listed.clients, limit, cursor);
+  return {
+    items: items.map(presentClient),
+    nextCursor,
+    instances: listed.views.map((view) => presentView(view, listed.isWhole, now)),
+  };
+};
 
 export const restartImpactSchema = resource('RestartImpact', {
   arbiterId: uuid,

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { StepFailure } from '../../../../src/changes/engine/step.ts';
-import { armOnAll } from '../../../../src/changes/steps/watchdogs/ha-steps.ts';
+import { armOnAll } from '../../../../src/changes/steps/watchdogs/watchdogs.ts';
 
 vi.mock('node:timers/promises', () => ({ setTimeout: () => Promise.resolve() }));
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { haState } from '../../../../src/corosync/facts/ha-state.ts';
+import { haState } from '../../../../src/corosync/facts/node-facts.ts';
 import { readSections } from '../../../../src/corosync/facts/sections.ts';
 import { NONCE, report, told } from '../facts/frames.ts';
 

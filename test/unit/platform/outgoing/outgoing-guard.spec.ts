@@ -1,6 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Purpose } from '../../../../src/platform/outgoing/allowed-address.ts';
-import { OutgoingGuard, type GuardSettings } from '../../../../src/platform/outgoing/outgoing-guard.ts';
+import { OutgoingGuard, type GuardSettings, type Purpose } from '../../../../src/platform/outgoing/outgoing-guard.ts';
 import { FakeNetwork } from '../../../features/fake-network.ts';
 
 /* The guard opens no connection, and its network is a fake: nothing is sent to any of these addresses. */

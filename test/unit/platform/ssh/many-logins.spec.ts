@@ -1,9 +1,8 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { describe, expect, it } from 'vitest';
-import { LoginLines } from '../../../../src/platform/ssh/login-lines.ts';
+import { LoginLines, Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
-import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import { failing, standingClock } from './recording.ts';
 import { LOOPBACK, Sshd } from './sshd.ts';
 

@@ -11,7 +11,7 @@ import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { generateSshKey, parseSshKey, type SshKeyPair } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { Link } from '../../../../src/platform/tunnel/link/link.ts';
 import type { ListenerAnswer, LoginRequest } from '../../../../src/platform/tunnel/listener/messages.ts';
-import { loginRequest } from '../../../../src/platform/tunnel/login-proof.ts';
+import { loginRequest } from '../../../../src/platform/tunnel/serve-listener.ts';
 import { ServerKey } from '../../../../src/platform/tunnel/server-key.ts';
 import { closing, HOST, NO_ABORT, socketPair, startServer, TOKEN } from './callers.ts';
 

@@ -13,8 +13,7 @@ import { adviceFor } from '../../../../votes/rules/advice.ts';
 import { deviceFor, forecast, quorumOf, type Device } from '../../../../votes/rules/arithmetic.ts';
 import { INSTANCE_RULES } from '../../../rules/gates/instance-rules.ts';
 import { deviceObstacles } from '../../../../corosync/conf/check.ts';
-import type { SeenNode } from '../../../rules/gates/situation.ts';
-import type { OnboardingSituation } from './situation.ts';
+import type { SeenNode, ClusterSituation } from '../../../rules/gates/situation.ts';
 
 export interface OnboardingDecision extends ConfTexts {
   readonly device: Device;
@@ -25,6 +24,10 @@ export interface OnboardingDecision extends ConfTexts {
 }
 
 const LIVE_DATABASE = /^\/etc\/corosync\/qdevice\/net\/nssdb/;
+
+export interface OnboardingSituation extends ClusterSituation {
+  readonly acceptOddNodeRisk: boolean;
+}
 
 /** Conditions for each node before its cluster gets a device, in addition to the gates of every change. */
 export const NODE_RULES: readonly Gate<[node: SeenNode], Finding | null>[] = [

@@ -3,7 +3,7 @@ import type { SignKind } from '../../../../../src/corosync/facts/signs.ts';
 import { hostAddress, nodeId, type NodeId } from '../../../../../src/kernel/names.ts';
 import { anyError } from '../../../any-finding.ts';
 import { known, world } from '../../../votes/rules/worlds.ts';
-import type { OnboardingSituation } from '../../../../../src/changes/kinds/onboard/rules/situation.ts';
+import type { OnboardingSituation } from '../../../../../src/changes/kinds/onboard/rules/decide.ts';
 import { CONFIGS } from './config-breaks.ts';
 import { ARBITER_MAC, ofCluster, onArbiter, onNode, seeing, type Break, type Wish } from './situations.ts';
 

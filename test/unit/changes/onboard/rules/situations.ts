@@ -2,7 +2,7 @@ import type { ArbiterFacts } from '../../../../../src/corosync/facts/arbiter-fac
 import type { HostFacts } from '../../../../../src/corosync/facts/host-facts.ts';
 import type { NodeFacts } from '../../../../../src/corosync/facts/node-facts.ts';
 import { STOCK_INSTANCE } from '../../../../../src/corosync/qnetd/instance-place.ts';
-import type { OnboardingSituation } from '../../../../../src/changes/kinds/onboard/rules/situation.ts';
+import type { OnboardingSituation } from '../../../../../src/changes/kinds/onboard/rules/decide.ts';
 import type { QuorumStatus } from '../../../../../src/corosync/tools/quorumtool.ts';
 import { addressOf, known, withStatus, world } from '../../../votes/rules/worlds.ts';
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEVICE_GATES } from '../../../../../src/changes/rules/gates/device-gates.ts';
-import { gateFindings } from '../../../../../src/changes/rules/gates/gates.ts';
+import { DEVICE_GATES, gateFindings } from '../../../../../src/changes/rules/gates/gates.ts';
 import { anyError } from '../../../any-finding.ts';
 import { world } from '../../../votes/rules/worlds.ts';
 import { healthy, ofCluster, onNode, onNodes, type Break } from '../../onboard/rules/situations.ts';

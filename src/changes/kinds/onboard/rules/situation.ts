@@ -1,5 +1,0 @@
-import type { ClusterSituation } from '../../../rules/gates/situation.ts';
-
-export interface OnboardingSituation extends ClusterSituation {
-  readonly acceptOddNodeRisk: boolean;
-}
