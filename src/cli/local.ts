@@ -74,7 +74,7 @@ const packageRoot = (): string => {
   throw wrongUsage('This file only talks to a running Umpire server. For this command, install the whole package.');
 };
 
-const isReadable = (path: string): boolean => {
+export const isReadable = (path: string): boolean => {
   try {
     accessSync(path, constants.R_OK);
     return true;

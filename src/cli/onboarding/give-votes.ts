@@ -126,8 +126,7 @@ export class GiveVotes {
       const instance =
         arbiter.instances.find(({ id }) => id === cluster.instanceId) ??
         ({ id: cluster.instanceId, state: 'prepared', firewalled: true } as Instance);
-      const voter = voters.get(instance.id) ?? { arbiter, instance, clusters: [] };
-      voters.set(instance.id, voter);
+      const voter = voters.getOrInsert(instance.id, { arbiter, instance, clusters: [] });
       voter.clusters.push(cluster);
     }
     return [...voters.values()];

@@ -35,8 +35,7 @@ const contradictions = (all: readonly Wanted[]): string[] => {
         : []),
     ];
     return claims.flatMap(([claim = '', value = '']) => {
-      const earlier = said.get(claim) ?? { value, where };
-      said.set(claim, earlier);
+      const earlier = said.getOrInsert(claim, { value, where });
       return nameKey(earlier.value) === nameKey(value)
         ? []
         : [`${where}: ${claim} "${value}" here, but "${earlier.value}" in ${earlier.where}.`];

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { accessSync, constants, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Umpire } from '../../../client/umpire.ts';
@@ -7,7 +7,7 @@ import { COPY_DIRECTORY } from '../../kernel/standby-copy.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { SYSTEMD_SERVICE } from '../installed/service.ts';
 import { installedSettingsText, localUrlOf, valuesIn } from '../installed/settings.ts';
-import { runLocal } from '../local.ts';
+import { isReadable, runLocal } from '../local.ts';
 import { ownHeaders } from '../sign-in/service-login.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
@@ -25,15 +25,6 @@ const ENTERED_KEY = join(COPY_DIRECTORY, 'entered-key');
 const HOW_TO_GO_ON = `The votes do not need it, but nobody watches them until you run:
   sudo umpire take-over --old-host-is-off --key-file FILE
 Only if no copy of /etc/umpire-kek exists any more, use --without-key instead. Every key and CA must then be replaced.`;
-
-const isReadable = (path: string): boolean => {
-  try {
-    accessSync(path, constants.R_OK);
-    return true;
-  } catch {
-    return false;
-  }
-};
 
 /** The restore runs in the root directory, and no shell has seen a path that is typed at the question. */
 const pathOf = (typed: string, directory: string): string => {

@@ -24,4 +24,4 @@ export const duration = (ms: number): string =>
 export const age = (since: string | null | undefined): string =>
   since ? duration(Date.now() - Date.parse(since)) : '';
 
-export const indented = (text: string, by = '  '): string => text.replace(/^(?=.)/gm, by);
+export const indented = (text: string): string => text.replace(/^(?=.)/gm, '  ');

@@ -52,8 +52,7 @@ const nodeEntries = (cmap: Cmap): readonly NodeKeys[] => {
   for (const [path, value] of cmap) {
     const [, position, key] = NODE_KEY.exec(path) ?? [];
     if (position === undefined || key === undefined) continue;
-    const node = nodes.get(Number(position)) ?? new Map<string, StoredValue>();
-    nodes.set(Number(position), node.set(key, value));
+    nodes.getOrInsert(Number(position), new Map()).set(key, value);
   }
   return [...nodes].sort(([a], [b]) => a - b).map(([, node]) => node);
 };

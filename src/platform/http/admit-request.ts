@@ -39,8 +39,7 @@ export class AdmitRequest implements NestInterceptor {
 
   private async read(sender: unknown, request: Authenticated, response: Response): Promise<void> {
     if (request.complete || !request.is('application/json')) return readBody(request, response);
-    const uploads = this.uploads.get(sender) ?? new ConnectionLimit(MAX_UPLOADS);
-    this.uploads.set(sender, uploads);
+    const uploads = this.uploads.getOrInsertComputed(sender, () => new ConnectionLimit(MAX_UPLOADS));
     uploads.add(request.socket);
     try {
       await readBody(request, response);

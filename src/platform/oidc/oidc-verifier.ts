@@ -45,8 +45,7 @@ class EntraGroups {
     if (!clientSecret || typeof oid !== 'string' || !GROUP_ID.test(oid)) return null;
     const now = performance.now();
     for (const [person, { until }] of this.known) if (until <= now) this.known.delete(person);
-    const kept = this.known.get(oid) ?? { groups: this.ask(oid, clientSecret), until: now + KEPT_MS };
-    this.known.set(oid, kept);
+    const kept = this.known.getOrInsertComputed(oid, () => ({ groups: this.ask(oid, clientSecret), until: now + KEPT_MS }));
     return kept.groups.catch((thrown: unknown) => {
       this.known.delete(oid);
       this.token?.forget();

@@ -54,9 +54,7 @@ export class Schedules {
   }
 
   #wantedOf(queue: BullQueue): Wanted {
-    const wanted = this.#wanted.get(queue) ?? new Map<string, Schedule>();
-    this.#wanted.set(queue, wanted);
-    return wanted;
+    return this.#wanted.getOrInsertComputed(queue, () => new Map<string, Schedule>());
   }
 
   /** The queues' `error` events report a store that is down, so a failure is not reported here. */

@@ -134,8 +134,7 @@ export class PacedSsh implements Ssh, AsyncDisposable {
   private historyOf(host: string): History {
     const now = performance.now();
     if (now - this.sweptAt > WINDOW_MS) this.sweep(now);
-    const history = this.histories.get(host) ?? { answered: [], quietUntil: 0, limitedUntil: 0 };
-    this.histories.set(host, history);
+    const history = this.histories.getOrInsert(host, { answered: [], quietUntil: 0, limitedUntil: 0 });
     history.answered = history.answered.filter((at) => now - at < WINDOW_MS);
     return history;
   }

@@ -40,8 +40,7 @@ export class LoginLines {
     logIn: () => Promise<T>,
   ): Promise<T> {
     const key = `${route.id} ${address} ${port}`;
-    const line = this.lines.get(key) ?? { underWay: 0, waiting: new Set() };
-    this.lines.set(key, line);
+    const line = this.lines.getOrInsertComputed(key, () => ({ underWay: 0, waiting: new Set() }));
     const turn = Promise.withResolvers<void>();
     line.waiting.add(turn);
     advance(line);

@@ -7,7 +7,7 @@ import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
 
-interface Input {
+interface Revoked {
   readonly certificateId: string;
   /** The previous state, for the undo. */
   readonly before: CertificateState;
@@ -24,19 +24,19 @@ export const recordRevocation = jobStep({
   needsNoWindow: true,
   uses: USES,
 
-  async do({ job, input }: StepWork<Input>, services): Promise<void> {
+  async do({ job, input }: StepWork<Revoked>, services): Promise<void> {
     await storeState(services, input, 'revoked', job.id);
   },
 
   /** The undo of `publish-revocations` takes the certificate off the list. */
-  async undo({ job, input }: StepWork<Input>, services): Promise<void> {
+  async undo({ job, input }: StepWork<Revoked>, services): Promise<void> {
     await storeState(services, input, input.before, job.id);
   },
 });
 
 const storeState = async (
   { database, certificates, audit }: Services,
-  { certificateId }: Input,
+  { certificateId }: Revoked,
   state: CertificateState,
   jobId: string,
 ): Promise<void> => {

@@ -11,7 +11,7 @@ import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 /** What the step stores while a device may be held. */
 export type RestartProgress = { readonly held?: HeldClients & { readonly order: Order } };
 
-type Work = StepWork<unknown, RestartProgress>;
+type RestartWork = StepWork<unknown, RestartProgress>;
 
 /**
  * Restarts qnetd while the devices of all its clusters are held, so that they keep their vote.
@@ -19,7 +19,7 @@ type Work = StepWork<unknown, RestartProgress>;
  * @throws StepFailure if a device may still be held
  */
 export const restartInHandOver = async (
-  work: Work,
+  work: RestartWork,
   clients: HeldClients,
   restart: () => Promise<void>,
 ): Promise<boolean> => {
@@ -38,7 +38,7 @@ export const restartInHandOver = async (
 };
 
 /** Releases the devices that an interrupted run has held. @throws StepFailure if a device may still be held */
-export const releaseHeldClients = async (work: Work): Promise<void> => {
+export const releaseHeldClients = async (work: RestartWork): Promise<void> => {
   const held = work.output?.held;
   if (!held) return;
   await run(work, held, { order: held.order }, null);
@@ -47,7 +47,7 @@ export const releaseHeldClients = async (work: Work): Promise<void> => {
 
 /** @param restart null to release the devices without it */
 const run = (
-  { subject, hostOf, remember }: Work,
+  { subject, hostOf, remember }: RestartWork,
   { nodes, qnetd }: HeldClients,
   progress: { order: Order | null },
   restart: (() => Promise<void>) | null,
@@ -67,7 +67,7 @@ const run = (
     change: async () => restart?.(),
   });
 
-const finish = async ({ hostOf, remember }: Work, nodes: readonly HandedNode[]): Promise<void> => {
+const finish = async ({ hostOf, remember }: RestartWork, nodes: readonly HandedNode[]): Promise<void> => {
   await succeeds(onEach(nodes, ({ hostId }) => hostOf(hostId).change(SCRIPTS.finishDevice)));
   await remember({});
 };

@@ -90,14 +90,12 @@ const affinitiesIn = (setup: Setup, nodes: readonly NodeFacts[]): ((guestId: num
   return (guestId) => {
     const guestIds = together(guestId);
     const own = ofGroup.get(guestIds) ?? [];
-    const affinity = known.get(guestIds) ?? {
+    return known.getOrInsertComputed(guestIds, () => ({
       guestIds,
       nodeRule: ofKind(own, 'nodes')[0] ?? null,
       apartRules: ofKind(own, 'apart'),
       doubtfulRule: doubts.get(linked(guestId)) ?? null,
-    };
-    known.set(guestIds, affinity);
-    return affinity;
+    }));
   };
 };
 
@@ -151,8 +149,6 @@ export const placementsIn = (loss: Loss): ((guestId: number, ha: HaResource) => 
     const reason = stateReason(ha, loss);
     if (reason) return { reason };
     const affinity = affinityOf(guestId);
-    const placement = known.get(affinity) ?? select(affinity, affinityOf, loss);
-    known.set(affinity, placement);
-    return placement;
+    return known.getOrInsertComputed(affinity, () => select(affinity, affinityOf, loss));
   };
 };

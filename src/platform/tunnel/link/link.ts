@@ -1,5 +1,6 @@
 import { addAbortListener } from 'node:events';
 import type { Duplex } from 'node:stream';
+import { parseJson } from '../../../kernel/json.ts';
 import { LinkStream } from './link-stream.ts';
 
 const PING_MS = 10_000;
@@ -147,21 +148,13 @@ const MAX_LINE_CHARACTERS = 2 ** 20;
 /** For a reader that has stopped reading. */
 const MAX_UNSENT_BYTES = 64 * 2 ** 20;
 
-const parse = (line: string): unknown => {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return null;
-  }
-};
-
 /** Reads one JSON array from each line. Anything else, and a line that is too long, closes the socket. */
 const readLines = (socket: Duplex, onMessage: (message: readonly unknown[]) => void): void => {
   let begun = '';
   socket.setEncoding('utf8').on('data', (text: string) => {
     for (const [index, part] of text.split('\n').entries()) {
       if (index > 0) {
-        const message = parse(begun);
+        const message = parseJson(begun);
         if (socket.destroyed || !Array.isArray(message)) return void socket.destroy();
         begun = '';
         onMessage(message);
