@@ -12,8 +12,6 @@ import { AuthenticateAgent } from './authenticate-agent.ts';
 import type { Token } from './token.entity.ts';
 import { TokensStore } from './tokens.store.ts';
 
-
-
 /** Records when tokens were last used, to the minute. Requests do not wait for this. */
 @Injectable()
 export class TokenUse implements BeforeApplicationShutdown {

@@ -17,8 +17,7 @@ import { DecideMove } from './decide-move.ts';
 import { DriveCampaigns, RecordOutcomes } from './drive-campaigns.ts';
 import { FlightsStore } from './flights.store.ts';
 import { RolloversStore } from './rollovers.store.ts';
-import { StartCampaign } from './start-campaign.ts';
-import { StartRollover } from './start-rollover.ts';
+import { StartCampaign, StartRollover } from './start-campaign.ts';
 import { PlanMove } from './plan-move.ts';
 
 @Module({

@@ -21,8 +21,6 @@ import { RolloversStore } from './rollovers.store.ts';
 import type { MemberState } from './rules/campaign.ts';
 import { withRetry } from './rules/failover.ts';
 
-
-
 /** Records which members of a campaign have ended, and how. */
 @Injectable()
 export class RecordOutcomes {

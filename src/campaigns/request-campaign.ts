@@ -21,8 +21,7 @@ import { outlineOfWaves } from './outline-of-waves.ts';
 import { PlanMove } from './plan-move.ts';
 import { presentWaves } from './present-campaign.ts';
 import { minutesForMoving } from './rules/window.ts';
-import { StartCampaign } from './start-campaign.ts';
-import { StartRollover } from './start-rollover.ts';
+import { StartCampaign, StartRollover } from './start-campaign.ts';
 
 export type Asked =
   | { readonly kind: 'waves'; readonly turns: readonly Turn[]; readonly findings: readonly Finding[] }

@@ -23,8 +23,6 @@ import { generateKeys } from './x509/keys.ts';
 import { localSigner, type Signer } from './x509/signer.ts';
 import { KEY_TOKEN, type KeyToken } from './token/key-token.ts';
 
-
-
 interface CaKey {
   /** Where the key is: exactly one of the two is set. */
   readonly columns: Pick<CertificateAuthority, 'sealedPrivateKey' | 'keyUri'>;

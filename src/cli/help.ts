@@ -1,8 +1,6 @@
 import { Help, type Command } from 'commander';
 import { wrongUsage } from './exit.ts';
 
-
-
 /** For each task, the one command that is taught, and the others that belong to it. */
 type Tasks = Readonly<Record<string, readonly string[]>>;
 

@@ -23,7 +23,14 @@ import { GuestsStore, type Owner } from './guests.store.ts';
 import type { NodeReport, GuestEvidence } from './rules/evidence/evidence.ts';
 import { reportIn } from './rules/evidence/read-report.ts';
 import { singleFailures } from './rules/failures.ts';
-import { eventsNeededSince, firstState, nextState, type ReadingProblem, type Reading, type State } from './rules/next-state.ts';
+import {
+  eventsNeededSince,
+  firstState,
+  nextState,
+  type ReadingProblem,
+  type Reading,
+  type State,
+} from './rules/next-state.ts';
 
 /** Clusters that are read together share a commit, and are due together again. */
 const BATCH = 25;

@@ -10,7 +10,7 @@ import { DeliveryModule } from '../delivery/delivery.module.ts';
 import { GuestsModule } from '../guests/guests.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
-import { AttachReport } from './attach-report.ts';
+import { AttachReport, SendReportNotice } from './send-report-notice.ts';
 import { JobsOnRecord } from './jobs-on-record.ts';
 import { KnownActors } from './known-actors.ts';
 import { MakeReport } from './make-report.ts';
@@ -23,7 +23,6 @@ import { ReportsStore } from './reports.store.ts';
 import { Reports } from './reports.ts';
 import { RunReport } from './run-report.ts';
 import { SOURCE_PROVIDERS, Sources } from './sources.ts';
-import { SendReportNotice } from './send-report-notice.ts';
 import { WorkReports } from './work-reports.ts';
 import { ExposureModule } from './exposure/exposure.module.ts';
 

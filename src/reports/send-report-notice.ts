@@ -1,19 +1,54 @@
-import { Injectable } from '@nestjs/common';
-import { writtenDays } from './rules/formats.ts';
-import { wordsIn, type Words } from './rules/words/words.ts';
+import { buffer } from 'node:stream/consumers';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { iso, type Instant } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { EnqueueNotice } from '../delivery/enqueue-notice.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { MAX_ATTACHED_BYTES } from './attach-report.ts';
+import { NoticeAttachments, type Attachment } from '../delivery/notice-attachments.ts';
+import { writtenDays } from './rules/formats.ts';
+import { wordsIn, type Words } from './rules/words/words.ts';
 import type { Report } from './report.entity.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import type { Body, Brief } from './rules/document.ts';
+import { MEDIA_TYPES } from './rules/report-kind.ts';
+import { presentSignature } from './reports.schema.ts';
+import { Reports } from './reports.ts';
 
 export type EndedReport = Report & { readonly endedAt: Instant };
 
 type Content = Pick<Body, 'brief' | 'caveat'>;
+
+/** Many mail servers refuse larger messages, which grow by a third through encoding. */
+const MAX_ATTACHED_BYTES = 5 * 1024 * 1024;
+
+/** Attaches a report and its signature to its mail. The file is read only when the mail is sent, so the outbox holds no copy. */
+@Injectable()
+export class AttachReport implements OnModuleInit {
+  constructor(
+    private readonly attachments: NoticeAttachments,
+    private readonly reports: Reports,
+  ) {}
+
+  onModuleInit(): void {
+    this.attachments.provide('report.ready', (data) => this.of(String(data['reportId'])));
+  }
+
+  /** @returns nothing if the report is too large or was deleted */
+  private async of(id: string): Promise<readonly Attachment[]> {
+    const report = await this.reports.getFinished(EVERYTHING, id).catch(() => null);
+    if (report === null || report.byteCount > MAX_ATTACHED_BYTES) return [];
+    const { fileName, format } = report;
+    return [
+      { fileName, mediaType: MEDIA_TYPES[format], bytes: await buffer(this.reports.file(report)) },
+      {
+        fileName: `${fileName}.signature.json`,
+        mediaType: MEDIA_TYPES.json,
+        bytes: Buffer.from(JSON.stringify(presentSignature(report))),
+      },
+    ];
+  }
+}
 
 /** Delivers a scheduled report, or says why it failed. Users fetch the reports that they requested themselves. */
 @Injectable()

@@ -24,7 +24,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'installing packages': time('install-packages.ts', 'INSTALL_MS'),
     'waiting for a tunnel or a jump host during a job': time('route-outages.ts', 'PATIENCE_MS'),
     'waiting for qnetd to refuse a revoked certificate, which takes about a minute': time(
-      'prove-revocation.ts',
+      'kinds/revoke/revoke.ts',
       'PATIENCE_MS',
     ),
     'finishing a step when Umpire is stopped': time('interruption.ts', 'STEP_GRACE_MS'),
@@ -51,7 +51,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'Lists of clusters': {
     'a file': size('file-kinds.ts', 'MAX_BYTES'),
-    'a workbook, unpacked': `${size('xlsx/archive.ts', 'MAX_UNPACKED_BYTES')}, ${count('xlsx/archive.ts', 'MAX_PARTS')} parts`,
+    'a workbook, unpacked': `${size('xlsx/workbook.ts', 'MAX_UNPACKED_BYTES')}, ${count('xlsx/workbook.ts', 'MAX_PARTS')} parts`,
     'a worksheet': `${count('stored-sheet.ts', 'MAX_ROWS')} rows, ${count('stored-sheet.ts', 'MAX_COLUMNS')} columns`,
     'characters in a worksheet': count('stored-sheet.ts', 'MAX_CHARACTERS'),
     'lines of a CSV file': count('csv.ts', 'MAX_LINES'),
@@ -81,7 +81,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'event streams of one of your tokens, in each process': `${streams['ofProviderToken']}`,
     'of a customer’s token, and of all its tokens': `${streams['ofCustomerToken']} and ${streams['ofCustomer']}`,
     'missed events that a stream repeats': count('follow-changes.ts', 'MOST'),
-    'audit exports at once, for you and for each customer': count('exports-at-once.ts', 'AT_MOST'),
+    'audit exports at once, for you and for each customer': count('audit/export.controller.ts', 'AT_MOST'),
   },
   'The tunnel port': {
     'callers that have not logged in': `${ADMISSION_LIMITS.total}`,
@@ -109,7 +109,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Reports: {
     'days in a report': count('periods.ts', 'LONGEST_REPORT_DAYS'),
     'a report': `${size('make-report.ts', 'MAX_BYTES')}, ${count('report-document.ts', 'MAX_ROWS')} rows`,
-    'one that is attached to a mail': size('attach-report.ts', 'MAX_ATTACHED_BYTES'),
+    'one that is attached to a mail': size('send-report-notice.ts', 'MAX_ATTACHED_BYTES'),
     'outages listed for a cluster': count('report-availability.ts', 'MAX_INTERRUPTIONS'),
     'outages listed in all': count('listed-interruptions.ts', 'MAX_LISTED_INTERRUPTIONS'),
     'events listed in all, the most serious first': count('events-table.ts', 'MAX_LISTED_EVENTS'),

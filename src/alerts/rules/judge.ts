@@ -1,5 +1,5 @@
 import { instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import { findingsKey } from '../../kernel/findings-key.ts';
+import { findingsKey } from '../../kernel/finding.ts';
 import { countsFor, coversAt, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import { ruleIs, type AlertSeverity } from './rule.ts';
 import type { RuleInForce } from './settings.ts';

@@ -13,8 +13,6 @@ import { idParam, confirmed } from '../../platform/http/schemas.ts';
 import { dryRun } from '../engine/records/job-requests.schema.ts';
 import { revocationOptions } from '../kinds/revoke/revocation-options.ts';
 
-
-
 /** The body of POST /v1/certificates/{id}/revoke, where the path names the certificate. */
 const newRevocation = revocationOptions
   .extend({

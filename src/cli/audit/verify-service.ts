@@ -145,5 +145,3 @@ const saveCheckpoint = (url: string, checkpoint: SavedCheckpoint): void => {
   writeFileSync(draft, `${JSON.stringify({ ...readAll(), [url]: checkpoint }, null, 2)}\n`);
   renameSync(draft, FILE);
 };
-
-

@@ -1,14 +1,15 @@
 import { Option, type Command } from 'commander';
 import type { Cluster, NewJob, NewRevocation } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
-import { wrongUsage } from '../exit.ts';
+import { wrongUsage, EXIT, Stop, worstOf, type ExitCode } from '../exit.ts';
 import { find, findCluster, findNode, idOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
-import { jobCommand, simpleJob } from '../jobs/job-command.ts';
-import { runJob, type JobFlags } from '../jobs/run-job.ts';
+import { jobCommand, simpleJob, runSimpleJob, withQnetdFlag } from '../jobs/job-command.ts';
+import { runJob, completeJob, withJobFlags, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
-import { addReconcile } from './reconcile.ts';
-import { addRotate } from './rotate.ts';
+import { fingerprintsInFile } from '../hosts/fingerprints.ts';
+import { partsIn } from '../hosts/login.ts';
+import { nameKey } from '../onboarding/records.ts';
 
 const REASONS = [
   'keyCompromise',
@@ -114,4 +115,120 @@ export const addCertificateJobs = (program: Command): void => {
     .addOption(new Option('--reason <reason>', 'for the revocation list').choices(REASONS).makeOptionMandatory())
     .option('--now', 'also end its connection')
     .action(action(revoke));
+};
+
+interface RotateFlags extends JobFlags {
+  readonly customer?: string;
+  readonly outdated?: boolean;
+}
+
+/** A refusal concerns only this qnetd. @throws Stop if the job fails, because the new program may fail for the others too */
+const rotateUnlessRefused = async (session: Session, name: string, request: NewJob): Promise<ExitCode> => {
+  try {
+    await completeJob(session, name, request, 'Restart it?');
+    return EXIT.yes;
+  } catch (thrown) {
+    if (!(thrown instanceof Stop) || thrown.code !== 'refused') throw thrown;
+    session.terminal.say(thrown.message);
+    return EXIT.no;
+  }
+};
+
+/** A rotation is the job that restarts a qnetd, and it first checks each of its clusters. */
+const rotateOutdated = async (session: Session, name: string, flags: RotateFlags): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const { id: arbiterId } = await find(session, name, 'arbiter');
+  const [arbiter, { arbiters }] = await Promise.all([umpire.arbiters.get(arbiterId), umpire.fleet.summary()]);
+  const ids = arbiters?.outdated.find((one) => one.arbiterId === arbiterId)?.instanceIds ?? [];
+  const results: ExitCode[] = [];
+  for (const { customerId, port } of arbiter.instances.filter(({ id }) => ids.includes(id))) {
+    const label = `${arbiter.name}:${port}`;
+    const request: NewJob = { kind: 'rotate', arbiterId, options: { customerId: customerId ?? undefined } };
+    results.push(
+      await (flags.plan ? runJob(session, label, request, flags) : rotateUnlessRefused(session, label, request)),
+    );
+  }
+  const restarted = results.filter((result) => result === EXIT.yes).length;
+  if (ids.length === 0)
+    terminal.done(`No qnetd on ${arbiter.name} is known to run an old program.`, { restarted, refused: 0 });
+  else if (!flags.plan)
+    terminal.done(`Restarted ${restarted} of ${ids.length}.`, { restarted, refused: ids.length - restarted });
+  return worstOf(results);
+};
+
+const addRotate = (program: Command): void => {
+  withQnetdFlag(jobCommand(program, 'rotate <name>', 'replace the certificates of a cluster, or of a qnetd'))
+    .addOption(
+      new Option(
+        '--outdated',
+        'each qnetd of this arbiter that still runs the old program, which restarts it',
+      ).conflicts(['customer', 'detach', 'option']),
+    )
+    .action(
+      action((session, name: string, flags: RotateFlags) =>
+        flags.outdated
+          ? rotateOutdated(session, name, flags)
+          : runSimpleJob('rotate', 'cluster', 'arbiter')(session, name, flags),
+      ),
+    );
+};
+
+interface ReconcileFlags extends JobFlags {
+  readonly dead?: string[];
+  readonly address?: string[];
+  readonly via?: string;
+  readonly hostKeys?: string;
+  readonly nodesWillChange?: boolean;
+  readonly acceptOddNodeRisk?: boolean;
+  readonly adjustSbd?: boolean;
+  readonly oldHostIsOff?: boolean;
+}
+
+const routeCalled = async ({ umpire }: Session, { customerId }: Cluster, text: string): Promise<string | null> => {
+  if (text === 'direct') return null;
+  const jumpHosts = await Array.fromAsync(umpire.jumpHosts.all({ customerId }));
+  const tunnels = await Array.fromAsync(umpire.tunnels.all({ customerId }));
+  const routes = [...jumpHosts, ...tunnels.map(({ id, hostname: name }) => ({ id, name }))];
+  const [route, another] = routes.filter(({ id, name }) => id === text || nameKey(name) === nameKey(text));
+  if (another) throw wrongUsage(`Several routes are called "${text}". Give the id of one.`);
+  if (!route) throw wrongUsage(`This customer has no jump host or tunnel "${text}".`);
+  return route.id;
+};
+
+/** What the user leaves out is as for the first node on record. */
+const namedNodes = async (session: Session, cluster: Cluster, { address: texts = [], via: route }: ReconcileFlags) => {
+  if (route !== undefined && texts.length === 0)
+    throw wrongUsage('Use --address to name the node that --via leads to.');
+  const via = route === undefined ? undefined : await routeCalled(session, cluster, route);
+  const sshPortOnRecord = cluster.nodes[0]?.sshPort;
+  return texts.map(partsIn).map(({ address, sshPort = sshPortOnRecord }) => ({ address, sshPort, via }));
+};
+
+const reconcile = async (session: Session, name: string, flags: ReconcileFlags): Promise<ExitCode> => {
+  const cluster = await findCluster(session, name);
+  const { dead, hostKeys, nodesWillChange, acceptOddNodeRisk, adjustSbd, oldHostIsOff } = flags;
+  const options = {
+    deadNodes: dead,
+    otherNodes: await namedNodes(session, cluster, flags),
+    hostKeys: hostKeys ? fingerprintsInFile(hostKeys) : undefined,
+    nodesWillChange,
+    acceptOddNodeRisk,
+    adjustSbd,
+    oldHostIsOff,
+  };
+  return runJob(session, fullName(cluster), { kind: 'reconcile', clusterId: cluster.id, options }, flags);
+};
+
+const addReconcile = (program: Command): void => {
+  withJobFlags(program.command('reconcile <cluster>'))
+    .description('catch up with a cluster that has changed, or take over its device')
+    .option('--dead <nodes>', 'nodes that are switched off for good', several)
+    .option('--address <addresses>', 'address[:port] of nodes that Umpire cannot guess', several)
+    .option('--via <route>', 'their jump host or tunnel, or "direct"; by default that of the first node')
+    .option('--host-keys <file>', 'the fingerprints of new or reinstalled nodes')
+    .option('--nodes-will-change', 'prepare the device for a node that is about to join or leave')
+    .option('--accept-odd-node-risk', 'you have read the warnings about an odd number of nodes')
+    .option('--adjust-sbd', "raise sbd's timeouts if they are too short for a device")
+    .option('--old-host-is-off', 'the former host of the arbiter is off, and stays off')
+    .action(action(reconcile));
 };

@@ -11,7 +11,7 @@ import { unfinishedInvitations } from '../onboarding/invitations.ts';
 import { inviteNode, type LineFlags } from '../onboarding/invite-node.ts';
 import { Records } from '../onboarding/records.ts';
 import { reusableRequest, showReusable, withReuseFlags, type ReuseFlags } from '../onboarding/reusable-invitation.ts';
-import { ensureRoutineSigned } from '../permits/sign-routine.ts';
+import { ensureRoutineSigned } from '../permits/sign-permit.ts';
 import type { Session } from '../session.ts';
 import { giveVote, withOnboardFlags } from './onboard.ts';
 

@@ -189,5 +189,3 @@ const compareJumpHost = (fleet: Comparison, { name, customer, ...host }: Fleet['
     `jump host ${customer ?? ''}/${name}`,
   );
 };
-
-

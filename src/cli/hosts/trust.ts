@@ -196,5 +196,3 @@ const requireSilence = (login: HostLogin, finding: Finding | null | undefined): 
   const message = `Umpire gets no answer from SSH at ${hostLabel(login)}. Your own ssh gets there with "${proxy}", but Umpire does not read your SSH configuration. Name its jump host with --via.`;
   throw new Stop(EXIT.no, 'ssh_unreachable', message);
 };
-
-

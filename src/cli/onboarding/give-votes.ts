@@ -7,7 +7,7 @@ import { askQuestions } from '../jobs/plan-questions.ts';
 import { bootWaitOf, effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
 import { exitCodeOfJob, followInWindow, followJob, outcomeOf, showPlan, type JobFlags } from '../jobs/run-job.ts';
 import { neededWindow, planInWindow } from '../permits/offer-window.ts';
-import { ensureRoutineSigned } from '../permits/sign-routine.ts';
+import { ensureRoutineSigned } from '../permits/sign-permit.ts';
 import { readGuestsNow } from '../read-guests.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';

@@ -6,8 +6,7 @@ import type { Session } from '../session.ts';
 import { counted, oneLine } from '../terminal/text.ts';
 import { isNoKey, noKey, signerLine } from './choose-key.ts';
 import { parsePublicKey, requireFile } from './own-keys.ts';
-import { clusterNames } from './sign-permit.ts';
-import { signRoutine } from './sign-routine.ts';
+import { clusterNames, signRoutine } from './sign-permit.ts';
 
 export const addSigner = async (session: Session, file: string, given: string | undefined): Promise<void> => {
   requireFile(file);

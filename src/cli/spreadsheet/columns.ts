@@ -1,7 +1,15 @@
 import { wrongUsage } from '../exit.ts';
 import { hasLogin, isData, widthOf } from './data-rows.ts';
 import { HEADING_ROWS, stacksOf, type Group, type Stack } from './groups.ts';
-import { headingKey, meaningOf, namesOtherThing, withoutBrackets, nodeNumberOf, type Field, type Meaning } from './headings.ts';
+import {
+  headingKey,
+  meaningOf,
+  namesOtherThing,
+  withoutBrackets,
+  nodeNumberOf,
+  type Field,
+  type Meaning,
+} from './headings.ts';
 import { hasIpAddress, textsOf, type SheetRow, type SheetTable } from './table.ts';
 import { namesNode, type GroupKind } from './group-kinds.ts';
 
@@ -237,5 +245,3 @@ const groupedColumns = (stacks: readonly Stack[], holdsAddresses: (at: number) =
     return { heading: showsGroups ? heading : stack.heading, meaning };
   });
 };
-
-

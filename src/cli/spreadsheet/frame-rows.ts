@@ -149,5 +149,3 @@ const saysOnlyTotal = (text: string): boolean =>
 const isFooter = (text: string): boolean => FOOTER.test(folded(text));
 
 const mayBeFooter = (text: string): boolean => PERHAPS_FOOTER.test(folded(text));
-
-

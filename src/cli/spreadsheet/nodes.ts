@@ -164,5 +164,3 @@ const followingLink = (cell: AddressCell, remark: Remark): AddressCell => {
     return cell;
   throw wrongUsage(`"${text}" in "${column.heading}" is the text of a link. Write the node's address instead.`);
 };
-
-

@@ -2,7 +2,16 @@ import { decode, encode, encodingExists } from 'iconv-lite';
 import { chardet } from 'jschardet';
 import { nameKey } from '../../kernel/folded.ts';
 import { wrongUsage, type Stop } from '../exit.ts';
-import { customerHeadingsOf, fieldsIn, headingsOf, requireChosenColumns, TITLE_ROWS, type Chosen, type SheetColumn, type Headings } from './columns.ts';
+import {
+  customerHeadingsOf,
+  fieldsIn,
+  headingsOf,
+  requireChosenColumns,
+  TITLE_ROWS,
+  type Chosen,
+  type SheetColumn,
+  type Headings,
+} from './columns.ts';
 import { csvTable, delimitersIn, linesOf } from './csv.ts';
 import { mayHaveAddresses, unknownHeadingsOf } from './data-rows.ts';
 import { isZip, requireReadableKind, requireSmallFile } from './file-kinds.ts';
@@ -198,5 +207,3 @@ const confirmGuess = (guess: string, cells: readonly { line: number; raw: string
         `The file is not UTF-8. It is read as Windows-1252: "${raw.trim()}". If that is wrong, add --encoding.`,
     );
 };
-
-

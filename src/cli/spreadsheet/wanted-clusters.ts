@@ -110,5 +110,3 @@ const withoutDitto = (
     return meant;
   }),
 });
-
-

@@ -192,5 +192,3 @@ const sshUserIn = (text: string, remark: Remark): string => {
   if (user !== text) remark(`"${text}" is the login for Proxmox's web interface. SSH uses "${user}".`);
   return user;
 };
-
-

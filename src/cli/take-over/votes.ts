@@ -101,5 +101,3 @@ const nameText = ({ name, addresses, isHere, standbyAddress }: FoundName): strin
   const now = addresses.length > 0 ? `, but to ${addresses.join(', ')}` : '';
   return `${name} does not point here yet${now}. Point it at ${standbyAddress} now.`;
 };
-
-

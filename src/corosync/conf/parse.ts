@@ -162,5 +162,3 @@ const faultOfEnd = (path: string, entries: readonly Entry[]): Fault | null => {
   const [key, fault] = REQUIRED_KEYS.get(path) ?? [];
   return fault && !entries.some((entry) => entry.kind === 'item' && entry.key === key) ? fault : null;
 };
-
-

@@ -133,5 +133,3 @@ export const haState = (sections: Sections): HaState | null => {
   if (isRunning(manager, nowS) || hasLock) return canDisarm(sections) ? 'armed' : 'always-armed';
   return node === null ? 'unreadable' : null;
 };
-
-

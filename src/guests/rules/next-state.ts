@@ -10,8 +10,6 @@ import { protectionOf, type Tally } from './protection.ts';
 import { downGuestsIn, recoveryOf, type DownGuest } from './recovery.ts';
 import { because, type GuestReason, type ReasonCode } from './prediction/reasons.ts';
 
-
-
 /** A guest that was protected, and no longer is. */
 interface Lapse {
   readonly guestId: number;

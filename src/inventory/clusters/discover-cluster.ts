@@ -181,8 +181,7 @@ interface Located {
   readonly findings: readonly Finding[];
 }
 
-const isConfirmed = ({ status, fingerprint }: HostKey): boolean =>
-  fingerprint !== null && status === 'confirmed';
+const isConfirmed = ({ status, fingerprint }: HostKey): boolean => fingerprint !== null && status === 'confirmed';
 
 /** What came of logging in with vouched keys: the host is a `clone` in another cluster, or `closed` to the service. */
 type Setbacks = ReadonlyMap<HostKey, 'clone' | 'closed'>;
@@ -242,5 +241,3 @@ const toConfirm = ({ nodeId }: ListedNode, { address, port, fingerprint }: HostK
   const message = `Compare ${fingerprint ?? ''} on node ${nodeId} (${address}). Then give it to --host-keys or, once the cluster is registered, to "umpire keys confirm".`;
   return warning('host_key_unconfirmed', address, { fingerprint: fingerprint ?? '', port, detail: message });
 };
-
-

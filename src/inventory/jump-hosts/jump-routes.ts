@@ -25,7 +25,10 @@ export class JumpRoutes implements RouteSource, OnApplicationShutdown {
     const jumpHost = await this.store.find(this.database.read, EVERYTHING, id);
     if (!jumpHost) return null;
     const key = `${id} ${jumpHost.version}`;
-    const route = this.known.getOrInsertComputed(key, () => new JumpRoute(jumpHost, () => this.reach.connections([{ ...jumpHost, via: null }])));
+    const route = this.known.getOrInsertComputed(
+      key,
+      () => new JumpRoute(jumpHost, () => this.reach.connections([{ ...jumpHost, via: null }])),
+    );
     return { route, customerId: jumpHost.customerId, jumpAddress: jumpHost.address };
   }
 

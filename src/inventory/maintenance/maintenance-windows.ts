@@ -8,10 +8,9 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
 import { FindSubject } from './find-subject.ts';
-import { HaWindowsStore } from './ha-windows.store.ts';
+import { HaWindowsStore, MaintenanceStore } from './maintenance.store.ts';
 import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 import type { NewWindow } from './maintenance.schema.ts';
-import { MaintenanceStore } from './maintenance.store.ts';
 import { LONGEST_WINDOW_MS } from './rules/window.ts';
 import { authorIn } from '../../kernel/own-words.ts';
 

@@ -3,9 +3,8 @@ import { ArbitersModule } from '../arbiters/arbiters.module.ts';
 import { ClustersModule } from '../clusters/clusters.module.ts';
 import { CustomersModule } from '../../customers/customers.module.ts';
 import { FindSubject } from './find-subject.ts';
-import { HaWindowsStore } from './ha-windows.store.ts';
+import { HaWindowsStore, MaintenanceStore } from './maintenance.store.ts';
 import { MaintenanceController } from './maintenance.controller.ts';
-import { MaintenanceStore } from './maintenance.store.ts';
 import { MaintenanceWindows } from './maintenance-windows.ts';
 
 @Module({

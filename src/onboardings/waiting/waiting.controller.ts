@@ -9,8 +9,6 @@ import { ReadWaitingHosts } from './read-waiting-hosts.ts';
 import { WaitingClusters, type WaitingCluster } from './waiting-clusters.ts';
 import { WAITING_STATES } from './rules/state.ts';
 
-
-
 const waitingQuery = z.strictObject({ customerId: uuid.optional() });
 
 const state = z

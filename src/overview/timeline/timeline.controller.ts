@@ -13,8 +13,6 @@ import { clusterEventSchema } from '../../votes/serve/events/cluster-events.sche
 import { MakeTimeline } from './make-timeline.ts';
 import { ENTRY_KINDS } from './rules/entries.ts';
 
-
-
 const message = deliverySchema.pick({ event: true, state: true }).extend({
   channel: z.enum(['webhook', 'mail']),
   recipient: z.string().nullable().describe('The mail address, or the webhook’s name. null without the scope `admin`.'),

@@ -225,5 +225,3 @@ const readLogo = (file: string | undefined): SettingsResult<{ logo: Uint8Array |
   const pixels = logo.readUInt32BE(16) * logo.readUInt32BE(20);
   return pixels > MAX_PIXELS ? problem('has too many pixels. 600 in width are enough') : { ok: true, logo };
 };
-
-

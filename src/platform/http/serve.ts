@@ -9,7 +9,7 @@ import { measureRequests } from '../metrics/http-durations.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { MANUAL_PATH } from '../../kernel/manual.ts';
 import { AdmitRequest } from './admit-request.ts';
-import { AnswerCheck } from './answer-check.ts';
+import { AnswerCheck, validationPipe } from './validation.ts';
 import type { ConnectionLimit } from './connection-limit.ts';
 import { dashboard } from './dashboard.ts';
 import { trustProxies } from './remote-address.ts';
@@ -19,7 +19,6 @@ import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
 import { giveRequestId } from './request-id.ts';
 import { ResourceHeaders } from './resource-headers.ts';
-import { validationPipe } from './validation.ts';
 import { httpProblem } from './problem.ts';
 
 /**

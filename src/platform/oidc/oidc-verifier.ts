@@ -45,7 +45,10 @@ class EntraGroups {
     if (!clientSecret || typeof oid !== 'string' || !GROUP_ID.test(oid)) return null;
     const now = performance.now();
     for (const [person, { until }] of this.known) if (until <= now) this.known.delete(person);
-    const kept = this.known.getOrInsertComputed(oid, () => ({ groups: this.ask(oid, clientSecret), until: now + KEPT_MS }));
+    const kept = this.known.getOrInsertComputed(oid, () => ({
+      groups: this.ask(oid, clientSecret),
+      until: now + KEPT_MS,
+    }));
     return kept.groups.catch((thrown: unknown) => {
       this.known.delete(oid);
       this.token?.forget();

@@ -123,5 +123,3 @@ const isSingleAddress = (cidr: string): boolean => {
   const range = ipRange(cidr);
   return range !== null && range.first === range.last;
 };
-
-

@@ -1,6 +1,16 @@
 import type { EventEmitter } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
-import { assertSchemaCompatibility, LATEST_SCHEMA_VERSION, PostgresConnection, runMigrations, SchemaMigrationRequiredError, type BackendFactory, type PgPool, type PgPoolClient, type PgQueryResult } from 'bullmq';
+import {
+  assertSchemaCompatibility,
+  LATEST_SCHEMA_VERSION,
+  PostgresConnection,
+  runMigrations,
+  SchemaMigrationRequiredError,
+  type BackendFactory,
+  type PgPool,
+  type PgPoolClient,
+  type PgQueryResult,
+} from 'bullmq';
 import { STATEMENT_MS, type TransactionSettings } from '../database/postgres-client.ts';
 import { openPool, sqlStateOf, type PoolClient, type Pool, type QueryResultRow } from '../database/postgres-pool.ts';
 import { QUEUE_SCHEMA } from '../database/postgres-schema.ts';

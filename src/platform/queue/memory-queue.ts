@@ -5,8 +5,6 @@ import { ManagedQueue, unavailable, type QueueReport, type WorkCounts } from './
 import { WorkRunner, type Woken } from './work-runner.ts';
 import { phaseOf } from './phase.ts';
 
-
-
 /** The longest time that a Node timer can wait. */
 const LONGEST_MS = 2 ** 31 - 1;
 

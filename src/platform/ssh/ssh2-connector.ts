@@ -13,8 +13,6 @@ import { SshFailure, type SshFailureCode } from './ssh-failure.ts';
 import type { ConnectOptions, DialOptions, ScanOptions, Ssh, SshConnection, SshTarget } from './ssh.ts';
 import { DIRECT } from './route.ts';
 
-
-
 /** By default, sshd begins to drop connections while ten have not logged in yet (`MaxStartups`). The rest is for other processes. */
 const AT_ONCE = 4;
 

@@ -7,7 +7,15 @@ import { fingerprintOf } from '../crypto/ssh-keys.ts';
 import { sourceOf } from './admission.ts';
 import { DOWNLOAD, withProof } from './answer-proof.ts';
 import { Link } from './link/link.ts';
-import type { ListenerAnswer, CallerKind, ListenerNotices, ListenerRequests, LoginRequest, ServiceNotices, ServiceRequests } from './listener/messages.ts';
+import type {
+  ListenerAnswer,
+  CallerKind,
+  ListenerNotices,
+  ListenerRequests,
+  LoginRequest,
+  ServiceNotices,
+  ServiceRequests,
+} from './listener/messages.ts';
 import type { LiveTunnel, LiveTunnels } from './live-tunnels.ts';
 import type { ServerKey } from './server-key.ts';
 

@@ -1,12 +1,47 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
+import { z } from 'zod';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { requireApprovalsWaived } from '../../customers/requires-approval.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { type Caller } from '../../kernel/caller.ts';
-import { idParam } from '../../platform/http/schemas.ts';
-import { EraseCustomer } from './erase-customer.ts';
-import { erasureRequest, erasureSchema, presentErasure, type ErasureRequest } from './erasure.schema.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import { idParam, resource, time, uuid } from '../../platform/http/schemas.ts';
+import { iso } from '../../kernel/time.ts';
+import { EraseCustomer, type Erased } from './erase-customer.ts';
+import { ERASURE_RULES } from './rules/erasure-rules.ts';
+
+const erasureRequest = z
+  .strictObject({
+    name: z.string().max(255).describe('The customer’s name, as a safeguard against a wrong id.'),
+  })
+  .meta({ id: 'NewErasure' });
+type ErasureRequest = z.output<typeof erasureRequest>;
+
+const erasureSchema = resource('Erasure', {
+  customerId: uuid,
+  erasedAt: time,
+  erased: z
+    .record(z.string(), z.int())
+    .describe('The number of rows in each table that this run deleted or overwrote.'),
+  otherRuns: z
+    .int()
+    .describe(
+      'The number of other runs of this erasure that were interrupted or ran at the same time. `erased` does not include their rows.',
+    ),
+  kept: z.array(z.object({ table: z.string(), because: z.string() })).describe('What is kept, and why.'),
+});
+
+const KEPT = ERASURE_RULES.flatMap((rule) =>
+  rule.action === 'keep' ? [{ table: rule.table, because: rule.because }] : [],
+);
+
+const presentErasure = (customerId: string, { rows: erased, otherRuns, at }: Erased) => ({
+  customerId,
+  erasedAt: iso(at),
+  erased,
+  otherRuns,
+  kept: KEPT,
+});
 
 @Controller('v1/customers')
 export class ErasureController {

@@ -9,7 +9,7 @@ import type { RegisteredCluster } from '../rules/imposters.ts';
 import { instanceState, type ArbiterViewContent } from '../rules/instance-state.ts';
 import { foldedName } from '../rules/changed-clusters.ts';
 import { MINUTE_MS, type Clock, type Instant } from '../../kernel/time.ts';
-import { findingsKey } from '../../kernel/findings-key.ts';
+import { findingsKey } from '../../kernel/finding.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';

@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
-import { HaWindowsStore } from '../../inventory/maintenance/ha-windows.store.ts';
+import { HaWindowsStore, MaintenanceStore } from '../../inventory/maintenance/maintenance.store.ts';
 import type { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
-import { MaintenanceStore } from '../../inventory/maintenance/maintenance.store.ts';
 import type { MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { iso, type Instant } from '../../kernel/time.ts';

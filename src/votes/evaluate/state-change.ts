@@ -1,7 +1,6 @@
 import { isInFuture } from '../../kernel/clock-change.ts';
-import { info, warning, type Finding } from '../../kernel/finding.ts';
+import { findingsKey, info, warning, type Finding } from '../../kernel/finding.ts';
 import { iso, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import { findingsKey } from '../../kernel/findings-key.ts';
 import type { Evaluation } from './evaluate-votes.ts';
 import type { VoteStateRow, VoteTransition } from '../store/vote.entity.ts';
 

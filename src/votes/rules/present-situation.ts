@@ -137,11 +137,7 @@ const connectionOf = (evidence: Evidence, node: NodeEvidence): Connection => {
 };
 
 /** Whether the arbiter and the node both report the vote that was calculated for this connected node. */
-const countsAsCalculated = (
-  evidence: Evidence,
-  node: NodeEvidence,
-  outcomes: readonly NodeOutcome[],
-): boolean => {
+const countsAsCalculated = (evidence: Evidence, node: NodeEvidence, outcomes: readonly NodeOutcome[]): boolean => {
   const { device } = evidence.inventory;
   const hasVote = outcomes.some(({ nodeId, votes, partition }) => nodeId === node.nodeId && votes > partition.length);
   if (clientsOf(evidence, node).some((client) => effectiveVote(client) !== (hasVote ? 'ack' : 'nack'))) return false;
@@ -150,5 +146,3 @@ const countsAsCalculated = (
   const row = rowOf(evidence, node);
   return row === undefined || (rowVote(row) === 'cast') === hasVote;
 };
-
-

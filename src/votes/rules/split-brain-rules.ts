@@ -167,5 +167,3 @@ const chooseSide = (evidence: Evidence, sides: readonly Side[]): Choice => {
   const [keep = []] = left;
   return { keep, stop: [...new Set(sides.flat())].filter((node) => !keep.includes(node)), reason };
 };
-
-

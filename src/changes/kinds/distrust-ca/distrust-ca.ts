@@ -140,5 +140,3 @@ const deleteAuthority = hostStep({
 
 const kept = (subject: string, cause: Finding): Finding =>
   warning('old_ca_kept', subject, { cause: cause.code, detail: cause.message });
-
-

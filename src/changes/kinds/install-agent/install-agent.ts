@@ -153,5 +153,3 @@ const startAgent = hostStep({
 });
 
 const elsewhere = (subject: string) => error('agent_heard_elsewhere', subject);
-
-

@@ -1,6 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import { hostStep, jobStep, passedOn, StepFailure, type HostStepWork, type PassedOn, type StepWork } from '../../engine/step.ts';
+import {
+  hostStep,
+  jobStep,
+  passedOn,
+  StepFailure,
+  type HostStepWork,
+  type PassedOn,
+  type StepWork,
+} from '../../engine/step.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
 import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
@@ -102,5 +110,3 @@ const proveVotePath = jobStep({
 
   undo: null,
 });
-
-

@@ -26,9 +26,8 @@ import { otherVoteOf } from '../../../votes/rules/other-qnetd.ts';
 import { FindNodes } from './find-nodes.ts';
 import type { ReachedNode } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
-import { nameOf } from './rules/membership.ts';
+import { nameOf, type ReconcilingSituation } from './rules/membership.ts';
 import { isClientOf } from './rules/rules.ts';
-import type { ReconcilingSituation } from './rules/situation.ts';
 
 export interface Inspection {
   readonly situation: ReconcilingSituation;

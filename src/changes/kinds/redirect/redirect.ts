@@ -195,5 +195,3 @@ const store = (
       data: { instanceId, arbiterId, port, votePort, sources: redirect?.sources ?? [] },
     });
   });
-
-

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import type { Certificate } from '../../../certificates/certificate.entity.ts';
+import type { Certificate, CertificateState } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { judgeRevocation } from '../../../certificates/rules/judge-revocation.ts';
 import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
@@ -20,10 +20,21 @@ import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { quorumOf } from '../../../votes/rules/arithmetic.ts';
-import { hostStep, passedOn, StepFailure, type HostStepWork, type PassedOn } from '../../engine/step.ts';
+import {
+  hostStep,
+  passedOn,
+  StepFailure,
+  jobStep,
+  type HostStepWork,
+  type PassedOn,
+  type ServicesOf,
+  type StepWork,
+} from '../../engine/step.ts';
 import type { Trial } from '../../../corosync/qnetd/trial.ts';
+import { AuditStore } from '../../../audit/audit.store.ts';
+import { lifeEvent } from '../../../certificates/life-event.ts';
+import { theJob } from '../../../kernel/actor.ts';
 import { endConnection } from './end-connection.ts';
-import { recordRevocation } from './record-revocation.ts';
 import { revocationOptions } from './revocation-options.ts';
 import { arbiterFindings, databaseFindings } from './rules/arbiter.ts';
 
@@ -194,4 +205,44 @@ const notProven = (subject: string, control: Trial | null, trial: Trial) =>
     after: trial.verdict,
   });
 
+interface Revoked {
+  readonly certificateId: string;
+  /** The previous state, for the undo. */
+  readonly before: CertificateState;
+}
 
+const USES = { database: Database, certificates: CertificatesStore, audit: AuditStore };
+type Services = ServicesOf<typeof USES>;
+
+/** Records that the arbiter refuses the certificate. */
+const recordRevocation = jobStep({
+  name: 'record-revocation',
+  title: 'Record the revocation',
+  undoTitle: 'Restore the previous record',
+  needsNoWindow: true,
+  uses: USES,
+
+  async do({ job, input }: StepWork<Revoked>, services): Promise<void> {
+    await storeState(services, input, 'revoked', job.id);
+  },
+
+  /** The undo of `publish-revocations` takes the certificate off the list. */
+  async undo({ job, input }: StepWork<Revoked>, services): Promise<void> {
+    await storeState(services, input, input.before, job.id);
+  },
+});
+
+const storeState = async (
+  { database, certificates, audit }: Services,
+  { certificateId }: Revoked,
+  state: CertificateState,
+  jobId: string,
+): Promise<void> => {
+  await database.write(async (tx) => {
+    const certificate = await certificates.find(tx, EVERYTHING, certificateId);
+    if (!certificate || certificate.state === state) return;
+    await certificates.change(tx, certificateId, { state });
+    if (state !== 'revoked') return;
+    await audit.record(tx, theJob(jobId), certificate.customerId, lifeEvent('revoked', certificate));
+  });
+};

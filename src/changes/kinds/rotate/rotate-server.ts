@@ -3,7 +3,14 @@ import { RefusedClients } from '../../../certificates/refused-clients.ts';
 import { SERVER_COMMON_NAME } from '../../../certificates/rules/subject.ts';
 import { hasError, error, type Finding } from '../../../kernel/finding.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
-import { isConnected, notedClients, isLostToItsCluster, missingClients, nodesWithoutVote, type NotedClient } from '../../steps/qnetd/rules/clients.ts';
+import {
+  isConnected,
+  notedClients,
+  isLostToItsCluster,
+  missingClients,
+  nodesWithoutVote,
+  type NotedClient,
+} from '../../steps/qnetd/rules/clients.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
@@ -11,10 +18,14 @@ import { Database } from '../../../platform/database/database.ts';
 import type { PlanRequest } from '../../engine/job-kind.ts';
 import { probeClients, ConnectedClients } from '../../steps/qnetd/connected-clients.ts';
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
-import { instancePlace } from '../../steps/certificates/nss-places.ts';
+import {
+  buildDatabase,
+  instancePlace,
+  issueCertificate,
+  requestKey,
+} from '../../steps/certificates/host-certificate.ts';
 import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
 import { admitNodes } from '../../steps/port/firewall.ts';
-import { buildDatabase, issueCertificate, requestKey } from '../../steps/certificates/host-certificate.ts';
 import { proveQnetd } from '../../steps/qnetd/probe-qnetd.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { probedPort } from '../../steps/qnetd/probed-port.ts';
@@ -150,5 +161,3 @@ const notBack = (subject: string, missing: readonly NotedClient[]): Finding => {
   const names = missing.slice(0, MAX_NAMED).map(({ cluster, nodeId }) => `node ${nodeId} of "${cluster}"`);
   return error('clients_not_back', subject, { clients: names, more: missing.length - names.length });
 };
-
-

@@ -7,8 +7,6 @@ import { NODE_GATES, type NodeGate } from './node-gates.ts';
 import { ofNode } from './shared-address.ts';
 import { seenArbiter, seenNodes, whyUnreachable, type ClusterSituation, type SeenNode } from './situation.ts';
 
-
-
 /** Conditions for the device on each node of a cluster that has one. */
 export const DEVICE_GATES: readonly NodeGate[] = [
   {

@@ -10,8 +10,7 @@ import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
 import type { Access } from './access.ts';
-import { RemoveGate } from './remove-gate.ts';
-import { RemoveKey } from './remove-key.ts';
+import { RemoveGate, RemoveKey } from './remove-access.ts';
 import { RemoveTunnel } from './remove-tunnel.ts';
 import { KeyUsersStore } from './key-users.store.ts';
 
@@ -165,5 +164,3 @@ const forgetRestriction = jobStep({
 
   undo: null,
 });
-
-

@@ -9,7 +9,7 @@ import { customerOption } from '../../engine/plan/instance-of-job.ts';
 import { qnetdFindings, databaseFindings, forecastOf, votesWithoutDevices } from '../../rules/gates/database-gates.ts';
 import { seenNodes } from '../../rules/gates/situation.ts';
 import type { QuorumForecast } from '../../rules/jobs/plan.ts';
-import { instancePlace, nodePlace } from './nss-places.ts';
+import { instancePlace, nodePlace } from './host-certificate.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';

@@ -1,8 +1,11 @@
 import { IssueCertificate, type IssuedPem } from '../../../certificates/issue-certificate.ts';
 import { hostStep, requireOutput, type HostStepWork } from '../../engine/step.ts';
-import { trustCa } from './trust-authority.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { ChangeOptions, HostSession } from '../../../inventory/hosts/host-session.ts';
+import { SERVER_COMMON_NAME } from '../../../certificates/rules/subject.ts';
+import type { InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
+import { CertutilUsage, DatabaseDirectory, Nickname, TrustFlags } from '../../../corosync/qnetd/nss.ts';
+import { trustCa } from './trust-authority.ts';
 
 /** Where a host's NSS database is and what it has to contain. Nodes and arbiters use the same steps. */
 export interface NssPlace {
@@ -26,6 +29,31 @@ interface Requested {
   /** PKCS#10, DER in base64. */
   readonly request: string;
 }
+
+/** Where a job builds a node's NSS database, and where it is installed. */
+export const nodePlace = (jobId: string, clusterName: string): NssPlace => ({
+  stage: `${DatabaseDirectory.qdevice}.umpire-${jobId}`,
+  live: DatabaseDirectory.qdevice,
+  nickname: Nickname.clusterCert,
+  commonName: clusterName,
+  usage: CertutilUsage.client,
+  caTrust: TrustFlags.caOnNode,
+  group: 'root',
+});
+
+/** Tells `complete-database.sh` to use the group of the directory that contains the database. */
+const GROUP_OF_DIRECTORY = '-';
+
+/** Where a job builds a qnetd instance's NSS database, and where it is installed. */
+export const instancePlace = (jobId: string, { database, group }: InstancePlace): NssPlace => ({
+  stage: `${database}.umpire-${jobId}`,
+  live: database,
+  nickname: Nickname.qnetdCert,
+  commonName: SERVER_COMMON_NAME,
+  usage: CertutilUsage.server,
+  caTrust: TrustFlags.caOnArbiter,
+  group: group ?? GROUP_OF_DIRECTORY,
+});
 
 /** Creates the key and the request on the host itself, so no private key ever leaves it. */
 export const requestKey = hostStep({

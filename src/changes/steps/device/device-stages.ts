@@ -4,12 +4,17 @@ import type { Destination, PlanRequest } from '../../engine/job-kind.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
 import { deleteOldDatabases } from '../certificates/delete-old-databases.ts';
-import { buildDatabase, installCertificate, issueCertificate, requestKey, type NssPlace } from '../certificates/host-certificate.ts';
-import { nodePlace } from '../certificates/nss-places.ts';
+import {
+  buildDatabase,
+  installCertificate,
+  issueCertificate,
+  nodePlace,
+  requestKey,
+  type NssPlace,
+} from '../certificates/host-certificate.ts';
 import { proveHandshake } from '../certificates/prove-handshake.ts';
-import { awaitConfig, guardConfig, writeConfig } from '../config/corosync-config.ts';
+import { awaitConfig, guardConfig, reloadConfig, writeConfig } from '../config/corosync-config.ts';
 import { keepConfig } from '../config/keep-config.ts';
-import { reloadConfig } from '../config/reload-config.ts';
 import { arrivalStage, refusalStages } from '../former-hosts/stages.ts';
 import { handOverStages } from '../hand-over/hand-over-stages.ts';
 import { clearHandOver } from '../hand-over/prepare-device.ts';
@@ -209,5 +214,3 @@ const storeInstance = async (
     });
   });
 };
-
-

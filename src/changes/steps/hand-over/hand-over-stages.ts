@@ -3,8 +3,16 @@ import { votesToReload, type ConfigChange, type ConfigNode } from '../../engine/
 import { deviceStateOf } from '../../rules/gates/own-device.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
-import { awaitConfig, guardConfig, writeConfig, restoreConfig, reload, swap, writtenOn } from '../config/corosync-config.ts';
-import { reloadConfig } from '../config/reload-config.ts';
+import {
+  awaitConfig,
+  guardConfig,
+  reload,
+  reloadConfig,
+  restoreConfig,
+  swap,
+  writeConfig,
+  writtenOn,
+} from '../config/corosync-config.ts';
 import type { ConfigEdit } from '../device/rules/device-work.ts';
 import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { jobStep, StepFailure, type StepWork } from '../../engine/step.ts';

@@ -171,5 +171,3 @@ const armHa = jobStep({
   do: armOnAll,
   undo: disarm,
 });
-
-

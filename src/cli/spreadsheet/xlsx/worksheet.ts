@@ -168,5 +168,3 @@ const ruleOfTable = (table: Element, { strikingTables }: Styles): StrikingRule |
   if (style === undefined || !strikingTables.has(style)) return undefined;
   return { name: `the table style "${style}"`, ranges: [rangeIn(table.attributes.get('ref'))] };
 };
-
-

@@ -133,5 +133,3 @@ const addPrecondition = (operation: Operation): void => {
 const addProblem = ({ responses }: Operation, status: number | 'default', description: string): void => {
   responses[String(status)] ??= { description, content: PROBLEM_CONTENT };
 };
-
-

@@ -175,5 +175,3 @@ const writeLine = (socket: Duplex, message: readonly unknown[]): void => {
   }
   socket.write(`${JSON.stringify(message)}\n`);
 };
-
-

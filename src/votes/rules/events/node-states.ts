@@ -188,5 +188,3 @@ const isComplete = (
   if (status.ringId === null) return states.some(({ kind }) => kind === 'down');
   return hasRing(boot, cursor, status) && hasMembersAndQuorum(states, status) && hasVote(states.at(-1), status);
 };
-
-

@@ -4,7 +4,14 @@ import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../../platform/http/decorators.ts';
 import { type Caller } from '../../../kernel/caller.ts';
 import { idParam } from '../../../platform/http/schemas.ts';
-import { clientPageSchema, clientQuery, presentClients, presentRestartImpact, restartImpactSchema, type ClientQuery } from './risk.schema.ts';
+import {
+  clientPageSchema,
+  clientQuery,
+  presentClients,
+  presentRestartImpact,
+  restartImpactSchema,
+  type ClientQuery,
+} from './risk.schema.ts';
 import { ArbiterRisk } from './arbiter-risk.ts';
 
 @Controller('v1/arbiters/:id')

@@ -4,7 +4,13 @@ import { findingSchema, resource, time, uuid, pageOf, pageQuery } from '../../..
 import type { Finding } from '../../../kernel/finding.ts';
 import { arbiterUnreadable } from '../../rules/view-rules.ts';
 import { ageMs } from '../../rules/views.ts';
-import { withImpact, type ArbiterImpact, type InstanceImpact, type ClientRow, type ListedClients } from './arbiter-risk.ts';
+import {
+  withImpact,
+  type ArbiterImpact,
+  type InstanceImpact,
+  type ClientRow,
+  type ListedClients,
+} from './arbiter-risk.ts';
 import { clientPage } from './client-page.ts';
 import type { InstanceView } from './instance-views.ts';
 

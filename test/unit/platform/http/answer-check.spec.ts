@@ -4,7 +4,7 @@ import { Reflector } from '@nestjs/core';
 import { lastValueFrom, of } from 'rxjs';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { AnswerCheck } from '../../../../src/platform/http/answer-check.ts';
+import { AnswerCheck } from '../../../../src/platform/http/validation.ts';
 import { Answers, MayAlsoAnswer } from '../../../../src/platform/http/decorators.ts';
 
 const plan = z.object({ allowed: z.boolean() });

@@ -1,5 +1,4 @@
-import { isBeingRenamed, OFFBOARDING_RULES, votesNeeded } from './rules.ts';
-import type { OffboardingSituation } from './situation.ts';
+import { isBeingRenamed, OFFBOARDING_RULES, votesNeeded, type OffboardingSituation } from './rules.ts';
 import { CONFIG_GATES, type ReadConfig } from '../../../rules/gates/config-gates.ts';
 import { decideConfig } from '../../../rules/gates/decide-config.ts';
 import { withoutNulls } from '../../../rules/gates/gate.ts';

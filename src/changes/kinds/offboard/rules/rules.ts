@@ -1,11 +1,18 @@
-import type { OffboardingSituation } from './situation.ts';
 import { NO_FINDINGS, withoutNulls, type Gate } from '../../../rules/gates/gate.ts';
 import { notGone } from '../../../rules/gates/gone-arbiter.ts';
 import { configOf } from '../../../rules/gates/node-config.ts';
 import { deviceStateOf } from '../../../rules/gates/own-device.ts';
-import { seenNodes, type SeenNode } from '../../../rules/gates/situation.ts';
+import { seenNodes, type SeenNode, type AbsentNode, type ClusterSituation } from '../../../rules/gates/situation.ts';
 import { error } from '../../../../kernel/finding.ts';
-import { quorumOf } from '../../../../votes/rules/arithmetic.ts';
+import { quorumOf, type Device } from '../../../../votes/rules/arithmetic.ts';
+import type { SetAside } from '../../../../corosync/conf/edit.ts';
+
+export interface OffboardingSituation extends ClusterSituation {
+  readonly absent: readonly AbsentNode[];
+  /** The device that this service set up, or null. */
+  readonly device: Device | null;
+  readonly setAside: SetAside | null;
+}
 
 /** Node votes needed for quorum with and without the device. The change always needs the greater of the two. */
 export const votesNeeded = ({ nodes, absent, device }: OffboardingSituation) => {

@@ -1,6 +1,6 @@
 import { notRenamed } from './rename.ts';
 import { RECONCILE_RULES } from './rules.ts';
-import type { ReconcilingSituation } from './situation.ts';
+import type { ReconcilingSituation } from './membership.ts';
 import { CONFIG_GATES } from '../../../rules/gates/config-gates.ts';
 import { decideConfig } from '../../../rules/gates/decide-config.ts';
 import { NO_FINDINGS } from '../../../rules/gates/gate.ts';

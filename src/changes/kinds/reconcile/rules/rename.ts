@@ -2,7 +2,7 @@ import { error, warning, type Finding } from '../../../../kernel/finding.ts';
 import type { RenameStep } from '../../../../kernel/findings/changed-cluster.ts';
 import { NO_FINDINGS } from '../../../rules/gates/gate.ts';
 import { seenNodes, type SeenNode } from '../../../rules/gates/situation.ts';
-import type { ReconcilingSituation } from './situation.ts';
+import type { ReconcilingSituation } from './membership.ts';
 
 /** The nodes on which corosync still runs under another name than the file has. It takes a new name only when it starts. */
 export const notRenamed = ({ nodes, cluster }: ReconcilingSituation): readonly SeenNode[] =>

@@ -1,6 +1,5 @@
-import { nameOf } from './membership.ts';
+import { nameOf, type ReconcilingSituation } from './membership.ts';
 import { renameFindings } from './rename.ts';
-import type { ReconcilingSituation } from './situation.ts';
 import type { Gate } from '../../../rules/gates/gate.ts';
 import { INSTANCE_RULES, nameFindings } from '../../../rules/gates/instance-rules.ts';
 import { seenNodes, type ArbiterFound, type SeenNode } from '../../../rules/gates/situation.ts';

@@ -1,5 +1,4 @@
-import { nameOf } from './membership.ts';
-import type { ReconcilingSituation } from './situation.ts';
+import { nameOf, type ReconcilingSituation } from './membership.ts';
 import type { SeenNode } from '../../../rules/gates/situation.ts';
 import type { DeviceWork } from '../../../steps/device/rules/device-work.ts';
 import { info, warning, type Finding } from '../../../../kernel/finding.ts';

@@ -1,7 +1,7 @@
 import { decideOnboarding } from '../../../../../src/changes/kinds/onboard/rules/decide.ts';
 import { seenNodes } from '../../../../../src/changes/rules/gates/situation.ts';
 import type { NodeFacts } from '../../../../../src/corosync/facts/node-facts.ts';
-import type { OffboardingSituation } from '../../../../../src/changes/kinds/offboard/rules/situation.ts';
+import type { OffboardingSituation } from '../../../../../src/changes/kinds/offboard/rules/rules.ts';
 import { healthy, type Wish } from '../../onboard/rules/situations.ts';
 import { world } from '../../../votes/rules/worlds.ts';
 

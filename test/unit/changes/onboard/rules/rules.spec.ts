@@ -10,7 +10,12 @@ import { HOST_GATES } from '../../../../../src/changes/rules/gates/host-gates.ts
 import { NODE_GATES } from '../../../../../src/changes/rules/gates/node-gates.ts';
 import { seenArbiter, seenNodes } from '../../../../../src/changes/rules/gates/situation.ts';
 import { INSTANCE_RULES } from '../../../../../src/changes/rules/gates/instance-rules.ts';
-import { CONFIG_RULES, decideOnboarding, NODE_RULES, type OnboardingSituation } from '../../../../../src/changes/kinds/onboard/rules/decide.ts';
+import {
+  CONFIG_RULES,
+  decideOnboarding,
+  NODE_RULES,
+  type OnboardingSituation,
+} from '../../../../../src/changes/kinds/onboard/rules/decide.ts';
 import { placeOf } from '../../../../../src/corosync/qnetd/instance-place.ts';
 import { anyError } from '../../../any-finding.ts';
 import { BROKEN, type Row } from './breaks.ts';

@@ -1,10 +1,10 @@
 import { idOf, onboarded, onEach, withText, type Break } from '../../offboard/rules/situations.ts';
 import { healthy } from '../../onboard/rules/situations.ts';
 import { describe, expect, it } from 'vitest';
-import type { OffboardingSituation } from '../../../../../src/changes/kinds/offboard/rules/situation.ts';
+import type { OffboardingSituation } from '../../../../../src/changes/kinds/offboard/rules/rules.ts';
 import { decideReconciliation } from '../../../../../src/changes/kinds/reconcile/rules/decide.ts';
 import type { DeviceWork } from '../../../../../src/changes/steps/device/rules/device-work.ts';
-import type { ReconcilingSituation } from '../../../../../src/changes/kinds/reconcile/rules/situation.ts';
+import type { ReconcilingSituation } from '../../../../../src/changes/kinds/reconcile/rules/membership.ts';
 import { configOf } from '../../../../../src/changes/rules/gates/node-config.ts';
 import { seenNodes, type SeenNode } from '../../../../../src/changes/rules/gates/situation.ts';
 import { questionsIn } from '../../../../../src/changes/rules/jobs/questions.ts';
