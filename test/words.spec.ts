@@ -2,8 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
-import { wordsForPrograms, wordsIn } from '../src/reports/rules/words/words.ts';
-import { labelsOf } from './released/labels.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 
@@ -60,19 +58,8 @@ const RETIRED: Readonly<Record<string, RegExp>> = {
   Standby: /Ersatzhost/i,
 };
 
-/** The released wording of a CSV heading, of a permit, and of what every installed gate says. */
-const UNCHANGEABLE = /^(unused lines|called in|no window is open|kind window\n.*)$/s;
-
-const FOR_PEOPLE = labelsOf(wordsIn);
-const REPLACED_LABELS = Object.entries(labelsOf(wordsForPrograms)).flatMap(([path, label]) =>
-  label === FOR_PEOPLE[path] ? [] : [label],
-);
-
-/** Released values of CSV and JSON, in place of which people read other words. */
-const isOnlyForPrograms = (path: string, text: string): boolean =>
-  path === 'src/cli/terminal/actors.ts'
-    ? text === 'the service'
-    : /^src\/reports\/rules\/words\/(en|de|fr)\b/.test(path) && REPLACED_LABELS.includes(text);
+/** The released wording of a permit, and of what every installed gate says. */
+const UNCHANGEABLE = /^(no window is open|kind window\n.*)$/s;
 
 const retiredIn = (text: string): string[] => Object.keys(RETIRED).filter((word) => RETIRED[word]?.test(text));
 
@@ -118,9 +105,7 @@ describe('one thing has one name', () => {
       .filter((path) => /\.(tsx?|sh)$|\/words\/.+\.json$/.test(path))
       .map((path) => ({ path, code: readFileSync(join(ROOT, path), 'utf8') }))
       .flatMap(({ path, code }) =>
-        textsIn(path, code)
-          .filter((text) => !isOnlyForPrograms(path, text))
-          .flatMap((text) => retiredIn(text).map((word) => `${path}: say "${word}" in: ${text}`)),
+        textsIn(path, code).flatMap((text) => retiredIn(text).map((word) => `${path}: say "${word}" in: ${text}`)),
       );
     expect(offences).toEqual([]);
   });

@@ -5,7 +5,7 @@ import { csvOf } from './rules/csv.ts';
 import type { ReportDocument } from './rules/document.ts';
 import { jsonOf } from './rules/json.ts';
 import { reportDocument } from './rules/report-document.ts';
-import { wordsForPrograms, wordsIn } from './rules/words/words.ts';
+import { wordsIn } from './rules/words/words.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -67,7 +67,7 @@ export class MakeReport {
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
     const session = this.database.read;
     const names = await readNames(this.store, session, scope);
-    const words = format === 'pdf' ? wordsIn(language) : wordsForPrograms(language);
+    const words = wordsIn(language);
     const body = await this.sources.of(kind).gather({ session, names, scope, frame, words, pace });
     // Taken after the data was read, so that it covers every event in the report.
     const { text, size, rootHash } = await this.checkpoints.current();

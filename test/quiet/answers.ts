@@ -31,13 +31,13 @@ export interface ListedEvent extends Omit<AnsweredEvent, 'nodeName' | 'reasons' 
 }
 
 interface Report<Tables> {
-  readonly summary: { readonly incidents: number; readonly interruptions?: number };
+  readonly summary: { readonly incidents: number } | { readonly interruptions: number };
   readonly tables: Partial<Tables>;
 }
 
-/** Also the unchecked ones, which the summary's `incidents` leaves out. */
+/** The availability report calls them `incidents`, as the API does. */
 export const interruptionCountIn = ({ summary }: Pick<Report<object>, 'summary'>): number =>
-  summary.interruptions ?? summary.incidents;
+  'interruptions' in summary ? summary.interruptions : summary.incidents;
 
 export interface Answers {
   readonly from: number;

@@ -35,7 +35,7 @@ const answersOf = (events: AnsweredEvent[], interruption: Timed, states: Record<
   outages: events.flatMap((one) => (one.nodeName ? { ...one, address: `${one.nodeName}.example` } : [])),
   availability: { incidentCount: 1, incidents: [{ ...interruption, presence: 'absent' }] },
   days: [null, Object.values(states).includes('lost') ? 'lost' : 'at-risk'],
-  summaryReport: { summary: { incidents: 1 }, tables: { events: events.map(rowOf) } },
+  summaryReport: { summary: { interruptions: 1 }, tables: { events: events.map(rowOf) } },
   availabilityReport: {
     summary: { incidents: 1 },
     tables: { incidents: [{ ...interruption, worst: 'absent' }], events: events.map(rowOf) },
@@ -150,7 +150,7 @@ describe('The score of a record counts', () => {
 
   it.each<[string, Partial<Answers>]>([
     ['missed in umpire history', { history: {} }],
-    ['missed in summary report', { summaryReport: { summary: { incidents: 1 }, tables: {} } }],
+    ['missed in summary report', { summaryReport: { summary: { interruptions: 1 }, tables: {} } }],
     ['missed in vote-history', { voteHistory: history({ 100: 'unknown', 131: 'ok' }) }],
     ['misdated in vote-history', { voteHistory: history({ 100: 'unknown', 120: 'at-risk', 131: 'ok' }) }],
     ['invented in vote-history', { voteHistory: history({ 100: 'lost', 131: 'ok' }) }],

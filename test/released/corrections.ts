@@ -1,3 +1,5 @@
+import type { Outputs } from './outputs.ts';
+
 interface Correction {
   /** The recordings that have the wrong result. Later releases had the right one, and must keep it. */
   readonly releases: readonly string[] | 'all';
@@ -20,6 +22,11 @@ const CORRECTIONS: readonly Correction[] = [
     difference:
       /^\.lists\.notify list --csv\[\d\]\.problem was "" and is "(The host name of the URL|UMPIRE_SMTP_URL is not set)/,
     reason: 'The list showed no problem for a receiver at which every attempt failed.',
+  },
+  {
+    releases: ['v1.2.0'],
+    difference: /^\.reports\.summary\.\w+\.json\.summary\.incidents is missing$/,
+    reason: 'It counted fewer interruptions than the page of the same report. `interruptions` has all.',
   },
   {
     releases: 'all',
@@ -96,3 +103,62 @@ export const withoutCorrections = (release: string, differences: readonly string
   const corrections = CORRECTIONS.filter(({ releases }) => releases === 'all' || releases.includes(release));
   return differences.filter((line) => !corrections.some((correction) => applies(correction, line, differences)));
 };
+
+/**
+ * The words that only CSV and JSON had in 1.2.0, and those of the tables and the PDF that replace them, by language. They are replaced in
+ * the JSON text of the recording, so every value below a new heading is still compared. Of two equal headings, the later one counts.
+ */
+const REWORDED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  en: {
+    '"boot"': '"first admin token"',
+    '"boot (': '"first admin token (',
+    '"the service"': '"Umpire"',
+    '"not over"': '"ongoing"',
+    '"instances":': '"qnetds":',
+    '"unused lines":': '"unused commands":',
+    '"called in":': '"connected":',
+    'Incidents":': 'Interruptions":',
+    'Longest incident': 'Longest interruption',
+    ', including unchecked ones': '',
+  },
+  de: {
+    '"boot"': '"erstes Admin-Token"',
+    '"boot (': '"erstes Admin-Token (',
+    Ersatzhost: 'Standby',
+    'Störungen":': 'Unterbrechungen":',
+    'Längste Störung': 'Längste Unterbrechung',
+    ', auch ungeprüfte': '',
+  },
+  fr: {
+    '"boot"': '"premier jeton d’administration"',
+    '"boot (': '"premier jeton d’administration (',
+    'Incidents":': 'Interruptions":',
+    'Plus long incident': 'Plus longue interruption',
+    ', même non contrôlées': '',
+    'Travaux demandés': 'Tâches demandées',
+    'Travaux":': 'Tâches":',
+    'Réussis":': 'Réussies":',
+    'Non aboutis': 'Non abouties',
+    'Plus long travail': 'Plus longue tâche',
+    'Mettre en service': 'Intégrer',
+    'mis en service': 'intégré',
+    'pas en service': 'non intégré',
+    'Disponibilité du vote': 'Disponibilité de la voix',
+    'votes du device sont ceux': 'voix du dispositif sont celles',
+    'obtiendrait son vote': 'obtiendrait sa voix',
+    'Le device': 'Le dispositif',
+    'par le device': 'par le dispositif',
+    'du device': 'du dispositif',
+  },
+};
+
+const reworded = <Output>(output: Output, language = 'en'): Output => {
+  let text = JSON.stringify(output).replace('"umpire.report/1"', '"umpire.report/2"');
+  for (const [was, is] of Object.entries(REWORDED[language] ?? {})) text = text.replaceAll(was, is);
+  return JSON.parse(text) as Output;
+};
+
+export const inTodaysWords = ({ lists, reports }: Outputs): Outputs => ({
+  lists: reworded(lists),
+  reports: Object.fromEntries(Object.entries(reports).map(([name, one]) => [name, reworded(one, name.split('.')[1])])),
+});

@@ -1,7 +1,8 @@
+import { verify } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
-import type { Webhook } from '../../client/umpire.ts';
+import { Umpire, type Webhook } from '../../client/umpire.ts';
 import { buildService, type Build } from '../features/built-service.ts';
 import { MIGRATED } from '../features/prepared-databases.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
@@ -10,7 +11,7 @@ import { answerDifferences, type Answers } from './answer-differences.ts';
 import { sha256 } from '../../src/platform/crypto/digest.ts';
 import { copyToPostgres } from '../../src/platform/database/postgres-copies.ts';
 import { withoutCorrections } from './corrections.ts';
-import { canRunOffline, startOffline } from './offline-service.ts';
+import { ADMIN_TOKEN, canRunOffline, onLoopback, startOffline } from './offline-service.ts';
 import { recordingOf, RELEASES, unpackData } from './release.ts';
 
 // A developer's machine may forbid network namespaces. In CI the tests then fail.
@@ -51,6 +52,19 @@ describe.skipIf(isSkipped)('a program that reads data written by', () => {
       const file = readFileSync(join(dataDirectory, 'umpire.sqlite'));
       // The links to Zammad's tickets begin with its URL, which is no secret.
       expect(items.filter(({ url, format }) => format !== 'zammad' && file.includes(url))).toEqual([]);
+    });
+
+    it('gets each report as it was signed', async () => {
+      await using service = await startOffline({ main: build.main, dataDirectory, time: recordingOf(release).time });
+      using port = await onLoopback(service);
+      const umpire = new Umpire({ url: port.url, token: ADMIN_TOKEN });
+      const { items } = await umpire.reports.list();
+      expect(items).not.toEqual([]);
+      for (const report of items) {
+        const file = Buffer.from(await (await umpire.reports.file(report)).arrayBuffer());
+        const { publicKey, signature } = await umpire.reports.signature(report);
+        expect(verify(null, file, publicKey, Buffer.from(signature, 'base64')), report.fileName).toBe(true);
+      }
     });
 
     onPostgres(() => {

@@ -2,7 +2,6 @@ import { join, resolve } from 'node:path';
 import { runnerImport } from 'vite';
 import { buildWhenStale, PROJECT } from '../machine/build.ts';
 import { observe } from './behaviour.ts';
-import { labelsOf } from './labels.ts';
 import { makeOutputs } from './outputs.ts';
 import { record } from './recorder.ts';
 import { saveBehaviour, saveCommandFiles, saveOutputs } from './release.ts';
@@ -35,11 +34,8 @@ const recordBehaviour = async (release: string, tree: string): Promise<void> => 
 };
 
 const recordOutputs = async (release: string, tree: string): Promise<void> => {
-  type WordsModule = typeof import('../../src/reports/rules/words/words.ts');
-  const { module } = await runnerImport<WordsModule>(join(tree, 'src/reports/rules/words/words.ts'));
-  const labels = labelsOf(module.wordsForPrograms);
   const { lists, reports } = await makeOutputs(release, join(tree, MAIN));
-  saveOutputs(release, { lists, reports, labels });
+  saveOutputs(release, { lists, reports });
   process.stdout.write(`Recorded ${Object.keys(lists).length} lists and ${Object.keys(reports).length} reports.\n`);
 };
 

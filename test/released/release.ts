@@ -15,8 +15,6 @@ export interface Recording {
   readonly answers: Answers;
 }
 
-export type RecordedOutputs = Outputs & { readonly labels: Readonly<Record<string, unknown>> };
-
 const folderOf = (release: string): string => join(import.meta.dirname, release);
 
 /** Every recorded release: `v0.1.0`. */
@@ -53,8 +51,7 @@ export const interfacesOf = (release: string): Interfaces =>
 export const behaviourOf = (release: string): Behaviour =>
   JSON.parse(read(release, 'behaviour.json').toString()) as Behaviour;
 
-export const outputsOf = (release: string): RecordedOutputs =>
-  JSON.parse(read(release, 'outputs.json').toString()) as RecordedOutputs;
+export const outputsOf = (release: string): Outputs => JSON.parse(read(release, 'outputs.json').toString()) as Outputs;
 
 export const backupOf = (release: string): Buffer => read(release, 'backup.sqlite');
 
@@ -83,7 +80,7 @@ export const saveAnswers = (release: string, api: ApiDocument, recording: Record
 export const saveBehaviour = (release: string, behaviour: Behaviour): void =>
   write(release, 'behaviour.json', JSON.stringify(behaviour));
 
-export const saveOutputs = (release: string, outputs: RecordedOutputs): void =>
+export const saveOutputs = (release: string, outputs: Outputs): void =>
   write(release, 'outputs.json', JSON.stringify(outputs));
 
 export const saveCommandFiles = (release: string, interfaces: Interfaces, backup: string, fleetFile: string): void => {

@@ -5,7 +5,7 @@ import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
 import { find, findCluster, findToShow, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
-import { handlingOf, storedHandlingOf, subjectText } from '../terminal/incidents.ts';
+import { handlingOf, subjectText } from '../terminal/incidents.ts';
 import { noteWith, type NoteParts } from '../terminal/note.ts';
 import { age, counted, duration, fullName } from '../terminal/text.ts';
 
@@ -19,15 +19,14 @@ const list = async (session: Session, name: string | undefined) => {
     json: { items },
     rows: items,
     columns: {
+      customer: ({ customerName }) => customerName,
       severity: ({ severity }) => severity,
       name: ({ clusterName, arbiterName }) => clusterName ?? arbiterName,
-      customer: ({ customerName }) => customerName,
       since: ({ since }) => since,
-      taken: storedHandlingOf,
+      taken: handlingOf,
       what: ({ summary, clearedAt }) => (clearedAt === null ? summary : `Resolved: ${summary}`),
     },
-    forPeople: { since: ({ since }) => age(since), taken: handlingOf },
-    isCustomerFirst: true,
+    forPeople: { since: ({ since }) => age(since) },
     none: 'No alert is open.',
   });
   return yesIf(items.length === 0);

@@ -12,9 +12,8 @@ import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, fullName, oneLine } from '../terminal/text.ts';
 
-const storedAskerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
-  subject ? nameWithSubject(subject, userName) : (tokenName ?? 'somebody');
-const askerOf = (approval: Approval): string => tokenLabel(storedAskerOf(approval));
+const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
+  subject ? nameWithSubject(subject, userName) : tokenLabel(tokenName ?? 'somebody');
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
 
 export const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
@@ -90,10 +89,9 @@ export const addApprovals = (program: Command): void => {
             kind: ({ kind }) => kind,
             name: ({ subject }) => subject,
             customer: ({ customerName }) => customerName,
-            by: storedAskerOf,
+            by: askerOf,
             age: ({ askedAt }) => age(askedAt),
           },
-          forPeople: { by: askerOf },
           none: 'Nothing waits for approval.',
         });
       }),

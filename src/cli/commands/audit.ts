@@ -1,19 +1,17 @@
 import type { Command } from 'commander';
-import type { Activity, Actor, AuditEvent, AuditListData } from '../../../client/umpire.ts';
+import type { Activity, AuditEvent, AuditListData } from '../../../client/umpire.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
 import { action, milliseconds } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
-import { actorName, storedActorName } from '../terminal/actors.ts';
+import { actorName } from '../terminal/actors.ts';
 import { oneLine } from '../terminal/text.ts';
 import { addAuditVerify } from './audit-verify.ts';
 
-const whoBy =
-  (nameOf: (actor: Actor) => string) =>
-  ({ actor }: AuditEvent): string =>
-    actor.kind === 'token' && actor.subject ? nameWithSubject(actor.subject, actor.userName) : nameOf(actor);
+const whoOf = ({ actor }: AuditEvent): string =>
+  actor.kind === 'token' && actor.subject ? nameWithSubject(actor.subject, actor.userName) : actorName(actor);
 
 /** Ids and digests mean nothing to a reader. */
 const detailsOf = ({ data }: AuditEvent): string =>
@@ -24,7 +22,7 @@ const detailsOf = ({ data }: AuditEvent): string =>
 
 const COLUMNS = {
   time: ({ at }: AuditEvent) => `${at.slice(0, 19)}Z`,
-  who: whoBy(storedActorName),
+  who: whoOf,
   what: ({ kind }: AuditEvent) => kind,
   customer: ({ customerName }: AuditEvent) => customerName,
   details: detailsOf,
@@ -49,14 +47,14 @@ const readableDetailsOf = ({ kind, data }: AuditEvent): string =>
 
 const TEXT_COLUMNS = {
   time: COLUMNS.time,
-  who: whoBy(actorName),
+  who: whoOf,
   what: COLUMNS.what,
   where: ({ clusterName, arbiterName }: Activity) => clusterName ?? arbiterName,
   customer: COLUMNS.customer,
   details: readableDetailsOf,
 };
 
-const FOLLOWED_COLUMNS = { ...COLUMNS, who: TEXT_COLUMNS.who, details: readableDetailsOf };
+const FOLLOWED_COLUMNS = { ...COLUMNS, details: readableDetailsOf };
 
 interface AuditFlags extends Pick<NonNullable<AuditListData['query']>, 'kind'> {
   readonly customer?: string;

@@ -19,14 +19,11 @@ const list = async ({ umpire, terminal }: Session): Promise<void> => {
     rows: items,
     columns: {
       name: ({ name }) => name,
-      may: ({ scopes }) => scopes.join(', '),
+      may: ({ scopes, suspended }) => (suspended ? 'nothing, until "umpire tokens keep"' : scopes.join(', ')),
       customer: ({ customerName }) => customerName ?? 'all',
       'last seen': ({ lastUsedAt }) => lastUsedAt,
     },
-    forPeople: {
-      may: ({ scopes, suspended }) => (suspended ? 'nothing, until "umpire tokens keep"' : scopes.join(', ')),
-      'last seen': ({ lastUsedAt }) => (lastUsedAt === null ? 'never' : `${age(lastUsedAt)} ago`),
-    },
+    forPeople: { 'last seen': ({ lastUsedAt }) => (lastUsedAt === null ? 'never' : `${age(lastUsedAt)} ago`) },
     none: 'There are no colleagues yet. Add one: umpire colleagues add NAME',
   });
 };

@@ -26,9 +26,9 @@ const spanText = (from: string, to: string): string => {
   return ms < HOUR_MS ? inUnits(ms, ['minute', 'second']) : duration(ms);
 };
 
-const lengthOf = (row: HistoryRow, isCsv: boolean): string => {
+const lengthOf = (row: HistoryRow): string => {
   const end = endOf(row);
-  if (end === null) return isCsv ? 'not over' : 'ongoing';
+  if (end === null) return 'ongoing';
   const longest = spanText(startOf(row), end);
   return row.event?.fromLatest ? `${spanText(row.event.fromLatest, end)} to ${longest}` : longest;
 };
@@ -45,20 +45,22 @@ const whatOf = ({ event, incident }: HistoryRow): string => {
     : eventText(event, inEnglish);
 };
 
-/** In CSV, later columns follow the released ones. */
-const columnsFor = (isCsv: boolean): Columns<HistoryRow> => {
-  const source = ({ event }: HistoryRow): string => event?.source ?? 'check';
-  const latest = ({ event }: HistoryRow): string => (event?.fromLatest ? toSecond(event.fromLatest) : '');
-  const first: Columns<HistoryRow> = {
-    name: ({ event, incident }) =>
-      event ? pathOf({ ...event, name: event.clusterName ?? event.clusterId }) : subjectText(incident),
-    since: (row) => [toSecond(startOf(row)), !isCsv && latest(row).slice(11)].filter(Boolean).join(' to '),
-    lasted: (row) => lengthOf(row, isCsv),
-    message: messageOf,
-  };
-  return isCsv
-    ? { ...first, what: whatOf, source, 'since at the latest': latest, incident: ({ incident }) => incident?.id }
-    : { ...first, source, what: whatOf };
+const latestStartOf = ({ event }: HistoryRow): string => (event?.fromLatest ? toSecond(event.fromLatest) : '');
+
+const COLUMNS: Columns<HistoryRow> = {
+  name: ({ event, incident }) =>
+    event ? pathOf({ ...event, name: event.clusterName ?? event.clusterId }) : subjectText(incident),
+  since: (row) => toSecond(startOf(row)),
+  lasted: lengthOf,
+  message: messageOf,
+  source: ({ event }) => event?.source ?? 'check',
+  what: whatOf,
+};
+
+/** A terminal has no room for these. */
+const ONLY_IN_CSV: Columns<HistoryRow> = {
+  'since at the latest': latestStartOf,
+  incident: ({ incident }) => incident?.id,
 };
 
 const showTimelines = async ({ umpire, terminal }: Session, items: readonly Incident[], more = {}): Promise<void> => {
@@ -105,8 +107,13 @@ const show = async (session: Session, name: string | undefined, { since, timelin
   const items = past.incidents.filter(({ openedAt }) => Date.parse(openedAt) >= from).slice(0, most);
   const json = { items: items.reverse(), events: past.events.reverse() };
   if (timeline) return showTimelines(session, items, json);
-  const columns = columnsFor(session.terminal.format === 'csv');
-  session.terminal.show({ json, rows: past.rows.slice(-most), columns, none: 'Nothing has happened.' });
+  session.terminal.show({
+    json,
+    rows: past.rows.slice(-most),
+    columns: session.terminal.format === 'csv' ? { ...COLUMNS, ...ONLY_IN_CSV } : COLUMNS,
+    forPeople: { since: (row) => [toSecond(startOf(row)), latestStartOf(row).slice(11)].filter(Boolean).join(' to ') },
+    none: 'Nothing has happened.',
+  });
 };
 
 export const addHistory = (program: Command): void => {

@@ -18,26 +18,20 @@ const list = async (session: Session, customer: string | undefined): Promise<voi
   const items = await Array.fromAsync(
     umpire.invitations.all({ customerId: await idOf(session, customer, 'customer') }),
   );
-  // CSV keeps its released headings.
-  const isCsv = terminal.format === 'csv';
   terminal.show({
     json: { items },
     rows: items,
     columns: {
       customer: ({ customerName }) => customerName,
-      state: ({ state }) => state,
-      [isCsv ? 'unused lines' : 'unused commands']: ({ unusedLines }) => unusedLines,
+      state: ({ state, suspended }) => (suspended ? 'suspended' : state),
+      'unused commands': ({ unusedLines }) => unusedLines,
       expires: ({ expiresAt }) => expiresAt,
-      'made by': ({ tokenName }) => tokenName,
-      [isCsv ? 'called in' : 'connected']: (invitation) => hostsOf(invitation).join(', '),
+      'made by': ({ tokenName }) => tokenLabel(tokenName),
+      connected: (invitation) => hostsOf(invitation).join(', '),
       id: ({ id }) => id,
       reusable: ({ reusable }) => (reusable ? 'yes' : ''),
     },
-    forPeople: {
-      state: ({ state, suspended }) => (suspended ? 'suspended' : state),
-      expires: timeLeft,
-      'made by': ({ tokenName }) => tokenLabel(tokenName),
-    },
+    forPeople: { expires: timeLeft },
     none: 'There was no invitation in the last week.',
   });
 };

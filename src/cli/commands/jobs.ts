@@ -9,7 +9,7 @@ import { jobName } from '../jobs/job-name.ts';
 import { awaitJob, exitCodeOfJob, followJob, jobOf, outcomeOf, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { age, indented } from '../terminal/text.ts';
-import { actorName, storedActorName } from '../terminal/actors.ts';
+import { actorName } from '../terminal/actors.ts';
 
 const list = async (
   session: Session,
@@ -27,14 +27,10 @@ const list = async (
       name: ({ clusterId, clusterName, arbiterName }) => (clusterId ? clusterName : arbiterName),
       customer: ({ customerName }) => customerName,
       started: ({ createdAt }) => createdAt,
-      by: ({ askedBy }) => askedBy && storedActorName(askedBy),
+      by: ({ askedBy }) => askedBy && actorName(askedBy),
       why: ({ finding }) => finding?.message,
     },
-    forPeople: {
-      kind: jobName,
-      started: ({ createdAt }) => `${age(createdAt)} ago`,
-      by: ({ askedBy }) => askedBy && actorName(askedBy),
-    },
+    forPeople: { kind: jobName, started: ({ createdAt }) => `${age(createdAt)} ago` },
   });
 };
 

@@ -75,16 +75,16 @@ const windowsOf = async (session: Session, hit: Hit | null, now: number): Promis
 const list = async (session: Session, name: string | undefined): Promise<void> => {
   const hit = name === undefined ? null : await findSubject(session, name);
   const items = await windowsOf(session, hit, await serviceNow(session));
-  const timeText = session.terminal.format === 'csv' ? String : localTime;
   session.terminal.show({
     json: { items },
     rows: items,
     columns: {
       name: nameOf,
-      from: ({ from }) => timeText(from),
-      to: ({ to }) => timeText(to),
+      from: ({ from }) => from,
+      to: ({ to }) => to,
       reason: ({ reason }) => reason,
     },
+    forPeople: { from: ({ from }) => localTime(from), to: ({ to }) => localTime(to) },
     none: 'No maintenance is announced.',
   });
 };

@@ -198,8 +198,7 @@ export const addRecords = (program: Command): void => {
             name: ({ name }) => name,
             address: hostLabel,
             'vote address': ({ voteAddress }) => voteAddress,
-            // Released as the heading of a CSV column.
-            [terminal.format === 'csv' ? 'instances' : 'qnetds']: qnetds,
+            qnetds,
             'standby for': ({ standbyForName }) => standbyForName,
           },
         });

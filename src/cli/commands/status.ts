@@ -11,7 +11,7 @@ import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import { briefingText } from '../terminal/briefing.ts';
 import { guestsDownText } from '../terminal/guests.ts';
-import { incidentText, storedHandlingOf, troubleText } from '../terminal/incidents.ts';
+import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
 import { standbyCopyLines } from '../terminal/standby-copy.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, type Columns } from '../terminal/terminal.ts';
@@ -22,9 +22,9 @@ import { keepShowing } from './keep-showing.ts';
 type Query = NonNullable<ClustersListData['query']>;
 
 const COLUMNS: Columns<ClusterWithVote> = {
+  customer: ({ customerName }) => customerName,
   state: ({ vote }) => vote?.state ?? 'registered',
   name: ({ name }) => name,
-  customer: ({ customerName }) => customerName,
   vote: ({ vote, device }) => vote && tally(vote, device?.votes ?? 0),
   since: ({ vote }) => vote?.since,
 };
@@ -105,7 +105,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
   const others = otherTrouble(summary, freeze, new Set([...lasting.keys(), ...byKey.keys()]));
   const columns = {
     ...COLUMNS,
-    taken: (cluster: ClusterWithVote) => storedHandlingOf(lasting.get(keyOf(cluster)) ?? NOT_HANDLED),
+    taken: (cluster: ClusterWithVote) => handlingOf(lasting.get(keyOf(cluster)) ?? NOT_HANDLED),
     why: ({ vote }: ClusterWithVote) => vote?.diagnosis?.what,
   };
   const blocks = [...unready, headline(clusters, summary, open), ...incidents.map(incidentText), ...withoutIncident];
@@ -192,7 +192,6 @@ export const addStatus = (program: Command): void => {
             columns,
             nameOf: pathOf,
             forPeople: FOR_PEOPLE,
-            isCustomerFirst: true,
             none: 'No cluster matches.',
           });
         },

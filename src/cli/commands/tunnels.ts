@@ -23,7 +23,7 @@ const listTunnels = async (session: Session, customer: string | undefined): Prom
       node: ({ hostname }) => hostname,
       customer: ({ customerName }) => customerName,
       address: ({ address }) => address,
-      state: ({ state, suspended }) => (suspended && session.terminal.format !== 'csv' ? 'suspended' : state),
+      state: ({ state, suspended }) => (suspended ? 'suspended' : state),
       id: ({ id }) => id,
     },
     none: 'No node has a tunnel.',

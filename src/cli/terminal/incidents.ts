@@ -14,19 +14,9 @@ export const isMuted = ({ mutedUntil }: Pick<Alert, 'mutedUntil'>): boolean =>
   Date.parse(mutedUntil ?? '') > Date.now();
 
 /** Who is working on it, its ticket, and whether it is muted. */
-export const handlingOf = (handled: Handled): string => {
-  const { takenBy } = handled;
-  return storedHandlingOf(
-    takenBy?.kind === 'token'
-      ? { ...handled, takenBy: { ...takenBy, tokenName: tokenLabel(takenBy.tokenName) } }
-      : handled,
-  );
-};
-
-/** The same for programs. */
-export const storedHandlingOf = ({ takenBy, ticket, mutedUntil }: Handled): string =>
+export const handlingOf = ({ takenBy, ticket, mutedUntil }: Handled): string =>
   [
-    takenBy?.kind === 'token' && (takenBy.userName ?? takenBy.subject ?? takenBy.tokenName ?? 'somebody'),
+    takenBy?.kind === 'token' && (takenBy.userName ?? takenBy.subject ?? tokenLabel(takenBy.tokenName) ?? 'somebody'),
     ticket?.id,
     isMuted({ mutedUntil }) && 'muted',
   ]

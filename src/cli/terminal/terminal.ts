@@ -15,14 +15,12 @@ export interface Result<Row> {
   /** For `--json`: the answer of the API. */
   readonly json: unknown;
   readonly rows: readonly Row[];
-  /** Their headings and values are released, because `--csv` prints them. */
+  /** For the table and for `--csv`. */
   readonly columns: Columns<Row>;
-  /** Replaces some of them in the table. */
+  /** Replaces some cells in the table, such as a time by its age. */
   readonly forPeople?: Columns<Row>;
   /** For `--quiet`. By default the column `name`. */
   readonly nameOf?: (row: Row) => string;
-  /** For people, the column `customer` comes first. CSV keeps its released order. */
-  readonly isCustomerFirst?: boolean;
   /** Replaces the table for people. */
   readonly text?: string;
   /** Said instead of an empty table. */
@@ -57,7 +55,7 @@ export class Terminal {
     process.stdout.write(`${coloured(printable(this.withLinks(text)), process.stdout)}\n`);
   }
 
-  show<Row>({ json, rows, columns, forPeople, nameOf, isCustomerFirst, text, none }: Result<Row>): void {
+  show<Row>({ json, rows, columns, forPeople, nameOf, text, none }: Result<Row>): void {
     if (this.format === 'json') return this.json(json);
     if (this.format === 'csv') {
       const cells = rows.map((row) => Object.values(columns).map((cell) => cell(row)));
@@ -66,10 +64,7 @@ export class Terminal {
     const name = nameOf ?? columns['name'] ?? Object.values(columns)[0];
     if (this.format === 'names') return rows.forEach((row) => this.print(oneLine(String(name?.(row) ?? ''))));
     if (text === undefined && rows.length === 0) return this.say(none ?? 'There are none.');
-    const shown = { ...columns, ...forPeople };
-    const { customer, ...others } = shown;
-    const ordered = isCustomerFirst && customer ? { customer, ...others } : shown;
-    this.print(text ?? table(rows, ordered, process.stdout.columns));
+    this.print(text ?? table(rows, { ...columns, ...forPeople }, process.stdout.columns));
   }
 
   /** The outcome of a change: a sentence for people, or the answer of the API. */

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { AuditEventRow } from '../../audit/audit-event.entity.ts';
+import { FIRST_ADMIN_TOKEN } from '../../kernel/bearer.ts';
 import type { Body } from '../rules/document.ts';
 import { CHANGE_KINDS, changesBody, type ChangeInReport } from '../rules/kinds/changes.ts';
 import { JobsOnRecord } from '../jobs-on-record.ts';
@@ -29,7 +30,7 @@ export class ChangesSource implements ReportSource {
     const configuration = events.map(({ at, kind, customerId, actor, data }): ChangeInReport => ({
       at,
       kind,
-      about: aboutOf(data, names),
+      about: isAboutFirstToken(data) ? words.access.firstAdminToken : aboutOf(data, names),
       customer: names.customer(customerId),
       by: nameOf(actor),
       tokenId: actor.kind === 'token' ? actor.tokenId : null,
@@ -38,6 +39,9 @@ export class ChangesSource implements ReportSource {
     return this.jobs.withProofs(question, changesBody({ jobs, configuration }, frame, words));
   }
 }
+
+const isAboutFirstToken = (data: AuditEventRow['data']): boolean =>
+  'tokenId' in data && data['name'] === FIRST_ADMIN_TOKEN;
 
 /** Fields of audit events that name what was changed, best first. */
 const NAMING = ['name', 'address', 'rule', 'certificates', 'subject', 'reportKind', 'campaignKind', 'reason'];

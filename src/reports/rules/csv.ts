@@ -2,7 +2,7 @@ import { withoutFormulas } from '../../audit/rules/export/formula.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
 import type { Cell, CellKind, Figure, ReportDocument, Row, Table } from './document.ts';
 import { roundedDown } from './formats.ts';
-import { wordsForPrograms } from './words/words.ts';
+import { wordsIn } from './words/words.ts';
 
 /** Without it, Excel does not recognise UTF-8. */
 const BYTE_ORDER_MARK = '\ufeff';
@@ -72,7 +72,7 @@ const fieldsOf = (row: Row, { columns }: Table): string[] =>
 const titleOf = ({ kind }: Pick<Figure, 'kind'>, title: string): string => csvText(`${title}${unitOf(kind)}`);
 
 const headOf = ({ title, customer, period, madeAt, id, issuer, language }: ReportDocument): string[][] => {
-  const words = wordsForPrograms(language);
+  const words = wordsIn(language);
   return [
     [csvText(words.report), csvText(title)],
     [csvText(words.customer), csvText(customer?.name ?? words.everything)],

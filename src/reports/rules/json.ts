@@ -2,7 +2,7 @@ import { iso, type Instant } from '../../kernel/time.ts';
 import type { Cell, CellKind, Column, ReportDocument, Row } from './document.ts';
 
 /** Increase the number when a field is removed or changes its meaning, not when one is added. */
-export const REPORT_SCHEMA = 'umpire.report/1';
+export const REPORT_SCHEMA = 'umpire.report/2';
 
 /** As in the rest of the API, the names of durations include the unit. */
 const fieldOf = ({ key, kind }: { readonly key: string; readonly kind: CellKind }): string =>

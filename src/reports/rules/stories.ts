@@ -66,8 +66,6 @@ export class Stories {
   splits = 0;
   /** Each day or week with the tone of its worst moment. Its bounds are local times. */
   readonly days: (Period & { tone: Tone })[];
-  /** Those in which nothing is known to have been wrong. */
-  unknownCount = 0;
   /** Null if there was no stop. */
   areStopsAnnounced: boolean | null = null;
   /** The time between the bounds of the starts of stops. */
@@ -92,9 +90,7 @@ export class Stories {
     this.worst.add(story);
     if (kind === 'split') this.splits += 1;
     if (has(story, 'no_quorum')) this.areStopsAnnounced = (this.areStopsAnnounced ?? true) && story.inMaintenance;
-    const isUnknown = story.presence === 'unknown';
-    if (isUnknown) this.unknownCount += 1;
-    if (kind !== 'maintenance') this.mark(story, isUnknown ? 'nothing' : 'middling');
+    if (kind !== 'maintenance') this.mark(story, story.presence === 'unknown' ? 'nothing' : 'middling');
     for (const event of story.events) {
       if (event.kind === 'no_quorum' || event.kind === 'split_brain')
         this.mark({ from: event.fromLatest ?? event.from, to: event.to }, 'bad');

@@ -108,13 +108,13 @@ onEachDatabasePreferringPostgres('the past', (start) => {
       expect((await cellsOf('duo', '--since', '1h')).slice(1)).toEqual([expect.stringContaining('lost quorum')]);
     });
 
-    it('keeps its released JSON and columns', async () => {
+    it('prints JSON, and CSV with the columns of the table first', async () => {
       const { items, events } = await user.json<{ items: Incident[]; events: ClusterEvent[] }>('history', 'duo');
       expect(items.map(({ id }) => id)).toEqual([app.crashId, app.arbiterOutageId]);
       expect(events.map(({ kind }) => kind)).toEqual(['node_down', 'no_vote', 'no_quorum']);
       const [heading, crash] = await cellsOf('duo', '--csv');
-      expect(heading).toBe('name,since,lasted,message,what,source,since at the latest,incident');
-      expect(crash).toMatch(new RegExp(`^Bakery/duo,T,.*,sent,.*,journal,T,${app.crashId}$`));
+      expect(heading).toBe('name,since,lasted,message,source,what,since at the latest,incident');
+      expect(crash).toMatch(new RegExp(`^Bakery/duo,T,.*,sent,journal,.*,T,${app.crashId}$`));
     });
 
     it('shows the timelines of all listed incidents', async () => {

@@ -79,7 +79,7 @@ onEachDatabasePreferringPostgres('the events of a cluster in its reports', (star
         { presence: 'unknown', events: [{ kind: 'unchecked' }] },
       ],
     });
-    expect([report.summary, summary.summary]).toMatchObject([{ incidents: 4 }, { incidents: 3, interruptions: 4 }]);
+    expect([report.summary, summary.summary]).toMatchObject([{ incidents: 4 }, { interruptions: 4 }]);
     for (const file of [report, summary]) {
       expect(file.summary).toMatchObject({ stoppedSeconds: stopped, uncheckedSeconds: 100 });
       expect(file.summary['ranShare']).toBe(api.clusterSeconds.ran / (10 * 86_400));
@@ -112,7 +112,7 @@ onEachDatabasePreferringPostgres('the events of a cluster in its reports', (star
       })),
     );
     const { api, summary } = await everywhere(periodOf(10, 13));
-    expect([api.incidentCount, api.incidents.length, summary.summary['incidents']]).toEqual([510, 500, 510]);
+    expect([api.incidentCount, api.incidents.length, summary.summary['interruptions']]).toEqual([510, 500, 510]);
     expect(textOf(summary)).toMatch(/The cluster stopped for 20 seconds.\n509 more: .*, for 2 hours 50 minutes in all/);
   });
 

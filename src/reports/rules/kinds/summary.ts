@@ -51,7 +51,6 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
   return {
     summary: [
       ...summary.filter(({ key }) => FIGURES.includes(key)),
-      figuresOf(words.availability.figures)('incidents', stories.count - stories.unknownCount),
       figuresOf(says.figures)('interruptions', stories.count),
       figuresOf(says.figures)('shortBreaks', data.shortBreaks),
       figuresOf(says.figures)('exposed', exposed.length),

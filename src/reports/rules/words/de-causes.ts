@@ -10,7 +10,7 @@ export const DE_CAUSES = {
   one_failure_from_loss: 'einen Ausfall vom Verlust des Quorums entfernt',
   no_device: 'kein Device konfiguriert',
   unexpected_device: 'ein unerwartetes Device',
-  guests_frozen: 'Gäste von HA eingefroren',
+  guests_frozen: 'Gäste im HA-Zustand „freeze“',
   ha_disarmed: 'HA ausgesetzt',
   uses_other_qnetd: 'anderer qnetd in Gebrauch',
   arbiter_not_read: 'Arbiter noch nicht geprüft',

@@ -22,7 +22,7 @@ export const DE_SUMMARY = {
   unknown: 'Wir können Ihren Schutz im Moment nicht bestätigen.',
   noClusters: 'Im Moment ist kein Cluster geschützt.',
   figures: {
-    interruptions: 'Unterbrechungen, auch ungeprüfte',
+    interruptions: 'Unterbrechungen',
     shortBreaks: 'Ohne Alarm beendet',
     exposed: 'Heute zu bearbeiten',
     guestsDown: 'Ausgefallene Systeme',

@@ -4,11 +4,7 @@ import { DE_CAUSES } from './de-causes.ts';
 export const DE_VOCABULARY = {
   subjectKinds: { cluster: 'Cluster', arbiter: 'Arbiter' },
   conformanceStates: { conformant: 'konform', 'not-conformant': 'nicht konform', unknown: 'unbekannt' },
-  checks: {
-    ...CHECK_NAMES.de,
-    // As they were released.
-    standby_ready: 'Der Ersatzhost kann diesen qnetd übernehmen',
-  },
+  checks: CHECK_NAMES.de,
   checkResults: { due: 'fällig', met: 'erfüllt', failed: 'nicht erfüllt', unknown: 'nicht geprüft' },
   presence: { present: 'vorhanden', degraded: 'eingeschränkt', absent: 'fehlend', unknown: 'unbekannt' },
   jobStates: {
@@ -22,7 +18,7 @@ export const DE_VOCABULARY = {
   jobKinds: {
     'prepare-arbiter': 'Arbiter vorbereiten',
     onboard: 'Anbinden',
-    offboard: 'Abmelden',
+    offboard: 'Stimme entziehen',
     rotate: 'Zertifikate erneuern',
     verify: 'Prüfen',
     'install-agent': 'Agent installieren',
@@ -33,8 +29,8 @@ export const DE_VOCABULARY = {
     'trust-ca': 'Neuer CA vertrauen',
     'distrust-ca': 'Alter CA das Vertrauen entziehen',
     'prove-arbiter': 'qnetd mit einem Testcluster prüfen',
-    'sync-standby': 'Ersatzhost aktualisieren und prüfen',
-    reconcile: 'An geänderten Cluster anpassen',
+    'sync-standby': 'Standby aktualisieren und prüfen',
+    reconcile: 'Abgleichen',
     move: 'Zu anderem qnetd umziehen',
     firewall: 'Firewall für qnetd einrichten',
     redirect: 'Port zu qnetd umleiten',
@@ -105,12 +101,12 @@ export const DE_VOCABULARY = {
     'cluster.changed': 'Cluster geändert',
     'cluster.deleted': 'Cluster gelöscht',
     'cluster.onboarded': 'Cluster angebunden',
-    'cluster.offboarded': 'Cluster abgemeldet',
+    'cluster.offboarded': 'Stimme des Clusters entzogen',
     'maintenance.planned': 'Wartung geplant',
     'maintenance.ended': 'Wartung beendet',
     'maintenance.cancelled': 'Wartung abgesagt',
-    'freeze.set': 'Alle Arbeiten angehalten',
-    'freeze.released': 'Arbeiten wieder freigegeben',
+    'freeze.set': 'Änderungssperre verhängt',
+    'freeze.released': 'Änderungssperre aufgehoben',
     'webhook.created': 'Webhook erstellt',
     'webhook.changed': 'Webhook geändert',
     'webhook.deleted': 'Webhook gelöscht',

@@ -78,7 +78,7 @@ export const DE = {
     presentShare: 'Verfügbarkeit',
     shareOutsideMaintenance: 'Ohne Wartung',
     maintenance: 'Wartung',
-    incidents: 'Störungen',
+    incidents: 'Unterbrechungen',
     from: 'Von',
     to: 'Bis',
     length: 'Dauer',
@@ -211,7 +211,7 @@ export const DE = {
     noSessions: 'Kein Auftrag hat sich an einem Host angemeldet.',
     theMsp: 'Dienstleister',
     theService: 'Umpire selbst',
-    firstAdminToken: 'boot',
+    firstAdminToken: 'erstes Admin-Token',
     deletedToken: (name: string) => `${name} (gelöscht)`,
     figures: {
       tokens: 'Token und Personen',

@@ -11,7 +11,7 @@ export const EN_CAUSES = {
   one_failure_from_loss: 'one failure from losing quorum',
   no_device: 'no device configured',
   unexpected_device: 'an unexpected device',
-  guests_frozen: 'guests frozen by HA',
+  guests_frozen: 'guests in HA’s state “freeze”',
   ha_disarmed: 'HA disarmed',
   uses_other_qnetd: 'another qnetd in use',
   arbiter_not_read: 'arbiter not checked yet',

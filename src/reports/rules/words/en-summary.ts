@@ -23,7 +23,7 @@ export const EN_SUMMARY = {
   unknown: 'We cannot confirm at the moment that you are protected.',
   noClusters: 'No cluster is protected at the moment.',
   figures: {
-    interruptions: 'Interruptions, including unchecked ones',
+    interruptions: 'Interruptions',
     shortBreaks: 'Ended without an alarm',
     exposed: 'Need attention today',
     guestsDown: 'Systems that are down',

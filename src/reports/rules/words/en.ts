@@ -75,7 +75,7 @@ export const EN = {
     presentShare: 'Availability',
     shareOutsideMaintenance: 'Without maintenance',
     maintenance: 'Maintenance',
-    incidents: 'Incidents',
+    incidents: 'Interruptions',
     from: 'From',
     to: 'To',
     length: 'Length',
@@ -208,7 +208,7 @@ export const EN = {
     noSessions: 'No job logged in to a host.',
     theMsp: 'the MSP',
     theService: 'Umpire itself',
-    firstAdminToken: 'boot',
+    firstAdminToken: 'first admin token',
     deletedToken: (name: string) => `${name} (deleted)`,
     figures: {
       tokens: 'Tokens and people',

@@ -7,7 +7,7 @@ export const FR_OUTLOOK = {
       stopped: 'Déjà arrêté',
       exposed: 'Une panne de plus l’arrête',
       unknown: 'État inconnu',
-      unprotected: 'Deux nœuds, pas en service',
+      unprotected: 'Deux nœuds, non intégré',
     },
     fixes: {
       'start-qnetd': () => 'Démarrer qnetd sur l’arbitre. Cela profite à tous ses clusters.',

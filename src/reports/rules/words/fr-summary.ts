@@ -23,7 +23,7 @@ export const FR_SUMMARY = {
   unknown: 'Nous ne pouvons pas confirmer votre protection pour le moment.',
   noClusters: 'Aucun cluster n’est protégé pour le moment.',
   figures: {
-    interruptions: 'Interruptions, même non contrôlées',
+    interruptions: 'Interruptions',
     shortBreaks: 'Résolus sans alarme',
     exposed: 'À traiter aujourd’hui',
     guestsDown: 'Systèmes à l’arrêt',

@@ -74,7 +74,7 @@ describe('whether the cluster ran', () => {
     expect(read(bakery([lasting('unchecked', on(5, 0), 3 * DAY_MS)]))).toMatchObject({
       tone: 'nothing',
       headline: expect.stringMatching(/^We saw no stop, but could not check for 3 days\./),
-      figures: { ranShare: 0.9, stopped: 0, unchecked: 3 * DAY_MS, incidents: 0, interruptions: 1 },
+      figures: { ranShare: 0.9, stopped: 0, unchecked: 3 * DAY_MS, interruptions: 1 },
       happened: ['5 Nov, 01:00: For 3 days, we do not know whether the cluster ran.'],
       vote: ['We recorded no case in which it kept a cluster running.'],
     });
@@ -146,7 +146,7 @@ describe('what happened', () => {
         expect.stringContaining('pve-2 failed'),
         '30 more: The arbiter’s vote was missing on at least one server, for 6 minutes in all. The cluster kept running.',
       ],
-      figures: { incidents: 31, interruptions: 31 },
+      figures: { interruptions: 31 },
     });
   });
 

@@ -11,7 +11,7 @@ import {
 import { jsonOf } from '../../../../src/reports/rules/json.ts';
 import { reportPeriod } from '../../../../src/reports/rules/periods.ts';
 import { REPORT_KINDS } from '../../../../src/reports/rules/report-kind.ts';
-import { wordsForPrograms, wordsIn } from '../../../../src/reports/rules/words/words.ts';
+import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import { DAY_MS, iso, plus } from '../../../../src/kernel/time.ts';
 import { DECEMBER, NOVEMBER, PERIOD, report, reports } from './world.ts';
 
@@ -101,19 +101,10 @@ describe('a share in CSV', () => {
   });
 });
 
-it.each([
-  ['en', 'Interruptions', 'Incidents'],
-  ['de', 'Unterbrechungen', 'Störungen'],
-  ['fr', 'Interruptions', 'Incidents'],
-] as const)('people read %s "%s", and programs "%s"', (language, shown, released) => {
-  expect(report('availability', language).summary.find(({ key }) => key === 'incidents')?.label).toBe(shown);
-  expect(wordsForPrograms(language).availability.figures.incidents).toBe(released);
-});
-
 describe('JSON', () => {
   it.each(reports())('of $kind in $language is read back with every row', (one) => {
     const read = JSON.parse(text(jsonOf(one))) as Record<string, unknown> & { tables: Record<string, object[]> };
-    expect(read).toMatchObject({ schema: 'umpire.report/1', kind: one.kind, checkpoint: one.checkpoint });
+    expect(read).toMatchObject({ schema: 'umpire.report/2', kind: one.kind, checkpoint: one.checkpoint });
     for (const { key, rows } of one.tables) expect(read.tables[key]).toHaveLength(rows.length);
   });
 
