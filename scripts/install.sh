@@ -129,30 +129,17 @@ require_same_settings() {
 }
 
 service_hardening() {
-  if [ -e "$BASE/current/scripts/hardening.sh" ]; then
-    # A drop-in may grant further capabilities.
-    hardening "CAP_NET_BIND_SERVICE $(systemctl show -p AmbientCapabilities --value umpire)"
-    printf '%s\n' '# For hardware tokens.' 'DeviceAllow=char-* rw'
-  else
-    # If the restrictions are why an upgrade has failed, they must not stop the previous version too.
-    echo NoNewPrivileges=yes
-    mount_settings PrivateTmp=yes
-  fi
+  # A drop-in may grant further capabilities.
+  hardening "CAP_NET_BIND_SERVICE $(systemctl show -p AmbientCapabilities --value umpire)"
+  printf '%s\n' '# For hardware tokens.' 'DeviceAllow=char-* rw'
   mount_settings ProtectSystem=strict ProtectHome=yes "ReadWritePaths=-$DATA -$BACKUPS"
 }
 
 # It names the reader of the settings by this release, because the one that a rollback returns to may have none.
 write_unit() {
-  environment="NODE_ENV=production NODE_COMPILE_CACHE=$CACHE"
   # Node stores the compiled code by its path, so that of another release would never be used again.
   rm -rf "$CACHE"
-  # 1.0 has no listener of its own.
-  if [ -e "$BASE/current/dist/src/listener.js" ]; then
-    write_listener_units || return
-    environment="$environment UMPIRE_TUNNEL_SOCKET=$LISTENER_SOCKET"
-  else
-    remove_listener_units
-  fi
+  write_listener_units || return
   [ ! -e "$UNIT" ] || grep -q "$BASE/current" "$UNIT" || cp -p "$UNIT" "$UNIT.before-install" || return
   cat >"$UNIT" <<TEXT || return
 # Written by "umpire install". Put settings into $SETTINGS, and other changes into "systemctl edit umpire".
@@ -168,7 +155,7 @@ Type=notify
 NotifyAccess=all
 TimeoutStartSec=$START_SECONDS
 User=umpire
-Environment=$environment
+Environment=NODE_ENV=production NODE_COMPILE_CACHE=$CACHE UMPIRE_TUNNEL_SOCKET=$LISTENER_SOCKET
 CacheDirectory=${CACHE##*/}
 CacheDirectoryMode=0700
 ExecCondition=+/bin/sh -c '[ ! -e $ASK_STANDBY/ask ] || sh $ASK_STANDBY/ask'
@@ -178,7 +165,7 @@ Restart=on-failure
 RestartSec=5
 RestartPreventExitStatus=78
 TimeoutStopSec=35
-# For HTTPS on port 443, and for the tunnel server of 1.0.
+# For HTTPS on port 443.
 AmbientCapabilities=CAP_NET_BIND_SERVICE
 $(service_hardening)
 

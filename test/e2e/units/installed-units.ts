@@ -171,14 +171,6 @@ ${TOKEN_SETTINGS}\nUMPIRE_BACKUP_DIR=/srv/anna/nas/umpire\nUMPIRE_AUDIT_CHECKPOI
         await umpire(`conformance ${NAME} --now`);
       });
 
-      it('run again if a drop-in does not work with the new restrictions', async () => {
-        await dropIn(server, 'umpire.service', 'own', 'ExecStartPre=/usr/bin/setarch --addr-no-randomize true');
-        expect(await server.run(INSTALL, { ...SLOW, allowFailure: true })).toMatchObject({
-          exitCode: 1,
-          stdout: expect.stringContaining('is running again'),
-        });
-      });
-
       it('are rewritten by an upgrade, which keeps a drop-in with its capability and its device', async () => {
         const check = "ExecStartPre=/bin/sh -c 'cat /etc/shadow >/dev/null && : </dev/fuse'";
         await dropIn(server, 'umpire.service', 'own', `AmbientCapabilities=CAP_DAC_READ_SEARCH\n${check}`);
