@@ -86,6 +86,7 @@ import { OwnWords1764000117000 } from './1764000117000-own-words.ts';
 import { SharedCredentials1764000118000 } from './1764000118000-shared-credentials.ts';
 import { Workers1764000119000 } from './1764000119000-workers.ts';
 import { NoFormerSteps1764000120000 } from './1764000120000-no-former-steps.ts';
+import { NoRejections1764000121000 } from './1764000121000-no-rejections.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -177,4 +178,5 @@ export const MIGRATIONS = [
   SharedCredentials1764000118000,
   Workers1764000119000,
   NoFormerSteps1764000120000,
+  NoRejections1764000121000,
 ];

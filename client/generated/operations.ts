@@ -216,9 +216,6 @@ export const operationsOn = (connection: Connection) => ({
     /** Register a cluster. Give the address of one node, or list all nodes. Afterwards, an `onboard` job gives the cluster its vote. Needs the scope `operate`. */
     create: (body: T.NewCluster, options?: CallOptions) =>
       connection.json<T.Cluster>('POST', '/v1/clusters', { ...options, body }),
-    /** Delete a cluster. The same as `clusters.remove`, which also says what stays on the nodes. Needs the scope `operate`. */
-    delete: (id: Ref, options?: CallOptions) =>
-      connection.json<void>('DELETE', '/v1/clusters/{id}', { ...options, refs: [id] }),
     /** Delete a node from the record. For a node that has left the cluster. Takes the ETag of the cluster. Needs the scope `operate`. */
     deleteNode: (id: Ref, nodeId: Ref, options?: CallOptions) =>
       connection.json<T.Removal>('DELETE', '/v1/clusters/{id}/nodes/{nodeId}', { ...options, refs: [id, nodeId] }),

@@ -5035,10 +5035,6 @@ export type WebhookWithSecret = {
     options: WebhookOptions;
     hasCredential: boolean;
     /**
-     * Why the receiver rejected the last message; null once it accepts one.
-     */
-    rejection: Finding | null;
-    /**
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
@@ -5092,10 +5088,6 @@ export type Webhook = {
     format: 'umpire' | 'slack' | 'teams' | 'mattermost' | 'discord' | 'pagerduty' | 'jira' | 'ntfy' | 'gotify' | 'alertmanager' | 'zammad' | 'template';
     options: WebhookOptions;
     hasCredential: boolean;
-    /**
-     * Why the receiver rejected the last message; null once it accepts one.
-     */
-    rejection: Finding | null;
     /**
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
@@ -5582,13 +5574,9 @@ export type AddedStandby = {
 export type FleetSummary = {
     at: string;
     /**
-     * Whether an incident lasts, a vote or a qnetd is not ok, guests are down, a job is frozen, or a change freeze is in force.
+     * Whether an incident lasts, a vote or a qnetd is not ok, guests are down, a job is frozen, or a change freeze is in force. Votes and qnetds with `isAnnounced` do not count.
      */
     needsAttention: boolean;
-    /**
-     * Like `needsAttention`, but without the votes and qnetds that have `isAnnounced`.
-     */
-    hasUnannouncedTrouble: boolean;
     clusters: {
         /**
          * Clusters whose vote is monitored.

@@ -1,6 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { byRunning } from './rules/fixes.ts';
 import { CHECK_RESULTS } from './rules/check.ts';
 import { outcomeOf } from './rules/due.ts';
 import { CONFORMANCE_STATES, conformanceState, type StoredCheck } from './rules/judge.ts';
@@ -57,12 +55,6 @@ type WithResult = Pick<StoredCheck, 'result' | 'isDue'>;
 /** Anything that was never checked is unknown (invariant 21). */
 const NOT_CHECKED: WithResult = { result: 'unknown' };
 
-/** Programs send a fix that is nothing but a job as the request that it spells out. People are shown `action` instead. */
-const remedyOf = ({ mend, action }: StoredCheck): string | null =>
-  action?.request && isDeepStrictEqual(byRunning(action), { mend, action })
-    ? `${action.request.method} ${action.request.path} ${JSON.stringify(action.request.body)}`
-    : mend;
-
 export const presentConformance = ({ subject, row, qnetd }: ShownConformance) => {
   const results = [row?.checks ?? [], ...(qnetd ? [qnetd.checks] : [])];
   return {
@@ -77,7 +69,6 @@ export const presentConformance = ({ subject, row, qnetd }: ShownConformance) =>
     checks: results.flat().map((check) => ({
       ...check,
       due: outcomeOf(check) === 'due',
-      mend: remedyOf(check),
       since: iso(check.since),
     })),
   };

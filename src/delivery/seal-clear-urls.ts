@@ -34,11 +34,7 @@ export class SealClearUrls implements OnModuleInit {
     const mask = (text: string): string => withoutUrl(withoutCredential(text, credential), url);
     const maskFinding = (finding: Finding | null) => finding && { ...finding, message: mask(finding.message) };
     const sealedUrl = this.secrets.sealUrl(webhookId, url);
-    await this.webhooks.update(
-      tx,
-      { ...webhook, sealedUrl, rejection: maskFinding(webhook.rejection) },
-      webhook.version,
-    );
+    await this.webhooks.update(tx, { ...webhook, sealedUrl }, webhook.version);
     for (const attempt of await this.deliveries.answeredAttempts(tx, webhookId)) {
       const answer = mask(attempt.answer);
       if (answer !== attempt.answer)

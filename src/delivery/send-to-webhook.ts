@@ -42,7 +42,8 @@ export class SendToWebhook {
     // A problem that returns cannot reopen a merged ticket, and gets a new one.
     const ticket = message.action === 'open' && latest?.state === 'merged' ? null : latest;
     const outcome = await this.send(webhook, notice.id, message, { sequence, ticket }, signal);
-    await this.noteRejection(webhook, outcome);
+    if (outcome.finding && outcome.retry === 'never')
+      this.log.warn(`the receiver of webhook ${targetId} rejected a message with ${outcome.status}`);
     const news = outcome.finding ? null : newsAfter(message.action, outcome.ticket ?? null, ticket);
     if (news) await this.database.write((tx) => this.keepTickets.run(tx, webhook, message.key, news));
     // The ticket was deleted, so the next attempt opens a new one.
@@ -106,13 +107,5 @@ export class SendToWebhook {
       after.set(message.key, isOpen ? format.labelsOf(message, before.get(message.key)) : null);
     }
     await this.database.write((tx) => this.labels.store(tx, webhook.id, after));
-  }
-
-  /** A rejected message is not retried, so the webhook itself shows the problem until a message is accepted. */
-  private async noteRejection({ id, rejection }: Webhook, { finding, retry, status }: AttemptOutcome): Promise<void> {
-    const isRejected = finding !== null && retry === 'never';
-    if (isRejected) this.log.warn(`the receiver of webhook ${id} rejected a message with ${status}`);
-    if (isRejected || (finding === null && rejection !== null))
-      await this.database.write((tx) => this.webhooks.noteRejection(tx, id, finding));
   }
 }

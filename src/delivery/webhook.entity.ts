@@ -12,8 +12,6 @@ export const Webhook = table('webhooks', {
   options: json<FormatOptions>().default('{}'),
   /** The key or token that the receiver requires. */
   sealedCredential: text().nullable(),
-  /** Why the receiver rejected the last message; null once it accepts one. */
-  rejection: json<Finding>().nullable(),
   state: word<'active' | 'disabled'>(),
   /** Why the service disabled it; null if a user did, and while it is active. */
   disabledBy: json<Finding>().nullable(),

@@ -31,11 +31,6 @@ export class WebhooksStore extends SubscribersStore<Webhook> {
     return session.manager.findBy(Webhook, { format, state: 'active' });
   }
 
-  /** Leaves the version alone, because the user has changed nothing. */
-  async noteRejection(tx: Transaction, id: string, rejection: Webhook['rejection']): Promise<void> {
-    await tx.manager.update(Webhook, { id }, { rejection });
-  }
-
   /** @returns false when the row no longer has the expected version */
   async update(tx: Transaction, webhook: Webhook, expectedVersion: number): Promise<boolean> {
     // Notices advance `lastSequence` without changing the version, so the value that was read may be outdated.

@@ -47,23 +47,7 @@ export class ForgetController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Body({ schema: removeCluster.optional() }) options: RemoveOptions | undefined,
   ) {
-    return this.removal.run(caller, id, '*', options);
-  }
-
-  @Delete('clusters/:id')
-  @Operation(
-    'clusters.delete',
-    'Delete a cluster',
-    'The same as `clusters.remove`, which also says what stays on the nodes.',
-  )
-  @Requires('operate')
-  @Answers(204, 'The cluster was deleted. The audit log says what stays on its nodes.')
-  async deleteCluster(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ) {
-    await this.removal.run(caller, id, ifMatch);
+    return this.removal.run(caller, id, options);
   }
 
   @Post('clusters/:id/forget')

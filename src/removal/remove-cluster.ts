@@ -36,14 +36,9 @@ export class RemoveCluster {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @throws a refusal: 404, 412, 428; 409 while the cluster is onboarded, or a job or another removal is changing it, or it needs a window */
-  async run(
-    caller: Caller,
-    id: string,
-    ifMatch: string | undefined,
-    { dryRun, keepKey }: RemoveOptions = {},
-  ): Promise<RemovalReport> {
-    const cluster = await this.clusters.requireDeletable(this.database.read, caller, id, ifMatch);
+  /** @throws a refusal: 404; 409 while the cluster is onboarded, or a job or another removal is changing it, or it needs a window */
+  async run(caller: Caller, id: string, { dryRun, keepKey }: RemoveOptions = {}): Promise<RemovalReport> {
+    const cluster = await this.clusters.requireDeletable(this.database.read, caller, id);
     const obstacles = keepKey ? [] : await this.missingWindow(cluster);
     if (obstacles.length > 0) {
       if (dryRun) return { allowed: false, clusterIds: [id], certificateIds: [], findings: obstacles };
@@ -54,7 +49,7 @@ export class RemoveCluster {
       : await this.leaveNodes(caller.actor, cluster, dryRun === true);
     if (!dryRun)
       await this.database.write(async (tx) => {
-        const deletable = await this.clusters.requireDeletable(tx, caller, id, '*');
+        const deletable = await this.clusters.requireDeletable(tx, caller, id);
         // Without their cluster, they would seem to be about its arbiter.
         await this.alerts.resolveAll(tx, id, this.clock.now());
         await this.clusters.remove(tx, caller.actor, deletable);
@@ -101,7 +96,7 @@ export class RemoveCluster {
     return findings.filter((finding) => finding !== null);
   }
 
-  /** A DELETE has no answer that could say it, and the nodes are no longer on record. */
+  /** The answer is shown only once, and the nodes are no longer on record. */
   private async record(
     tx: Transaction,
     actor: Actor,

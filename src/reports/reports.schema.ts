@@ -33,8 +33,7 @@ export const newReport = z
   .meta({ id: 'NewReport' });
 export type NewReport = z.output<typeof newReport>;
 
-/** Not strict: this route has always ignored its query. */
-export const fileQuery = z.object({
+export const fileQuery = z.strictObject({
   disposition: z.enum(['attachment', 'inline']).default('attachment').describe('`inline`: a browser shows the file.'),
 });
 

@@ -59,7 +59,7 @@ const onboardings = async (lab: Lab): Promise<Costs> => {
     const clusterId = await inventory.register('duo');
     jobIds.push(done(await inventory.onboard(clusterId)).id);
     done(await client.run({ kind: 'offboard', clusterId }));
-    await client.ask('DELETE', `/v1/clusters/${clusterId}`, undefined, { 'if-match': '*' });
+    await client.ask('POST', `/v1/clusters/${clusterId}/removal`);
   }
   return await costsOf(lab, client, jobIds);
 };

@@ -44,10 +44,8 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
   };
   const deleted = async (name: string): Promise<void> => {
     const { client } = world();
-    const path = `/v1/clusters/${ids.get(name)}`;
-    const { headers } = await client.ask('GET', path);
-    const { status } = await client.ask('DELETE', path, undefined, { 'if-match': headers.get('etag') ?? '' });
-    expect(status).toBe(204);
+    const { status } = await client.ask('POST', `/v1/clusters/${ids.get(name)}/removal`);
+    expect(status).toBe(200);
   };
   const voteOf = (name: string) => world().client.vote(ids.get(name) ?? '');
 

@@ -103,8 +103,7 @@ describeWorld('Clusters as other tools and people set them up', {}, (world) => {
     const text = WITHOUT_IDS.replace('10.77.1.2', 'ring-2');
     await formWith(text);
     const { client } = world();
-    const { headers } = await client.ask('GET', `/v1/clusters/${duo}`);
-    await client.ask('DELETE', `/v1/clusters/${duo}`, undefined, { 'if-match': headers.get('etag') ?? '' });
+    await client.ask('POST', `/v1/clusters/${duo}/removal`);
     duo = await world().inventory.register('duo');
     await thereAndBack(text);
   });

@@ -148,7 +148,7 @@ describeWorld('Records', {}, (world) => {
   it('deleting a cluster removes the key; without quorum it names the command that does', async () => {
     const { client, lab } = world();
     const others = await authorize();
-    expect((await client.ask('DELETE', `/v1/clusters/${await register()}`, undefined, ANY)).status).toBe(204);
+    expect((await client.ask('POST', `/v1/clusters/${await register()}/removal`)).status).toBe(200);
     await expectKeys(others);
 
     await authorize();

@@ -43,10 +43,8 @@ export const quorate = async (sampler: Sampler, nodes: readonly string[], work: 
 export const forgetClusters = async (client: Client): Promise<void> => {
   const { items } = await client.get<{ items: { id: string }[] }>('/v1/clusters');
   for (const { id } of items) {
-    const { headers } = await client.ask('GET', `/v1/clusters/${id}`);
-    const ifMatch = { 'if-match': headers.get('etag') ?? '' };
-    const deleted = await client.ask('DELETE', `/v1/clusters/${id}`, undefined, ifMatch);
-    expect(deleted.status, JSON.stringify(deleted.body)).toBe(204);
+    const removed = await client.ask('POST', `/v1/clusters/${id}/removal`);
+    expect(removed.status, JSON.stringify(removed.body)).toBe(200);
   }
 };
 

@@ -181,7 +181,7 @@ describeWorld('Customers behind routers', { env }, (world) => {
     const customer = customers[name];
     await customer.run('offboard');
     for (const node of customer.nodes) expect(await node.readFile(CONF)).not.toMatch(/device \{/);
-    const removed = await client.ask('DELETE', `/v1/clusters/${customer.clusterId}`, undefined, { 'if-match': '*' });
+    const removed = await client.ask('POST', `/v1/clusters/${customer.clusterId}/removal`);
     expect(removed.status, JSON.stringify(removed.body)).toBeLessThan(300);
     expect(await tunnelsOf(client, customer.customerId)).toEqual([]);
     const tunnelUnits = 'systemctl list-units --all --no-legend umpire-tunnel.service';

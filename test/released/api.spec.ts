@@ -27,6 +27,6 @@ describe('a program written against the API of', () => {
 
 describe('a script that uses the command, the settings or the client of', () => {
   it.each(RELEASES_WITH_INTERFACES)('%s still works', async (release) => {
-    expect(interfaceBreaks(interfacesOf(release), await interfacesToday())).toEqual([]);
+    expect(withoutCorrections(release, interfaceBreaks(interfacesOf(release), await interfacesToday()))).toEqual([]);
   });
 });

@@ -30,6 +30,21 @@ const CORRECTIONS: readonly Correction[] = [
   },
   {
     releases: 'all',
+    difference: /^\w+ \/v1\/webhooks\S*: (body\S*\.rejection is missing|response \S+ ?\S*\.rejection is gone)$/,
+    reason: '`lastFailure` in the list has rejections too.',
+  },
+  {
+    releases: ['v1.2.0'],
+    difference: /^GET \/v1\/fleet\/summary: (body|response 200)\.hasUnannouncedTrouble is (missing|gone)$/,
+    reason: '`needsAttention` has its meaning now.',
+  },
+  {
+    releases: ['v1.2.0'],
+    difference: /^(DELETE \/v1\/clusters\/\{id\}: the route is gone$|no longer true: the client's clusters\.delete )/,
+    reason: '`clusters.remove` does the same, and says what stays on the nodes.',
+  },
+  {
+    releases: 'all',
     difference: /^GET \/readyz: body\.checked had 2 entries and has 3$/,
     reason: 'Umpire was ready although no alarm would have arrived.',
   },

@@ -1,5 +1,4 @@
 import type { ComponentType } from 'preact';
-import { useEffect } from 'preact/hooks';
 import { ClusterPage } from '../pages/cluster/cluster.tsx';
 import { ClustersPage } from '../pages/fleet/clusters.tsx';
 import { NowPage } from '../pages/fleet/now.tsx';
@@ -10,7 +9,7 @@ import { Heading } from '../parts/heading.tsx';
 import { useLive } from '../service/live.ts';
 import { may } from '../service/session.ts';
 import { t } from '../words/translate.ts';
-import { address, go } from './address.ts';
+import { address } from './address.ts';
 import { loadRarePages } from './load-rare-pages.ts';
 import type * as RarePages from './rare-pages.ts';
 import { GoPage } from './search.tsx';
@@ -21,12 +20,6 @@ const rare = (name: Extract<keyof typeof RarePages, `${string}Page`>) => (props:
   if (error !== undefined) return <Heading title={t('This page could not be loaded. Reload it.')} />;
   const Page = pages?.[name];
   return Page ? <Page {...props} /> : <Waiting error={error} />;
-};
-
-/** For bookmarks of pages whose content is now on the first one. */
-const FormerPage = () => {
-  useEffect(() => go('/', 'replaceState'), []);
-  return null;
 };
 
 /** A page gets the first `*` of its route as `id`, and the second as `kind`. */
@@ -57,8 +50,6 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/settings': rare('SettingsPage'),
   '/settings/*': rare('SettingsPage'),
   '/go/*': GoPage,
-  '/alerts': FormerPage,
-  '/exposure': FormerPage,
 };
 
 const decoded = (part: string): string =>

@@ -48,7 +48,7 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
                 <p>
                   {subject}: <Said text={title} code={`check:${code}`} />
                   <small>
-                    <Said text={action && fix?.startsWith('POST ') ? null : fix} />
+                    <Said text={action && fix === `Run "${action.command}".` ? null : fix} />
                   </small>
                   {action && <NextStep action={action} />}
                 </p>

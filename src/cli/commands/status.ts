@@ -136,7 +136,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     nameOf: pathOf,
     text,
   });
-  return yesIf(!summary.hasUnannouncedTrouble && unready.length === 0);
+  return yesIf(!summary.needsAttention && unready.length === 0);
 };
 
 export const addStatus = (program: Command): void => {

@@ -119,14 +119,8 @@ export class Clusters {
   }
 
   /** Only a cluster without a quorum device can be deleted. With one, it would keep a vote that nobody watches. */
-  async requireDeletable(
-    session: Session,
-    { scope }: Caller,
-    id: string,
-    ifMatch: string | undefined,
-  ): Promise<ClusterWithNodes> {
+  async requireDeletable(session: Session, { scope }: Caller, id: string): Promise<ClusterWithNodes> {
     const cluster = await this.clusters.require(session, scope, id);
-    requireMatch(ifMatch, cluster.version);
     requireIdle(cluster, 'delete');
     return cluster;
   }

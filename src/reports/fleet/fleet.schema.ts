@@ -44,11 +44,8 @@ export const fleetSummarySchema = resource('FleetSummary', {
   needsAttention: z
     .boolean()
     .describe(
-      'Whether an incident lasts, a vote or a qnetd is not ok, guests are down, a job is frozen, or a change freeze is in force.',
+      'Whether an incident lasts, a vote or a qnetd is not ok, guests are down, a job is frozen, or a change freeze is in force. Votes and qnetds with `isAnnounced` do not count.',
     ),
-  hasUnannouncedTrouble: z
-    .boolean()
-    .describe('Like `needsAttention`, but without the votes and qnetds that have `isAnnounced`.'),
   clusters: z.object({
     onboarded: count.describe('Clusters whose vote is monitored.'),
     byState: z.object({ ok: count, 'at-risk': count, lost: count, unknown: count }),
@@ -150,7 +147,6 @@ const sharingOf = (uses: FleetSummary['sharedKeys']) => {
 export const presentFleet = ({
   at,
   needsAttention,
-  hasUnannouncedTrouble,
   announced,
   guestsDown,
   counts,
@@ -167,7 +163,6 @@ export const presentFleet = ({
 }: FleetSummary) => ({
   at: iso(at),
   needsAttention,
-  hasUnannouncedTrouble,
   clusters: {
     onboarded: counts.reduce((sum, { clusters }) => sum + clusters, 0),
     byState: totals(state.options, counts, (vote) => [vote.state, vote.clusters]),

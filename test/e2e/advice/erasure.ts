@@ -6,7 +6,7 @@ import { allOf, answerTo, arbiterJob, call, clusterJob, offboard, submit, succee
 let customerId = '';
 const erasure = (name: string) => [() => `POST /v1/customers/${customerId}/erasure`, { name }] as const;
 const ofItsQnetd = (kind: string): Action => succeeds(arbiterJob(kind, () => ({ customerId })));
-const removeCluster = inTurn(offboard, call('DELETE /v1/clusters/{cluster}'));
+const removeCluster = inTurn(offboard, call('POST /v1/clusters/{cluster}/removal'));
 
 const registerForLeaver: Action = async (operator) => {
   customerId = (await call('POST /v1/customers', { name: 'Leaver' })(operator)).id;

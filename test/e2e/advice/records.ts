@@ -134,7 +134,7 @@ export const RECORDS: readonly Chapter[] = [
       node_count_out_of_range: /Delete or forget the cluster instead/,
     },
     follow: inTurn(
-      call(() => `DELETE /v1/clusters/${ids.duplicate}`),
+      call(() => `POST /v1/clusters/${ids.duplicate}/removal`),
       untilNo('node_in_two_clusters', answerTo('GET /v1/clusters/{cluster}')),
     ),
   },
@@ -153,7 +153,7 @@ export const RECORDS: readonly Chapter[] = [
     follow: inTurn(
       succeeds(arbiterJob('firewall', { admit: ['10.77.9.1', '10.77.9.2'] })),
       succeeds(arbiterJob('firewall', { on: false })),
-      call(() => `DELETE /v1/clusters/${ids.duplicate}`),
+      call(() => `POST /v1/clusters/${ids.duplicate}/removal`),
     ),
   },
   {

@@ -3,7 +3,7 @@ import { ReadHostKeys } from '../../../src/inventory/hosts/read-host-keys.ts';
 import type { Agent } from '../app.ts';
 import { created, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { keyOf, patch, remove, shown } from '../records/requests.ts';
+import { keyOf, patch, shown } from '../records/requests.ts';
 
 const STRANGER = keyOf('a host that the customer chose');
 
@@ -83,15 +83,15 @@ onEachDatabase('the provider’s SSH key and a host that only a customer trusts'
   it('a node with the provider’s credential does not inherit the customer’s confirmation of its address', async () => {
     const { credentialId } = app;
     const own = await register(customer, 'again', { credentialId: ownCredentialId, hostKeyFingerprint: STRANGER });
-    await remove(customer, own.cluster).expect(204);
+    await customer.post(`${own.cluster}/removal`).expect(200);
     const unreachable = await register(app.admin, 'again', { credentialId });
     app.ssh.shown.set('again.example', STRANGER);
     await app.umpire.app.get(ReadHostKeys, { strict: false }).run();
     expect(await shown(app.admin, unreachable.hostKey)).toMatchObject({ fingerprint: STRANGER, status: 'unconfirmed' });
-    await remove(app.admin, unreachable.cluster).expect(204);
+    await app.admin.post(`${unreachable.cluster}/removal`).expect(200);
     const reachable = await register(app.admin, 'again', { credentialId });
     expect(await statusOf(reachable.hostKey)).toBe('unconfirmed');
-    await remove(app.admin, reachable.cluster).expect(204);
+    await app.admin.post(`${reachable.cluster}/removal`).expect(200);
     expect(await statusOf((await register(customer, 'again', { credentialId: ownCredentialId })).hostKey)).toBe(
       'confirmed',
     );

@@ -196,7 +196,6 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'patch /v1/clusters/{id}': operate(({ clusterId }) => `/v1/clusters/${clusterId}`, {
     body: () => ({ name: 'aurora-cluster' }),
   }),
-  'delete /v1/clusters/{id}': operate(({ clusterId }) => `/v1/clusters/${clusterId}`, { own: 409 }),
   'get /v1/clusters/{id}/vote': read(({ clusterId }) => `/v1/clusters/${clusterId}/vote`),
   'get /v1/cluster-events': read('/v1/cluster-events'),
   'get /v1/clusters/{id}/outages': read(({ clusterId }) => `/v1/clusters/${clusterId}/outages`),

@@ -81,7 +81,7 @@ onEachDatabase('Beside backups that have clusters (invariant 49)', (start) => {
     const fleet = await use(startAlertsApp(start, { config: config() }));
     await filesAfter(0, DAY_MS);
     await app.database.write((tx) => tx.manager.query(`UPDATE clusters SET state = 'registered'`));
-    await app.admin.delete(`/v1/clusters/${fleet.clusterId}`).set('If-Match', '*').expect(204);
+    await app.admin.post(`/v1/clusters/${fleet.clusterId}/removal`).expect(200);
     await app.stop();
     await restart();
     expect((await app.admin.get('/v1/backups')).body).toMatchObject({ state: 'ok' });

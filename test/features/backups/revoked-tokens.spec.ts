@@ -319,7 +319,7 @@ describe('A restore of a cluster (invariant 43)', () => {
     const own = await app.tokenFor({ scopes: ['read'], customerId });
     const { name } = await shown(app.admin, `/v1/customers/${customerId}`);
     const file = await backUp();
-    await app.admin.delete(`/v1/clusters/${clusterId}`).set('If-Match', '*').expect(204);
+    await app.admin.post(`/v1/clusters/${clusterId}/removal`).expect(200);
     await app.admin.post(`/v1/customers/${customerId}/erasure`).send({ name }).expect(200);
     for (const time of ['first', 'second']) {
       await restore(file);

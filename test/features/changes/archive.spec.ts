@@ -69,7 +69,7 @@ onEachDatabase('the archive of old jobs', (start) => {
     const name = new RegExp(`["\\s]${CLUSTER_NAME}\\\\`);
     expect(await transcript()).toMatch(name);
 
-    await app.admin.delete(`/v1/clusters/${app.clusterId}`).set('If-Match', '*').expect(204);
+    await app.admin.post(`/v1/clusters/${app.clusterId}/removal`).expect(200);
     await app.admin.post(`/v1/customers/${app.customerId}/erasure`).send({ name: 'The customer' }).expect(200);
     expect(await rows().countBy(JobArchive, [{ jobId: onboarding }, { jobId: offboarding }])).toBe(0);
     expect(await transcript()).not.toMatch(name);

@@ -2,7 +2,6 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { report } from '../../unit/corosync/facts/frames.ts';
 import { told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
-import { remove } from '../records/requests.ts';
 import { startJobsApp, type JobsApp } from './jobs-app.ts';
 import { NODES, prepareRestriction, RESTRICTED, UNRESTRICTED, type Restrictable } from './restrictable.ts';
 
@@ -107,7 +106,7 @@ describe('a restricted cluster that leaves', () => {
     await startRestricted({ hasWindow: false });
     const refused = { findings: [{ code: 'window_needed' }] };
     expect((await removal({ dryRun: true }).expect(200)).body).toMatchObject({ ...refused, allowed: false });
-    expect((await remove(app.admin, `/v1/clusters/${app.clusterId}`).expect(409)).body).toMatchObject(refused);
+    expect((await app.admin.post(`/v1/clusters/${app.clusterId}/removal`).expect(409)).body).toMatchObject(refused);
     expect((await removal({ dryRun: true, keepKey: true }).expect(200)).body).toMatchObject({
       allowed: true,
       findings: NODES.map(() => ({ params: { command: expect.stringMatching(GATE_REMOVAL) } })),

@@ -103,7 +103,7 @@ onEachDatabase('retiring a customer’s own qnetd', (start) => {
     const clusterId = await register();
     let during: readonly ShownInstance[] = [];
     app.hosts.before('request-key.sh', async () => {
-      await remove(`/v1/clusters/${clusterId}`);
+      await app.admin.post(`/v1/clusters/${clusterId}/removal`).expect(200);
       during = await instances();
       throw new Error('the disk is gone');
     });

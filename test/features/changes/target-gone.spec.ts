@@ -15,12 +15,7 @@ it('a job whose cluster is no longer registered ends frozen, and says so, instea
   app.hosts.before('request-key.sh', () => refusing('key_not_made'));
   const id = await app.onboard();
   expect(await app.ended(id)).toMatchObject({ state: 'undone' });
-  const path = `/v1/clusters/${app.clusterId}`;
-  const { headers } = await app.admin.get(path).expect(200);
-  await app.admin
-    .delete(path)
-    .set('If-Match', headers['etag'] ?? '')
-    .expect(204);
+  await app.admin.post(`/v1/clusters/${app.clusterId}/removal`).expect(200);
   await app.database.write((tx) => tx.manager.update(Job, { id }, { state: 'running' }));
   await app.umpire.app.get(WorkQueue, { strict: false }).wake(RUN_JOB, id);
   expect(await app.ended(id)).toMatchObject({ state: 'frozen', finding: { code: 'job_target_gone' } });

@@ -51,7 +51,7 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
     expect(ofQnetd(ours)).toContainEqual(
       expect.objectContaining({
         ...port,
-        mend: expect.stringMatching(/^POST \/v1\/jobs \{"kind":"firewall"/),
+        mend: expect.stringMatching(/^Run "umpire firewall /),
         action: expect.objectContaining({ command: expect.stringMatching(/^umpire firewall /) }),
       }),
     );

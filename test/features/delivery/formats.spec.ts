@@ -132,17 +132,17 @@ describe('a receiver that rejects the format', () => {
     web.answer = answering(SERVICES.slack);
     const { id } = await registerAt(app, web, { url: `http://127.0.0.1:${web.port}${SERVICES.slack.path}` });
     const path = `/v1/webhooks/${id}`;
+    const listed = async () =>
+      (await app.admin.get('/v1/webhooks')).body.items.find((one: { id: string }) => one.id === id);
     await app.admin.post(`${path}/test`).expect(202);
     const [failed] = await settled(app, id);
     expect(failed).toMatchObject({ state: 'failed', attempts: 1, nextAttemptAt: null });
-    expect((await app.admin.get(path)).body.rejection.message).toContain(
-      'rejected the format "umpire" with 400: invalid_payload',
-    );
+    expect((await listed()).lastFailure.message).toContain('rejected the format "umpire" with 400: invalid_payload');
 
     await app.admin.patch(path).set('If-Match', '*').send({ format: 'slack' }).expect(200);
     await app.admin.post(`${path}/deliveries/${failed?.id}/redeliver`).expect(202);
     expect((await settled(app, id))[0]?.state).toBe('delivered');
-    expect((await app.admin.get(path)).body.rejection).toBeNull();
+    expect(await listed()).not.toHaveProperty('lastFailure');
   });
 });
 

@@ -221,7 +221,7 @@ it('refuses a cluster that is another customer’s, ends with its cluster, and g
   const first = await next(await create(CONFIRMED));
   const second = await next(await create({ ...CONFIRMED, customer: 'Other Ltd' }));
   expect([second.stage, second.clusterId, codesIn(second)[0]]).toEqual(['blocked', null, 'node_in_two_clusters']);
-  await remove(app.admin, `/v1/clusters/${first.clusterId}`).expect(204);
+  await app.admin.post(`/v1/clusters/${first.clusterId}/removal`).expect(200);
   expect((await get(first)).stage).toBe('removed');
   await remove(app.admin, `/v1/customers/${first.customerId}`).expect(204);
   expect((await shown(app.admin, PATH)).items).toMatchObject([{ id: second.id }]);

@@ -136,7 +136,7 @@ onEachDatabase('the history is read through indexes', (start) => {
         expect(await jobs.ended(await request())).toMatchObject({ state: 'done' });
         await jobs.tick('sweep-jobs', 'look-at-nodes', 'look-at-arbiter', 'evaluate-alerts', 'watch-renewals');
       }
-      await jobs.admin.delete(`/v1/clusters/${jobs.clusterId}`).set('If-Match', '*').expect(204);
+      await jobs.admin.post(`/v1/clusters/${jobs.clusterId}/removal`).expect(200);
       statements.causedBy('a proof');
       await sweepAfter(1);
       const proofs = async () => (await jobs.admin.get(`/v1/arbiters/${jobs.arbiterId}/proofs`)).body.items;

@@ -95,7 +95,7 @@ onEachDatabase('correcting records', (start) => {
       'again',
       nodes.map((one) => ({ ...one, hostKeyFingerprint: keyOf(one.address) })),
     );
-    await remove(admin, `/v1/clusters/${first.id}`).expect(204);
+    await admin.post(`/v1/clusters/${first.id}/removal`).expect(200);
     for (const { address } of nodes) app.ssh.shown.set(address, keyOf('a.example'));
     const second = await register(app.customerId, 'again', nodes);
     const foreign = await register(await app.customer('Neighbour'), 'foreign', nodes);

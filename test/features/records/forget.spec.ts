@@ -33,7 +33,7 @@ onEachDatabase('forgetting', (start) => {
     const [first, second] = (await shown(app.admin, cluster)).nodes.map(
       ({ id }: { id: string }) => `${cluster}/nodes/${id}`,
     );
-    expect((await remove(app.admin, cluster)).body.detail).toContain('umpire forget');
+    expect((await app.admin.post(`${cluster}/removal`)).body.detail).toContain('umpire forget');
     expect(codesIn((await forget(cluster).expect(409)).body)).toContain('still_voting');
     expect((await remove(app.admin, first)).body.code).toBe('still_voting');
     app.clock.advance(HOUR_MS);

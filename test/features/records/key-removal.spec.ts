@@ -11,7 +11,7 @@ import { onEachDatabase } from '../each-database.ts';
 import { addressOf, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { limitConnections } from './limited-hosts.ts';
-import { codesIn, keyOf, patch, remove, shown } from './requests.ts';
+import { codesIn, keyOf, patch, shown } from './requests.ts';
 
 const FIRST = addressOf(1);
 const SECOND = addressOf(2);
@@ -108,7 +108,7 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
       down = SECOND;
       const { publicKey } = await rotate();
       expect(authorized.size).toBe(2);
-      await remove(app.admin, cluster).expect(204);
+      await removal();
       expect(authorized.size).toBe(0);
       const [one, other] = [credential.publicKey, publicKey].map((key: string) => key.split(' ')[1]);
       const command = `sed -i --follow-symlinks '\\|${one}|d; \\|${other}|d' ~root/.ssh/authorized_keys`;

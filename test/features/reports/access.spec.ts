@@ -86,7 +86,7 @@ onEachDatabase('an access report', (start) => {
   it('has all logins, including those of older jobs and deleted clusters', async () => {
     const { body: credential } = await app.admin.get(`/v1/ssh-credentials/${app.credentialId}`).expect(200);
     const { fingerprint } = credential as { fingerprint: string };
-    await app.admin.delete(`/v1/clusters/${app.clusterId}`).set('If-Match', '*').expect(204);
+    await app.admin.post(`/v1/clusters/${app.clusterId}/removal`).expect(200);
     await app.database.write(async (tx) => {
       await tx.manager.update(Job, { id: onboarding }, { createdAt: plus(begun, -DAY_MS) });
     });

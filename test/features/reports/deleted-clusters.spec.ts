@@ -35,7 +35,7 @@ onEachDatabase('an availability report', (start) => {
   const read = (agent = app.admin): Promise<JsonReport> => readJson(agent, { kind: 'availability', ...period });
   /** @returns when it happened */
   const removeCluster = async (): Promise<string> => {
-    await app.admin.delete(`/v1/clusters/${app.clusterId}`).set('If-Match', '*').expect(204);
+    await app.admin.post(`/v1/clusters/${app.clusterId}/removal`).expect(200);
     return iso(app.clock.now());
   };
 

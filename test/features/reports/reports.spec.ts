@@ -153,7 +153,7 @@ onEachDatabase('a report', (start) => {
 
     it('is a download, unless the browser is to show it', async () => {
       await owner
-        .get(`${path}/file?other=ignored`)
+        .get(`${path}/file`)
         .expect(200)
         .expect('Content-Disposition', /^attachment; filename=/);
       await owner

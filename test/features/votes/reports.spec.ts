@@ -307,7 +307,7 @@ onEachDatabase('the token of an agent', (start) => {
       .expect(204);
     expect(app.stored().includes(agent.text)).toBe(false);
     expect(app.logged()).not.toContain(agent.text);
-    await app.admin.delete(`/v1/clusters/${app.clusterId}`).set('If-Match', '*').expect(204);
+    await app.admin.post(`/v1/clusters/${app.clusterId}/removal`).expect(200);
     expect(await tokens(app)).toEqual([]);
     await agent.bearer
       .post(`/v1/clusters/${app.clusterId}/readings`)

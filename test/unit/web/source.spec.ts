@@ -25,7 +25,6 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   ],
   'another operation does the same': [
     'clusters.create',
-    'clusters.delete',
     'clusters.discover',
     'jobs.create',
     'jobs.events',

@@ -22,7 +22,7 @@ import { OpenIncidents } from './open-incidents.tsx';
 const MOST_ROWS = 12;
 
 const headlineOf = (
-  { hasUnannouncedTrouble: needsAttention, clusters, guestsDown }: FleetSummary,
+  { needsAttention, clusters, guestsDown }: FleetSummary,
   worst: Incident | undefined,
   isStale: boolean,
 ) => {

@@ -89,10 +89,10 @@ const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
     </>,
   );
 
-const NameAndProblem = ({ webhook: { name, format, disabledBy, rejection } }: { webhook: Webhook }) => (
+const NameAndProblem = ({ webhook: { name, format, disabledBy, lastFailure } }: { webhook: Webhook }) => (
   <>
     {name} <span class="soft">{RECEIVERS[format].name}</span>{' '}
-    <small lang="en">{(disabledBy ?? rejection)?.message}</small>
+    <small lang="en">{(disabledBy ?? lastFailure)?.message}</small>
   </>
 );
 
@@ -180,7 +180,7 @@ export const Webhooks = () => (
       read={umpire.webhooks.list}
       everyMs={10_000}
       columns={[
-        [t('State'), ({ state, rejection }) => <State is={state === 'active' && rejection ? 'failed' : state} />],
+        [t('State'), ({ state, lastFailure }) => <State is={state === 'active' && lastFailure ? 'failed' : state} />],
         [t('Name'), (webhook) => <NameAndProblem webhook={webhook} />],
         [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
         [

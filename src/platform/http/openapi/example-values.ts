@@ -63,7 +63,6 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   ...same({}, 'Webhook.options', 'WebhookWithSecret.options'),
   ...same('https://psa.msp.example/…', 'Webhook.url', 'WebhookWithSecret.url'),
   urlDigest: digest,
-  rejection: null,
   silence: null,
   diagnosis: { key: `cluster:${clusterId}`, ...DIAGNOSIS },
   'ExposedCluster.nodes': [address],

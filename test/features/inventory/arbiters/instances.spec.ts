@@ -115,11 +115,8 @@ onEachDatabase('the qnetd instances of an arbiter', (start) => {
   it('prevent the deletion of their customer while they may be running', async () => {
     const arbiterId = await arbiter();
     const customerId = await app.customer('held');
-    const { body, headers } = await cluster(arbiterId, customerId, 'one').expect(201);
-    await app.admin
-      .delete(`/v1/clusters/${body.id}`)
-      .set('If-Match', headers['etag'] ?? '')
-      .expect(204);
+    const { body } = await cluster(arbiterId, customerId, 'one').expect(201);
+    await app.admin.post(`/v1/clusters/${body.id}/removal`).expect(200);
     const customer = await app.admin.get(`/v1/customers/${customerId}`).expect(200);
     const deletion = () =>
       app.admin.delete(`/v1/customers/${customerId}`).set('If-Match', customer.headers['etag'] ?? '');

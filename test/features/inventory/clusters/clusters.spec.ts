@@ -108,15 +108,7 @@ describe('clusters', () => {
       .send({ name })
       .expect(200);
     expect(renamed.body).toMatchObject({ name, version: 2 });
-    await app.admin.delete(path).expect(428);
-    await app.admin
-      .delete(path)
-      .set('If-Match', headers['etag'] ?? '')
-      .expect(412);
-    await app.admin
-      .delete(path)
-      .set('If-Match', renamed.headers['etag'] ?? '')
-      .expect(204);
+    await app.admin.post(`${path}/removal`).expect(200);
     await app.admin.get(path).expect(404);
     await app.admin.get(`/v1/host-keys/${cluster.nodes[0].hostKeyId}`).expect(404);
   });
@@ -137,14 +129,7 @@ describe('clusters', () => {
           .expect(409)
       ).body.code,
     ).toBe('cluster_busy');
-    expect(
-      (
-        await app.admin
-          .delete(path)
-          .set('If-Match', await etag())
-          .expect(409)
-      ).body.code,
-    ).toBe('cluster_busy');
+    expect((await app.admin.post(`${path}/removal`).expect(409)).body.code).toBe('cluster_busy');
     begin();
     expect(await app.ended(id)).toMatchObject({ state: 'done' });
     expect(
@@ -156,13 +141,6 @@ describe('clusters', () => {
           .expect(409)
       ).body.code,
     ).toBe('cluster_onboarded');
-    expect(
-      (
-        await app.admin
-          .delete(path)
-          .set('If-Match', await etag())
-          .expect(409)
-      ).body.code,
-    ).toBe('cluster_onboarded');
+    expect((await app.admin.post(`${path}/removal`).expect(409)).body.code).toBe('cluster_onboarded');
   });
 });

@@ -213,7 +213,7 @@ onEachDatabase('nodes that call in', (start) => {
     expect(await sweep()).toEqual(['pve-2', 'pve-1']);
     // A node that answers would have its tunnel removed, and stop calling.
     app.ssh.answer = (target) => Promise.reject(new SshFailure('ssh_unreachable', target.address));
-    await app.admin.delete(`/v1/clusters/${clusterId}`).set('If-Match', '*').expect(204);
+    await app.admin.post(`/v1/clusters/${clusterId}/removal`).expect(200);
     expect(await sweep()).toEqual(['pve-2']);
     app.ssh.answer = logInToCallingNode;
     await vi.waitFor(() => expect(used.read('journal')).toMatch(/closed by remote host|reset|Broken pipe/), SLOWLY);

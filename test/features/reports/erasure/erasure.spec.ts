@@ -80,7 +80,7 @@ onEachDatabase('the erasure of a customer', (start) => {
     const proven = await evidence();
 
     await app.ended(await app.offboard());
-    await remove(app, `/v1/clusters/${app.clusterId}`);
+    await app.admin.post(`/v1/clusters/${app.clusterId}/removal`).expect(200);
     const config = Buffer.from(app.hosts.cluster.node('10.77.1.1').config, 'latin1').toString('base64').slice(0, 200);
     expect(JSON.stringify(await rows().find(JobStep))).toContain(config);
     const [credential] = await rows().findBy(SshCredential, { customerId: app.customerId });
