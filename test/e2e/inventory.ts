@@ -131,9 +131,4 @@ export class Inventory {
   offboard(clusterId: string, options: Record<string, unknown> = {}): Promise<JobView> {
     return this.#client.run({ kind: 'offboard', clusterId, options });
   }
-
-  /** The user whose login everything was registered with. */
-  get user(): string {
-    return this.#user;
-  }
 }
