@@ -19,7 +19,7 @@ export default defineConfig({
         plugins,
         test: {
           name: 'unit',
-          setupFiles: 'test/runner/same-trials.ts',
+          setupFiles: 'test/runner/each-file.ts',
           globalSetup: 'test/runner/scratch.ts',
           // Importing everything again for each file would take a third of the time.
           isolate: false,
@@ -37,7 +37,7 @@ export default defineConfig({
         plugins,
         test: {
           name: 'features',
-          setupFiles: 'test/runner/same-trials.ts',
+          setupFiles: 'test/runner/each-file.ts',
           isolate: false,
           expect: patient,
           server: { deps: { external: [BUILT_FILES] } },

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { STEPS } from '../../src/changes/catalogue.ts';
 import { FORMER_STEPS, wordsFor } from '../../src/changes/engine/step.ts';
 import { SETTING_NAMES } from '../../src/platform/config/config.ts';
@@ -13,14 +13,11 @@ import { limitsPage } from '../reference/limits-page.ts';
 import { metricsPage } from '../reference/metrics-page.ts';
 import { promisesPage } from '../reference/promises-page.ts';
 import { settingsPage } from '../reference/settings-page.ts';
+import { forAllTests } from '../runner/set-up.ts';
 import { startApp } from './app.ts';
 
 describe('the reference', () => {
-  let app: Awaited<ReturnType<typeof startApp>>;
-  beforeAll(async () => {
-    app = await startApp();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startApp);
 
   const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
     'alert-rules': alertRulesPage,

@@ -1,10 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DataSource, type DataSourceOptions } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { MIGRATIONS } from '../../migrations/migrations.ts';
 import { ENTITIES } from '../../src/entities.ts';
+import { directoryForAllTests, forAllTests } from '../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
 
 /** Every column of every table that the entities declare, as `table.column`. */
@@ -87,18 +86,13 @@ const opened = async (options: DataSourceOptions): Promise<DataSource> =>
   new DataSource({ ...options, entities: ENTITIES, migrations: MIGRATIONS }).initialize();
 
 describe('the schema in SQLite', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'umpire-schema-'));
-  afterAll(() => rmSync(folder, { recursive: true }));
+  const folder = directoryForAllTests();
   guarantees(() => opened({ type: 'better-sqlite3', database: join(folder, 'umpire.sqlite') }));
 });
 
 describe('the schema in PostgreSQL', () => {
   onPostgres(() => {
-    let server: PostgresServer;
-    beforeAll(async () => {
-      server = await PostgresServer.start();
-    });
-    afterAll(() => server.stop());
+    const server = forAllTests(() => PostgresServer.start());
     guarantees(() => opened({ type: 'postgres', url: server.createDatabase() }));
   });
 });

@@ -1,23 +1,20 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { CampaignsStore } from '../../../src/campaigns/campaigns.store.ts';
 import { RecordSightings } from '../../../src/certificates/record-sightings.ts';
 import { describeCertificate } from '../../../src/certificates/x509/describe-certificate.ts';
 import { instant } from '../../../src/kernel/time.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { startWorld, type Things, type World } from './world.ts';
 
 const PEM = readFileSync(new URL('../../fixtures/certificates/client-rsa2048-by-p256.pem', import.meta.url), 'utf8');
 
 onEachDatabase('indirect leaks between customers', (start) => {
-  let world: World;
-  beforeAll(async () => {
-    world = await startWorld(start);
-  });
-  afterAll(() => world.close());
+  const world = forAllTests(() => startWorld(start));
 
   it('the id of a blocking arbiter job is shown to the MSP but not to the customer', async () => {
     const jobId = world.theirs.jobId;

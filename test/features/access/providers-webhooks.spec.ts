@@ -1,6 +1,7 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
-import { LOST, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
+import { LOST, startAlertsApp } from '../alerts/alerts-app.ts';
 import { ALLOWED, registerAt, settled } from '../delivery/receiver.ts';
 import { startApp, type Agent } from '../app.ts';
 import { ROUTES } from './route-table.ts';
@@ -12,14 +13,12 @@ const OF_ONE_WEBHOOK = Object.entries(ROUTES)
   .toSorted(([a], [b]) => Number(a.startsWith('delete')) - Number(b.startsWith('delete')));
 
 describe('a webhook that the provider has created for one customer', () => {
-  let app: AlertsApp;
-  let inside: WebServer;
-  let forAll: WebServer;
   let customer: Agent;
   let things: Things;
+  const inside = forAllTests(startWebServer);
+  const forAll = forAllTests(startWebServer);
+  const app = forAllTests(() => startAlertsApp(startApp, { config: ALLOWED }));
   beforeAll(async () => {
-    [inside, forAll] = [await startWebServer(), await startWebServer()];
-    app = await startAlertsApp(startApp, { config: ALLOWED });
     ({ agent: customer } = await app.tokenFor({ scopes: ['admin'], customerId: app.customerId }));
     const { id: webhookId } = await registerAt(app, inside, { customerId: app.customerId });
     const { id: otherId } = await registerAt(app, forAll);
@@ -28,7 +27,6 @@ describe('a webhook that the provider has created for one customer', () => {
     const [[delivery]] = [await settled(app, webhookId), await settled(app, otherId)];
     things = { webhookId, deliveryId: delivery?.id } as Things;
   });
-  afterAll(() => Promise.all([app.close(), inside.close(), forAll.close()]));
 
   it.each(OF_ONE_WEBHOOK)('does not exist for that customer: %s', async (route, row) => {
     const [method] = route.split(' ') as ['get'];

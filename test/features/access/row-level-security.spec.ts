@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { startApp } from '../app.ts';
-import { startWorld, type World } from './world.ts';
+import { startWorld } from './world.ts';
 
 const POLICIES = readFileSync(new URL('../../../migrations/row-level-security.sql', import.meta.url), 'utf8');
 /** These hold no customer data, whatever their columns are called. */
@@ -10,19 +11,15 @@ const CHILDREN = ['job_steps', 'job_events', 'deliveries'];
 
 describe('row-level security on PostgreSQL', () => {
   onPostgres(() => {
-    let server: PostgresServer;
-    let world: World;
-    beforeAll(async () => {
-      server = await PostgresServer.start();
-      world = await startWorld((options) =>
+    const server = forAllTests(() => PostgresServer.start());
+    const world = forAllTests(() =>
+      startWorld((options) =>
         startApp({ ...options, config: { ...options?.config, databaseUrl: server.createDatabase() } }),
-      );
+      ),
+    );
+    beforeAll(async () => {
       // Twice: it is applied after each upgrade.
       for (let time = 0; time < 2; time += 1) await world.database.write((tx) => tx.manager.query(POLICIES));
-    });
-    afterAll(async () => {
-      await world.close();
-      await server.stop();
     });
 
     /** Queries as a member of the role, for one customer or for none. */

@@ -1,23 +1,18 @@
 import supertest from 'supertest';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
-import { ADMIN_TOKEN, TestClock, type Agent, type TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { ADMIN_TOKEN, TestClock, type Agent } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { TestIssuer } from './issuer.ts';
 import { cookieOf, pageWith, sessionOf } from './signed-in.ts';
 
 onEachDatabase('browser sessions', (start) => {
   const clock = new TestClock();
-  let issuer: TestIssuer;
-  let app: TestApp;
-  beforeAll(async () => {
-    issuer = await TestIssuer.start(clock);
+  const issuer = forAllTests(() => TestIssuer.start(clock));
+  const app = forAllTests(() => {
     const oidc = { ...issuer.config([{ group: 'noc', scopes: ['operate'], customerId: null }]), clientId: 'dashboard' };
-    app = await start({ clock, config: { oidc } });
-  });
-  afterAll(async () => {
-    await app.close();
-    await issuer.close();
+    return start({ clock, config: { oidc } });
   });
 
   const signedIn = async (agent: Agent): Promise<Agent> => pageWith(app.url, await sessionOf(agent));

@@ -1,15 +1,11 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { Token } from '../../../src/access/token.entity.ts';
-import type { TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 
 onEachDatabase('tokens', (start) => {
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await start();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(start);
 
   const issue = (body: object) => app.admin.post('/v1/tokens').send({ name: 'n', ...body });
 

@@ -17,6 +17,7 @@ import { Renewal } from '../../../src/renewal/renewal.entity.ts';
 import { Report, ReportPart } from '../../../src/reports/report.entity.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import type { TestApp } from '../app.ts';
+import { certificateRow, jobRow } from '../stored-rows.ts';
 import { putState, putTransition, takeForOnboarded } from '../vote-rows.ts';
 import { putAlert } from './world-alerts.ts';
 
@@ -128,27 +129,18 @@ const putJob = async (tx: Transaction, { clock }: TestApp, whose: Whose, { jobId
   const { low, customerId, clusterId, arbiterId } = whose;
   const at = clock.now();
   const finding = anyError('host_unreachable', `${low}-1`, `${low}-1 could not be reached.`);
-  await insertRows(tx, Job, {
+  const job = jobRow(at, {
     id: jobId,
     kind: 'verify',
     customerId,
     clusterId,
     arbiterId,
-    instanceId: null,
-    options: {},
-    askedBy: null,
     // In a final state: a resumed one would make later answers depend on its progress.
     state: 'undone',
-    direction: 'forward',
-    plan: { steps: [], findings: [], quorum: null },
     finding,
-    cancelRequested: false,
-    version: 1,
-    createdAt: at,
-    plannedAt: at,
-    startedAt: at,
     endedAt: at,
   });
+  await insertRows(tx, Job, job);
   await insertRows(tx, JobStep, {
     jobId,
     position: 0,
@@ -199,29 +191,23 @@ const putCertificates = async (tx: Transaction, { clock }: TestApp, whose: Whose
   const notAfter = plus(clock.now(), 300 * DAY_MS);
   const subject = `CN=${low}-cluster`;
   const sha256 = low.charCodeAt(0).toString(16).repeat(32);
-  await insertRows(tx, Certificate, {
+  const certificate = certificateRow(clock.now(), {
     id: ids.certificateId,
     customerId,
-    caId: randomUUIDv7(),
     arbiterId,
     clusterId,
     nodeId,
     purpose: 'client',
     subject,
     serial: `${sha256.slice(0, 8)}01`,
-    state: 'installed',
     pem: `PEM of ${low}`,
     sha256,
     keySha256: sha256,
     notBefore,
     notAfter,
-    revokedAt: null,
-    revocationReason: null,
-    expiredAt: null,
     jobId: ids.jobId,
-    version: 1,
-    createdAt: clock.now(),
   });
+  await insertRows(tx, Certificate, certificate);
   await insertRows(tx, SightedCertificate, {
     id: ids.sightingId,
     customerId,

@@ -1,8 +1,9 @@
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, expect, it } from 'vitest';
 import { ALERT_RULES } from '../../../src/alerts/rules/rule.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 import type { Agent } from '../app.ts';
-import { ABSENT, AT_RISK, HEALTHY, startAlertsApp, type AlertsApp } from './alerts-app.ts';
+import { ABSENT, AT_RISK, HEALTHY, startAlertsApp } from './alerts-app.ts';
 
 interface ShownRule {
   readonly rule: string;
@@ -16,19 +17,14 @@ const SOONER = { enabled: true, severity: 'critical', afterSeconds: 10, resolveA
 const OFF = { ...SOONER, enabled: false };
 
 onEachDatabase('alert rules', (start) => {
-  let app: AlertsApp;
   let owner: Agent;
   let another: Agent;
   let anothersId: string;
+  const app = forAllTests(() => startAlertsApp(start));
   beforeAll(async () => {
-    app = await startAlertsApp(start);
     owner = (await app.tokenFor({ scopes: ['admin'], customerId: app.customerId })).agent;
     anothersId = await app.customer('Another');
     another = (await app.tokenFor({ scopes: ['admin'], customerId: anothersId })).agent;
-  });
-  afterAll(async () => {
-    await app.close();
-    vi.restoreAllMocks();
   });
   afterEach(async () => {
     for (const whose of ['', `?customerId=${app.customerId}`, `?customerId=${anothersId}`])

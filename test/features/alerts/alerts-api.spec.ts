@@ -1,24 +1,23 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { CertificatesStore } from '../../../src/certificates/certificates.store.ts';
-import type { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { DAY_MS, plus } from '../../../src/kernel/time.ts';
-import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { JobsStore } from '../../../src/changes/engine/records/jobs.store.ts';
-import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { onEachDatabase } from '../each-database.ts';
 import type { Agent } from '../app.ts';
-import { ABSENT, found, LOST, startAlertsApp, type AlertsApp, type ShownAlert } from './alerts-app.ts';
+import { patch } from '../records/requests.ts';
+import { certificateRow, jobRow } from '../stored-rows.ts';
+import { ABSENT, found, LOST, startAlertsApp, type ShownAlert } from './alerts-app.ts';
 
 const ABSENT_ID = '01900000-0000-7000-8000-000000000000';
 
 onEachDatabase('alerts over the API', (start) => {
-  let app: AlertsApp;
   let other: string;
   let owner: Agent;
   let another: Agent;
+  const app = forAllTests(() => startAlertsApp(start));
   beforeAll(async () => {
-    app = await startAlertsApp(start);
     owner = (await app.tokenFor({ scopes: ['operate'], customerId: app.customerId })).agent;
     another = (await app.tokenFor({ scopes: ['admin'], customerId: await app.customer('Another') })).agent;
     other = await app.cluster('other');
@@ -26,10 +25,6 @@ onEachDatabase('alerts over the API', (start) => {
     await app.vote(LOST, other);
     await app.instance({ state: 'degraded', findings: found('client_not_verified') });
     await app.pass();
-  });
-  afterAll(async () => {
-    await app.close();
-    vi.restoreAllMocks();
   });
 
   const shown = async (query: string, agent: Agent = app.admin) => {
@@ -91,11 +86,7 @@ onEachDatabase('alerts over the API', (start) => {
     const { headers } = await owner.get(path).expect(200);
     await owner.patch(path).send({ ticket }).expect(428);
     await owner.patch(path).set('If-Match', '"99"').send({ ticket }).expect(412);
-    await owner
-      .patch(path)
-      .set('If-Match', '*')
-      .send({ ticket: { system: 'P S A', id: 'x' } })
-      .expect(400);
+    await patch(owner, path, { ticket: { system: 'P S A', id: 'x' } }).expect(400);
     await owner.patch(path).set('If-Match', '*').send({ state: 'resolved' }).expect(400);
     const changed = await owner
       .patch(path)
@@ -122,26 +113,16 @@ onEachDatabase('alerts over the API', (start) => {
     const jobs = app.umpire.app.get(JobsStore, { strict: false });
     const now = app.clock.now();
     const finding = anyError('job_frozen', '10.77.1.1', 'Undoing failed.');
-    const job: Job = {
-      id: randomUUIDv7(),
+    const job = jobRow(now, {
       kind: 'onboard',
       customerId: app.customerId,
       clusterId: app.clusterId,
       arbiterId: app.arbiterId,
-      instanceId: null,
-      askedBy: null,
-      options: {},
       state: 'frozen',
       direction: 'backward',
-      cancelRequested: false,
-      plan: { steps: [], findings: [], quorum: null },
       finding,
-      version: 1,
-      createdAt: now,
-      plannedAt: now,
-      startedAt: now,
       endedAt: now,
-    };
+    });
     await app.database.write((tx) => jobs.insert(tx, job, []));
     await app.pass();
     expect(await one('job_frozen')).toMatchObject({ state: 'open', jobId: job.id, findings: [{ code: 'job_frozen' }] });
@@ -154,29 +135,17 @@ onEachDatabase('alerts over the API', (start) => {
   it('include certificates that expire soon or have expired until they are replaced', async () => {
     const certificates = app.umpire.app.get(CertificatesStore, { strict: false });
     const now = app.clock.now();
-    const certificate: Certificate = {
-      id: randomUUIDv7(),
+    const certificate = certificateRow(now, {
       customerId: app.customerId,
-      caId: randomUUIDv7(),
       arbiterId: app.arbiterId,
       clusterId: app.clusterId,
       nodeId: null,
       purpose: 'client',
       subject: 'duo',
       serial: '05',
-      state: 'installed',
-      pem: null,
-      sha256: null,
-      keySha256: null,
       notBefore: plus(now, -335 * DAY_MS),
       notAfter: plus(now, 31 * DAY_MS),
-      revokedAt: null,
-      revocationReason: null,
-      expiredAt: null,
-      jobId: randomUUIDv7(),
-      version: 1,
-      createdAt: now,
-    };
+    });
     await app.database.write((tx) => certificates.insert(tx, certificate));
     await app.pass(300);
     expect(await shown('?rule=certificate_ends_soon')).toEqual([]);
@@ -197,29 +166,16 @@ onEachDatabase('alerts over the API', (start) => {
   it('about an arbiter’s certificate belong to the MSP', async () => {
     const certificates = app.umpire.app.get(CertificatesStore, { strict: false });
     const now = app.clock.now();
-    const certificate: Certificate = {
-      id: randomUUIDv7(),
-      customerId: null,
-      caId: randomUUIDv7(),
+    const certificate = certificateRow(now, {
       arbiterId: app.arbiterId,
       clusterId: null,
       nodeId: app.arbiterId,
       purpose: 'server',
       subject: 'qnetd',
       serial: '06',
-      state: 'installed',
-      pem: null,
-      sha256: null,
-      keySha256: null,
       notBefore: plus(now, -800 * DAY_MS),
       notAfter: plus(now, 20 * DAY_MS),
-      revokedAt: null,
-      revocationReason: null,
-      expiredAt: null,
-      jobId: randomUUIDv7(),
-      version: 1,
-      createdAt: now,
-    };
+    });
     await app.database.write((tx) => certificates.insert(tx, certificate));
     await app.pass(300);
     const [alert] = await app.alerts('?rule=certificate_ends_soon&state=open');

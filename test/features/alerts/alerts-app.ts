@@ -1,6 +1,5 @@
 import { vi } from 'vitest';
 import { MaintenanceWindowRow } from '../../../src/inventory/maintenance/maintenance-window.entity.ts';
-import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import type { MaintenanceWindow } from '../../../src/inventory/maintenance/rules/window.ts';
 import type { Finding } from '../../../src/kernel/finding.ts';
@@ -15,7 +14,7 @@ import { InstanceStateRow, VoteStateRow } from '../../../src/votes/store/vote.en
 import { anyError } from '../../unit/any-finding.ts';
 import { startApp, type TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
-import { created, FINGERPRINT } from '../changes/jobs-app.ts';
+import { created, FINGERPRINT, takeForPrepared } from '../changes/jobs-app.ts';
 import { withOwnTime } from '../vote-rows.ts';
 
 export const POLL_MS = 2 * SECOND_MS;
@@ -104,7 +103,7 @@ export const startAlertsApp = async (
     isolation: 'shared',
     ...host,
   });
-  const instanceId = await prepared(app, arbiterId);
+  const instanceId = await takeForPrepared(app, arbiterId);
   const cluster = async (name: string): Promise<string> => {
     const nodes = [1, 2].map((id) => ({ address: `${name}-${id}.example`, ...host }));
     const body = { customerId, arbiterId, name, kind: 'corosync', nodes };
@@ -187,14 +186,6 @@ const withoutGracePeriods = async ({ admin }: TestApp): Promise<void> => {
       .put(`/v1/alert-rules/${rule}`)
       .send(settingsOf(alertRule(rule)))
       .expect(200);
-};
-
-const prepared = async (app: TestApp, arbiterId: string): Promise<string> => {
-  const arbiters = app.umpire.app.get(ArbitersStore, { strict: false });
-  const [instance] = await arbiters.instancesOf(app.database.read, EVERYTHING, arbiterId);
-  if (!instance) throw new Error('the arbiter has no instance');
-  await app.database.write((tx) => arbiters.updateInstance(tx, { ...instance, state: 'prepared' }));
-  return instance.id;
 };
 
 /** Stores what an onboarding would store. */

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { Assess } from '../../../src/diagnosis/assess.ts';
 import type { Vote } from '../../../src/diagnosis/rules/cluster-facts.ts';
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
@@ -7,7 +7,8 @@ import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { ReadVotes } from '../../../src/votes/read/read-votes.ts';
 import { ReadingSessions } from '../../../src/votes/read/reading-sessions.ts';
-import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startOnboardedApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { ARBITER_ADDRESS } from '../fake-cluster.ts';
 import { found } from './troubled-votes.ts';
@@ -20,12 +21,7 @@ const REFUSED: Vote = {
 };
 
 onEachDatabase('the clock of an arbiter', (start) => {
-  let app: JobsApp;
-  beforeAll(async () => {
-    app = await startJobsApp({ start });
-    expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(() => startOnboardedApp({ start }));
 
   const get = <T>(type: abstract new (...args: never[]) => T): T => app.umpire.app.get<T>(type, { strict: false });
 

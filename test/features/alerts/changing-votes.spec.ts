@@ -1,6 +1,7 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
-import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
+import { forEachTest } from '../../runner/set-up.ts';
+import { startAlertsApp } from './alerts-app.ts';
 import { Timeline } from './timeline.ts';
 import { ARBITER_AWAY, found, nodeDown, silent, stopped, type Vote } from './troubled-votes.ts';
 
@@ -20,14 +21,8 @@ const PROBABLY_STOPPED: Vote = {
 };
 
 describe('when the vote changes between an alert about the quorum and its incident', () => {
-  let app: AlertsApp;
-  let timeline: Timeline;
-
-  beforeEach(async () => {
-    app = await startAlertsApp();
-    timeline = new Timeline(app);
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(startAlertsApp);
+  const timeline = forEachTest(() => new Timeline(app));
 
   const change = async (seenByAlert: Vote, seenByIncident: Vote) => {
     await app.vote(seenByAlert);

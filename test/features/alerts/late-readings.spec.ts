@@ -1,5 +1,6 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
+import { describe, expect, it } from 'vitest';
+import { forEachTest } from '../../runner/set-up.ts';
+import { startAlertsApp } from './alerts-app.ts';
 import { Timeline } from './timeline.ts';
 import { absent, dark, disconnected, found, nodeDown, onBoth, type Vote } from './troubled-votes.ts';
 
@@ -18,14 +19,8 @@ const NODE_NOT_READ_YET: Vote = {
   findings: [found('node_view_stale', 'duo-2.example')],
 };
 
-let app: AlertsApp;
-let timeline: Timeline;
-
-beforeEach(async () => {
-  app = await startAlertsApp();
-  timeline = new Timeline(app);
-});
-afterEach(() => app.close());
+const app = forEachTest(startAlertsApp);
+const timeline = forEachTest(() => new Timeline(app));
 
 describe('with short delays', () => {
   const setRule = (rule: string, severity: string, afterSeconds: number) =>

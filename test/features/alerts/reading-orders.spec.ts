@@ -1,13 +1,14 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { CauseCode } from '../../../src/diagnosis/rules/cause.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import type { EventName } from '../../fixtures/faults/recording.ts';
 import { repeats } from '../../runner/selection.ts';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { seeded, type Chance } from '../audit/seeded.ts';
 import { startApp } from '../app.ts';
-import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
+import { startAlertsApp } from './alerts-app.ts';
 import { ALLOWED, registerAt, settled } from '../delivery/receiver.ts';
 import { Playback } from './playback.ts';
 import { Replay } from './replay.ts';
@@ -29,14 +30,12 @@ interface Message {
 }
 
 describe('recorded readings, in any order and with delays', () => {
-  let app: AlertsApp;
-  let receiver: WebServer;
   let webhookId: string;
   let seed = 0;
 
+  const app = forAllTests(() => startAlertsApp(startApp, { config: ALLOWED }));
+  const receiver = forAllTests(startWebServer);
   beforeAll(async () => {
-    app = await startAlertsApp(startApp, { config: ALLOWED });
-    receiver = await startWebServer();
     webhookId = (await registerAt(app, receiver, { events: EVENTS })).id;
     await app.database.write(async ({ manager }) => {
       for (const nodeId of [1, 2]) {
@@ -44,10 +43,6 @@ describe('recorded readings, in any order and with delays', () => {
         await manager.update(Node, { address: `duo-${nodeId}.example` }, recorded);
       }
     });
-  });
-  afterAll(async () => {
-    await app.close();
-    await receiver.close();
   });
 
   /** @returns what the receiver has got, with the seconds since the first event began */

@@ -1,19 +1,15 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { iso, plus } from '../../../src/kernel/time.ts';
-import { found, LOST, startAlertsApp, type AlertsApp } from './alerts-app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { found, LOST, startAlertsApp } from './alerts-app.ts';
 
 describe('working on an alert', () => {
-  let app: AlertsApp;
   let path: string;
+  const app = forAllTests(startAlertsApp);
   beforeAll(async () => {
-    app = await startAlertsApp();
     await app.vote(LOST);
     await app.pass(600);
     path = `/v1/alerts/${(await app.alerts('?rule=vote_lost'))[0]?.id}`;
-  });
-  afterAll(async () => {
-    await app.close();
-    vi.restoreAllMocks();
   });
 
   const change = async (body: object) => (await app.admin.patch(path).set('If-Match', '*').send(body).expect(200)).body;

@@ -1,10 +1,9 @@
 /** @module-tag thorough */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Alert, PendingAlert } from '../../../src/alerts/alert.entity.ts';
 import { HOUR_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
+import { directoryForAllTests, forAllTests } from '../../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { startApp } from '../app.ts';
 import { ABSENT, AT_RISK, handsOn, HEALTHY, startAlertsApp, type AlertsApp } from './alerts-app.ts';
@@ -53,15 +52,13 @@ describe('a restart of the service', () => {
 const CLUSTERS = 24;
 
 const twoWorkers = (): void => {
-  let server: PostgresServer;
-  let folder: string;
   let one: AlertsApp;
   let two: Pick<AlertsApp, 'notices' | 'pass'> & { stop(): Promise<void> };
   let clusters: string[];
 
+  const folder = directoryForAllTests();
+  const server = forAllTests(() => PostgresServer.start());
   beforeAll(async () => {
-    server = await PostgresServer.start();
-    folder = mkdtempSync(join(tmpdir(), 'umpire-alerts-'));
     const config = { databaseUrl: server.createDatabase(), kekFile: join(folder, 'kek') };
     one = await startAlertsApp(startApp, { config });
     const beside = await startApp({
@@ -76,9 +73,6 @@ const twoWorkers = (): void => {
   afterAll(async () => {
     await two.stop();
     await one.close();
-    await server.stop();
-    rmSync(folder, { recursive: true });
-    vi.restoreAllMocks();
   });
 
   /** Runs both workers at the same time, often enough for each to get a turn. */

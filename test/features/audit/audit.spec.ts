@@ -1,6 +1,6 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { DAY_MS } from '../../../src/kernel/time.ts';
-import type { TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 
 interface Event {
@@ -13,11 +13,7 @@ interface Event {
 }
 
 onEachDatabase('the audit log', (start) => {
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await start();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(start);
 
   const events = async (query = ''): Promise<Event[]> =>
     ((await app.admin.get(`/v1/audit/events?limit=500${query}`).expect(200)).body as { items: Event[] }).items;

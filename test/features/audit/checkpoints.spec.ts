@@ -1,7 +1,6 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { AuditCheckpoints } from '../../../src/audit/checkpoints.ts';
 import { KeepCheckpoints } from '../../../src/audit/keep-checkpoints.ts';
@@ -12,8 +11,8 @@ import { isSignedBy, readCheckpoint, readVkey } from '../../../src/audit/rules/s
 import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { sha256Bytes } from '../../../src/platform/crypto/digest.ts';
 import { verifyEd25519 } from '../../../src/platform/crypto/ed25519.ts';
+import { directoryForAllTests, forAllTests } from '../../runner/set-up.ts';
 import { provesConsistency, provesInclusion } from '../../unit/audit/rules/verify-proofs.ts';
-import type { TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { opensslVerifies } from './openssl.ts';
 import { recomputed } from './recomputed.ts';
@@ -36,15 +35,8 @@ interface Inclusion {
 const bytes = (text: string): Uint8Array => fromBase64(text) ?? new Uint8Array();
 
 onEachDatabase('the checkpoints of the audit log', (start) => {
-  const directory = join(mkdtempSync(join(tmpdir(), 'umpire-checkpoints-')), 'made', 'when-needed');
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await start({ config: { audit: { checkpointEvery: 100, checkpointDirectory: directory } } });
-  });
-  afterAll(async () => {
-    await app.close();
-    rmSync(directory, { recursive: true, force: true });
-  });
+  const directory = join(directoryForAllTests(), 'made', 'when-needed');
+  const app = forAllTests(() => start({ config: { audit: { checkpointEvery: 100, checkpointDirectory: directory } } }));
 
   const get = async <T>(path: string): Promise<T> => (await app.admin.get(path).expect(200)).body as T;
   const key = () => get<{ origin: string; vkey: string; publicKey: string }>('/v1/audit/key');

@@ -1,14 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it, vi } from 'vitest';
 import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { LogKey } from '../../../src/audit/log-key.ts';
 import { runVerify } from '../../../src/audit/verify-command.ts';
 import { checkpointBody, signedNote } from '../../../src/audit/rules/signed-note.ts';
 import { sha256Bytes } from '../../../src/platform/crypto/digest.ts';
-import type { TestApp } from '../app.ts';
+import { directoryForAllTests, forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { exported, fillLog, HOSTILE_TEXTS } from './filled-log.ts';
 import { storedEvents, type StoredEvent } from './recomputed.ts';
@@ -16,21 +15,16 @@ import { storedEvents, type StoredEvent } from './recomputed.ts';
 const PYTHON = join(import.meta.dirname, '../../../docs/verify-audit.py');
 
 onEachDatabase('an export of the audit log', (start) => {
-  const folder = mkdtempSync(join(tmpdir(), 'umpire-export-'));
-  let app: TestApp;
+  const folder = directoryForAllTests();
   let mine: string;
   let other: string;
   let vkey: string;
+  const app = forAllTests(start);
   beforeAll(async () => {
-    app = await start();
     mine = await app.customer('Mine');
     other = await app.customer('Other');
     await fillLog(app, [null, mine, other], [90, 300, 700, 3]);
     vkey = ((await app.admin.get('/v1/audit/key').expect(200)).body as { vkey: string }).vkey;
-  });
-  afterAll(async () => {
-    await app.close();
-    rmSync(folder, { recursive: true });
   });
 
   const put = (name: string, content: string | Buffer): string => {

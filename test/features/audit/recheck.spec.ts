@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { KeepCheckpoints } from '../../../src/audit/keep-checkpoints.ts';
 import { leafOf } from '../../../src/audit/export-rows.ts';
 import { hashedOf } from '../../../src/audit/rules/leaf.ts';
 import { DAY_MS } from '../../../src/kernel/time.ts';
 import { sha256Base64 } from '../../../src/platform/crypto/digest.ts';
-import type { TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { fillLog } from './filled-log.ts';
 import type { StoredEvent } from './recomputed.ts';
@@ -13,12 +13,10 @@ import type { StoredEvent } from './recomputed.ts';
 const EVENTS = 600;
 
 onEachDatabase('the running service checks the audit log against its hashes', (start) => {
-  let app: TestApp;
+  const app = forAllTests(start);
   beforeAll(async () => {
-    app = await start();
     await fillLog(app, [null], [400, 200]);
   });
-  afterAll(() => app.close());
 
   const beat = () => app.umpire.app.get(KeepCheckpoints).run();
   const sql = (statement: string) => app.database.write((tx) => tx.manager.query(statement));

@@ -1,5 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { leafOf } from '../../../src/audit/export-rows.ts';
@@ -7,23 +6,21 @@ import { KeepCheckpoints } from '../../../src/audit/keep-checkpoints.ts';
 import { runVerify } from '../../../src/audit/verify-command.ts';
 import { hashedOf } from '../../../src/audit/rules/leaf.ts';
 import { sha256Base64 } from '../../../src/platform/crypto/digest.ts';
+import { directoryForAllTests } from '../../runner/set-up.ts';
 import type { TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { fillLog } from './filled-log.ts';
 import { recomputed, storedEvents } from './recomputed.ts';
 
 onEachDatabase('a completely rewritten audit log whose checkpoint rows were deleted', (start) => {
-  const folder = mkdtempSync(join(tmpdir(), 'umpire-rewritten-'));
+  const folder = directoryForAllTests();
   const outside = join(folder, 'outside');
   let app: TestApp;
   beforeAll(async () => {
     app = await start({ config: { audit: { checkpointEvery: 1_000, checkpointDirectory: outside } } });
     await fillLog(app, [null], [300]);
   });
-  afterAll(async () => {
-    await app.close();
-    rmSync(folder, { recursive: true });
-  });
+  afterAll(() => app.close());
 
   /** All at once, because the service checks every second. */
   const sql = (...statements: readonly string[]) =>

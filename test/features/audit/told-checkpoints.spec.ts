@@ -1,21 +1,14 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { NoticeRow } from '../../../src/delivery/delivery.entity.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/kernel/time.ts';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
-import { startApp, type TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
+import { startApp } from '../app.ts';
 import { ALLOWED } from '../delivery/receiver.ts';
 
 describe('a stored checkpoint of the audit log', () => {
-  let app: TestApp;
-  let web: WebServer;
-  beforeAll(async () => {
-    web = await startWebServer();
-    app = await startApp({ config: ALLOWED });
-  });
-  afterAll(async () => {
-    await app.close();
-    await web.close();
-  });
+  const web = forAllTests(startWebServer);
+  const app = forAllTests(() => startApp({ config: ALLOWED }));
 
   const webhook = (at: string, more: object) =>
     app.admin

@@ -1,12 +1,11 @@
 /** @module-tag thorough */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DataSource, type DataSourceOptions } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { AuditTree1764000019000 } from '../../../migrations/1764000019000-audit-tree.ts';
 import { MIGRATIONS } from '../../../migrations/migrations.ts';
 import { ENTITIES } from '../../../src/entities.ts';
+import { directoryForAllTests, forAllTests } from '../../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { recomputed, storedEvents } from './recomputed.ts';
 
@@ -53,20 +52,17 @@ const opened = (options: DataSourceOptions) => async (migrations: readonly (new 
   new DataSource({ ...options, entities: ENTITIES, migrations: migrations as never }).initialize();
 
 describe('audit events that predate the tree, in SQLite', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'umpire-tree-of-before-'));
-  afterAll(() => rmSync(folder, { recursive: true }));
+  const folder = directoryForAllTests();
   guarantees(opened({ type: 'better-sqlite3', database: join(folder, 'umpire.sqlite') }));
 });
 
 describe('audit events that predate the tree, in PostgreSQL', () => {
   onPostgres(() => {
-    let server: PostgresServer;
     let url: string;
-    beforeAll(async () => {
-      server = await PostgresServer.start();
+    const server = forAllTests(() => PostgresServer.start());
+    beforeAll(() => {
       url = server.createDatabase();
     });
-    afterAll(() => server.stop());
     guarantees((migrations) => opened({ type: 'postgres', url })(migrations));
   });
 });

@@ -1,24 +1,22 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { AuditTreeStore } from '../../../src/audit/audit-tree.store.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import type { AuditEvent } from '../../../src/audit/rules/event.ts';
-import type { TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { recomputed, storedEvents } from './recomputed.ts';
 
 const event = (reason: string): AuditEvent => ({ kind: 'freeze.set', data: { reason } });
 
 onEachDatabase('the tree over the audit log', (start) => {
-  let app: TestApp;
   let audit: AuditStore;
   let tree: AuditTreeStore;
-  beforeAll(async () => {
-    app = await start();
+  const app = forAllTests(start);
+  beforeAll(() => {
     audit = app.umpire.app.get(AuditStore);
     tree = app.umpire.app.get(AuditTreeStore);
   });
-  afterAll(() => app.close());
 
   const manager = () => app.database.read.manager;
   const write = (reason: string) => app.database.write((tx) => audit.record(tx, THE_SERVICE, null, event(reason)));

@@ -13,6 +13,7 @@ import { anyError } from '../../unit/any-finding.ts';
 import { startApp, type TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created, eventually, FINGERPRINT } from '../changes/jobs-app.ts';
+import { jobRow } from '../stored-rows.ts';
 
 export interface ShownCampaign {
   readonly id: string;
@@ -103,26 +104,16 @@ const inTurn = async <T, R>(items: readonly T[], make: (item: T, index: number) 
 const clusterOf = (app: TestApp, id: string): Promise<Cluster> =>
   app.database.read.manager.findOneByOrFail(Cluster, { id });
 
-const runningJob = (app: TestApp, caller: Caller, kind: string, cluster: Cluster): Job => ({
-  id: caller.newResourceId ?? '',
-  kind,
-  customerId: cluster.customerId,
-  clusterId: cluster.id,
-  arbiterId: cluster.arbiterId,
-  instanceId: cluster.instanceId,
-  askedBy: null,
-  options: {},
-  state: 'running',
-  direction: 'forward',
-  plan: { steps: [], findings: [], quorum: null },
-  finding: null,
-  cancelRequested: false,
-  version: 1,
-  createdAt: app.clock.now(),
-  plannedAt: app.clock.now(),
-  startedAt: app.clock.now(),
-  endedAt: null,
-});
+const runningJob = (app: TestApp, caller: Caller, kind: string, cluster: Cluster): Job =>
+  jobRow(app.clock.now(), {
+    id: caller.newResourceId ?? '',
+    kind,
+    customerId: cluster.customerId,
+    clusterId: cluster.id,
+    arbiterId: cluster.arbiterId,
+    instanceId: cluster.instanceId,
+    state: 'running',
+  });
 
 const FAILED: Finding = anyError('vote_not_cast', 'a node', 'No vote within 40 seconds.');
 

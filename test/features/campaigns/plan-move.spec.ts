@@ -1,15 +1,14 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import type { NewMove } from '../../../src/campaigns/campaigns.schema.ts';
 import { PlanMove } from '../../../src/campaigns/plan-move.ts';
-import { created, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { created, startJobsApp } from '../changes/jobs-app.ts';
 import { takeOwnForPrepared } from '../changes/own-instance.ts';
 
-let app: JobsApp;
-beforeAll(async () => void (app = await startJobsApp()));
-afterAll(() => app.close());
+const app = forAllTests(startJobsApp);
 
 it('a move takes a firewall along only if every cluster on the new port had one (invariant 34)', async () => {
   const { umpire, database, admin, arbiterId, customerId, credentialId } = app;

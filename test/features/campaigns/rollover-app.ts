@@ -16,6 +16,7 @@ import type { Refusal } from '../../../src/kernel/refusal.ts';
 import type { TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created } from '../changes/jobs-app.ts';
+import { certificateRow, jobRow } from '../stored-rows.ts';
 import { startCampaignApp, type CampaignApp } from './campaign-app.ts';
 
 export interface ShownRollover {
@@ -103,26 +104,15 @@ const doneJob = (
   app: TestApp,
   id: string,
   { kind, clusterId, arbiterId }: Pick<Job, 'kind' | 'clusterId' | 'arbiterId'>,
-): Job => ({
-  id,
-  kind,
-  customerId: null,
-  clusterId,
-  arbiterId,
-  instanceId: null,
-  askedBy: null,
-  options: {},
-  state: 'done',
-  direction: 'forward',
-  plan: { steps: [], findings: [], quorum: null },
-  finding: null,
-  cancelRequested: false,
-  version: 1,
-  createdAt: app.clock.now(),
-  plannedAt: app.clock.now(),
-  startedAt: app.clock.now(),
-  endedAt: app.clock.now(),
-});
+): Job =>
+  jobRow(app.clock.now(), {
+    id,
+    kind,
+    clusterId,
+    arbiterId,
+    state: 'done',
+    endedAt: app.clock.now(),
+  });
 
 /** Certificates for a cluster's nodes or for the arbiter, in the database only. */
 const giveCertificates = async (
@@ -140,9 +130,7 @@ const giveCertificates = async (
     const ca = await certificates.issuerOf(tx, instanceId);
     for (const nodeId of hostIds) {
       await tx.manager.update(Certificate, { nodeId, state: 'installed' }, { state: 'superseded' });
-      const made: Certificate = {
-        id: randomUUIDv7(),
-        customerId: null,
+      const made = certificateRow(clock.now(), {
         caId: ca?.id ?? '',
         arbiterId,
         clusterId,
@@ -150,19 +138,10 @@ const giveCertificates = async (
         purpose: clusterId === null ? 'server' : 'client',
         subject: `CN=${commonName}`,
         serial: randomSerialNumber(),
-        state: 'installed',
-        pem: null,
         sha256: randomUUIDv7(),
-        keySha256: null,
         notBefore: clock.now(),
         notAfter: plus(clock.now(), 90 * DAY_MS),
-        revokedAt: null,
-        revocationReason: null,
-        expiredAt: null,
-        jobId: randomUUIDv7(),
-        version: 1,
-        createdAt: clock.now(),
-      };
+      });
       await certificates.insert(tx, made);
       if (clusterId === null)
         await tx.manager.update(QnetdInstance, { id: instanceId }, { serverCertificateId: made.id });

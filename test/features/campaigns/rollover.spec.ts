@@ -1,20 +1,17 @@
 /** @module-tag thorough */
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { HOUR_MS, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { Refusal, refused } from '../../../src/kernel/refusal.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';
-import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { anyError } from '../../unit/any-finding.ts';
-import { startRolloverApp, type RolloverApp } from './rollover-app.ts';
+import { jobRow } from '../stored-rows.ts';
+import { startRolloverApp } from './rollover-app.ts';
 
-let app: RolloverApp;
-beforeEach(async () => {
-  app = await startRolloverApp();
-});
-afterEach(() => app.close());
+const app = forEachTest(startRolloverApp);
 
 const NAMES = ['c0', 'c1', 'c2', 'c5'];
 const each = (kind: string): string[] => NAMES.map((name) => `${kind} ${name}`);
@@ -130,26 +127,15 @@ describe('a CA rollover', () => {
   });
 
   it('waits for a job that began before the phase, because it may install a certificate from the old CA', async () => {
-    const older: Job = {
-      id: randomUUIDv7(),
+    const older = jobRow(app.clock.now(), {
       kind: 'onboard',
-      customerId: null,
       clusterId: idOf('c1'),
       arbiterId: app.arbiterId,
       instanceId: app.instanceId,
-      askedBy: null,
-      options: {},
       state: 'frozen',
-      direction: 'forward',
-      plan: { steps: [], findings: [], quorum: null },
-      finding: null,
-      cancelRequested: false,
-      version: 1,
       createdAt: plus(app.clock.now(), -1),
-      plannedAt: app.clock.now(),
       startedAt: null,
-      endedAt: null,
-    };
+    });
     await app.database.write((tx) => insertRows(tx, Job, older));
     const id = await app.begin();
     const waiting = await app.settle(id);

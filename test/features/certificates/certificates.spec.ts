@@ -1,9 +1,10 @@
 import { X509Certificate } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { Certificate, CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
-import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { startOnboardedApp } from '../changes/jobs-app.ts';
 
 interface Shown {
   readonly id: string;
@@ -15,14 +16,11 @@ interface Shown {
 }
 
 describe('the certificates of an onboarded cluster', () => {
-  let app: JobsApp;
   let shown: readonly Shown[];
+  const app = forAllTests(startOnboardedApp);
   beforeAll(async () => {
-    app = await startJobsApp();
-    await app.ended(await app.onboard());
     shown = (await app.admin.get(`/v1/clusters/${app.clusterId}/certificates`).expect(200)).body.items as Shown[];
   });
-  afterAll(() => app.close());
 
   const found = async (query: string) =>
     ((await app.admin.get(`/v1/certificates${query}`).expect(200)).body.items as Shown[]).map(({ id }) => id);

@@ -1,10 +1,9 @@
 import { execFile } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { Authorities } from '../../../src/certificates/authorities.ts';
 import { Certificate, CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
@@ -14,11 +13,11 @@ import { theJob } from '../../../src/kernel/actor.ts';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { HostRefusal } from '../../../src/inventory/hosts/host-session.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { directoryForAllTests, forAllTests } from '../../runner/set-up.ts';
 import { LIES, REFUSED } from '../../unit/certificates/x509/hostile-corpus.ts';
 import { honest, honestRsa } from '../../unit/certificates/x509/hostile-requests.ts';
 import { createNssDatabase } from '../../unit/certificates/x509/nss-database.ts';
 import { request, spkiOf } from '../../unit/certificates/x509/request-builder.ts';
-import type { TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { clientOrder } from './host-orders.ts';
 import { cpuMs } from '../../runner/cpu-time.ts';
@@ -36,17 +35,9 @@ const recognised = ({ id: certificateId, serial, sha256, keySha256 }: Certificat
 const base64Of = (bytes: Buffer): string => bytes.toString('base64');
 
 onEachDatabase('issuing certificates', (start) => {
-  let app: TestApp;
-  let folder: string;
-  beforeAll(async () => {
-    app = await start();
-    folder = mkdtempSync(join(tmpdir(), 'umpire-issued-'));
-  });
+  const folder = directoryForAllTests();
+  const app = forAllTests(start);
   afterEach(() => void vi.restoreAllMocks());
-  afterAll(async () => {
-    await app.close();
-    rmSync(folder, { recursive: true });
-  });
 
   const issuing = () => app.umpire.app.get(IssueCertificate);
   const rows = (instanceId: string): Promise<Certificate[]> =>

@@ -1,19 +1,19 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it, vi } from 'vitest';
 import { JobArchive } from '../../../src/changes/engine/archive/job-archive.entity.ts';
 import { JobEvent, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
 import { Steps } from '../../../src/changes/engine/steps.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
 import { readJson } from '../reports/reports-app.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { startJobsApp } from './jobs-app.ts';
 
 onEachDatabase('the archive of old jobs', (start) => {
-  let app: JobsApp;
   let ids: Readonly<Record<'onboarding' | 'ofArbiter' | 'offboarding', string>>;
+  const app = forAllTests(() => startJobsApp({ start }));
   beforeAll(async () => {
-    app = await startJobsApp({ start });
     const run = async (id: string): Promise<string> => {
       expect(await app.ended(id)).toMatchObject({ state: 'done' });
       return id;
@@ -24,7 +24,6 @@ onEachDatabase('the archive of old jobs', (start) => {
     const ofArbiter = await run(await app.rotateServer());
     ids = { onboarding, ofArbiter, offboarding: await run(await app.offboard()) };
   });
-  afterAll(() => app.close());
 
   const rows = () => app.database.read.manager;
   const read = async (path: string, headers: Record<string, string> = {}): Promise<string> =>

@@ -1,35 +1,29 @@
 /** @module-tag thorough */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Role } from '../../../src/platform/config/config.ts';
 import { unhinderedMs } from '../../runner/cpu-time.ts';
+import { directoryForEachTest, forAllTests } from '../../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { findRedis, RedisServer } from '../../unit/platform/queue/redis-server.ts';
-import { buildService, type Build } from '../built-service.ts';
+import { buildService } from '../built-service.ts';
 import { FakeHosts } from '../fake-hosts.ts';
 import { SshHosts } from '../ssh-hosts.ts';
 import { BuiltService, MachineClock, registerHosts, type Places } from './built-jobs.ts';
+import { hangIn } from './interferences.ts';
 
 const REDIS_MISSING = 'redis-server is not installed (Debian: apt install redis-server)';
 const SECOND = '10.77.1.2';
-const never = new Promise<never>(() => undefined);
 
-let build: Build;
-let folder: string;
 let hosts: FakeHosts;
 let front: SshHosts;
 let services: BuiltService[];
 
-beforeAll(() => {
-  build = buildService();
-});
-afterAll(() => build[Symbol.dispose]());
+const build = forAllTests(buildService);
 
+const folder = directoryForEachTest();
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'umpire-built-'));
   hosts = new FakeHosts(2, new MachineClock());
   front = await SshHosts.start(hosts);
   services = [];
@@ -37,7 +31,6 @@ beforeEach(async () => {
 afterEach(async () => {
   for (const { run } of services) await run.end('SIGKILL');
   await front[Symbol.asyncDispose]();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 const placesIn = (name: string, shared: Partial<Places> = {}): Places => ({
@@ -53,22 +46,6 @@ const start = (places: Places, role: Role = 'all'): BuiltService => {
   return service;
 };
 
-/** Makes the first run of a script on the second node hang, and resolves once it has started. */
-const hangIn = (script: string): Promise<void> => {
-  const begun = Promise.withResolvers<void>();
-  let runs = 0;
-  hosts.before(
-    script,
-    () => {
-      runs += 1;
-      if (runs > 1) return undefined;
-      begun.resolve();
-      return never;
-    },
-    SECOND,
-  );
-  return begun.promise;
-};
 const scripts = () => hosts.calls.map(({ script }) => script).filter((script) => !script.startsWith('look-'));
 /** A timer sends the history mark, and may do so just before a freeze. `freeze.spec.ts` shows that a freeze stops it. */
 const changes = () => hosts.changes.map(({ script }) => script).filter((script) => script !== 'history-mark.sh');
@@ -78,7 +55,7 @@ describe('the service as a process, told to stop while a step hangs', () => {
     const places = placesIn('data');
     const clusterId = await registerHosts(places, hosts, front);
     const first = start(places);
-    const begun = hangIn('start-qdevice.sh');
+    const begun = hangIn(hosts, 'start-qdevice.sh', SECOND);
     const id = await first.onboard(clusterId);
     await begun;
     const before = unhinderedMs();
@@ -93,15 +70,8 @@ describe('the service as a process, told to stop while a step hangs', () => {
 });
 
 const twoInstances = (): void => {
-  let postgres: PostgresServer;
-  let redis: RedisServer;
-  beforeAll(async () => {
-    [postgres, redis] = [await PostgresServer.start(), await RedisServer.start()];
-  });
-  afterAll(async () => {
-    await redis.stop();
-    await postgres.stop();
-  });
+  const postgres = forAllTests(() => PostgresServer.start());
+  const redis = forAllTests(() => RedisServer.start());
 
   /** The other one only serves the API, so it never takes the job. */
   const startBoth = async () => {
@@ -116,7 +86,7 @@ const twoInstances = (): void => {
 
   it('stops the other within a second: running work is aborted, nothing new starts, and it resumes after the release (invariant 29)', async () => {
     const { clusterId, worker, other } = await startBoth();
-    const begun = hangIn('start-qdevice.sh');
+    const begun = hangIn(hosts, 'start-qdevice.sh', SECOND);
     const id = await worker.onboard(clusterId);
     await begun;
     const before = changes();

@@ -1,13 +1,10 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { JobContext } from '../../../src/changes/engine/plan/job-context.ts';
 import { RunJob } from '../../../src/changes/engine/run/run-job.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { forEachTest } from '../../runner/set-up.ts';
+import { startJobsApp } from './jobs-app.ts';
 
-let app: JobsApp;
-beforeEach(async () => {
-  app = await startJobsApp();
-});
-afterEach(() => app.close());
+const app = forEachTest(startJobsApp);
 
 it('a job that is cancelled just as a runner is about to start it stays cancelled, and no host is changed', async () => {
   const context = app.umpire.app.get(JobContext, { strict: false });

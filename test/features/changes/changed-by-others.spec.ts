@@ -1,31 +1,24 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { cmapOf } from '../../../src/corosync/conf/cmap.ts';
 import { parse } from '../../../src/corosync/conf/parse.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { addressOf, CLUSTER_NAME, told, type FakeNode } from '../fake-cluster.ts';
-import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { created, dryRun, startJobsApp } from './jobs-app.ts';
 
-let app: JobsApp;
 let first: FakeNode, second: FakeNode, template: string, onboarded: string;
 
 const request = () => ({ kind: 'reconcile', clusterId: app.clusterId });
 const reconcile = async () => app.ended(await created(app.admin, '/v1/jobs', request(), 202));
-const planOf = async (options: object = {}) =>
-  (
-    await app.admin
-      .post('/v1/jobs')
-      .send({ ...request(), options, dryRun: true })
-      .expect(200)
-  ).body;
+const planOf = (options: object = {}) => dryRun(app, { ...request(), options });
 
+const app = forEachTest(startJobsApp);
 beforeEach(async () => {
-  app = await startJobsApp();
   [first, second] = [app.hosts.cluster.node(addressOf(1)), app.hosts.cluster.node(addressOf(2))];
   template = first.config;
   await app.ended(await app.onboard());
   onboarded = first.config;
   app.hosts.calls.length = 0;
 });
-afterEach(() => app.close());
 
 describe('a corosync.conf that a tool has put back', () => {
   beforeEach(() => {

@@ -1,11 +1,8 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startJobsApp } from './jobs-app.ts';
 
-let app: JobsApp;
-beforeAll(async () => {
-  app = await startJobsApp();
-});
-afterAll(() => app.close());
+const app = forAllTests(startJobsApp);
 
 it('an internal error is undone like any failure, and is logged but not shown to the caller', async () => {
   app.hosts.before('start-qdevice.sh', () => {

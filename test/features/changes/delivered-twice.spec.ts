@@ -1,8 +1,9 @@
 /** @module-tag thorough */
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { Leases } from '../../../src/changes/engine/hosts/leases.ts';
 import { RunJob } from '../../../src/changes/engine/run/run-job.ts';
+import { forAllTests, forEachTest } from '../../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { expectOnce, startJobsApp, type JobsApp } from './jobs-app.ts';
@@ -73,23 +74,15 @@ const guarantees = (appAndProcesses: () => { readonly app: JobsApp; readonly pro
 };
 
 describe('a job that is delivered twice to one process', () => {
-  let app: JobsApp;
-  beforeEach(async () => {
-    app = await startJobsApp();
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(startJobsApp);
   guarantees(() => ({ app, processes: [app] }));
 });
 
 describe('a job that is delivered to two processes', () => {
   onPostgres(() => {
-    let server: PostgresServer;
     let app: JobsApp;
     let other: TestApp;
-    beforeAll(async () => {
-      server = await PostgresServer.start();
-    });
-    afterAll(() => server.stop());
+    const server = forAllTests(() => PostgresServer.start());
     beforeEach(async () => {
       const databaseUrl = server.createDatabase();
       app = await startJobsApp({ app: { config: { databaseUrl } } });

@@ -6,6 +6,7 @@ import { WorkQueue } from '../../../src/platform/queue/queue.ts';
 import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
 import { versionIn } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
+import { hangIn } from './interferences.ts';
 import { jobsOnRecord, startJobsApp, type JobsApp } from './jobs-app.ts';
 import { unhinderedMs } from '../../runner/cpu-time.ts';
 
@@ -16,32 +17,14 @@ beforeEach(async () => {
 afterEach(() => app.close());
 
 const SECOND = '10.77.1.2';
-const never = new Promise<never>(() => undefined);
 const freeze = () => app.admin.post('/v1/freeze').send({ reason: 'a person says stop' }).expect(200);
 const release = () => app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
 const scripts = () => app.hosts.calls.map(({ script }) => script);
 const devices = () => app.hosts.cluster.nodes.map(({ runsDevice }) => runsDevice);
 
-/** Makes the next run of a script on the second node hang, and resolves once it has started. */
-const hangIn = (script: string): Promise<void> => {
-  const begun = Promise.withResolvers<void>();
-  let runs = 0;
-  app.hosts.before(
-    script,
-    () => {
-      runs += 1;
-      if (runs > 1) return undefined;
-      begun.resolve();
-      return never;
-    },
-    SECOND,
-  );
-  return begun.promise;
-};
-
 /** An onboarding whose script hangs on the second node, aborted by a freeze, and how long it took to record that. */
 const frozenIn = async (script: string, stop: () => Promise<unknown> = freeze) => {
-  const begun = hangIn(script);
+  const begun = hangIn(app.hosts, script, SECOND);
   const id = await app.onboard();
   await begun;
   const before = unhinderedMs();

@@ -118,10 +118,24 @@ export const startJobsApp = async ({
   };
 };
 
+/** The same after the cluster's onboarding, whose calls the hosts have forgotten. */
+export const startOnboardedApp = async (wishes: Wishes = {}): Promise<JobsApp> => {
+  const app = await startJobsApp(wishes);
+  expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
+  app.hosts.calls.length = 0;
+  return app;
+};
+
 export const created = async (agent: Agent, path: string, body: object, status = 201): Promise<string> => {
   const answer = await agent.post(path).send(body);
   if (answer.status !== status) throw new Error(`${path}: ${answer.status} ${JSON.stringify(answer.body)}`);
   return (answer.body as { id: string }).id;
+};
+
+/** The plan of a job that is not started. */
+export const dryRun = async ({ admin }: TestApp, request: object) => {
+  const asked = { ...request, dryRun: true };
+  return (await admin.post('/v1/jobs').send(asked).expect(200)).body;
 };
 
 /** Polls until the result is acceptable. The pauses grow, or asking would cost more than the work that is waited for. */
@@ -136,12 +150,13 @@ export const eventually = async <T>(ask: () => Promise<T>, isGood: (value: T) =>
   }
 };
 
-/** Records what a prepare-arbiter job would. */
-export const takeForPrepared = async (app: TestApp, arbiterId: string): Promise<void> => {
+/** Records what a prepare-arbiter job would. @returns the instance's id */
+export const takeForPrepared = async (app: TestApp, arbiterId: string): Promise<string> => {
   const arbiters = app.umpire.app.get(ArbitersStore, { strict: false });
   const [instance] = await arbiters.instancesOf(app.database.read, EVERYTHING, arbiterId);
   if (!instance) throw new Error('the arbiter has no instance');
   await app.database.write((tx) => arbiters.updateInstance(tx, { ...instance, state: 'prepared' }));
+  return instance.id;
 };
 
 /** The number of stored jobs. */

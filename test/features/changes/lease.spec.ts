@@ -1,20 +1,16 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { instant } from '../../../src/kernel/time.ts';
 import { Lease } from '../../../src/changes/engine/records/job.entity.ts';
 import { LEASE_MS } from '../../../src/changes/engine/hosts/leases.ts';
 import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
-import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
-import type { HostAddress } from '../../../src/kernel/names.ts';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { refusing, type Call } from '../fake-hosts.ts';
-import { eventually, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { failing } from './interferences.ts';
+import { eventually, startJobsApp } from './jobs-app.ts';
 
-let app: JobsApp;
-beforeEach(async () => {
-  app = await startJobsApp();
-});
-afterEach(() => app.close());
+const app = forEachTest(startJobsApp);
 
 const CHANGES = [
   'install-packages.sh',
@@ -131,13 +127,7 @@ describe('a runner whose lease was taken over', () => {
       if (!isTaken) await takeLease();
       isTaken = true;
     });
-    app.hosts.before(
-      'raise-fence.sh',
-      ({ address }) => {
-        throw new SshFailure('ssh_unreachable', address as HostAddress);
-      },
-      '10.77.1.2',
-    );
+    app.hosts.before('raise-fence.sh', failing('ssh_unreachable'), '10.77.1.2');
     const id = await app.onboard();
     await untilNobodyWorks();
     const before = app.hosts.calls.length;

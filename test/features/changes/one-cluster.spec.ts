@@ -1,24 +1,21 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
 import { report } from '../../unit/corosync/facts/frames.ts';
 import { addressOf, told } from '../fake-cluster.ts';
 import { codesIn } from '../records/requests.ts';
-import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { created, startJobsApp } from './jobs-app.ts';
 import { takeOwnForPrepared } from './own-instance.ts';
 
 const SECOND = addressOf(2);
 const ANY_ID = '01900000-0000-7000-8000-000000000000';
 
 describe('a node whose address leads to a twin of another customer (invariant 33)', () => {
-  let app: JobsApp;
-  beforeAll(async () => {
-    app = await startJobsApp();
-  });
+  const app = forAllTests(startJobsApp);
   afterEach(() => {
     app.hosts.twins.clear();
     app.hosts.leave('prove-membership.sh');
     app.hosts.leave('write-config.sh');
   });
-  afterAll(() => app.close());
 
   const ask = (kind: string, options: object = {}) =>
     app.admin.post('/v1/jobs').send({ kind, clusterId: app.clusterId, options });

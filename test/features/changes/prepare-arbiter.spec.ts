@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { report } from '../../unit/corosync/facts/frames.ts';
 import { told } from '../fake-cluster.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { dryRun, startJobsApp, type JobsApp } from './jobs-app.ts';
 
 let app: JobsApp;
 afterEach(() => app.close());
@@ -21,13 +21,7 @@ const shows = (sections: object): void =>
   app.hosts.before('gather-arbiter.sh', ({ args }) =>
     told(report({ ...HEALTHY, clock: told(`${app.clock.now()}\n`), ...sections }, args[0] ?? '')),
   );
-const plan = async () =>
-  (
-    await app.admin
-      .post('/v1/jobs')
-      .send({ kind: 'prepare-arbiter', arbiterId: app.arbiterId, dryRun: true })
-      .expect(200)
-  ).body;
+const plan = () => dryRun(app, { kind: 'prepare-arbiter', arbiterId: app.arbiterId });
 
 describe('the plan to prepare an arbiter', () => {
   it('installs what is missing, tests qnetd from outside, and finally records it as serving', async () => {

@@ -1,13 +1,10 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { addressOf } from '../fake-cluster.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { startJobsApp } from './jobs-app.ts';
 
-let app: JobsApp;
-beforeAll(async () => {
-  app = await startJobsApp({ app: { config: { resumesJobs: true } } });
-});
-afterAll(() => app.close());
+const app = forAllTests(() => startJobsApp({ app: { config: { resumesJobs: true } } }));
 
 it('a job that froze because a node was away ends by itself when the node is back, but not during a freeze', async () => {
   const { down } = app.hosts.cluster;

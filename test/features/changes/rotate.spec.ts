@@ -4,7 +4,8 @@ import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
-import { startJobsApp, type JobsApp, type Wishes } from './jobs-app.ts';
+import { failing } from './interferences.ts';
+import { startJobsApp, startOnboardedApp, type JobsApp, type Wishes } from './jobs-app.ts';
 
 let app: JobsApp;
 afterEach(() => app.close());
@@ -14,9 +15,7 @@ const SECOND = addressOf(2);
 
 /** The service with a cluster that has its device. */
 const onboarded = async (wishes: Wishes = {}): Promise<void> => {
-  app = await startJobsApp(wishes);
-  expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
-  app.hosts.calls.length = 0;
+  app = await startOnboardedApp(wishes);
 };
 
 const certificates = (): Promise<Certificate[]> =>
@@ -126,13 +125,7 @@ describe('a rotation', () => {
 
   it('that cannot delete an old database says so, and the next one deletes it', async () => {
     await onboarded();
-    app.hosts.before(
-      'delete-old-databases.sh',
-      () => {
-        throw new SshFailure('ssh_connection_lost', SECOND as never);
-      },
-      SECOND,
-    );
+    app.hosts.before('delete-old-databases.sh', failing('ssh_connection_lost'), SECOND);
     const job = await app.ended(await app.rotate());
     expect(job.state).toBe('done');
     expect(job.steps.flatMap(({ finding }) => finding?.code ?? [])).toEqual(['old_database_kept']);
@@ -159,13 +152,7 @@ describe('a rotation is refused', () => {
     Object.assign(node ?? {}, { database: 'by-hand' });
     expect(await refusedCodes()).toEqual(['foreign_nss_database']);
     Object.assign(node ?? {}, { database: before });
-    app.hosts.before(
-      'gather-node.sh',
-      () => {
-        throw new SshFailure('ssh_connect_timeout', SECOND as never);
-      },
-      SECOND,
-    );
+    app.hosts.before('gather-node.sh', failing('ssh_connect_timeout'), SECOND);
     expect(await refusedCodes()).toContain('ssh_connect_timeout');
     app.hosts.leave('gather-node.sh');
     withoutMeans();

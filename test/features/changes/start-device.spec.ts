@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { DependenciesStore } from '../../../src/inventory/arbiters/dependencies.store.ts';
 import type { Dependency } from '../../../src/inventory/arbiters/rules/dependency.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { addressOf, told, type FakeNode } from '../fake-cluster.ts';
-import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { created, startOnboardedApp } from './jobs-app.ts';
 
-let app: JobsApp;
 let first: FakeNode, second: FakeNode, config: string;
 
 const request = () => ({ kind: 'start-device', clusterId: app.clusterId });
@@ -21,9 +21,8 @@ const expectsOneVote = ({ address }: FakeNode) => {
 };
 const nameOtherArbiter = (node: FakeNode) => (node.config = config.replace(/host: .*/, 'host: 192.0.2.9'));
 
+const app = forAllTests(startOnboardedApp);
 beforeAll(async () => {
-  app = await startJobsApp();
-  await app.ended(await app.onboard());
   [first, second] = [app.hosts.cluster.node(addressOf(1)), app.hosts.cluster.node(addressOf(2))];
   config = first.config;
 });
@@ -38,7 +37,6 @@ beforeEach(async () => {
   app.hosts.calls.length = 0;
   await depend([]);
 });
-afterAll(() => app.close());
 
 describe('start-device', () => {
   it('starts and enables the stopped device, and touches no other node', async () => {

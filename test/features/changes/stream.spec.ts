@@ -1,6 +1,8 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
 import { ADMIN_TOKEN } from '../app.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { holdUp } from './interferences.ts';
+import { startJobsApp } from './jobs-app.ts';
 
 interface StreamEvent {
   readonly id: number;
@@ -21,7 +23,6 @@ const eventsIn = (text: string): StreamEvent[] =>
     }));
 
 describe('the stream of a job’s events', () => {
-  let app: JobsApp;
   let id: string;
   let live: Promise<{ type: string | null; events: StreamEvent[] }>;
 
@@ -34,17 +35,14 @@ describe('the stream of a job’s events', () => {
     return { type: response.headers.get('content-type'), events: eventsIn(await response.text()) };
   };
 
+  const app = forAllTests(startJobsApp);
   beforeAll(async () => {
-    app = await startJobsApp();
-    let begin = () => {};
-    const begun = new Promise<void>((resolve) => (begin = resolve));
-    app.hosts.before('install-packages.sh', () => begun);
+    const begin = holdUp(app.hosts, 'install-packages.sh');
     id = await app.onboard();
     live = stream();
     setTimeout(begin, 300);
     await app.ended(id);
   });
-  afterAll(() => app.close());
 
   it('sends a reader who joins midway all events from the start, in order, and ends with the job', async () => {
     const { type, events } = await live;

@@ -1,15 +1,12 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { refusing } from '../fake-hosts.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { startJobsApp } from './jobs-app.ts';
 
-let app: JobsApp;
-beforeAll(async () => {
-  app = await startJobsApp();
-});
-afterAll(() => app.close());
+const app = forAllTests(startJobsApp);
 
 it('a job whose cluster is no longer registered ends frozen, and says so, instead of being retried forever (invariant 15)', async () => {
   app.hosts.before('request-key.sh', () => refusing('key_not_made'));

@@ -1,11 +1,8 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
+import { created, startJobsApp } from './jobs-app.ts';
 
-let app: JobsApp;
-beforeAll(async () => {
-  app = await startJobsApp();
-});
-afterAll(() => app.close());
+const app = forAllTests(startJobsApp);
 
 it('a cluster is ok as soon as its onboarding is done', async () => {
   expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });

@@ -2,15 +2,15 @@ import { createServer, request as forward, type IncomingMessage, type ServerResp
 import type { AddressInfo } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { AwaitsApproval, JobFailed, Refused, Umpire, Unreachable, type JobEvent } from '../../../client/umpire.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { ADMIN_TOKEN } from '../app.ts';
-import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { startJobsApp } from '../changes/jobs-app.ts';
 import { refusing } from '../fake-hosts.ts';
 
 /** Gets the service's answer, and returns true if it has dealt with it. */
 type Trouble = (asked: IncomingMessage, answer: IncomingMessage, response: ServerResponse) => boolean;
 
 describe('the client, through a proxy that can misbehave', () => {
-  let app: JobsApp;
   let umpire: Umpire;
   let troubles: Trouble[] = [];
   const proxy = createServer((asked, response) => {
@@ -22,16 +22,13 @@ describe('the client, through a proxy that can misbehave', () => {
   });
   const losesAnswer: Trouble = (_, answer, response) => (answer.resume(), response.destroy(), true);
 
+  const app = forAllTests(startJobsApp);
   beforeAll(async () => {
-    app = await startJobsApp();
     await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
     umpire = new Umpire({ url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}/`, token: ADMIN_TOKEN });
   });
   afterEach(() => expect(troubles.splice(0)).toEqual([]));
-  afterAll(async () => {
-    proxy.close().closeAllConnections();
-    await app.close();
-  });
+  afterAll(() => proxy.close().closeAllConnections());
 
   it('creates a thing once although the first answer was lost, and reads all pages', async () => {
     troubles = [losesAnswer];

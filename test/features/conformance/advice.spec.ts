@@ -1,30 +1,26 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { output } from '../../unit/conformance/rules/seen.ts';
 import { handsOn } from '../alerts/alerts-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { addressOf, CLUSTER_NAME } from '../fake-cluster.ts';
 import { readJson } from '../reports/reports-app.ts';
-import { startConformanceApp, type ConformanceApp } from './conformance-app.ts';
+import { startConformanceApp } from './conformance-app.ts';
 
 const COMMAND = `umpire reconcile 'The customer/${CLUSTER_NAME}'`;
 
 onEachDatabase('the advice about a failed check', (start) => {
-  let app: ConformanceApp;
   let alerts: ReturnType<typeof handsOn>;
+  const app = forAllTests(() => startConformanceApp(start));
   beforeAll(async () => {
-    app = await startConformanceApp(start);
     alerts = handsOn(app, { ...app, instanceId: '' });
     await app.database.write((tx) => tx.manager.update(Node, { address: addressOf(2) }, { name: 'pve-2' }));
     app.hosts.printed.set(addressOf(2), { ...app.hosts.printed.get(addressOf(2)), boot: output('disabled') });
     await app.checkNow('clusters');
     await alerts.pass(11);
     await alerts.pass(15 * 60);
-  });
-  afterAll(async () => {
-    await app.close();
-    vi.restoreAllMocks();
   });
 
   it('is the action of its incident', async () => {

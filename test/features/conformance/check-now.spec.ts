@@ -1,14 +1,13 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it, vi } from 'vitest';
 import { CheckArbiter } from '../../../src/conformance/check-arbiter.ts';
 import { ConformanceChecks } from '../../../src/conformance/conformance-checks.ts';
-import { startConformanceApp, unmetIn, type ConformanceApp } from './conformance-app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startConformanceApp, unmetIn } from './conformance-app.ts';
 
-let app: ConformanceApp;
+const app = forAllTests(startConformanceApp);
 beforeAll(async () => {
-  app = await startConformanceApp();
   await app.turn();
 });
-afterAll(() => app.close());
 
 it('answers requests with one new check, and not with one that read the host before them', async () => {
   const check = app.umpire.app.get(CheckArbiter, { strict: false });

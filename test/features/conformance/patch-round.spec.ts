@@ -1,21 +1,17 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { output } from '../../unit/conformance/rules/seen.ts';
 import { handsOn } from '../alerts/alerts-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { addressOf } from '../fake-cluster.ts';
-import { startConformanceApp, type ConformanceApp } from './conformance-app.ts';
+import { startConformanceApp } from './conformance-app.ts';
 
 onEachDatabase('a check of conformance in the middle of a patch round', (start) => {
-  let app: ConformanceApp;
   let alerts: ReturnType<typeof handsOn>;
-  beforeAll(async () => {
-    app = await startConformanceApp(start);
+  const app = forAllTests(() => startConformanceApp(start));
+  beforeAll(() => {
     alerts = handsOn(app, { ...app, instanceId: '' });
-  });
-  afterAll(async () => {
-    await app.close();
-    vi.restoreAllMocks();
   });
 
   const change = async (node: number, printed: Record<string, ReturnType<typeof output>>) => {

@@ -1,30 +1,26 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { inSeconds } from '../../../src/kernel/permit.ts';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { ANNA, NODES, prepareRestriction, BEN, type Restrictable } from '../changes/restrictable.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { told } from '../fake-cluster.ts';
 import { shown } from '../records/requests.ts';
-import { startConformanceApp, type ConformanceApp } from './conformance-app.ts';
+import { startConformanceApp } from './conformance-app.ts';
 
 const [, SECOND] = NODES;
 const CODES = ['key_opens_no_shell', 'gate_as_recorded', 'sshd_respects_gate'];
 
 onEachDatabase('conformance of a restricted cluster', (start) => {
-  let app: ConformanceApp;
   let cluster: Restrictable;
 
   const checks = async () => (await app.checkNow('clusters')).checks.filter(({ code }) => CODES.includes(code));
   const unmet = async () => (await checks()).filter(({ result }) => result !== 'met');
   const BY_RESTRICTING = { result: 'failed', mend: expect.stringContaining('umpire restrict ') };
 
+  const app = forAllTests(() => startConformanceApp(start));
   beforeAll(async () => {
-    app = await startConformanceApp(start);
     cluster = await prepareRestriction(app);
-  });
-  afterAll(async () => {
-    await app.close();
-    vi.restoreAllMocks();
   });
 
   it('is checked only once the cluster is restricted, and without a window', async () => {

@@ -1,20 +1,13 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { output } from '../../unit/conformance/rules/seen.ts';
 import { handsOn } from '../alerts/alerts-app.ts';
 import { startApp } from '../app.ts';
 import { addressOf, ARBITER_ADDRESS } from '../fake-cluster.ts';
-import { startConformanceApp, type ConformanceApp } from './conformance-app.ts';
+import { startConformanceApp } from './conformance-app.ts';
 
-let app: ConformanceApp;
-
-beforeEach(async () => {
-  app = await startConformanceApp(startApp);
-});
-afterEach(async () => {
-  await app.close();
-  vi.restoreAllMocks();
-});
+const app = forEachTest(() => startConformanceApp(startApp));
 
 describe.each([
   ['arbiters', ARBITER_ADDRESS, 'look-conformance-arbiter.sh'],

@@ -1,13 +1,10 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { TestApp } from '../app.ts';
+import { expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
+import { patch } from '../records/requests.ts';
 
 onEachDatabase('customers', (start) => {
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await start();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(start);
 
   const create = (body: object) => app.admin.post('/v1/customers').send(body);
   const created = async (body: object) => (await create(body).expect(201)).body as { id: string; version: number };
@@ -106,11 +103,7 @@ onEachDatabase('customers', (start) => {
 
   it('each of ten concurrent changes to any version is applied if it gets a 200', async () => {
     const { id } = await created({ name: 'Contended by all' });
-    const change = (index: number) =>
-      app.admin
-        .patch(`/v1/customers/${id}`)
-        .set('If-Match', '*')
-        .send({ name: `Name ${index}` });
+    const change = (index: number) => patch(app.admin, `/v1/customers/${id}`, { name: `Name ${index}` });
     const answers = await Promise.all(Array.from({ length: 10 }, (_, index) => change(index)));
     const made = answers.filter(({ status }) => status === 200);
     expect(answers.filter(({ status }) => status === 412)).toHaveLength(10 - made.length);

@@ -1,10 +1,11 @@
 import { Webhook } from 'standardwebhooks';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import { startWebServer, type SeenRequest, type WebServer } from '../../unit/platform/webhook/web-server.ts';
-import type { TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startWebServer, type SeenRequest } from '../../unit/platform/webhook/web-server.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { ALLOWED, deliveriesOf, enqueue, registerAt, type MadeWebhook } from './receiver.ts';
+import { patch } from '../records/requests.ts';
+import { ALLOWED, deliveriesOf, enqueue, registerAt, removeReceivers, type MadeWebhook } from './receiver.ts';
 import { WebhookSender } from '../../../src/platform/webhook/webhook-sender.ts';
 
 /** Checks a signature as a receiver would, with the package of the specification's authors. */
@@ -21,24 +22,13 @@ const isSignedBy = ({ secret }: Pick<MadeWebhook, 'secret'>, { headers, body }: 
 };
 
 onEachDatabase('notices for webhooks', (start) => {
-  let app: TestApp;
-  let web: WebServer;
-  beforeAll(async () => {
-    web = await startWebServer();
-    app = await start({ config: ALLOWED });
-  });
+  const web = forAllTests(startWebServer);
+  const app = forAllTests(() => start({ config: ALLOWED }));
   beforeEach(() => {
     web.seen.length = 0;
     web.answer = (response) => void response.writeHead(204).end();
   });
-  afterEach(async () => {
-    const { items } = (await app.admin.get('/v1/webhooks?limit=500').expect(200)).body as { items: { id: string }[] };
-    for (const { id } of items) await app.admin.delete(`/v1/webhooks/${id}`).set('If-Match', '*').expect(204);
-  });
-  afterAll(async () => {
-    await app.close();
-    await web.close();
-  });
+  afterEach(() => removeReceivers(app));
 
   const seen = (count: number) => expect.poll(() => web.seen.length).toBe(count);
   const stateOf = async (id: string) => (await deliveriesOf(app, `/v1/webhooks/${id}`)).map(({ state }) => state);
@@ -198,11 +188,7 @@ onEachDatabase('notices for webhooks', (start) => {
     web.answer = (response) => void response.writeHead(200).end();
     await app.admin.post(`/v1/webhooks/${hook.id}/test`).expect(202);
     await becomes(hook.id, 'delivered', 'failed', 'cancelled');
-    const active = await app.admin
-      .patch(`/v1/webhooks/${hook.id}`)
-      .set('If-Match', '*')
-      .send({ state: 'active' })
-      .expect(200);
+    const active = await patch(app.admin, `/v1/webhooks/${hook.id}`, { state: 'active' }).expect(200);
     expect(active.body).toMatchObject({ state: 'active', disabledBy: null });
     await enqueue(app, { data: { n: 4 } });
     await becomes(hook.id, 'delivered', 'delivered', 'failed', 'cancelled');

@@ -1,8 +1,9 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp } from '../app.ts';
-import { found, HEALTHY, LOST, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { found, HEALTHY, LOST, startAlertsApp } from '../alerts/alerts-app.ts';
 import { ALLOWED, deliveriesOf, enqueue, registerAt, settled } from './receiver.ts';
 import { answering, KEY, SERVICES } from './services.ts';
 
@@ -10,20 +11,15 @@ const PUBLIC_URL = 'https://umpire.example';
 const NAME = '<!channel> @here *A* & [B](c) {{credential}} 🥐'.padEnd(100, 'ü');
 const FORMATS = Object.keys(SERVICES) as (keyof typeof SERVICES)[];
 
-let app: AlertsApp;
 const servers: WebServer[] = [];
 const serve = async (): Promise<WebServer> => servers[servers.push(await startWebServer()) - 1]!;
 const bodiesAt = (web: WebServer) => web.seen.map(({ body }) => JSON.parse(body));
 
+const app = forAllTests(() => startAlertsApp(startApp, { config: { ...ALLOWED, publicUrl: PUBLIC_URL } }));
 beforeAll(async () => {
-  app = await startAlertsApp(startApp, { config: { ...ALLOWED, publicUrl: PUBLIC_URL } });
   await app.admin.patch(`/v1/customers/${app.customerId}`).set('If-Match', '*').send({ name: NAME }).expect(200);
 });
-afterAll(async () => {
-  await app.close();
-  await Promise.all(servers.map((web) => web.close()));
-  vi.restoreAllMocks();
-});
+afterAll(() => Promise.all(servers.map((web) => web.close())));
 
 describe('an incident from opening to resolving', () => {
   const at = {} as Record<(typeof FORMATS)[number] | 'template', { web: WebServer; id: string }>;

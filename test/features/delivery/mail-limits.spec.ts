@@ -1,8 +1,9 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { MailLimits } from '../../../src/delivery/mail-limits.ts';
 import { DAY_MS } from '../../../src/kernel/time.ts';
-import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
-import type { Agent, TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startMailServer } from '../../unit/platform/mail/mail-server.ts';
+import type { Agent } from '../app.ts';
 import { created, eventually } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { remove, shown } from '../records/requests.ts';
@@ -11,11 +12,7 @@ import { deliveriesOf, enqueue } from './receiver.ts';
 const RECIPIENTS = '/v1/mail-recipients';
 const DAILY = { kind: 'changes', format: 'json', covers: 'day', cron: '0 6 * * *', timeZone: 'UTC' };
 
-let mail: MailServer;
-beforeAll(async () => {
-  mail = await startMailServer();
-});
-afterAll(() => mail.close());
+const mail = forAllTests(startMailServer);
 
 /** How many of these simultaneous requests got each status or code. */
 const outcomesOf = async (count: number, request: (at: number) => ReturnType<Agent['post']>) => {
@@ -25,18 +22,16 @@ const outcomesOf = async (count: number, request: (at: number) => ReturnType<Age
 };
 
 onEachDatabase('the mail that a customer can cause', (start) => {
-  let app: TestApp;
   let customerId: string;
   let customer: Agent;
-  beforeAll(async () => {
+  const app = forAllTests(() => {
     const smtp = { host: '127.0.0.1', port: mail.port, isTls: false, login: null, from: 'umpire@msp.example' };
-    app = await start({ config: { smtp } });
+    return start({ config: { smtp } });
   });
   beforeEach(async () => {
     customerId = await app.customer('Acme');
     ({ agent: customer } = await app.tokenFor({ scopes: ['admin'], customerId }));
   });
-  afterAll(() => app.close());
 
   const add = (at: number, agent = customer) => agent.post(RECIPIENTS).send({ address: `${at}@x.example`, customerId });
   const settled = (id: string) =>

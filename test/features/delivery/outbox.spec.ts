@@ -1,19 +1,17 @@
 /** @module-tag thorough */
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Delivery } from '../../../src/delivery/delivery.entity.ts';
 import { plus, SECOND_MS } from '../../../src/kernel/time.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { ALLOWED, deliveriesOf, enqueue, registerAt, settled } from './receiver.ts';
 import { unhinderedMs } from '../../runner/cpu-time.ts';
 
 describe('pending deliveries survive a restart', () => {
-  let web: WebServer;
   let apps: TestApp[] = [];
-  beforeAll(async () => {
-    web = await startWebServer();
-  });
+  const web = forAllTests(startWebServer);
   beforeEach(() => {
     web.seen.length = 0;
     web.answer = (response) => void response.writeHead(204).end();
@@ -22,7 +20,6 @@ describe('pending deliveries survive a restart', () => {
     for (const app of apps) await app.close().catch(() => undefined);
     apps = [];
   });
-  afterAll(() => web.close());
 
   const start = async (options: Parameters<typeof startApp>[0] = {}): Promise<TestApp> => {
     const app = await startApp({ ...options, config: { ...ALLOWED, ...options.config } });
@@ -86,11 +83,7 @@ describe('pending deliveries survive a restart', () => {
 
   describe('with several processes on PostgreSQL', () => {
     onPostgres(() => {
-      let server: PostgresServer;
-      beforeAll(async () => {
-        server = await PostgresServer.start();
-      });
-      afterAll(() => server.stop());
+      const server = forAllTests(() => PostgresServer.start());
 
       it('each delivery is sent by only one of them', async () => {
         const databaseUrl = server.createDatabase();

@@ -3,11 +3,12 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTes
 import { DAY_MS, HOUR_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import type { LoopName } from '../../../src/platform/clock/loop-registry.ts';
 import { heartbeatOf } from '../../../src/platform/config/heartbeat-config.ts';
-import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startMailServer } from '../../unit/platform/mail/mail-server.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
-import { ALLOWED, deliveriesOf, enqueue, registerAt, settled } from './receiver.ts';
+import { ALLOWED, deliveriesOf, enqueue, registerAt, removeReceivers, settled } from './receiver.ts';
 
 const PATIENT = { timeout: 50_000 };
 
@@ -15,14 +16,12 @@ const PATIENT = { timeout: 50_000 };
 onEachDatabasePreferringPostgres('the pace of deliveries', (start) => {
   let app: TestApp;
   let processes: TestApp[];
-  let web: WebServer;
-  let watcher: WebServer;
-  let mail: MailServer;
   let greet: (done: (refusal?: Error) => void) => void;
 
+  const web = forAllTests(startWebServer);
+  const watcher = forAllTests(startWebServer);
+  const mail = forAllTests(() => startMailServer({ onConnect: (_session, done) => greet(done) }));
   beforeAll(async () => {
-    [web, watcher] = [await startWebServer(), await startWebServer()];
-    mail = await startMailServer({ onConnect: (_session, done) => greet(done) });
     const smtp = { host: '127.0.0.1', port: mail.port, isTls: false, login: null, from: 'umpire@msp.example' };
     const heartbeat = heartbeatOf(`http://127.0.0.1:${watcher.port}/check`, HOUR_MS);
     app = await start({ config: { ...ALLOWED, smtp, heartbeat } });
@@ -36,15 +35,9 @@ onEachDatabasePreferringPostgres('the pace of deliveries', (start) => {
     web.answer = (response) => void response.writeHead(204).end();
     greet = (done) => done();
   });
-  afterEach(async () => {
-    for (const path of ['/v1/webhooks', '/v1/mail-recipients']) {
-      const { items } = (await app.admin.get(path).expect(200)).body as { items: { id: string }[] };
-      for (const { id } of items) await app.admin.delete(`${path}/${id}`).set('If-Match', '*').expect(204);
-    }
-  });
+  afterEach(() => removeReceivers(app));
   afterAll(async () => {
     for (const one of processes.toReversed()) await one.close();
-    await Promise.all([web.close(), watcher.close(), mail.close()]);
   });
 
   const tickAll = (name: LoopName) => Promise.all(processes.map((one) => one.tick(name)));

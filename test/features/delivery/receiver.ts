@@ -47,6 +47,13 @@ export const registerAsCustomer = async (app: TestApp, web: WebServer, customerI
   return made;
 };
 
+export const removeReceivers = async ({ admin }: TestApp): Promise<void> => {
+  for (const path of ['/v1/webhooks', '/v1/mail-recipients']) {
+    const { items } = (await admin.get(`${path}?limit=500`).expect(200)).body as { items: { id: string }[] };
+    for (const { id } of items) await admin.delete(`${path}/${id}`).set('If-Match', '*').expect(204);
+  }
+};
+
 export interface SeenDelivery {
   readonly id: string;
   readonly noticeId: string;

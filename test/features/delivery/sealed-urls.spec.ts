@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { SealedWebhookUrls1764000047100 } from '../../../migrations/1764000047100-sealed-webhook-urls.ts';
 import { DeliveryAttempt } from '../../../src/delivery/delivery.entity.ts';
 import { ClearWebhookUrl, Webhook } from '../../../src/delivery/webhook.entity.ts';
@@ -8,7 +8,8 @@ import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { Keyring, seal } from '../../../src/platform/crypto/sealing.ts';
 import { randomUUIDv7, randomWebhookSecret } from '../../../src/platform/crypto/random.ts';
 import { Secret } from '../../../src/platform/crypto/secret.ts';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { onEachEarlierDatabase, type Insert } from '../access/earlier-data.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { patch, shown } from '../records/requests.ts';
@@ -18,11 +19,7 @@ const PATH = 'T0KEN-of-the-channel';
 const CREDENTIAL = 'umpire:pass"word\\ of/it';
 const BASIC = Buffer.from(CREDENTIAL).toString('base64');
 
-let web: WebServer;
-beforeAll(async () => {
-  web = await startWebServer();
-});
-afterAll(() => web.close());
+const web = forAllTests(startWebServer);
 
 const urlWith = (path: string): string => `http://127.0.0.1:${web.port}/hooks/${path}`;
 
@@ -32,11 +29,7 @@ const tested = async (app: TestApp, id: string) => {
 };
 
 describe('the URL and the credential of a webhook', () => {
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await startApp({ config: ALLOWED });
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(() => startApp({ config: ALLOWED }));
 
   it('are nowhere in the data or the log, even if the receiver quotes them', async () => {
     web.answer = (response, { headers, body }) => {

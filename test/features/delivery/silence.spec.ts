@@ -1,35 +1,24 @@
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { Mailer } from '../../../src/platform/mail/mailer.ts';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
-import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
-import { ALLOWED, deliveriesOf, registerAt } from './receiver.ts';
+import { startAlertsApp } from '../alerts/alerts-app.ts';
+import { ALLOWED, deliveriesOf, registerAt, removeReceivers } from './receiver.ts';
 
 const OFF = { enabled: false, severity: 'critical', afterSeconds: 0, resolveAfterSeconds: 60 };
 
 onEachDatabasePreferringPostgres('the warning that nobody would hear of a lost vote', (start) => {
-  let app: AlertsApp;
-  let web: WebServer;
   let otherId: string;
+  const web = forAllTests(startWebServer);
+  const app = forAllTests(() => startAlertsApp(start, { config: ALLOWED }));
   beforeAll(async () => {
-    web = await startWebServer();
-    app = await startAlertsApp(start, { config: ALLOWED });
     otherId = await app.customer('Dairy & Co');
     const id = await app.cluster('milk');
     await app.database.write((tx) => tx.manager.update(Cluster, { id }, { customerId: otherId }));
   });
-  afterEach(async () => {
-    for (const path of ['/v1/webhooks', '/v1/mail-recipients']) {
-      const { items } = (await app.admin.get(path).expect(200)).body as { items: { id: string }[] };
-      for (const { id } of items) await app.admin.delete(`${path}/${id}`).set('If-Match', '*').expect(204);
-    }
-  });
-  afterAll(async () => {
-    await app.close();
-    await web.close();
-    vi.restoreAllMocks();
-  });
+  afterEach(() => removeReceivers(app));
 
   const silence = async (agent = app.admin) =>
     (await agent.get('/v1/fleet/summary').expect(200)).body.notifications.silence as object | null;

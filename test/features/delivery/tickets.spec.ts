@@ -1,27 +1,20 @@
 /** @module-tag thorough */
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { iso, plus } from '../../../src/kernel/time.ts';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
+import { forEachTest } from '../../runner/set-up.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { found, HEALTHY, LOST, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { found, HEALTHY, LOST, startAlertsApp } from '../alerts/alerts-app.ts';
+import { patch } from '../records/requests.ts';
 import { ALLOWED, deliveriesOf, registerAt, settled, type MadeWebhook } from './receiver.ts';
 import { Zammad, ZAMMAD_TOKEN } from './zammad.ts';
 
 const DAY_SECONDS = 86_400;
 
 onEachDatabase('tickets', (start) => {
-  let app: AlertsApp;
-  let web: WebServer;
   let webhook: MadeWebhook;
-  beforeEach(async () => {
-    app = await startAlertsApp(start, { config: ALLOWED });
-    web = await startWebServer();
-  });
-  afterEach(async () => {
-    await app.close();
-    await web.close();
-    vi.restoreAllMocks();
-  });
+  const app = forEachTest(() => startAlertsApp(start, { config: ALLOWED }));
+  const web = forEachTest(startWebServer);
 
   const lose = async (...codes: string[]): Promise<void> => {
     await app.vote({ ...LOST, findings: found('quorum_lost', ...codes) });
@@ -89,11 +82,7 @@ onEachDatabase('tickets', (start) => {
       expect(await setState(1, 'closed')).toBe(204);
       expect(zammad.tickets.get(1)?.state).toBe('open');
       const mutedUntil = iso(plus(app.clock.now(), 3_600_000));
-      await app.admin
-        .patch(`/v1/alerts/${(await newest()).id}`)
-        .set('If-Match', '*')
-        .send({ mutedUntil })
-        .expect(200);
+      await patch(app.admin, `/v1/alerts/${(await newest()).id}`, { mutedUntil }).expect(200);
       await setState(1, 'closed');
       expect([zammad.tickets.get(1)?.state, await newest()]).toMatchObject([
         'closed',

@@ -1,36 +1,24 @@
 /** @module-tag thorough */
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { heartbeatOf } from '../../../src/platform/config/heartbeat-config.ts';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
-import { startApp, TestClock } from '../app.ts';
+import { forEachTest } from '../../runner/set-up.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
+import { presentClock, startApp, TestClock } from '../app.ts';
 import { startAlertmanager } from '../alerts/alertmanager.ts';
 import { HEALTHY, LOST, startAlertsApp } from '../alerts/alerts-app.ts';
 import { ALLOWED, registerAt, settled } from './receiver.ts';
 
 const PATIENT = { timeout: 50_000 };
 
-let web: WebServer;
-beforeEach(async () => {
-  web = await startWebServer();
-});
-afterEach(async () => {
-  await web.close();
-  vi.restoreAllMocks();
-});
-
-/** Alertmanager compares the times in alerts with its own clock. */
-const clockAt = (offsetMs: number): TestClock => {
-  const clock = new TestClock();
-  clock.advance(Date.now() + offsetMs - clock.now());
-  return clock;
-};
+const web = forEachTest(startWebServer);
+afterEach(() => void vi.restoreAllMocks());
 
 describe('a real Alertmanager', { tags: 'alertmanager' }, () => {
   it('fires and resolves with an alert, and gets it again after a restart', async () => {
     let manager = await startAlertmanager(web.port);
     onTestFinished(() => manager.stop());
     const config = { ...ALLOWED, publicUrl: 'https://umpire.example' };
-    const app = await startAlertsApp(startApp, { config, clock: clockAt(-200_000) });
+    const app = await startAlertsApp(startApp, { config, clock: presentClock(-200_000) });
     onTestFinished(() => app.close());
     const repeat = () => app.tick('repeat-incidents');
     const { id } = await registerAt(app, web, { format: 'alertmanager', url: manager.url });

@@ -1,21 +1,14 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
-import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
-import { startApp, type TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
+import { startApp } from '../app.ts';
 import { ALLOWED, deliveriesOf, registerAsCustomer, registerAt } from './receiver.ts';
 
 describe('webhooks', () => {
-  let app: TestApp;
-  let web: WebServer;
-  beforeAll(async () => {
-    web = await startWebServer();
-    app = await startApp({ config: ALLOWED });
-  });
+  const web = forAllTests(startWebServer);
+  const app = forAllTests(() => startApp({ config: ALLOWED }));
   beforeEach(() => void (web.seen.length = 0));
-  afterAll(async () => {
-    await app.close();
-    await web.close();
-  });
 
   const create = (body: object) => app.admin.post('/v1/webhooks').send({ name: 'w', ...body });
   const here = () => `http://127.0.0.1:${web.port}/hook`;

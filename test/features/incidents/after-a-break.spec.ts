@@ -1,6 +1,7 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { DAY_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startAlertsApp } from '../alerts/alerts-app.ts';
 import { ARBITER_DOWN, QNETD_DOWN, STEP_SECONDS, Timeline, type Phase } from '../alerts/timeline.ts';
 import {
   dark,
@@ -42,12 +43,7 @@ const EVENTS: [string, Phase[], count: number][] = [
 ];
 
 describe.each(BREAKS)('50 s after %s', (_, breakSeconds, broken) => {
-  let app: AlertsApp;
-
-  beforeAll(async () => {
-    app = await startAlertsApp();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startAlertsApp);
 
   /** Those to the customer too. "Resolved" gets no second, because it waits for all alerts, including the earlier one. */
   const messagesOf = async (phases: Phase[]) => {

@@ -1,17 +1,14 @@
 import type { Database, Statement } from 'better-sqlite3';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { AlertsStore } from '../../../src/alerts/alerts.store.ts';
 import type { Session } from '../../../src/platform/database/database.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
-import { startApp, type TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startApp } from '../app.ts';
 
 /** Resolved alerts are kept for five years, and open ones are queried every two seconds. */
 describe('the alert history on SQLite', () => {
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await startApp();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startApp);
 
   /** SQLite's plans for the queries. */
   const plansOf = async (ask: (alerts: AlertsStore, session: Session) => Promise<unknown>): Promise<string[]> => {

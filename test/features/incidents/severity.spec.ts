@@ -1,5 +1,6 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { describe, expect, it } from 'vitest';
+import { forEachTest } from '../../runner/set-up.ts';
+import { startAlertsApp } from '../alerts/alerts-app.ts';
 import { Timeline } from '../alerts/timeline.ts';
 import { absent, degraded, failure, found, nodeDown, onBoth } from '../alerts/troubled-votes.ts';
 
@@ -8,14 +9,8 @@ const MEMBERSHIP_CHANGES = found('memberships_differ', 'duo');
 const BOTH_DEVICES_DOWN = absent(...failure('duo'), ...onBoth('duo', 'qdevice_down'));
 
 describe('the severity in the messages of an incident', () => {
-  let app: AlertsApp;
-  let timeline: Timeline;
-
-  beforeEach(async () => {
-    app = await startAlertsApp();
-    timeline = new Timeline(app);
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(startAlertsApp);
+  const timeline = forEachTest(() => new Timeline(app));
 
   /** Such as "[critical] Update" or "Resolved". */
   const kinds = () => timeline.messages.map(({ subject }) => /\[\w+\]( Update)?|Resolved/.exec(subject)?.[0]);

@@ -11,6 +11,7 @@ import { nodeDown, silent, withoutArbiter, type Vote } from '../alerts/troubled-
 import { startApp, TestClock } from '../app.ts';
 import { ALLOWED, registerAsCustomer, registerAt, settled } from '../delivery/receiver.ts';
 import type { Start } from '../each-database.ts';
+import { jobRow } from '../stored-rows.ts';
 import { putEvent, putTransition } from '../vote-rows.ts';
 
 export interface EventfulDay extends AlertsApp {
@@ -22,27 +23,17 @@ export interface EventfulDay extends AlertsApp {
 const putJob = (app: AlertsApp, job: Partial<Job>): Promise<void> =>
   app.database.write((tx) => {
     const { customerId, clusterId, arbiterId, clock } = app;
-    return insertRows(tx, Job, {
-      id: randomUUIDv7(),
+    const row = jobRow(clock.now(), {
       kind: 'verify',
       customerId,
       clusterId,
       arbiterId,
-      instanceId: null,
-      options: {},
       askedBy: { kind: 'token', tokenId: randomUUIDv7(), userName: 'anna', requestId: '', remoteAddress: '' },
       state: 'done',
-      direction: 'forward',
-      plan: { steps: [], findings: [], quorum: null },
-      finding: null,
-      cancelRequested: false,
-      version: 1,
-      createdAt: clock.now(),
-      plannedAt: clock.now(),
-      startedAt: clock.now(),
       endedAt: plus(clock.now(), 20 * SECOND_MS),
       ...job,
     });
+    return insertRows(tx, Job, row);
   });
 
 /**

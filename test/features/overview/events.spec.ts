@@ -1,19 +1,17 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { Umpire, type Event } from '../../../client/umpire.ts';
 import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { startFleetApp, type FleetApp } from './fleet-app.ts';
+import { startFleetApp } from './fleet-app.ts';
 
 onEachDatabase('the stream of events', (start) => {
-  let app: FleetApp;
   const streams: AsyncGenerator<unknown>[] = [];
-  beforeAll(async () => void (app = await startFleetApp(start)));
+  const app = forAllTests(() => startFleetApp(start));
   afterAll(async () => {
     for (const stream of streams) await stream.return(null);
-    await app.close();
-    vi.restoreAllMocks();
   });
 
   const open = (types?: string, lastEventId?: string, token = ADMIN_TOKEN) => {

@@ -1,22 +1,18 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { ClusterWithVote, Hit } from '../../../client/umpire.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { VERSION } from '../../../src/platform/version.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import { putEvent, putTransition } from '../vote-rows.ts';
-import { startFleetApp, type FleetApp } from './fleet-app.ts';
+import { startFleetApp } from './fleet-app.ts';
 
 onEachDatabasePreferringPostgres('lists and search', (start) => {
-  let app: FleetApp;
   let hansen: Agent;
+  const app = forAllTests(() => startFleetApp(start));
   beforeAll(async () => {
-    app = await startFleetApp(start);
     hansen = (await app.tokenFor({ scopes: ['read'], customerId: app.id('Bäckerei Hansen') })).agent;
-  });
-  afterAll(async () => {
-    await app.close();
-    vi.restoreAllMocks();
   });
 
   const short = ({ name, customerName }: ClusterWithVote): string =>

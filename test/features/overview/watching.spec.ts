@@ -1,11 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { Umpire } from '../../../client/umpire.ts';
 import { VotesStore } from '../../../src/votes/store/votes.store.ts';
 import { WatchVotes } from '../../../src/votes/watch/watch-votes.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { ADMIN_TOKEN, startApp } from '../app.ts';
 import { putInstanceState } from '../vote-rows.ts';
-import { startFleetApp, type FleetApp } from './fleet-app.ts';
+import { startFleetApp } from './fleet-app.ts';
 
 const options = {
   config: { cadence: { arbiterEveryMs: 250, nodesEveryMs: 60_000 } },
@@ -13,12 +14,7 @@ const options = {
 } as const;
 
 describe('while somebody follows the votes, the arbiter', () => {
-  let app: FleetApp;
-  beforeAll(async () => void (app = await startFleetApp(startApp, options)));
-  afterAll(async () => {
-    await app.close();
-    vi.restoreAllMocks();
-  });
+  const app = forAllTests(() => startFleetApp(startApp, options));
 
   const setState = async (state: 'ok' | 'unreachable'): Promise<void> => {
     const { instanceId } = (await app.admin.get(`/v1/clusters/${app.id('Spedition Krüger/pve')}`)).body;

@@ -1,4 +1,4 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { DAY_MS } from '../../../src/kernel/time.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { epoch, startRenewalApp, type RenewalApp } from './renewal-app.ts';
@@ -13,10 +13,7 @@ interface ShownCertificate {
 
 onEachDatabase('an issued certificate', (start) => {
   let app: JobsApp;
-  afterEach(async () => {
-    vi.restoreAllMocks();
-    await app.close();
-  });
+  afterEach(() => app.close());
 
   it('takes its validity from the customer’s policy, and everything else from its profile (invariant 16)', async () => {
     app = await startJobsApp({ start });

@@ -1,19 +1,15 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { epoch, startRenewalApp, type RenewalApp } from './renewal-app.ts';
+import { epoch, startRenewalApp } from './renewal-app.ts';
 
 onEachDatabase('renewals by week', (start) => {
-  let app: RenewalApp;
+  const app = forAllTests(() => startRenewalApp(start));
   beforeAll(async () => {
-    app = await startRenewalApp(start);
     app.holdVote();
     await app.pass();
-  });
-  afterAll(async () => {
-    vi.restoreAllMocks();
-    await app.close();
   });
 
   const listed = async (query: string): Promise<unknown[]> =>

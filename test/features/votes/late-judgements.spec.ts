@@ -1,21 +1,17 @@
 /** @module-tag thorough */
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { VoteTransition } from '../../../src/votes/store/vote.entity.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
-import type { JobsApp } from '../changes/jobs-app.ts';
 import { codesOf, sourcesOf, startWellApp } from './sources.ts';
 
 onEachDatabase('a judgement that comes late', (start) => {
-  let app: JobsApp;
   const { rows, state, saying, keep, sweep } = sourcesOf(() => app);
   const everybody = async () => [await saying('arbiter'), await saying(1), await saying(2)];
   const gaps = async () => (await rows(VoteTransition)).filter((one) => codesOf(one).includes('vote_not_watched'));
 
-  beforeEach(async () => {
-    app = await startWellApp(start);
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(() => startWellApp(start));
 
   it('leaves no gap in the history if all hosts were read throughout', async () => {
     const { freshUntil } = (await state()) ?? expect.fail('it was never judged');

@@ -1,22 +1,20 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import type { State } from '../../../src/votes/rules/vote-state.ts';
 import type { NewReading } from '../../../src/votes/store/source.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
-import type { JobsApp } from '../changes/jobs-app.ts';
 import { codesOf, DOWN, sourcesOf, startWellApp, withoutTheVote, type Outputs } from './sources.ts';
 
-let app: JobsApp;
 /** The output of all hosts while healthy: the best that a forgery or a replay can offer. */
 let well: Awaited<ReturnType<typeof newest>>;
 const { state, instance, newest, saying, keep, sweep } = sourcesOf(() => app);
 
+const app = forAllTests(startWellApp);
 beforeAll(async () => {
-  app = await startWellApp();
   well = await newest();
 });
-afterAll(() => app.close());
 
 type Say = (outputs: Outputs) => Outputs;
 const honest: Say = (same) => same;

@@ -1,16 +1,12 @@
 /** @module-tag thorough */
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import type { NewReading } from '../../../src/votes/store/source.ts';
 import { VoteTransition } from '../../../src/votes/store/vote.entity.ts';
-import type { JobsApp } from '../changes/jobs-app.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { sourcesOf, startWellApp, withoutTheVote, type Outputs } from './sources.ts';
 
-let app: JobsApp;
-beforeEach(async () => {
-  app = await startWellApp();
-});
-afterEach(() => app.close());
+const app = forEachTest(startWellApp);
 
 const { rows, state, saying, keep, sweep } = sourcesOf(() => app);
 

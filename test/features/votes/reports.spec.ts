@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { AgentToken } from '../../../src/access/agent-token.entity.ts';
 import { GrantAgentToken } from '../../../src/access/grant-agent-token.ts';
 import { RevokeAgentTokens } from '../../../src/access/revoke-agent-tokens.ts';
@@ -9,6 +9,7 @@ import type { HostAddress } from '../../../src/kernel/names.ts';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { Reading } from '../../../src/votes/store/vote.entity.ts';
+import { forAllTests, forEachTest } from '../../runner/set-up.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
@@ -41,6 +42,8 @@ interface Installed {
   readonly nodeId: string;
   readonly bearer: Agent;
   readonly text: string;
+  /** Sends what its node would report now. */
+  report(sequence: number, change?: object): ReturnType<Agent['post']>;
 }
 
 /** An agent with a token, as installed by a job. */
@@ -53,7 +56,10 @@ const agentOn = async (app: JobsApp, position: number): Promise<Installed> => {
   const { clusterId, customerId } = app;
   const grant = app.umpire.app.get(GrantAgentToken, { strict: false });
   await grant.run(THE_SERVICE, { nodeId, clusterId, customerId }, minted, null);
-  return { nodeId, text: minted.text.reveal(), bearer: app.as(minted.text.reveal()) };
+  const bearer = app.as(minted.text.reveal());
+  const report = (sequence: number, change: object = {}) =>
+    bearer.post(`/v1/clusters/${clusterId}/readings`).send(reportOf(app, position, sequence, change));
+  return { nodeId, text: minted.text.reveal(), bearer, report };
 };
 
 const readings = (app: JobsApp) => app.database.read.manager.findBy(Reading, { source: 'push' });
@@ -69,22 +75,17 @@ const onboarded = async (app: JobsApp): Promise<void> => {
 };
 
 describe('a report', () => {
-  let app: JobsApp;
   let agent: Installed;
   let path: string;
+  const app = forEachTest(startJobsApp);
   beforeEach(async () => {
-    app = await startJobsApp();
     await onboarded(app);
     agent = await agentOn(app, 1);
     path = `/v1/clusters/${app.clusterId}/readings`;
   });
-  afterEach(() => app.close());
 
   it('of a healthy node is accepted and listed as a source', async () => {
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 1))
-      .expect(204);
+    await agent.report(1).expect(204);
     const vote = await voteOf(app);
     expect(vote).toMatchObject({ state: 'ok', findings: [] });
     expect(vote.sources.map(({ source }) => source)).toContain('push');
@@ -100,10 +101,7 @@ describe('a report', () => {
   it('of a stopped device lowers the state immediately, and the history shows why', async () => {
     app.clock.advance(1_000);
     const tools = { ...app.hosts.cluster.viewOf(app.hosts.cluster.nodes[1]!), device: NOT_RUNNING };
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 1, { tools }))
-      .expect(204);
+    await agent.report(1, { tools }).expect(204);
     expect(await lastDecline()).toMatchObject({ to: 'at-risk', findings: [{ code: 'qdevice_down' }] });
     // The service then reads the node itself to confirm the report.
     await eventually(
@@ -114,17 +112,10 @@ describe('a report', () => {
 
   it('that is replayed or out of order changes nothing and gets the same response (invariant 21)', async () => {
     const bad = { tools: { ...app.hosts.cluster.viewOf(app.hosts.cluster.nodes[1]!), device: NOT_RUNNING } };
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 7))
-      .expect(204);
+    await agent.report(7).expect(204);
     const before = [await readings(app), await tokens(app)];
     app.clock.advance(1_000);
-    for (const sequence of [7, 6, 1])
-      await agent.bearer
-        .post(path)
-        .send(reportOf(app, 1, sequence, bad))
-        .expect(204);
+    for (const sequence of [7, 6, 1]) await agent.report(sequence, bad).expect(204);
     expect([await readings(app), await tokens(app)]).toEqual(before);
     expect(await voteOf(app)).toMatchObject({ state: 'ok' });
     const metrics = (await app.nobody.get('/metrics').expect(200)).text;
@@ -133,9 +124,7 @@ describe('a report', () => {
   });
 
   it('that is sent many times concurrently is accepted once', async () => {
-    const answers = await Promise.all(
-      Array.from({ length: 20 }, () => agent.bearer.post(path).send(reportOf(app, 1, 3))),
-    );
+    const answers = await Promise.all(Array.from({ length: 20 }, () => agent.report(3)));
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([204]));
     expect(await readings(app)).toHaveLength(1);
   });
@@ -143,10 +132,7 @@ describe('a report', () => {
   it.each([-24 * HOUR_MS, 24 * HOUR_MS])(
     'of a node whose clock is %i ms off counts from its time of receipt',
     async (off) => {
-      await agent.bearer
-        .post(path)
-        .send(reportOf(app, 1, 1, { sentAt: iso(plus(app.clock.now(), off)) }))
-        .expect(204);
+      await agent.report(1, { sentAt: iso(plus(app.clock.now(), off)) }).expect(204);
       expect(await readings(app)).toMatchObject([{ at: app.clock.now() }]);
       expect(await voteOf(app)).toMatchObject({
         state: 'ok',
@@ -157,24 +143,15 @@ describe('a report', () => {
 
   it('that is delayed does not count as a change each time, which would worsen an overload', async () => {
     for (const [index, lateMs] of [40_000, 44_000, 47_000, 55_000, 43_000].entries())
-      await agent.bearer
-        .post(path)
-        .send(reportOf(app, 1, index + 1, { sentAt: iso(plus(app.clock.now(), -lateMs)) }))
-        .expect(204);
+      await agent.report(index + 1, { sentAt: iso(plus(app.clock.now(), -lateMs)) }).expect(204);
     expect(await readings(app)).toMatchObject([{ looks: 5 }]);
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 6, { sentAt: iso(plus(app.clock.now(), -HOUR_MS)) }))
-      .expect(204);
+    await agent.report(6, { sentAt: iso(plus(app.clock.now(), -HOUR_MS)) }).expect(204);
     expect(await readings(app)).toHaveLength(2);
     expect(await voteOf(app)).toMatchObject({ findings: [{ code: 'node_clock_differs', params: { seconds: -3600 } }] });
   });
 
   it('is logged only if it is refused', async () => {
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 1))
-      .expect(204);
+    await agent.report(1).expect(204);
     await agent.bearer.post(path).send({ sequence: 'many' }).expect(400);
     const lines = app.logged().split('\n');
     expect(lines.filter((line) => line.includes('/readings')).length).toBe(1);
@@ -183,10 +160,8 @@ describe('a report', () => {
 
   it('that contains another node’s view is detected', async () => {
     app.clock.advance(1_000);
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 0, 1))
-      .expect(204);
+    const ofAnother = reportOf(app, 0, 1);
+    await agent.bearer.post(path).send(ofAnother).expect(204);
     expect(await lastDecline()).toMatchObject({ to: 'at-risk', findings: [{ code: 'node_is_another' }] });
   });
 
@@ -197,30 +172,18 @@ describe('a report', () => {
     app.clock.advance(3 * HOUR_MS);
     // All of our own readings have expired, and both nodes report good health.
     const other = await agentOn(app, 0);
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 1))
-      .expect(204);
-    await other.bearer
-      .post(path)
-      .send(reportOf(app, 0, 1))
-      .expect(204);
+    await agent.report(1).expect(204);
+    await other.report(1).expect(204);
     const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history`).expect(200);
     expect(body.items[0]).toMatchObject({ to: 'unknown' });
     expect(await voteOf(app)).toMatchObject({ state: 'unknown' });
   });
 
   it('with a revoked token is refused immediately, even if the token was just used (invariant 27)', async () => {
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 1))
-      .expect(204);
+    await agent.report(1).expect(204);
     await revoke(app, agent.nodeId);
     for (const sequence of [2, 3]) {
-      const { body } = await agent.bearer
-        .post(path)
-        .send(reportOf(app, 1, sequence))
-        .expect(401);
+      const { body } = await agent.report(sequence).expect(401);
       expect(body).toMatchObject({ code: 'token_invalid' });
     }
     expect(await readings(app)).toHaveLength(1);
@@ -234,40 +197,27 @@ describe('a report', () => {
     const { cluster } = app.hosts;
     const told = cluster.viewOf.bind(cluster);
     cluster.viewOf = (node) => (node === cluster.nodes[1] ? tools : told(node));
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 1, { tools }))
-      .expect(204);
+    await agent.report(1, { tools }).expect(204);
     const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history`).expect(200);
     expect(body.items[0]).toMatchObject({ to: 'unknown', findings: [{ code: 'node_unreadable' }] });
   });
 
   it('is deleted when its cluster is off-boarded', async () => {
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 1))
-      .expect(204);
+    await agent.report(1).expect(204);
     expect(await app.ended(await app.offboard())).toMatchObject({ state: 'done' });
     expect(await tokens(app)).toEqual([]);
     expect(await readings(app)).toEqual([]);
     expect(await codesOf(app)).not.toContain('agent_silent');
-    await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 2))
-      .expect(401);
+    await agent.report(2).expect(401);
   });
 });
 
 describe('a report that does not match the schema', () => {
-  let app: JobsApp;
   let agent: Installed;
-  let path: string;
+  const app = forAllTests(startJobsApp);
   beforeAll(async () => {
-    app = await startJobsApp();
     agent = await agentOn(app, 1);
-    path = `/v1/clusters/${app.clusterId}/readings`;
   });
-  afterAll(() => app.close());
 
   it.each([
     ['an unknown field', { color: 'red' }, 'unknown_field'],
@@ -282,36 +232,25 @@ describe('a report that does not match the schema', () => {
       'invalid_request',
     ],
   ])('is refused entirely if it has %s', async (_, change, code) => {
-    const { body } = await agent.bearer
-      .post(path)
-      .send(reportOf(app, 1, 1, change))
-      .expect(400);
+    const { body } = await agent.report(1, change).expect(400);
     expect(body).toMatchObject({ code });
     expect(await readings(app)).toEqual([]);
   });
 });
 
 onEachDatabase('the token of an agent', (start) => {
-  let app: JobsApp;
   let agent: Installed;
+  const app = forAllTests(() => startJobsApp({ start }));
   beforeAll(async () => {
-    app = await startJobsApp({ start });
     agent = await agentOn(app, 0);
   });
-  afterAll(() => app.close());
 
   it('is stored as a hash and deleted with its cluster', async () => {
-    await agent.bearer
-      .post(`/v1/clusters/${app.clusterId}/readings`)
-      .send(reportOf(app, 0, 1))
-      .expect(204);
+    await agent.report(1).expect(204);
     expect(app.stored().includes(agent.text)).toBe(false);
     expect(app.logged()).not.toContain(agent.text);
     await app.admin.post(`/v1/clusters/${app.clusterId}/removal`).expect(200);
     expect(await tokens(app)).toEqual([]);
-    await agent.bearer
-      .post(`/v1/clusters/${app.clusterId}/readings`)
-      .send(reportOf(app, 0, 2))
-      .expect(401);
+    await agent.report(2).expect(401);
   });
 });

@@ -1,17 +1,14 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import { InstanceStateRow } from '../../../src/votes/store/vote.entity.ts';
-import { created, type JobsApp } from '../changes/jobs-app.ts';
+import { forEachTest } from '../../runner/set-up.ts';
+import { created } from '../changes/jobs-app.ts';
 import { takeOwnForPrepared } from '../changes/own-instance.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
 import { codesOf, sourcesOf, startWellApp } from './sources.ts';
 
-let app: JobsApp;
-beforeEach(async () => {
-  app = await startWellApp();
-});
-afterEach(() => app.close());
+const app = forEachTest(startWellApp);
 
 const { rows, newest, saying, keep } = sourcesOf(() => app);
 

@@ -1,7 +1,8 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { LocalQueue } from '../../../src/platform/queue/memory-queue.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
-import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startJobsApp, startOnboardedApp, type JobsApp } from '../changes/jobs-app.ts';
 
 interface ShownVote {
   readonly state: string;
@@ -14,11 +15,7 @@ const voteOf = async (app: JobsApp) =>
   (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200)).body as ShownVote;
 
 describe('the vote of a cluster that was never read', () => {
-  let app: JobsApp;
-  beforeAll(async () => {
-    app = await startJobsApp();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startJobsApp);
 
   it('is unknown, with no start time and no sources (invariant 21)', async () => {
     expect(await voteOf(app)).toMatchObject({
@@ -49,13 +46,10 @@ describe('the vote of a cluster that was never read', () => {
 });
 
 describe('the vote of an onboarded cluster', () => {
-  let app: JobsApp;
+  const app = forAllTests(startOnboardedApp);
   beforeAll(async () => {
-    app = await startJobsApp();
-    await app.ended(await app.onboard());
     expect((await voteOf(app)).since).not.toBeNull();
   });
-  afterAll(() => app.close());
 
   it('is ok, from the arbiter and every node, with the votes that are cast', async () => {
     const vote = await voteOf(app);

@@ -1,19 +1,14 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { CampaignsStore } from '../../../src/campaigns/campaigns.store.ts';
 import { DecideMove } from '../../../src/campaigns/decide-move.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { created, eventually } from '../changes/jobs-app.ts';
 import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
-import { part, startRestrictedApp, type RestrictedApp, type ShownFinding } from './restricted-app.ts';
+import { part, startRestrictedApp, type ShownFinding } from './restricted-app.ts';
 
-let app: RestrictedApp;
-beforeEach(async () => {
-  app = await startRestrictedApp();
-});
-afterEach(async () => {
-  await app.close();
-  vi.restoreAllMocks();
-});
+const app = forEachTest(startRestrictedApp);
+afterEach(() => void vi.restoreAllMocks());
 
 const NEEDED = {
   code: 'window_needed',

@@ -1,16 +1,10 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { takeOwnForPrepared } from '../changes/own-instance.ts';
-import { startRestrictedApp, type RestrictedApp, type ShownFinding } from './restricted-app.ts';
+import { startRestrictedApp, type ShownFinding } from './restricted-app.ts';
 
-let app: RestrictedApp;
-beforeEach(async () => {
-  app = await startRestrictedApp();
-});
-afterEach(async () => {
-  await app.close();
-  vi.restoreAllMocks();
-});
+const app = forEachTest(startRestrictedApp);
 
 const errorsIn = (findings: readonly ShownFinding[]) => findings.filter(({ severity }) => severity === 'error');
 const scripts = (): string[] => app.hosts.changes.map(({ script }) => script);

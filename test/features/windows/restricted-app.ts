@@ -14,7 +14,7 @@ import { MINUTE_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { Signer } from '../../unit/corosync/gate/signer.ts';
 import type { TestApp } from '../app.ts';
-import { created, startJobsApp, type JobsApp, type ShownJob, type Wishes } from '../changes/jobs-app.ts';
+import { created, dryRun, startJobsApp, type JobsApp, type ShownJob, type Wishes } from '../changes/jobs-app.ts';
 import { closeVotePorts } from '../failover/closed-ports.ts';
 import { DONE } from '../fake-cluster.ts';
 
@@ -58,13 +58,7 @@ export const startRestrictedApp = async (wishes: Wishes & { isOnboarded?: boolea
   // Permits have whole seconds, and the newer one counts.
   const issued = () => (app.clock.advance(SECOND_MS), { installation, issuedAt: app.clock.now() });
   const restricted: RestrictedApp = Object.assign(app, {
-    plan: async (request: object) =>
-      (
-        await app.admin
-          .post('/v1/jobs')
-          .send({ ...request, dryRun: true })
-          .expect(200)
-      ).body as ShownPlan,
+    plan: async (request: object) => (await dryRun(app, request)) as ShownPlan,
     run: async (request: object) => app.ended(await created(app.admin, '/v1/jobs', request, 202)),
     openWindow: (minutes: number, signer: keyof typeof signers = 'ada') => {
       const now = issued();

@@ -1,19 +1,17 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { changeSettings, type SettingsChange, type Trial } from '../../../src/cli/installed/change-settings.ts';
 import type { InstalledService } from '../../../src/cli/installed/service.ts';
 import { valuesIn, withValues } from '../../../src/cli/installed/settings.ts';
 import { allowing, isAddressOf, mailSettings, trusting } from '../../../src/cli/receivers/needed-settings.ts';
 import { readSmtp } from '../../../src/platform/config/smtp-config.ts';
+import { directoryForEachTest } from '../../runner/set-up.ts';
 import { selfSigned } from '../platform/webhook/web-server.ts';
 
 const BEFORE = '# ours\r\nA=1\r\n';
 
-let folder: string;
-beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'umpire-settings-'))));
-afterEach(() => rmSync(folder, { recursive: true }));
+const folder = directoryForEachTest();
 
 describe('a value in the file of the settings', () => {
   it.each(['a b', ' a ', 'a #b', '#a', '$HOME/x', '${a}', '~/a', '"a"', "it's", `'$(a)' \\" \`b\` #\\`, 'ü=€'])(

@@ -1,12 +1,12 @@
 /** @module-tag sshd */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { inKnownHosts } from '../../../src/cli/hosts/known-hosts.ts';
 import { callSsh, pinnedTo, type PinnedHost, type SshOutput } from '../../../src/cli/hosts/own-ssh.ts';
 import { configuredLoginIn } from '../../../src/cli/hosts/ssh-config.ts';
 import { Ssh2Connector } from '../../../src/platform/ssh/ssh2-connector.ts';
+import { directoryForAllTests } from '../../runner/set-up.ts';
 import { standingClock } from '../platform/ssh/recording.ts';
 import { Sshd } from '../platform/ssh/sshd.ts';
 
@@ -22,7 +22,7 @@ Host *
   HostKeyAlgorithms rsa-sha2-512
 `;
 
-const home = mkdtempSync(join(tmpdir(), 'umpire-own-ssh-'));
+const home = directoryForAllTests();
 const identity = join(home, "Bob's key");
 let sshd: Sshd;
 let host: PinnedHost;
@@ -40,7 +40,6 @@ beforeAll(async () => {
 afterAll(async () => {
   vi.unstubAllEnvs();
   await sshd[Symbol.asyncDispose]();
-  rmSync(home, { recursive: true });
 });
 
 const greet = (target: PinnedHost): Promise<SshOutput> =>

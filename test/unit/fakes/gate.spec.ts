@@ -1,19 +1,16 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { HostAddress } from '../../../src/kernel/names.ts';
 import type { WindowPermit } from '../../../src/kernel/permit.ts';
 import type { GatePermits } from '../../../src/platform/ssh/gate-request.ts';
 import type { Script } from '../../../src/platform/ssh/script.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { FakeGate } from '../../features/fake-gate.ts';
+import { directoryForAllTests } from '../../runner/set-up.ts';
 import { CUSTOMER, GatedHost, INSTALLATION } from '../corosync/gate/gated-host.ts';
 import { closingOf, inHours, routineFor, scriptOf, windowWith } from '../corosync/gate/permits.ts';
 import { Signer } from '../corosync/gate/signer.ts';
 
-const keys = mkdtempSync(join(tmpdir(), 'umpire-signers-'));
-afterAll(() => rmSync(keys, { recursive: true }));
+const keys = directoryForAllTests();
 const [ada, stranger] = ['ada', 'stranger'].map((name) => new Signer(keys, name)) as [Signer, Signer];
 
 const WORD = { arguments: '[a-z]+' };

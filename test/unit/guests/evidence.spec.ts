@@ -1,16 +1,14 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { reportIn } from '../../../src/guests/rules/evidence/read-report.ts';
 import { evaluated, firstState } from '../../../src/guests/rules/next-state.ts';
 import { actionOf } from '../../../src/guests/rules/prediction/predict.ts';
 import { recoveryOf } from '../../../src/guests/rules/recovery.ts';
 import type { ClusterEvent } from '../../../src/votes/rules/events/event.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { outcomesIn, ROOT_MOUNT, Site, STORAGES } from './site.ts';
 
 /* A guest restarts only if the survivor has shown each thing that it needs (invariant 45). */
-
-let site: Site;
-beforeEach(() => void (site = new Site()));
-afterEach(() => site[Symbol.dispose]());
+const site = forEachTest(() => new Site());
 
 const NODES = ['pve1', 'pve2'];
 const outcome = (): string | undefined => outcomesIn(site.losing('pve1'))[100];

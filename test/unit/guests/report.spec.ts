@@ -1,16 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { NodeReport } from '../../../src/guests/rules/evidence/evidence.ts';
 import { evidenceFrom, reportIn } from '../../../src/guests/rules/evidence/read-report.ts';
 import { chanceOf } from '../../faults/chance.ts';
 import { mutatedText, textSeeds } from '../../fuzz/mutate-text.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { everyKind, FILES } from './every-kind.ts';
 import { Site, STORAGES } from './site.ts';
 
-let site: Site;
-beforeEach(() => void (site = new Site()));
-afterEach(() => site[Symbol.dispose]());
+const site = forEachTest(() => new Site());
 
 it('lets no password, note, key or file name leave the node', () => {
   const vm = [

@@ -7,6 +7,7 @@ import { instant } from '../../../src/kernel/time.ts';
 import { HostConnections } from '../../../src/platform/ssh/host-connections.ts';
 import { RouteOutages } from '../../../src/platform/ssh/route-outages.ts';
 import { Ssh2Connector } from '../../../src/platform/ssh/ssh2-connector.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { LOOPBACK, Sshd } from '../platform/ssh/sshd.ts';
 import { freePort } from '../../machine/free-port.ts';
 
@@ -21,8 +22,6 @@ describe('the route through a real sshd', { tags: 'sshd' }, () => {
     for (const socket of [near, far]) line.add(socket.on('error', () => undefined));
     near.pipe(far).pipe(near);
   });
-  let jumpHost: Sshd;
-  let route: JumpRoute;
 
   const routeAt = (port: number): JumpRoute =>
     new JumpRoute(
@@ -30,16 +29,12 @@ describe('the route through a real sshd', { tags: 'sshd' }, () => {
       () => new HostConnections(() => ssh.connect({ ...jumpHost.target, port }, DEADLINE)),
     );
 
+  const jumpHost = forAllTests(() => Sshd.start());
   beforeAll(async () => {
-    jumpHost = await Sshd.start();
     await once(relay.listen(0, LOOPBACK), 'listening');
-    route = routeAt((relay.address() as AddressInfo).port);
   });
-  afterAll(async () => {
-    await route.close();
-    relay.close();
-    await jumpHost[Symbol.asyncDispose]();
-  });
+  const route = forAllTests(() => routeAt((relay.address() as AddressInfo).port));
+  afterAll(() => relay.close());
 
   it('grants no trust: the host behind it must show its own key', async () => {
     await using node = await Sshd.start();

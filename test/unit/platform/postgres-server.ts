@@ -121,6 +121,10 @@ export class PostgresServer {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
+  }
+
   /** Stops the server and keeps its data. @param signal postgres(1): SIGQUIT is like a crash, SIGINT tells the clients first */
   async halt(signal: 'SIGQUIT' | 'SIGINT' = 'SIGQUIT'): Promise<void> {
     if (this.#process?.exitCode !== null || this.#process.signalCode !== null) return;

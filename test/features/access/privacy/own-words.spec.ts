@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { OwnWords1764000117000 } from '../../../../migrations/1764000117000-own-words.ts';
 import { verifyExport } from '../../../../src/audit/rules/check-export.ts';
 import { readVkey } from '../../../../src/audit/rules/signed-note.ts';
@@ -11,11 +11,13 @@ import type { Finding } from '../../../../src/kernel/finding.ts';
 import { HOUR_MS, iso, plus } from '../../../../src/kernel/time.ts';
 import { sha256Base64, sha256Bytes } from '../../../../src/platform/crypto/digest.ts';
 import { verifyEd25519 } from '../../../../src/platform/crypto/ed25519.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import type { Agent } from '../../app.ts';
 import { exported } from '../../audit/filled-log.ts';
 import { created } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
-import { startWorld, type World } from '../world.ts';
+import { patch } from '../../records/requests.ts';
+import { startWorld } from '../world.ts';
 import { fetchAll } from './fetch-all.ts';
 
 const WITHHELD = 'Set by the provider';
@@ -23,11 +25,7 @@ const WITHHELD = 'Set by the provider';
 const get = async (agent: Agent, path: string) => (await agent.get(`/v1/${path}`).expect(200)).body;
 
 onEachDatabase('the words of a customer’s own tokens (invariant 51)', (start) => {
-  let world: World;
-  beforeAll(async () => {
-    world = await startWorld(start);
-  });
-  afterAll(() => world.close());
+  const world = forAllTests(() => startWorld(start));
 
   it.each(['alerts', 'incidents'])(
     'are kept beside the provider’s note on %s, and neither replaces the other',
@@ -35,11 +33,7 @@ onEachDatabase('the words of a customer’s own tokens (invariant 51)', (start) 
       const { admin, customers, ours } = world;
       const [alert, incident] = [`alerts/${ours.alertId}`, `incidents/${ours.incidentId}`];
       const write = (agent: Agent, note: string | null) =>
-        agent
-          .patch(`/v1/${kind === 'alerts' ? alert : incident}`)
-          .set('If-Match', '*')
-          .send({ note })
-          .expect(200);
+        patch(agent, `/v1/${kind === 'alerts' ? alert : incident}`, { note }).expect(200);
       const expectNotes = async (note: string | null, customerNote: string | null) => {
         for (const path of [alert, incident]) {
           expect(await get(admin, path)).toMatchObject({ note, customerNote });

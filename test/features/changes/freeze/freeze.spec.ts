@@ -1,15 +1,11 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { TestApp } from '../../app.ts';
+import { expect, it } from 'vitest';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { onEachDatabase } from '../../each-database.ts';
 
 const NOT_FROZEN = { frozen: false, reason: null, since: null, by: null };
 
 onEachDatabase('the freeze switch', (start) => {
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await start();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(start);
 
   const stands = async () => app.admin.get('/v1/freeze').expect(200);
   const freeze = (reason: string) => app.admin.post('/v1/freeze').send({ reason });

@@ -1,6 +1,6 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
-import type { TestApp } from '../../app.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { takeOwnForPrepared } from '../../changes/own-instance.ts';
@@ -13,15 +13,13 @@ interface ShownInstance {
 }
 
 onEachDatabase('the qnetd instances of an arbiter', (start) => {
-  let app: TestApp;
   let credentialId: string;
   let serial = 0;
+  const app = forAllTests(() => start({ config: { qnetdPorts: [5410, 5412] } }));
   beforeAll(async () => {
-    app = await start({ config: { qnetdPorts: [5410, 5412] } });
     app.ssh.answer = ({ address }) => Promise.reject(new SshFailure('ssh_connect_timeout', address));
     credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'all', user: 'root', generate: true });
   });
-  afterAll(() => app.close());
 
   const arbiter = (more: object = {}) => {
     serial += 1;

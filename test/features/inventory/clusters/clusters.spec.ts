@@ -1,15 +1,13 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { describe, expect, it } from 'vitest';
+import { forAllTests } from '../../../runner/set-up.ts';
+import { holdUp } from '../../changes/interferences.ts';
+import { created, FINGERPRINT, startJobsApp } from '../../changes/jobs-app.ts';
 
 const ABSENT = '01900000-0000-7000-8000-000000000000';
 
 describe('clusters', () => {
-  let app: JobsApp;
   let serial = 0;
-  beforeAll(async () => {
-    app = await startJobsApp();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startJobsApp);
 
   const nodes = (...addresses: string[]) =>
     addresses.map((address) => ({ address, credentialId: app.credentialId, hostKeyFingerprint: FINGERPRINT }));
@@ -115,32 +113,18 @@ describe('clusters', () => {
 
   it('cannot be renamed during a job or after onboarding', async () => {
     const path = `/v1/clusters/${app.clusterId}`;
-    let begin = () => {};
-    const begun = new Promise<void>((resolve) => (begin = resolve));
-    app.hosts.before('request-key.sh', () => begun);
+    const begin = holdUp(app.hosts, 'request-key.sh');
     const id = await app.onboard();
     const etag = async () => (await app.admin.get(path).expect(200)).headers['etag'] ?? '';
-    expect(
-      (
-        await app.admin
-          .patch(path)
-          .set('If-Match', await etag())
-          .send({ name: 'other' })
-          .expect(409)
-      ).body.code,
-    ).toBe('cluster_busy');
-    expect((await app.admin.post(`${path}/removal`).expect(409)).body.code).toBe('cluster_busy');
+    const refusals = async (): Promise<string[]> => {
+      const version = await etag();
+      const renamed = await app.admin.patch(path).set('If-Match', version).send({ name: 'other' }).expect(409);
+      const removed = await app.admin.post(`${path}/removal`).expect(409);
+      return [renamed.body.code, removed.body.code];
+    };
+    expect(await refusals()).toEqual(['cluster_busy', 'cluster_busy']);
     begin();
     expect(await app.ended(id)).toMatchObject({ state: 'done' });
-    expect(
-      (
-        await app.admin
-          .patch(path)
-          .set('If-Match', await etag())
-          .send({ name: 'other' })
-          .expect(409)
-      ).body.code,
-    ).toBe('cluster_onboarded');
-    expect((await app.admin.post(`${path}/removal`).expect(409)).body.code).toBe('cluster_onboarded');
+    expect(await refusals()).toEqual(['cluster_onboarded', 'cluster_onboarded']);
   });
 });

@@ -1,24 +1,22 @@
 /** @module-tag thorough */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Cluster, Credential, JumpHost, Scan } from '../../../../client/umpire.ts';
 import { JumpRoutes } from '../../../../src/inventory/jump-hosts/jump-routes.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { Ssh } from '../../../../src/platform/ssh/ssh.ts';
+import { directoryForAllTests, forAllTests } from '../../../runner/set-up.ts';
 import { Sshd } from '../../../unit/platform/ssh/sshd.ts';
-import { created, eventually, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { created, eventually, FINGERPRINT, startJobsApp } from '../../changes/jobs-app.ts';
 import { addressOf, ARBITER_ADDRESS } from '../../fake-cluster.ts';
 import { SshHosts, type HostPlace } from '../../ssh-hosts.ts';
 import { freePort } from '../../../machine/free-port.ts';
 
 describe('a real sshd as a jump host, with an account that may only forward', { tags: 'sshd' }, () => {
-  const directory = mkdtempSync(join(tmpdir(), 'umpire-jump-'));
+  const directory = directoryForAllTests();
   const authorizedKeys = join(directory, 'authorized_keys');
-  let app: JobsApp;
-  let behind: SshHosts;
   let sshd: Sshd;
   let credential: Credential;
   let via: string;
@@ -50,9 +48,9 @@ describe('a real sshd as a jump host, with an account that may only forward', { 
       await patch(`/v1/clusters/${app.clusterId}/nodes/${id}`, { ...behind.placeOf(addressOf(at + 1)), via: through });
   };
 
+  const app = forAllTests(startJobsApp);
+  const behind = forAllTests(() => SshHosts.start(app.hosts));
   beforeAll(async () => {
-    app = await startJobsApp();
-    behind = await SshHosts.start(app.hosts);
     first = behind.placeOf(addressOf(1));
     const real = new Ssh2Connector(app.clock);
     app.ssh.answer = (target, options) =>
@@ -64,12 +62,7 @@ describe('a real sshd as a jump host, with an account that may only forward', { 
     authorize(credential.publicKey);
     via = await register('bastion', placeOf(sshd));
   });
-  afterAll(async () => {
-    await app.close();
-    await behind[Symbol.asyncDispose]();
-    await sshd[Symbol.asyncDispose]();
-    rmSync(directory, { recursive: true });
-  });
+  afterAll(() => sshd[Symbol.asyncDispose]());
 
   it('carries an onboarding and an off-boarding of two nodes over one login', async () => {
     await routeNodes(via);

@@ -1,16 +1,13 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { SshCredential } from '../../../../src/inventory/hosts/ssh-credential.entity.ts';
 import { sealedKeyPlace } from '../../../../src/inventory/hosts/reach-hosts.ts';
 import { Keyring, unseal } from '../../../../src/platform/crypto/sealing.ts';
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
-import { startApp, type TestApp } from '../../app.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
+import { startApp } from '../../app.ts';
 
 describe('SSH credentials', () => {
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await startApp();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startApp);
 
   const create = (body: object) => app.admin.post('/v1/ssh-credentials').send({ name: 'n', user: 'root', ...body });
 

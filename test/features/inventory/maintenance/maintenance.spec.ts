@@ -1,16 +1,13 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { HOUR_MS, iso, MINUTE_MS, plus } from '../../../../src/kernel/time.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import type { Agent } from '../../app.ts';
-import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { startJobsApp } from '../../changes/jobs-app.ts';
 
 const PATH = '/v1/maintenance-windows';
 
 describe('a maintenance window', () => {
-  let app: JobsApp;
-  beforeAll(async () => {
-    app = await startJobsApp();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startJobsApp);
 
   const inHours = (hours: number) => iso(plus(app.clock.now(), hours * HOUR_MS));
   const plan = (agent: Agent, body: object) =>

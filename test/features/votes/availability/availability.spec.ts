@@ -1,22 +1,19 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, instant, iso, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../../src/votes/store/prune-history.ts';
 import { Reading, VoteTransition } from '../../../../src/votes/store/vote.entity.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
+import { forAllTests, forEachTest } from '../../../runner/set-up.ts';
 import { anyError } from '../../../unit/any-finding.ts';
 import { onEachDatabase } from '../../each-database.ts';
-import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { created, startJobsApp } from '../../changes/jobs-app.ts';
 import { putState, putTransition } from '../../vote-rows.ts';
 
 const NOVEMBER = instant(Date.UTC(2026, 10, 1));
 
 onEachDatabase('the availability of a cluster’s vote', (start) => {
-  let app: JobsApp;
-  beforeEach(async () => {
-    app = await startJobsApp({ start });
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(() => startJobsApp({ start }));
 
   const at = (days: number): Instant => plus(NOVEMBER, days * DAY_MS);
   const account = async (query = '') =>
@@ -117,15 +114,13 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
       return (await account()).maintenanceSeconds.absent;
     };
     expect(await lost()).toBe(0);
-    await app.admin
-      .post('/v1/maintenance-windows')
-      .send({ customerId: app.customerId, ...period, to: iso(plus(app.clock.now(), 2 * MINUTE_MS)) })
-      .expect(201);
+    await created(app.admin, '/v1/maintenance-windows', {
+      customerId: app.customerId,
+      ...period,
+      to: iso(plus(app.clock.now(), 2 * MINUTE_MS)),
+    });
     expect(await lost()).toBe(60);
-    await app.admin
-      .post('/v1/maintenance-windows')
-      .send({ arbiterId: app.arbiterId, ...period })
-      .expect(201);
+    await created(app.admin, '/v1/maintenance-windows', { arbiterId: app.arbiterId, ...period });
     expect(await lost()).toBe(120);
   });
 
@@ -182,11 +177,7 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
 });
 
 describe('a request for the availability', () => {
-  let app: JobsApp;
-  beforeAll(async () => {
-    app = await startJobsApp();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startJobsApp);
 
   it.each([
     ['?month=2026-13', 'period_invalid'],

@@ -1,17 +1,13 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { CertutilUsage, DATABASE_FILES, Nickname, TrustFlags } from '../../../../src/corosync/qnetd/nss.ts';
 import { readRequest } from '../../../../src/certificates/x509/request.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 import { makeAuthority, must, orderFor, type TestAuthority } from './authority.ts';
 import { createNssDatabase, type NssDatabase } from './nss-database.ts';
 
-let directory = '';
-beforeAll(() => {
-  directory = mkdtempSync(join(tmpdir(), 'nss-'));
-});
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = directoryForAllTests();
 
 const create = (name: string): Promise<NssDatabase> => createNssDatabase(join(directory, name));
 

@@ -1,19 +1,15 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { generateKeys, type KeyKind } from '../../../../src/certificates/x509/keys.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 import { makeAuthority, must, orderFor } from './authority.ts';
 
 const run = promisify(execFile);
 
-let directory = '';
-beforeAll(() => {
-  directory = mkdtempSync(join(tmpdir(), 'openssl-'));
-});
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = directoryForAllTests();
 
 const file = (name: string, content: string): string => {
   const path = join(directory, name);

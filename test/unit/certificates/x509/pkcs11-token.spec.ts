@@ -1,5 +1,4 @@
-import { chmodSync, mkdtempSync, readFileSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { createPublicKey, verify, X509Certificate } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -15,6 +14,7 @@ import { SignerRefusal, type Signer } from '../../../../src/certificates/x509/si
 import { parseKeyUri } from '../../../../src/certificates/token/key-uri.ts';
 import { Pkcs11Token } from '../../../../src/certificates/token/pkcs11-token.ts';
 import { Pkcs11Tool } from '../../../../src/certificates/token/pkcs11-tool.ts';
+import { directoryForEachTest } from '../../../runner/set-up.ts';
 import { must, orderFor } from './authority.ts';
 import { onSoftToken, PIN, SoftToken } from './soft-token.ts';
 
@@ -124,17 +124,15 @@ describe('A key in a token', () => {
 
 /** A fake `pkcs11-tool` that records its input and simulates a broken library. */
 describe('The token’s tool', () => {
-  let folder: string;
   const path = process.env['PATH'] ?? '';
+  const folder = directoryForEachTest();
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'umpire-tool-'));
     process.env['PATH'] = [folder, path].join(delimiter);
     writeFileSync(join(folder, 'pin'), `${PIN}\n`);
   });
   afterEach(() => {
     process.env['PATH'] = path;
     delete process.env['UMPIRE_ADMIN_TOKEN'];
-    rmSync(folder, { recursive: true });
   });
 
   const config = () => ({ module: '/m.so', token: 't', pinFile: join(folder, 'pin') });

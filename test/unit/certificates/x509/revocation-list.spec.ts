@@ -1,9 +1,8 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readRevocationList } from '../../../../src/certificates/rules/revocation-list-reading.ts';
 import {
   nextThisUpdate,
@@ -17,16 +16,13 @@ import { instant, iso, plus } from '../../../../src/kernel/time.ts';
 import { Nickname, TrustFlags } from '../../../../src/corosync/qnetd/nss.ts';
 import { generateKeys, type KeyKind } from '../../../../src/certificates/x509/keys.ts';
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 import { makeAuthority, must, orderFor, type TestAuthority } from './authority.ts';
 import { createNssDatabase } from './nss-database.ts';
 
 const run = promisify(execFile);
 
-let directory = '';
-beforeAll(() => {
-  directory = mkdtempSync(join(tmpdir(), 'lists-'));
-});
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = directoryForAllTests();
 
 const file = (name: string, content: string | Uint8Array): string => {
   const path = join(directory, name);

@@ -1,20 +1,18 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
 import * as fc from 'fast-check';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { mintToken } from '../../../../src/access/token-text.ts';
 import { permitText } from '../../../../src/kernel/permit.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { commandLine, command } from '../../../../src/platform/ssh/command.ts';
 import { gateRequest } from '../../../../src/platform/ssh/gate-request.ts';
 import { repeats } from '../../../runner/selection.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 import { CUSTOMER, GATE_OF_1_1, GatedHost } from './gated-host.ts';
 import { closingOf, inHours, routineFor, scriptOf, windowWith } from './permits.ts';
 import { Signer } from './signer.ts';
 
-const keys = mkdtempSync(join(tmpdir(), 'umpire-signers-'));
-afterAll(() => rmSync(keys, { recursive: true }));
+const keys = directoryForAllTests();
 const [ada, bo, stranger] = ['ada', 'bo', 'stranger'].map((name) => new Signer(keys, name)) as [Signer, Signer, Signer];
 
 const WORDS = { arguments: '[a-z ]+(;[a-z ]+)?' };

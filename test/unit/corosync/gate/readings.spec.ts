@@ -1,13 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { rmSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 import { GatedHost } from './gated-host.ts';
 import { inHours, routineFor, scriptOf } from './permits.ts';
 import { Signer } from './signer.ts';
 
-const keys = mkdtempSync(join(tmpdir(), 'umpire-signers-'));
-afterAll(() => rmSync(keys, { recursive: true }));
+const keys = directoryForAllTests();
 const ada = new Signer(keys, 'ada');
 
 const WATCHING = { arguments: '[a-z]+', isWatching: true } as const;

@@ -1,8 +1,9 @@
 import { mkdir, readdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { sha256 } from '../../../../src/platform/crypto/digest.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { ScriptHost, scriptText } from './change-script.ts';
 
 const REQUEST = scriptText('request-key');
@@ -31,8 +32,6 @@ printf -- '-----BEGIN CERTIFICATE-----\\n%s\\n-----END CERTIFICATE-----\\n' "$(b
 const ADD = 'certutil -A -n "$2" -t "$3" -a -i "$4/ca.pem" -d "sql:$1" -f "$1/pwdfile.txt"';
 
 describe('a node’s live database, with real NSS tools', { tags: 'nss' }, () => {
-  /** A template that is built once and copied for each test. */
-  let maker: ScriptHost;
   let host: ScriptHost;
   let live: string;
   let stage: string;
@@ -70,8 +69,9 @@ describe('a node’s live database, with real NSS tools', { tags: 'nss' }, () =>
   const begin = async (): Promise<string> =>
     complete(stage, (await run(REQUEST, stage, 'office', live, NICKNAME)).stdout);
 
+  /** A template that is built once and copied for each test. */
+  const maker = forAllTests(async () => (host = await ScriptHost.make()));
   beforeAll(async () => {
-    maker = host = await ScriptHost.make();
     live = join(host.directory, 'etc', 'nssdb');
     stage = `${live}.umpire-new`;
     await mkdir(join(host.directory, 'etc'));
@@ -93,7 +93,6 @@ describe('a node’s live database, with real NSS tools', { tags: 'nss' }, () =>
     issued = issuedOnce;
   });
   afterEach(() => host[Symbol.asyncDispose]());
-  afterAll(() => maker[Symbol.asyncDispose]());
 
   const adopt = () => run(ADOPT, stage, live, '2', NICKNAME, issued);
   const undo = async () => {

@@ -3,9 +3,10 @@ import { chmod, mkdir, mkdtemp, readdir, readFile, rename, rm, utimes, writeFile
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { AGENT } from '../../../../src/corosync/scripts.ts';
 import { report, type AgentReport } from '../../../../src/votes/serve/reports.schema.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { printQdeviceStatus } from '../tools/print-qdevice-tool.ts';
 import { world } from '../../votes/rules/worlds.ts';
 
@@ -101,11 +102,7 @@ class RunningAgent implements AsyncDisposable {
 }
 
 describe('the agent of a node', () => {
-  let agent: RunningAgent;
-  beforeEach(async () => {
-    agent = await RunningAgent.make();
-  });
-  afterEach(() => agent[Symbol.asyncDispose]());
+  const agent = forEachTest(() => RunningAgent.make());
 
   it('reports the exact tool output and the time at startup, with no secret in an argument', async () => {
     const [view] = world({ nodeCount: 2 }).nodes;

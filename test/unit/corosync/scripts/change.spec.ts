@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { printQuorumStatus } from '../tools/print-quorumtool.ts';
 import { world } from '../../votes/rules/worlds.ts';
 import type { QuorumStatus } from '../../../../src/corosync/tools/quorumtool.ts';
@@ -8,13 +9,7 @@ const FORMAT = { hexadecimalIds: false, decimalRingId: false, quorateIsExitCode1
 const OURS = ['cluster-1', '5', 'ours'] as const;
 const PASSED = { exitCode: 0, stdout: 'passed\n', stderr: '' };
 
-let host: ScriptHost;
-
-beforeEach(async () => {
-  host = await ScriptHost.make();
-});
-
-afterEach(() => host[Symbol.asyncDispose]());
+const host = forEachTest(() => ScriptHost.make());
 
 const change = (...args: readonly string[]) => host.run('echo passed "$@"', ...args);
 const uptime = async () => Number((await host.run('cut -d. -f1 /proc/uptime', ...OURS)).stdout);

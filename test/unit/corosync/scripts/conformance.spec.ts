@@ -10,23 +10,22 @@ import { readSections } from '../../../../src/corosync/facts/sections.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { CONFIG, GUARDED } from '../../conformance/rules/seen.ts';
 import { ScriptHost } from './change-script.ts';
 
 const NONCE = '0123456789abcdef';
 const KEY = `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5${'A'.repeat(48)} root@pve1`;
 
-let host: ScriptHost;
 let children: ChildProcess[] = [];
 
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   children = [];
   await host.program('sshd', 'echo port 22');
 });
-afterEach(async () => {
+afterEach(() => {
   for (const child of children) child.kill();
-  await host[Symbol.asyncDispose]();
 });
 
 const sections = async ({ text }: Script, args: readonly string[], places: Readonly<Record<string, string>> = {}) => {

@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { peerKeysOf } from '../../../../src/corosync/facts/ring.ts';
 import { readSections } from '../../../../src/corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 
 const NONCE = '0123456789abcdef';
@@ -11,14 +12,10 @@ runtime.members.2.status (str) = joined
 nodelist.node.1.nodeid (u32) = 2
 nodelist.node.1.ring0_addr (str) = 192.0.2.2`;
 
-let host: ScriptHost;
-
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   await host.program('corosync-cmapctl', `echo '${RING}'`);
 });
-
-afterEach(() => host[Symbol.asyncDispose]());
 
 /** Each key is the name of its type. Like the real ssh-keyscan, this one gives up after the seconds in `-T`, and prints nothing. */
 const scan = async (types: string, answersAfterSeconds: number) => {

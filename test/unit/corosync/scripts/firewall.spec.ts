@@ -1,21 +1,19 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 
-let host: ScriptHost;
-
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   cameFrom = null;
   await host.program('nft', 'exit 0');
   await host.program('systemctl', `echo "$*" >>${host.directory}/told`);
   await host.runAlone(`mkdir -p ${host.directory}/etc/systemd/system/multi-user.target.wants`);
   await connected();
 });
-afterEach(() => host[Symbol.asyncDispose]());
 
 /** qnetd lists one client from each of these. */
 const connected = (...addresses: readonly string[]): Promise<void> =>

@@ -2,12 +2,13 @@ import { statSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import { clockOffsetIn } from '../../../../src/corosync/facts/host-facts.ts';
 import { readSections, section } from '../../../../src/corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import { instant } from '../../../../src/kernel/time.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 import { inSomeAttempt } from '../../in-some-attempt.ts';
 
@@ -17,17 +18,13 @@ const SAID: Readonly<Record<string, string>> = {
   'list verbose \n': 'OK\nthe list\n',
 };
 
-let host: ScriptHost;
 const servers: Server[] = [];
 const sockets = new Set<Socket>();
 
-beforeEach(async () => {
-  host = await ScriptHost.make();
-});
-afterEach(async () => {
+const host = forEachTest(() => ScriptHost.make());
+afterEach(() => {
   for (const socket of sockets) socket.destroy();
   for (const server of servers.splice(0)) server.close();
-  await host[Symbol.asyncDispose]();
 });
 
 const here = (path: string): string => path.replace(/^\/run\//, `${host.directory}/`);

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { answer, readSections } from '../../../../src/corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import { journalIn } from '../../../../src/corosync/tools/journal.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 
 const NONCE = '0123456789abcdef';
@@ -11,14 +12,12 @@ const BOOT = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim().repl
 const fixture = (name: string): string => fileURLToPath(new URL(`../../../fixtures/journals/${name}`, import.meta.url));
 const RECORDED = `cat '${fixture('duo-2-journalctl.txt')}'`;
 
-let host: ScriptHost;
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   await host.program('corosync-cmapctl', 'echo "logging.to_syslog (str) = yes"');
   await host.program('systemd-analyze', 'true');
   await host.program('systemctl', 'true');
 });
-afterEach(() => host[Symbol.asyncDispose]());
 
 /** @param lines a command that prints the lines of the two units, newest first */
 const printed = async (lines: string, since = '0', otherCases = ''): Promise<string> => {

@@ -1,22 +1,17 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { arbiterFacts } from '../../../../src/corosync/facts/arbiter-facts.ts';
 import { readSections } from '../../../../src/corosync/facts/sections.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 import { inSomeAttempt } from '../../in-some-attempt.ts';
 
 const NONCE = '0123456789abcdef';
 const HANGS = 'exec sleep 60';
 
-let host: ScriptHost;
-
-beforeEach(async () => {
-  host = await ScriptHost.make();
-});
-
-afterEach(() => host[Symbol.asyncDispose]());
+const host = forEachTest(() => ScriptHost.make());
 
 /** Runs a read-only script. @returns its sections and their exit codes */
 const look = async ({ text }: Script) => {

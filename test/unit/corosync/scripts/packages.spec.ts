@@ -1,6 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost, scriptText } from './change-script.ts';
 
 const INSTALL = scriptText('install-packages');
@@ -14,11 +15,10 @@ const WOULD_INSTALL = [
   'Conf corosync-qnetd (3.0.3-1 Debian:12 [amd64])',
 ].join('\n');
 
-let host: ScriptHost;
 let record: string;
 
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   record = join(host.directory, 'var/lib/umpire/packages-1');
   await writeFile(join(host.directory, 'would'), WOULD_INSTALL);
   await installed('libnss3');
@@ -34,7 +34,6 @@ beforeEach(async () => {
   ]);
   await program('dpkg-query', [`sed 's/^/installed /' ${host.directory}/installed`]);
 });
-afterEach(() => host[Symbol.asyncDispose]());
 
 const program = (name: string, lines: readonly string[]) => host.program(name, lines.join('\n'));
 const installed = (...names: readonly string[]) =>

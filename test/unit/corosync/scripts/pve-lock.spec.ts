@@ -2,25 +2,24 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 
 const QUORATE = 'Nodes: 2\nQuorate: Yes\nTotal votes: 2\nQuorum: 2\n';
 const sum = (text: string): string => createHash('sha256').update(text).digest('hex');
 
-let host: ScriptHost;
 const inPve = (path: string): string => join(host.directory, 'pve', path);
 const lock = (): string => inPve('priv/lock/file-corosync_conf');
 
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   await host.prints(QUORATE);
   await mkdir(inPve('priv'), { recursive: true });
   await writeFile(inPve('corosync.conf'), 'old');
 });
-afterEach(() => host[Symbol.asyncDispose]());
 
 const run = (script: Script, ...args: readonly string[]) => {
   const text = script.text.replaceAll('/etc/pve', inPve('')).replaceAll('/run/umpire', join(host.directory, 'umpire'));

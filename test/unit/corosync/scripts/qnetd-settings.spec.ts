@@ -1,8 +1,9 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import { loadScript, type Script } from '../../../../src/platform/ssh/script.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 
 const CHANGE = loadScript(new URL('../../../../src/corosync/scripts/change.sh', import.meta.url)).text;
@@ -12,14 +13,13 @@ const PACKAGED = '# Options of the daemon\nCOROSYNC_QNETD_OPTIONS=""\n';
 /** As written by releases that predate the variable. */
 const PREPARED = '# Options of the daemon\nCOROSYNC_QNETD_OPTIONS="-s req"\n';
 
-let host: ScriptHost;
 const file = (path: string) => join(host.directory, 'etc', path);
 const defaults = () => readFile(file('default/corosync-qnetd'), 'utf8');
 const template = () => readFile(file('systemd/system/umpire-qnetd@.service'), 'utf8');
 const told = () => readFile(join(host.directory, 'told'), 'utf8').catch(() => '');
 
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   await host.program(
     'systemctl',
     `case "$*" in *is-active*) exec grep -qs restart ${host.directory}/told ;; esac\necho "$*" >>${host.directory}/told`,
@@ -32,7 +32,6 @@ beforeEach(async () => {
   await mkdir(join(host.directory, 'nssdb'));
   await writeFile(join(host.directory, 'nssdb/cert9.db'), '');
 });
-afterEach(() => host[Symbol.asyncDispose]());
 
 const run = ({ text }: Script, ...args: readonly string[]) => {
   const own = text.replace(CHANGE, '').replaceAll('/etc/', `${host.directory}/etc/`);

@@ -2,21 +2,21 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { RESTORE } from '../../../../src/corosync/scripts.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 
 const VERSIONS = { before: '7', after: '8', restored: '9' };
 const QUORATE = 'Nodes: 2\nQuorate: Yes\nTotal votes: 2\nQuorum: 2\n';
 
-let host: ScriptHost;
 const at = (path: string): string => join(host.directory, path);
 const master = (): string => at('etc/pve/corosync.conf');
 const hasTimer = (): boolean => existsSync(at('var/lib/umpire/timer'));
 const runs = (version: string): Promise<void> => writeFile(at('running'), version);
 
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   for (const path of ['etc/pve', 'var/lib/umpire/timer']) await mkdir(at(path), { recursive: true });
   for (const text of ['before', 'restored']) await writeFile(at(`var/lib/umpire/timer/${text}`), text);
   await writeFile(master(), 'after');
@@ -29,7 +29,6 @@ beforeEach(async () => {
   // pmxcfs reloads corosync when the file is replaced.
   await host.program('mv', `/bin/mv "$@" && ${reload}`);
 });
-afterEach(() => host[Symbol.asyncDispose]());
 
 const restore = (role = 'writes') => {
   const text = RESTORE.text.replace(/^PATH=.*/m, '').replaceAll(/\/(etc|var|run)\//g, `${host.directory}$&`);

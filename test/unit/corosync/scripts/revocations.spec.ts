@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { nextThisUpdate, revocationTime } from '../../../../src/certificates/rules/revocation.ts';
 import { readRevocationList } from '../../../../src/certificates/rules/revocation-list-reading.ts';
 import type { SerialNumber } from '../../../../src/certificates/rules/serial.ts';
@@ -8,6 +8,7 @@ import { Nickname, TrustFlags } from '../../../../src/corosync/qnetd/nss.ts';
 import { plus } from '../../../../src/kernel/time.ts';
 import { revocationListsIn } from '../../../../src/platform/crypto/nss-lists.ts';
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { makeAuthority, must, type TestAuthority } from '../../certificates/x509/authority.ts';
 import { createNssDatabase, type NssDatabase } from '../../certificates/x509/nss-database.ts';
 import { ScriptHost, scriptText, type Ended } from './change-script.ts';
@@ -17,18 +18,15 @@ const PUBLISH = scriptText('publish-revocations');
 const READ = scriptText('read-revocations');
 const WITHDRAW = scriptText('withdraw-revocations');
 
-let host: ScriptHost;
 let authority: TestAuthority;
 let database: NssDatabase;
 
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   authority = await makeAuthority('p256');
   database = await createNssDatabase(join(host.directory, 'nssdb'));
   await database.add(Nickname.qnetCa, TrustFlags.caOnArbiter, authority.ca.pem);
 });
-
-afterEach(() => host[Symbol.asyncDispose]());
 
 const run = (script: string, number: number, payload: Readonly<Record<string, string>> = {}): Promise<Ended> => {
   const own = `${STANDING}\n${script}`.replaceAll('/run/umpire', join(host.directory, 'umpire'));

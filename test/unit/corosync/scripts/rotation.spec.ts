@@ -1,6 +1,7 @@
 import { mkdir, readdir, readFile, readlink, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost, scriptText } from './change-script.ts';
 
 const SWAP = `${scriptText('swap-link')}\nswap_link "$1" "$2"`;
@@ -25,15 +26,14 @@ const RESTORE = scriptText(
 const DELETE_OLD = scriptText('delete-old-databases');
 const RESTART = scriptText('kill-qdevice', 'restart-qdevice');
 
-let host: ScriptHost;
 /** Where the daemon looks for its database: a link to the one of an earlier job. */
 let live: string;
 let stage: string;
 
 const sum = `sha256sum <"$1/cert9.db"`;
 
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   live = join(host.directory, 'etc', 'nssdb');
   stage = `${live}.umpire-new`;
   await mkdir(`${live}.umpire-old`, { recursive: true });
@@ -47,10 +47,7 @@ beforeEach(async () => {
     'Nodes:            2\nQuorate:          Yes\nTotal votes:      3\nQuorum:           2  \n0          1            Qdevice\n',
   );
 });
-afterEach(async () => {
-  await host.runAlone(`[ ! -e "$1/pid" ] || kill "$(cat "$1/pid")"`, host.directory);
-  await host[Symbol.asyncDispose]();
-});
+afterEach(() => host.runAlone(`[ ! -e "$1/pid" ] || kill "$(cat "$1/pid")"`, host.directory));
 
 /** Runs a changing script with its own arguments, in this host's own /run/umpire and /etc. */
 const run = (text: string, ...args: readonly string[]) => {

@@ -1,8 +1,9 @@
 import { mkdir, readFile, readlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import { loadScript, type Script } from '../../../../src/platform/ssh/script.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 
 const CHANGE = loadScript(new URL('../../../../src/corosync/scripts/change.sh', import.meta.url)).text;
@@ -10,10 +11,8 @@ const WANTS = 'etc/systemd/system/multi-user.target.wants';
 /** The output of qdevice while it casts its vote. */
 const CASTING = 'Quorate:\t\tYes\nPoll timer running:\tYes (cast vote)';
 
-let host: ScriptHost;
-
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   await host.program(
     'systemctl',
     `case "$*" in *is-active*) exec grep -qs "restart .*qnetd" ${host.directory}/told ;; esac\necho "$*" >>${host.directory}/told`,
@@ -24,8 +23,6 @@ beforeEach(async () => {
     await mkdir(join(host.directory, place), { recursive: true });
   await writeFile(join(host.directory, 'umpire-agent/answer'), '204\n');
 });
-
-afterEach(() => host[Symbol.asyncDispose]());
 
 const start = async ({ text: whole }: Script, args: readonly string[]) => {
   // `run` prepends this to every script.

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost, scriptText } from './change-script.ts';
 
 const START_QNETD = scriptText(
@@ -11,14 +12,10 @@ const START_QNETD = scriptText(
   'start-qnetd',
 );
 
-let host: ScriptHost;
-
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   await host.program('stat', 'echo 106');
 });
-
-afterEach(() => host[Symbol.asyncDispose]());
 
 /** Starts qnetd on a host where its unit is in this state. @returns the result, and the calls to systemd */
 const start = async (unit: 'active' | 'inactive' | 'skipped') => {

@@ -1,16 +1,16 @@
 import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { UMPIRE_DEVICE } from '../../../../src/corosync/scripts.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 
 const NEW = ['10.0.0.2', '5410', 'nssdb.umpire-new'];
 const OLD = ['10.0.0.1', '5403', 'nssdb.umpire-new.before', 'on'];
 
-let host: ScriptHost;
 const path = (name: string): string => `${host.directory}/${name}`;
 
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   for (const name of ['old', 'new']) await mkdir(path(`home/net/nssdb.umpire-${name}`), { recursive: true });
   await symlink('nssdb.umpire-old', path('home/net/nssdb'));
   await writeFile(path('pid'), '7\n');
@@ -33,7 +33,6 @@ beforeEach(async () => {
   await host.program('corosync-qdevice-tool', 'exit 3');
   await host.program('chrt', `echo "$1 $2 $3" >>${path('priority')}; exit 1`);
 });
-afterEach(() => host[Symbol.asyncDispose]());
 
 /** @param claim null for a person */
 const program = (claim: number | null): string =>

@@ -1,20 +1,19 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { UMPIRE_SUPERVISOR } from '../../../../src/corosync/node-support.ts';
+import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost } from './change-script.ts';
 
 const OWN_HOSTS = '127.0.0.1 localhost\n';
 
-let host: ScriptHost;
 const path = (name: string): string => `${host.directory}/${name}`;
 const textOf = (name: string): Promise<string | null> => readFile(path(name), 'utf8').catch(() => null);
 
+const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
-  host = await ScriptHost.make();
   await writeFile(path('own-hosts'), OWN_HOSTS);
   await writeFile(path('own-nsswitch'), 'passwd: files ldap\nhosts: resolve [!UNAVAIL=return] dns\n');
 });
-afterEach(() => host[Symbol.asyncDispose]());
 
 /** Starts a device that dials this name, for which the resolver has these addresses. */
 const startWith = async (name: string, ...addresses: readonly string[]): Promise<void> => {

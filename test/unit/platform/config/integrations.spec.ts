@@ -1,12 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { readConfig } from '../../../../src/platform/config/config.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'umpire-settings-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = directoryForAllTests();
 
 const fileWith = (content: string | Uint8Array): string => {
   writeFileSync(join(directory, 'file'), content);

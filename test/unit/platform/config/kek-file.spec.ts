@@ -1,19 +1,16 @@
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { KekFileUnusable, makeKekFile, readKekFile } from '../../../../src/platform/config/kek-file.ts';
+import { directoryForEachTest } from '../../../runner/set-up.ts';
 
 describe('the key-encryption key file', () => {
-  let folder: string;
   let path: string;
 
+  const folder = directoryForEachTest();
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'umpire-kek-'));
     path = join(folder, 'kek');
   });
-
-  afterEach(() => rmSync(folder, { recursive: true }));
 
   it('does not exist until it is created', () => {
     expect(readKekFile(path)).toBeNull();

@@ -1,18 +1,16 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { readOidc } from '../../../../src/platform/config/oidc-config.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 
 describe('the configuration of the identity provider', () => {
-  let directory: string;
   let file: string;
+  const directory = directoryForAllTests();
   beforeAll(() => {
-    directory = mkdtempSync(join(tmpdir(), 'umpire-oidc-'));
     file = join(directory, 'mapping.json');
     writeFileSync(file, JSON.stringify([{ group: 'noc', scopes: ['read'] }]));
   });
-  afterAll(() => rmSync(directory, { recursive: true }));
 
   const read = (change: object = {}) =>
     readOidc({

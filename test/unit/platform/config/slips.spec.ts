@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readConfig } from '../../../../src/platform/config/config.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 
 describe('settings as people write them', () => {
-  const directory = mkdtempSync(join(tmpdir(), 'umpire-settings-'));
-  afterAll(() => rmSync(directory, { recursive: true }));
+  const directory = directoryForAllTests();
 
   it.each([
     ['UMPIRE_DATA', '"/var/lib/umpire"', 'UMPIRE_DATA has quotes around its value'],

@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readConfig } from '../../../../src/platform/config/config.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 
 const FROM = { UMPIRE_MAIL_FROM: 'umpire@msp.example' };
 const read = (env: Record<string, string>) => readConfig(env);
@@ -18,8 +18,7 @@ const problems = (env: Record<string, string>): readonly string[] => {
 };
 
 describe('the configuration of e-mail', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'umpire-smtp-'));
-  afterAll(() => rmSync(folder, { recursive: true }));
+  const folder = directoryForAllTests();
 
   it.each([
     ['smtp://mail.msp.example', { host: 'mail.msp.example', port: 587, isTls: false, login: null }],

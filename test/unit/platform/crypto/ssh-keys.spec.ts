@@ -1,22 +1,18 @@
 import * as fc from 'fast-check';
 import { execFileSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
-import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { hostKeyFingerprint } from '../../../../src/kernel/names.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { generateSshKey, readSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { parsedPrivateKey } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import { repeats } from '../../../runner/selection.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 
-let directory = '';
-beforeAll(() => {
-  directory = mkdtempSync(join(tmpdir(), 'ssh-keys-'));
-});
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = directoryForAllTests();
 
 const keygen = (...options: readonly string[]): string => execFileSync('ssh-keygen', options, { encoding: 'utf8' });
 

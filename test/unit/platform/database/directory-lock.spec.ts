@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { DirectoryInUse, lockDirectory } from '../../../../src/platform/database/directory-lock.ts';
+import { directoryForEachTest } from '../../../runner/set-up.ts';
 
 const MODULE = new URL('../../../../src/platform/database/directory-lock.ts', import.meta.url).href;
 const HOLD = `
@@ -17,13 +17,7 @@ const HOLD = `
 `;
 
 describe('the lock of a data directory', () => {
-  let directory: string;
-
-  beforeEach(() => {
-    directory = mkdtempSync(join(tmpdir(), 'umpire-lock-'));
-  });
-
-  afterEach(() => rmSync(directory, { recursive: true }));
+  const directory = directoryForEachTest();
 
   /** Another process that holds the lock. */
   const holder = async () => {

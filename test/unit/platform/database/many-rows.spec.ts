@@ -1,10 +1,11 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import * as fc from 'fast-check';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import type { Database } from '../../../../src/platform/database/database.ts';
 import { changeRows, eachRow } from '../../../../src/platform/database/each-row.ts';
 import { insertRows, rowsWhere, rowWhere } from '../../../../src/platform/database/rows.ts';
 import { findPage, type Page } from '../../../../src/platform/database/page.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../postgres-server.ts';
 import { Note, openTestDatabase, type TestDatabase } from './open-test-database.ts';
 
@@ -27,12 +28,8 @@ const walk = async (database: Database, limit: number, between: () => Promise<un
 };
 
 const guarantees = (open: () => Promise<TestDatabase>): void => {
-  let opened: TestDatabase;
-  beforeAll(async () => {
-    opened = await open();
-  });
+  const opened = forAllTests(open);
   beforeEach(() => opened.database.write((tx) => tx.manager.clear(Note)));
-  afterAll(() => opened[Symbol.asyncDispose]());
 
   const notes = (count: number, words: string): Note[] =>
     Array.from({ length: count }, () => ({ id: randomUUIDv7(), words }));
@@ -116,11 +113,7 @@ describe('many rows in SQLite', () => guarantees(() => openTestDatabase(null)));
 
 describe('many rows in PostgreSQL', () => {
   onPostgres(() => {
-    let server: PostgresServer;
-    beforeAll(async () => {
-      server = await PostgresServer.start();
-    });
-    afterAll(() => server.stop());
+    const server = forAllTests(() => PostgresServer.start());
     guarantees(() => openTestDatabase(server.createDatabase()));
   });
 });

@@ -1,9 +1,10 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { SystemClock } from '../../../../src/platform/clock/clock.ts';
 import type { Database } from '../../../../src/platform/database/database.ts';
 import { openDatabase } from '../../../../src/platform/database/open-database.ts';
 import { openQueue } from '../../../../src/platform/queue/open-queue.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { startPgBouncer } from '../pgbouncer.ts';
 import { onPostgres, PostgresServer } from '../postgres-server.ts';
 import { Note, Notes1700000000000 } from './open-test-database.ts';
@@ -27,9 +28,7 @@ class Slow1700000001000 implements MigrationInterface {
 
 describe('PostgreSQL', () => {
   onPostgres(() => {
-    let server: PostgresServer;
-    beforeAll(async () => void (server = await PostgresServer.start()));
-    afterAll(() => server.stop());
+    const server = forAllTests(() => PostgresServer.start());
 
     /** Starts two processes at once, of which one has to wait for the other's migration. */
     const expectMigratedOnce = async (url: string): Promise<void> => {

@@ -1,31 +1,26 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { DataSource } from 'typeorm';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SharedCommit } from '../../../../src/platform/database/shared-commit.ts';
+import { directoryForEachTest } from '../../../runner/set-up.ts';
 import { Note, Notes1700000000000 } from './open-test-database.ts';
 
 type Refusal = 'taken back' | 'left open';
 
 describe('the single writing connection', () => {
-  let folder: string;
   let source: DataSource;
   let shared: SharedCommit;
 
+  const folder = directoryForEachTest();
   beforeEach(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'umpire-full-'));
     const database = join(folder, 'umpire.sqlite');
     source = new DataSource({ type: 'better-sqlite3', database, entities: [Note], migrations: [Notes1700000000000] });
     await source.initialize();
     await source.runMigrations();
     shared = new SharedCommit(source);
   });
-  afterEach(async () => {
-    await source.destroy();
-    rmSync(folder, { recursive: true, force: true });
-  });
+  afterEach(() => source.destroy());
 
   const write = (id: string) => shared.pass((manager) => manager.insert(Note, { id, words: 'few' }));
 

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import Sqlite from 'better-sqlite3';
 import { DataSource } from 'typeorm';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { Database } from '../../../../src/platform/database/database.ts';
+import { forAllTests, forEachTest } from '../../../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../postgres-server.ts';
 import { Note, Notes1700000000000, openTestDatabase, type TestDatabase } from './open-test-database.ts';
 
@@ -18,15 +19,12 @@ const idsIn = async (database: Database): Promise<string[]> =>
 const gate = () => Promise.withResolvers<void>();
 
 const guarantees = (open: () => Promise<TestDatabase>): void => {
-  let opened: TestDatabase;
   let database: Database;
 
-  beforeEach(async () => {
-    opened = await open();
+  const opened = forEachTest(open);
+  beforeEach(() => {
     database = opened.database;
   });
-
-  afterEach(() => opened[Symbol.asyncDispose]());
 
   it('acknowledged rows survive whatever happens to a concurrent unit of work (invariant 24)', async () => {
     const rowIsIn = gate();
@@ -234,11 +232,7 @@ describe('units of work in SQLite', () => {
 
 describe('units of work in PostgreSQL', () => {
   onPostgres(() => {
-    let server: PostgresServer;
-    beforeAll(async () => {
-      server = await PostgresServer.start({ durable: true });
-    });
-    afterAll(() => server.stop());
+    const server = forAllTests(() => PostgresServer.start({ durable: true }));
 
     guarantees(() => openTestDatabase(server.createDatabase()));
 

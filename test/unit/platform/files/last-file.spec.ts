@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { lastFile } from '../../../../src/platform/files/last-file.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 
 describe('the last file of a directory', () => {
-  const directory = mkdtempSync(join(tmpdir(), 'umpire-last-file-'));
-  afterAll(() => rmSync(directory, { recursive: true }));
+  const directory = directoryForAllTests();
 
   it('is the matching file whose name sorts last, or null', async () => {
     expect(await lastFile(directory, /^a-\d\.txt$/)).toBeNull();

@@ -1,13 +1,12 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { putFile } from '../../../../src/platform/files/put-file.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 
 describe('a file in a shared directory', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'umpire-put-file-'));
+  const folder = directoryForAllTests();
   const directory = join(folder, 'made', 'when-needed');
-  afterAll(() => rmSync(folder, { recursive: true }));
 
   it('is written once, even by several writers, and never replaced', async () => {
     const put = await Promise.all(Array.from({ length: 8 }, () => putFile(directory, 'a.txt', 'first')));

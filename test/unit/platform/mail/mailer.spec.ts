@@ -6,6 +6,7 @@ import type { SmtpConfig } from '../../../../src/platform/config/smtp-config.ts'
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { answerOf } from '../../../../src/platform/mail/mail-answer.ts';
 import { greetingName, Mailer } from '../../../../src/platform/mail/mailer.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { selfSigned } from '../webhook/web-server.ts';
 import { startMailServer, type MailServer } from './mail-server.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
@@ -23,7 +24,6 @@ const parts = (source: string): { headers: string[]; body: string } => {
 };
 
 describe('an outgoing e-mail', () => {
-  let server: MailServer;
   const config = (change: Partial<SmtpConfig> = {}): SmtpConfig => ({
     host: '127.0.0.1',
     port: server.port,
@@ -32,14 +32,11 @@ describe('an outgoing e-mail', () => {
     from: 'umpire@msp.example',
     ...change,
   });
-  beforeAll(async () => {
-    server = await startMailServer();
-  });
+  const server = forAllTests(startMailServer);
   beforeEach(() => {
     server.seen.length = 0;
     server.refuse = null;
   });
-  afterAll(() => server.close());
 
   it('goes to one mailbox as plain text, with a stable id, and suppresses automatic replies', async () => {
     expect(await new Mailer(config()).send(MESSAGE, NEVER)).toMatchObject({

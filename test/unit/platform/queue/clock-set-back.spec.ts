@@ -1,6 +1,7 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, it, vi } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../../../../src/kernel/time.ts';
-import { onPostgres, type PostgresServer } from '../postgres-server.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
+import { onPostgres } from '../postgres-server.ts';
 import { eventually } from './eventually.ts';
 import { findRedis } from './redis-server.ts';
 import { inPostgres, inRedis, Opened, SHORT_LOCK_MS, startPostgres, type SharedStore } from './stores.ts';
@@ -61,9 +62,7 @@ const guarantees = (make: () => Promise<SharedStore>): void => {
 
 describe('the queue in PostgreSQL, after the clock was ahead', () => {
   onPostgres(() => {
-    let server: PostgresServer;
-    beforeAll(async () => void (server = await startPostgres()));
-    afterAll(() => server.stop());
+    const server = forAllTests(startPostgres);
     guarantees(() => inPostgres(server));
   });
 });

@@ -1,15 +1,12 @@
-import { afterAll, beforeAll, describe } from 'vitest';
-import { onPostgres, type PostgresServer } from '../postgres-server.ts';
+import { describe } from 'vitest';
+import { forAllTests } from '../../../runner/set-up.ts';
+import { onPostgres } from '../postgres-server.ts';
 import { sharedGuaranteesOf } from './conformance.ts';
 import { inPostgres, startPostgres } from './stores.ts';
 
 describe('the queue in PostgreSQL', () => {
   onPostgres(() => {
-    let server: PostgresServer;
-    beforeAll(async () => {
-      server = await startPostgres();
-    });
-    afterAll(() => server.stop());
+    const server = forAllTests(startPostgres);
     sharedGuaranteesOf(() => inPostgres(server));
   });
 });

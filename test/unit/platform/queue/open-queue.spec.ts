@@ -1,25 +1,24 @@
 /** @module-tag thorough */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { Finding } from '../../../../src/kernel/finding.ts';
 import { SystemClock } from '../../../../src/platform/clock/clock.ts';
 import { MemoryQueue } from '../../../../src/platform/queue/memory-queue.ts';
 import { openQueue } from '../../../../src/platform/queue/open-queue.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../postgres-server.ts';
 
 describe('opening the queue in PostgreSQL', () => {
   onPostgres(() => {
-    let server: PostgresServer;
     let url: string;
     let database: string;
 
-    beforeAll(async () => {
-      server = await PostgresServer.start();
+    const server = forAllTests(() => PostgresServer.start());
+    beforeAll(() => {
       url = server.createDatabase();
       database = new URL(url).pathname.slice(1);
       server.sql(database, 'CREATE ROLE guest LOGIN');
       url = url.replace('umpire@', 'guest@');
     });
-    afterAll(() => server.stop());
 
     const open = (isShared: boolean, reported: Finding[] = []) =>
       openQueue({ redisUrl: null, databaseUrl: url, isShared, clock: new SystemClock() }, (finding) =>

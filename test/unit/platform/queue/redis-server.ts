@@ -100,15 +100,14 @@ export class RedisServer {
     await this.#end();
   }
 
-  /** Suspends the server: connections stay open, but nothing is answered. */
-  hang(): void {
-    this.#process?.kill('SIGSTOP');
-  }
-
   /** Stops the server and removes its directory. */
   async stop(): Promise<void> {
     await this.#end();
     rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
   }
 
   async #end(): Promise<void> {

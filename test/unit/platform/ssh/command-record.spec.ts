@@ -2,11 +2,12 @@
  * @module-tag sshd
  * @module-tag root
  */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { command } from '../../../../src/platform/ssh/command.ts';
 import { loadScript, type Script } from '../../../../src/platform/ssh/script.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { inSomeAttempt } from '../../in-some-attempt.ts';
 import { failing, NOON, recorder, standingClock } from './recording.ts';
 import { Sshd } from './sshd.ts';
@@ -17,11 +18,7 @@ const scriptOf = (text: string): Script => ({ name: 'inline.sh', text, sha256: '
 const DEADLINE = { deadlineMs: 30_000 };
 const SOON = { timeoutMs: 30_000 };
 
-let sshd: Sshd;
-beforeAll(async () => {
-  sshd = await Sshd.start();
-});
-afterAll(() => sshd[Symbol.asyncDispose]());
+const sshd = forAllTests(() => Sshd.start());
 
 describe('the transcript', () => {
   it('contains every command with its output', async () => {

@@ -1,8 +1,9 @@
 /** @module-tag sshd */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { command } from '../../../../src/platform/ssh/command.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { failing, standingClock } from './recording.ts';
 import { Sshd } from './sshd.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
@@ -14,11 +15,7 @@ const SOON = { timeoutMs: 30_000 };
 /** sshd then logs every authentication message that it receives. */
 const WORDY = ['LogLevel DEBUG1'];
 
-let sshd: Sshd;
-beforeAll(async () => {
-  sshd = await Sshd.start(['ed25519', 'ecdsa', 'rsa']);
-});
-afterAll(() => sshd[Symbol.asyncDispose]());
+const sshd = forAllTests(() => Sshd.start(['ed25519', 'ecdsa', 'rsa']));
 
 describe('a login on a real sshd', () => {
   it.each(['ed25519', 'ecdsa', 'rsa'] as const)('succeeds when its %s key is the pinned one', async (type) => {

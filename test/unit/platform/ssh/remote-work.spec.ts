@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto';
 /** @module-tag sshd */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { command } from '../../../../src/platform/ssh/command.ts';
 import { loadScript, type Script } from '../../../../src/platform/ssh/script.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { SshConnection } from '../../../../src/platform/ssh/ssh.ts';
+import { directoryForAllTests, forAllTests } from '../../../runner/set-up.ts';
 import { isAlive, isRunning } from './processes.ts';
 import { eventually, failing, NOON, standingClock } from './recording.ts';
 import { Sshd } from './sshd.ts';
@@ -21,16 +21,8 @@ const scriptOf = (text: string): Script => ({ name: 'inline.sh', text, sha256: '
 const DEADLINE = { deadlineMs: 30_000 };
 const SOON = { timeoutMs: 30_000 };
 
-let sshd: Sshd;
-let directory: string;
-beforeAll(async () => {
-  sshd = await Sshd.start();
-  directory = mkdtempSync(join(tmpdir(), 'umpire-ssh-'));
-});
-afterAll(async () => {
-  await sshd[Symbol.asyncDispose]();
-  rmSync(directory, { recursive: true, force: true });
-});
+const directory = directoryForAllTests();
+const sshd = forAllTests(() => Sshd.start());
 
 const connect = (): Promise<SshConnection> => ssh.connect(sshd.target, DEADLINE);
 

@@ -1,14 +1,14 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { loadScript, scriptCommand, type Payload, type Script } from '../../../../src/platform/ssh/script.ts';
 import { gateRequest } from '../../../../src/platform/ssh/gate-request.ts';
 import { scriptOutput } from '../../../../src/platform/ssh/script-output.ts';
+import { directoryForAllTests } from '../../../runner/set-up.ts';
 import { isAlive, processGroup } from './processes.ts';
 import { eventually } from './recording.ts';
 import { repeats } from '../../../runner/selection.ts';
@@ -21,11 +21,7 @@ const scriptOf = (text: string): Script => ({ name: 'inline.sh', text, sha256: '
 const scriptInput = (script: Script, payload: Payload): string =>
   gateRequest(script, { args: [], timeoutMs: 60_000, payload });
 
-let directory: string;
-beforeAll(() => {
-  directory = mkdtempSync(join(tmpdir(), 'umpire-script-'));
-});
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const directory = directoryForAllTests();
 
 interface Ended {
   readonly status: number | null;

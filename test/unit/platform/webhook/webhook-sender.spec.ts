@@ -1,13 +1,14 @@
 import https from 'node:https';
 import { createServer, type AddressInfo } from 'node:net';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { webhookUrl } from '../../../../src/kernel/webhook-url.ts';
 import { randomWebhookSecret } from '../../../../src/platform/crypto/random.ts';
 import { signatures } from '../../../../src/platform/webhook/sign.ts';
 import { WebhookSender } from '../../../../src/platform/webhook/webhook-sender.ts';
 import type { ResolvedAddress } from '../../../../src/platform/outgoing/network.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { targetsWith } from './targets.ts';
-import { selfSigned, startWebServer, type WebServer } from './web-server.ts';
+import { selfSigned, startWebServer } from './web-server.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
 
 const LOOPBACK: ResolvedAddress = { address: '127.0.0.1', family: 4 };
@@ -16,20 +17,15 @@ const MESSAGE = { id: 'message-1', body: '{"type":"test"}', secrets: [secret], t
 
 describe('an outgoing webhook', () => {
   const certificate = selfSigned('hooks.example');
-  let web: WebServer;
-  let plain: WebServer;
   const sender = new WebhookSender(2_000, certificate.cert);
 
-  beforeAll(async () => {
-    web = await startWebServer(certificate);
-    plain = await startWebServer();
-  });
+  const web = forAllTests(() => startWebServer(certificate));
+  const plain = forAllTests(startWebServer);
   beforeEach(() => {
     web.seen.length = 0;
     plain.seen.length = 0;
     web.answer = (response) => void response.writeHead(204).end();
   });
-  afterAll(() => Promise.all([web.close(), plain.close()]));
 
   const send = async (
     text: string,
