@@ -10,7 +10,7 @@ import { IdempotencyInterceptor } from './idempotency.interceptor.ts';
 import { IdempotencyStore } from './idempotency.store.ts';
 import { IdempotentAnswers } from './idempotent-answers.ts';
 import { OidcTokens } from './oidc-tokens.ts';
-import { OpaqueTokens, TokenUse } from './opaque-tokens.ts';
+import { OpaqueTokens } from './opaque-tokens.ts';
 import { RateLimits } from './rate-limits.ts';
 import { RefuseSubjects } from './refuse-subjects.ts';
 import { RefusedSubjectsController } from './refused-subjects.controller.ts';
@@ -34,7 +34,6 @@ import { MeController } from './me.controller.ts';
     Tokens,
     RevocationHooks,
     BootToken,
-    TokenUse,
     Authenticate,
     OpaqueTokens,
     OidcTokens,

@@ -12,41 +12,16 @@ import { AuthenticateAgent } from './authenticate-agent.ts';
 import type { Token } from './token.entity.ts';
 import { TokensStore } from './tokens.store.ts';
 
-/** Records when tokens were last used, to the minute. Requests do not wait for this. */
+/** Tokens issued by this service. They are looked up for each request, so revoking one takes effect at once in every process. */
 @Injectable()
-export class TokenUse implements BeforeApplicationShutdown {
+export class OpaqueTokens implements BeforeApplicationShutdown {
   private readonly log = new Logger('access');
+  /** The uses that are being recorded, by the id of the token. */
   private readonly underWay = new Map<string, Promise<void>>();
 
   constructor(
     private readonly database: Database,
     private readonly tokens: TokensStore,
-    @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
-
-  note(token: Token): void {
-    const now = this.clock.now();
-    const isFresh = token.lastUsedAt !== null && !hasElapsed(token.lastUsedAt, MINUTE_MS, now);
-    if (isFresh || this.underWay.has(token.id)) return;
-    const noting = this.database
-      .write((tx) => this.tokens.noteUse(tx, token.id, now))
-      .catch((thrown: unknown) => this.log.warn(thrown))
-      .finally(() => this.underWay.delete(token.id));
-    this.underWay.set(token.id, noting);
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await Promise.all(this.underWay.values());
-  }
-}
-
-/** Tokens issued by this service. They are looked up for each request, so revoking one takes effect at once in every process. */
-@Injectable()
-export class OpaqueTokens {
-  constructor(
-    private readonly database: Database,
-    private readonly tokens: TokensStore,
-    private readonly use: TokenUse,
     private readonly agents: AuthenticateAgent,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -75,14 +50,30 @@ export class OpaqueTokens {
     return token && this.identityOf(token, hash, holder);
   }
 
+  async beforeApplicationShutdown(): Promise<void> {
+    await Promise.all(this.underWay.values());
+  }
+
   private identityOf(token: Token, hash: string, holder: string | null): Identity {
-    this.use.note(token);
+    this.noteUse(token);
     const { id, lineage, scopes, customerId, origin, expiresAt } = token;
     const bearer = { id: origin === 'boot' ? FIRST_ADMIN_TOKEN : id, lineage };
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
     const isStillValid = async (): Promise<boolean> => (await this.valid(hash)) !== null;
     const person = origin === 'boot' && holder !== null ? { subject: holder } : null;
     return { id, bearer, scopes, scope, expiresAt, person, isStillValid };
+  }
+
+  /** Records when the token was last used, to the minute. Requests do not wait for this. */
+  private noteUse(token: Token): void {
+    const now = this.clock.now();
+    const isFresh = token.lastUsedAt !== null && !hasElapsed(token.lastUsedAt, MINUTE_MS, now);
+    if (isFresh || this.underWay.has(token.id)) return;
+    const noting = this.database
+      .write((tx) => this.tokens.noteUse(tx, token.id, now))
+      .catch((thrown: unknown) => this.log.warn(thrown))
+      .finally(() => this.underWay.delete(token.id));
+    this.underWay.set(token.id, noting);
   }
 
   private async valid(hash: string): Promise<Token | null> {

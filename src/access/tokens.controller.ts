@@ -2,11 +2,10 @@ import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nes
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
-import { LocatedIn } from '../platform/http/resource-headers.ts';
 import {
   issuedTokenSchema,
   newToken,

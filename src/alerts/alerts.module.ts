@@ -27,13 +27,10 @@ import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
 import { DisksSource } from './sources/disks.ts';
 import { GuestsSource } from './sources/guests.ts';
-import { InstancesSource } from './sources/instances.ts';
+import { InstancesSource, RegisteredClustersSource, UnwatchedSource, VotesSource } from './sources/votes.ts';
 import { JobsSource } from './sources/jobs.ts';
 import { OwnTlsSource } from './sources/own-tls.ts';
-import { RegisteredClustersSource } from './sources/registered-clusters.ts';
 import { SignatureSource } from './sources/signature.ts';
-import { UnwatchedSource } from './sources/unwatched.ts';
-import { VotesSource } from './sources/votes.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 import { WatchedStore } from './watched.store.ts';
 

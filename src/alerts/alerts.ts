@@ -11,7 +11,7 @@ import type { AlertNotes } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
 import { eventsOfNotes, notesOf, type Notes } from './rules/notes.ts';
 import { ruleIs } from './rules/rule.ts';
-import { signsOfSplitBrain } from './rules/two-vote-symptoms.ts';
+import { signsOfSplitBrain } from './rules/vote-symptoms.ts';
 import { KeepAlerts } from './keep-alerts.ts';
 import { WatchedStore } from './watched.store.ts';
 import type { Clock } from '../kernel/time.ts';

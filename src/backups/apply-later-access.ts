@@ -25,7 +25,7 @@ export class ApplyLaterAccess {
     private readonly audit: AuditStore,
   ) {}
 
-  /** Erasures follow in `reports/erasure/erase-again.ts`. @param later null if nothing is known */
+  /** Erasures follow in `reports/erasure/erase-customer.ts`. @param later null if nothing is known */
   async run(tx: Transaction, later: LaterAccess | null): Promise<void> {
     await this.sessions.deleteAll(tx);
     if (later) await this.applyToTokens(tx, later);

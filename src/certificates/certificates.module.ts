@@ -12,7 +12,7 @@ import { Generations } from './generations.ts';
 import { IssueCertificate } from './issue-certificate.ts';
 import { ImportRevocations } from './import-revocations.ts';
 import { ListCertificates } from './list-certificates.ts';
-import { RecordExpiry } from './record-expiry.ts';
+import { RecordExpiry, WatchCertificates } from './watch-certificates.ts';
 import { RecordSightings } from './record-sightings.ts';
 import { RefusedClients } from './refused-clients.ts';
 import { Revocations } from './revocations.ts';
@@ -21,7 +21,6 @@ import { SightingsStore } from './sightings.store.ts';
 import { KEY_TOKEN } from './token/key-token.ts';
 import { Pkcs11Token } from './token/pkcs11-token.ts';
 import { Pkcs11Tool } from './token/pkcs11-tool.ts';
-import { WatchCertificates } from './watch-certificates.ts';
 
 @Module({
   imports: [HostsModule, ArbitersModule, ClustersModule],

@@ -1,15 +1,51 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Clock } from '../kernel/time.ts';
+import { iso, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
-import { RecordExpiry } from './record-expiry.ts';
+import { AuditStore } from '../audit/audit.store.ts';
+import { THE_SERVICE } from '../kernel/actor.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
 import { ScanHost } from './scan-host.ts';
 import { SightingsStore, type ScannedHost } from './sightings.store.ts';
+import { CertificatesStore } from './certificates.store.ts';
 
 /** Hosts scanned per run: twenty a minute are 28,800 a day, and each host is due once a day. */
 const PER_RUN = 20;
 const AT_ONCE = 4;
+
+const PER_TRANSACTION = 100;
+
+/** Records each expired certificate once in the audit log, so that none expires silently (invariant 17). */
+@Injectable()
+export class RecordExpiry {
+  constructor(
+    private readonly database: Database,
+    private readonly certificates: CertificatesStore,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async run(): Promise<void> {
+    for (let found = PER_TRANSACTION; found === PER_TRANSACTION;) found = await this.recordSome();
+  }
+
+  private recordSome(): Promise<number> {
+    return this.database.write(async (tx) => {
+      const now = this.clock.now();
+      const expired = await this.certificates.newlyExpired(tx, EVERYTHING, now, PER_TRANSACTION);
+      for (const certificate of expired) {
+        const { id: certificateId, customerId, serial, sha256, keySha256, state, notAfter } = certificate;
+        if (!(await this.certificates.recordExpired(tx, certificateId, now))) continue;
+        await this.audit.record(tx, THE_SERVICE, customerId, {
+          kind: 'certificate.expired',
+          data: { certificateId, serial, sha256, keySha256, state, notAfter: iso(notAfter ?? now) },
+        });
+      }
+      return expired.length;
+    });
+  }
+}
 
 /** Once a minute, records expired certificates and scans hosts for certificates: each host once a day, and after each job that changed it. */
 @Injectable()

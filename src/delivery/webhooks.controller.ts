@@ -1,10 +1,9 @@
 import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
-import { LocatedIn } from '../platform/http/resource-headers.ts';
 import { Deliveries } from './deliveries.ts';
 import {
   newWebhook,

@@ -1,8 +1,7 @@
 import { Module } from '@nestjs/common';
 import { DeliveryModule } from '../delivery/delivery.module.ts';
-import { AlarmPath } from './alarm-path.ts';
+import { AlarmPath, Readiness } from './readiness.ts';
 import { HealthController } from './health.controller.ts';
-import { Readiness } from './readiness.ts';
 import { SendHeartbeat } from './send-heartbeat.ts';
 import { WorkersStore } from './workers.store.ts';
 

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { instanceOptions } from '../changes/engine/plan/instance-of-job.ts';
 import { RequestJob } from '../changes/engine/plan/request-job.ts';
-import type { NewJob } from '../changes/engine/records/job-requests.schema.ts';
+import type { NewJob, JobKindName } from '../changes/engine/records/job-requests.schema.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
@@ -9,16 +9,53 @@ import { conflict } from '../kernel/refusal.ts';
 import { onlyCustomer } from '../kernel/scope.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
+import { presentPlan } from '../changes/engine/records/jobs.schema.ts';
+import { isAllowed, refusal, type Plan } from '../changes/rules/jobs/plan.ts';
+import { info } from '../kernel/finding.ts';
 import { findingsOfConflict } from './findings-of-conflict.ts';
-import type { Onboarding, OnboardingProgress } from './onboarding.entity.ts';
+import type { Onboarding, OnboardingProgress, Given, Planned } from './onboarding.entity.ts';
 import type { OnboardingInput } from './onboardings.schema.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
-import { PlanVote } from './plan-vote.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
 import { RegisterCluster } from './register-cluster.ts';
 import { isOver, stageAfter } from './rules/stage.ts';
+import { claimChanged } from './waiting/rules/holds.ts';
 
 const READY: OnboardingProgress = { stage: 'ready', findings: [] };
+
+/** Plans the job that gives a registered cluster its vote. A device that the cluster already has is taken over. */
+@Injectable()
+export class PlanVote {
+  constructor(private readonly requestJob: RequestJob) {}
+
+  /** @returns null if another call has started the job meanwhile */
+  async run(
+    caller: Caller,
+    clusterId: string,
+    { options, restricted, waitingName, nodes = [] }: Pick<Given, 'options'> & Partial<Given>,
+  ): Promise<Planned | null> {
+    const planOf = async (kind: JobKindName, given = options): Promise<Plan | null> => {
+      const requested = await this.requestJob.run(caller, { kind, clusterId, options: given, dryRun: true });
+      return requested.kind === 'plan' ? requested.plan : null;
+    };
+    const first = await planOf('onboard');
+    const kind = first?.findings.some(({ code }) => code === 'device_already_there') ? 'reconcile' : 'onboard';
+    const plan = kind === 'onboard' ? first : await planOf(kind);
+    if (!plan) return null;
+    const hasOtherNode = plan.nodes?.some(({ via }) => !nodes.some((node) => node.via === via));
+    if (waitingName !== undefined && hasOtherNode)
+      return { kind, plan: presentPlan(refusal([claimChanged(waitingName)])) };
+    const restriction = restricted && isAllowed(plan) ? await planOf('restrict', {}) : null;
+    return { kind, plan: restriction ? followedBy(plan, restriction) : presentPlan(plan) };
+  }
+}
+
+/** The outline stays that of the first job, which is the one that gets approved. */
+const followedBy = (plan: Plan, restriction: Plan): Planned['plan'] => {
+  if (!isAllowed(restriction)) return presentPlan(refusal(restriction.findings, plan.quorum));
+  const findings = [...plan.findings, info('restriction_follows', 'onboarding'), ...restriction.findings];
+  return { ...presentPlan({ ...plan, findings }), outline: presentPlan(plan).outline };
+};
 
 /**
  * Takes an onboarding as far as it can go. Nothing happens between calls, so every step has the rights of a caller, and is in the audit

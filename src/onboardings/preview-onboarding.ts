@@ -5,7 +5,7 @@ import { Database } from '../platform/database/database.ts';
 import { ChooseDefaults } from './choose-defaults.ts';
 import type { Planned } from './onboarding.entity.ts';
 import type { NewOnboarding } from './onboardings.schema.ts';
-import { PlanVote } from './plan-vote.ts';
+import { PlanVote } from './continue-onboarding.ts';
 import { placesOf } from './rules/places.ts';
 import { WaitingClusters } from './waiting/waiting-clusters.ts';
 

@@ -4,10 +4,9 @@ import type { z } from 'zod';
 import { MEDIA_TYPES } from './rules/report-kind.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, AnswersWithFile, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, AnswersWithFile, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
-import { LocatedIn } from '../platform/http/resource-headers.ts';
 import {
   fileQuery,
   newReport,

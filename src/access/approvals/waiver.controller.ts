@@ -1,9 +1,8 @@
 import { Controller, Inject, Param, Post } from '@nestjs/common';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { approvalSchema, presentApproval } from './approvals.schema.ts';
 import { WaiveApprovals } from './waive-approvals.ts';

@@ -3,7 +3,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
-import { JobBell } from './records/job-bell.ts';
+import { JobBell } from './records/job-stream.ts';
 import { JobsStore } from './records/jobs.store.ts';
 import { Leases } from './hosts/leases.ts';
 

@@ -2,8 +2,7 @@ import { Option, type Command } from 'commander';
 import type { NewJob } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
 import { find, idOf } from '../find.ts';
-import { jobCommand, simpleJob, withQnetdFlag } from '../jobs/job-command.ts';
-import { runJob, type JobFlags } from '../jobs/run-job.ts';
+import { jobCommand, runJob, simpleJob, withQnetdFlag, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { fullName } from '../terminal/text.ts';
 

@@ -1,6 +1,5 @@
 import { Option, type Command } from 'commander';
-import { checkCluster } from '../check/check-cluster.ts';
-import { checkFleet, type Selection } from '../check/check-fleet.ts';
+import { checkCluster, checkFleet, type Selection } from '../check/check-fleet.ts';
 import { runCheck } from '../check/plugin.ts';
 import { milliseconds } from '../command.ts';
 import type { Flags } from '../session.ts';

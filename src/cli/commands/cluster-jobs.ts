@@ -4,8 +4,16 @@ import { action, several } from '../command.ts';
 import { wrongUsage, EXIT, Stop, worstOf, type ExitCode } from '../exit.ts';
 import { find, findCluster, findNode, idOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
-import { jobCommand, simpleJob, runSimpleJob, withQnetdFlag } from '../jobs/job-command.ts';
-import { runJob, completeJob, withJobFlags, type JobFlags } from '../jobs/run-job.ts';
+import {
+  completeJob,
+  jobCommand,
+  runJob,
+  runSimpleJob,
+  simpleJob,
+  withJobFlags,
+  withQnetdFlag,
+  type JobFlags,
+} from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { fingerprintsInFile } from '../hosts/fingerprints.ts';
 import { partsIn } from '../hosts/login.ts';

@@ -7,8 +7,12 @@ import { find, findPreferring, pathOf, quoted } from '../find.ts';
 import { awaitJobs, completeJob, showPlan } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
 import { arbitersOf } from '../removal/customer-plan.ts';
-import { findLeavingCustomer } from '../removal/find-customer.ts';
-import { KEPT_BY_ERASURE, removeCustomer, type CustomerFlags } from '../removal/remove-customer.ts';
+import {
+  findLeavingCustomer,
+  KEPT_BY_ERASURE,
+  removeCustomer,
+  type CustomerFlags,
+} from '../removal/remove-customer.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { counted, fullName, oneLine } from '../terminal/text.ts';

@@ -9,11 +9,12 @@ import {
 } from '../../../client/umpire.ts';
 import { parseJson } from '../../kernel/json.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
-import { find, pathOf, quoted, subjectOf } from '../find.ts';
+import { find, pathOf, quoted, subjectOf, idOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
 import { needsIn, offerAwaitedWindow, planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
+import { action } from '../command.ts';
 import { jobName, resultOf } from './job-name.ts';
 import { askQuestions, type Alternative } from './plan-questions.ts';
 import { bootWaitOf, planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
@@ -218,3 +219,21 @@ export const jobOf = async (
   }
   throw new Stop(EXIT.no, 'no_job', `${fullName(hit)} has no job yet.`);
 };
+
+/** Adds a command that is one job. */
+export const jobCommand = (parent: Command, usage: string, description: string): Command =>
+  withJobFlags(parent.command(usage).description(description));
+
+export const withQnetdFlag = (command: Command): Command =>
+  command.option('--customer <name>', 'whose qnetd is meant; required unless the arbiter has a shared one');
+
+/** Runs a job that takes no option but the customer whose qnetd is meant. */
+export const runSimpleJob =
+  (kind: NewJob['kind'], ...about: ('cluster' | 'arbiter')[]) =>
+  async (session: Session, name: string, flags: JobFlags & { customer?: string }): Promise<ExitCode> => {
+    const hit = await find(session, name, ...about);
+    const options = { customerId: await idOf(session, flags.customer, 'customer') };
+    return runJob(session, fullName(hit), { kind, ...subjectOf(hit), options } as NewJob, flags);
+  };
+
+export const simpleJob = (...job: Parameters<typeof runSimpleJob>) => action(runSimpleJob(...job));

@@ -4,8 +4,7 @@ import type { Restrictions, Signer } from '../../../client/umpire.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { counted, oneLine } from '../terminal/text.ts';
-import { isNoKey, noKey, signerLine } from './choose-key.ts';
-import { parsePublicKey, requireFile } from './own-keys.ts';
+import { isNoKey, noKey, parsePublicKey, requireFile, signerLine } from './choose-key.ts';
 import { clusterNames, signRoutine } from './sign-permit.ts';
 
 export const addSigner = async (session: Session, file: string, given: string | undefined): Promise<void> => {

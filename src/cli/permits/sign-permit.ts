@@ -17,8 +17,7 @@ import type { Session } from '../session.ts';
 import { counted, oneLine } from '../terminal/text.ts';
 import { VERSION } from '../../platform/version.ts';
 import { ownName } from '../sign-in/own-name.ts';
-import { keyLabel, notKnowing, firstKey, signerKey, type Clusters } from './choose-key.ts';
-import { sshKeygen, type OwnKey } from './own-keys.ts';
+import { firstKey, keyLabel, notKnowing, signerKey, sshKeygen, type Clusters, type OwnKey } from './choose-key.ts';
 
 /* A signature protects the nodes from the service, so nothing that the service says is signed unchecked or unseen. */
 

@@ -3,15 +3,16 @@ import { retirement } from '../commands/arbiter-jobs.ts';
 import type { OffboardFlags } from '../commands/cluster-jobs.ts';
 import { leftOnHost } from '../commands/tunnels.ts';
 import { EXIT, Stop, yesIf, type ExitCode } from '../exit.ts';
-import { quoted } from '../find.ts';
+import { quoted, find } from '../find.ts';
 import { awaitJobs, finishJob } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { oneLine } from '../terminal/text.ts';
+import { exactHits } from '../../kernel/exact-hits.ts';
+import { folded } from '../../kernel/folded.ts';
 import { accessOf } from './customer-access.ts';
 import { arbitersOf, customerPlanDetails, customerPlanText, planCustomer, type CustomerPlan } from './customer-plan.ts';
-import { findLeavingCustomer, type LeavingCustomer } from './find-customer.ts';
 
 /* Every part is an existing job or request, and looks at what is left, so the command can be repeated after any of them. */
 
@@ -159,4 +160,33 @@ export const removeCustomer = async (session: Session, text: string, flags: Cust
   const erased = `Removed ${name}, and erased its history. ${KEPT_BY_ERASURE}`;
   terminal.done(erasure ? erased : removed, { ...answer, findings, erasure });
   return EXIT.yes;
+};
+
+interface LeavingCustomer {
+  readonly id: string;
+  readonly name: string;
+  /** Only its history is left. */
+  readonly isDeleted: boolean;
+}
+
+/** Only the audit log still knows such customers. The one that went last comes first. */
+const findGone = async ({ umpire }: Session, text: string, how: 'deleted' | 'erased'): Promise<LeavingCustomer[]> =>
+  (await Array.fromAsync(umpire.audit.all({ kind: `customer.${how}` })))
+    .map(({ data }) => ({ id: String(data['customerId']), name: String(data['name']), isDeleted: true }))
+    .filter(({ id, name }) => [id, name].map(folded).includes(folded(text)));
+
+/** @throws Stop if each former customer with this name is erased */
+const findDeleted = async (session: Session, text: string): Promise<LeavingCustomer | undefined> => {
+  const erased = await findGone(session, text, 'erased');
+  const deleted = (await findGone(session, text, 'deleted')).find(({ id }) => !erased.some((one) => one.id === id));
+  if (deleted || !erased[0]) return deleted;
+  throw new Stop(EXIT.usage, 'not_found', `${oneLine(erased[0].name)} has already been erased.`);
+};
+
+/** The whole name of a deleted or erased customer must not be taken for the beginning of another name. */
+export const findLeavingCustomer = async (session: Session, text: string): Promise<LeavingCustomer> => {
+  const { items } =
+    text.trim() === '' ? { items: [] } : await session.umpire.search.find({ q: text, type: 'customer' });
+  const deleted = exactHits(items).length === 0 && (await findDeleted(session, text));
+  return deleted || { ...(await find(session, text, 'customer')), isDeleted: false };
 };

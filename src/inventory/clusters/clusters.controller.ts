@@ -1,9 +1,8 @@
 import { Body, Controller, Get, Headers, Param, Patch, Post } from '@nestjs/common';
 import type { Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { hostChange, type HostChange } from '../hosts/hosts.schema.ts';
 import {

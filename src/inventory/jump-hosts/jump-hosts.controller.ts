@@ -3,9 +3,8 @@ import type { z } from 'zod';
 import { type Caller } from '../../kernel/caller.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
-import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import {
   jumpHostChange,
   jumpHostPageSchema,

@@ -7,8 +7,7 @@ import { isoOrNull } from '../../kernel/time.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { forbidden } from '../../kernel/refusal.ts';
-import { CloseWindows } from './close-windows.ts';
-import { DeliverClosing } from './deliver-closing.ts';
+import { CloseWindows, DeliverClosing } from './close-windows.ts';
 import {
   closingSchema,
   draftQuery,

@@ -2,9 +2,8 @@ import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nes
 import type { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
-import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { asOneWord } from './enrolment-texts.ts';
 import { Invitations, type NewInvitation } from './invitations.ts';
 import {

@@ -57,6 +57,11 @@ export const Streams = (description: string, events: ZodType): MethodDecorator =
 export const Operation = (id: string, summary: string, description: string): MethodDecorator =>
   ApiOperation({ operationId: id, summary, description });
 
+export const COLLECTION = 'umpire:collection';
+
+/** Declares where the resource in a route's answer can be read: at `collection/ID`. */
+export const LocatedIn = (collection: string): MethodDecorator => SetMetadata(COLLECTION, collection);
+
 export const REQUIRED_SCOPE = 'umpire:required-scope';
 export const OPEN_TO_ALL = 'umpire:open-to-all';
 export const ALSO_WITHOUT_TOKEN = 'umpire:also-without-token';

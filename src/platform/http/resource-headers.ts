@@ -1,13 +1,9 @@
-import { Injectable, SetMetadata, type CallHandler, type ExecutionContext, type NestInterceptor } from '@nestjs/common';
+import { Injectable, type CallHandler, type ExecutionContext, type NestInterceptor } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
 import type { Response } from 'express';
 import { tap, type Observable } from 'rxjs';
 import { versionTag } from '../../kernel/expected-version.ts';
-
-const COLLECTION = 'umpire:collection';
-
-/** Declares where the resource in a route's answer can be read: at `collection/ID`. */
-export const LocatedIn = (collection: string): MethodDecorator => SetMetadata(COLLECTION, collection);
+import { COLLECTION } from './decorators.ts';
 
 /** Gives each answer that has a version its `ETag`, and that of a route with `LocatedIn` its `Location`. */
 @Injectable()

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import type { Clock, Instant } from '../../kernel/time.ts';
@@ -7,8 +7,10 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { covers, EVERYTHING } from '../../kernel/scope.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { invalid, conflict, forbidden, notFound } from '../../kernel/refusal.ts';
+import { invalid, conflict, forbidden, notFound, Refusal } from '../../kernel/refusal.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
+import { RestoresStore } from '../../backups/restores.store.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
 import { ErasureStore, type Leftovers } from './erasure.store.ts';
 import { ERASURE_RULES, type ErasingRule } from './rules/erasure-rules.ts';
 
@@ -140,3 +142,25 @@ const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers)
   }
   return findings;
 };
+
+/** Erases the customers that a restore has brought back, before Umpire answers. The comparison names those that are in use again. */
+@Injectable()
+export class EraseAgain implements OnModuleInit {
+  constructor(
+    private readonly database: Database,
+    private readonly restores: RestoresStore,
+    private readonly erasure: EraseCustomer,
+  ) {}
+
+  async onModuleInit(): Promise<void> {
+    const session = this.database.read;
+    if ((await this.restores.latest(session))?.comparedAt !== null) return;
+    for (const id of await this.restores.erasedCustomerIds(session)) {
+      const name = await this.erasure.nameOf(session, id);
+      if (name === null) continue;
+      await this.erasure.run({ scope: EVERYTHING, actor: THE_SERVICE }, id, name).catch((thrown: unknown) => {
+        if (!(thrown instanceof Refusal)) throw thrown;
+      });
+    }
+  }
+}

@@ -1,8 +1,7 @@
 import { Module } from '@nestjs/common';
 import { BackupsModule } from '../../backups/backups.module.ts';
 import { CustomersModule } from '../../customers/customers.module.ts';
-import { EraseAgain } from './erase-again.ts';
-import { EraseCustomer } from './erase-customer.ts';
+import { EraseAgain, EraseCustomer } from './erase-customer.ts';
 import { ErasureController } from './erasure.controller.ts';
 import { ErasureStore } from './erasure.store.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { CertificatesSource } from '../../../src/alerts/sources/certificates.ts';
 import { ConformanceSource } from '../../../src/alerts/sources/conformance.ts';
-import { InstancesSource } from '../../../src/alerts/sources/instances.ts';
+import { InstancesSource } from '../../../src/alerts/sources/votes.ts';
 import { EnqueueNotice } from '../../../src/delivery/enqueue-notice.ts';
 import { DAY_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../src/votes/store/prune-history.ts';

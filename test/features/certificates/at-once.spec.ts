@@ -3,7 +3,7 @@ import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { Certificate, CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../src/certificates/certificates.store.ts';
 import { IssueCertificate } from '../../../src/certificates/issue-certificate.ts';
-import { RecordExpiry } from '../../../src/certificates/record-expiry.ts';
+import { RecordExpiry } from '../../../src/certificates/watch-certificates.ts';
 import { Revocations } from '../../../src/certificates/revocations.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { DAY_MS } from '../../../src/kernel/time.ts';

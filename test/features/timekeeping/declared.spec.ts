@@ -24,7 +24,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'incidents/report-outages.ts': COMPARED,
   'incidents/send-digest.ts': 'it ignores restores with a date in the future',
   'incidents/update-incidents.ts': INTERVAL,
-  'health/alarm-path.ts': STORED,
+  'health/readiness.ts': STORED,
   'health/send-heartbeat.ts': INTERVAL,
   'delivery/silence/test-receivers.ts': COMPARED,
   'alerts/watch-alerts.ts': COMPARED,

@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { EventEmitter, once } from 'node:events';
 import { Injectable } from '@nestjs/common';
 import { Database } from '../../../platform/database/database.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { JobBell } from './job-bell.ts';
 import type { JobEvent } from './job.entity.ts';
 import { JobsStore } from './jobs.store.ts';
 
@@ -12,6 +12,22 @@ const GATHER_MS = 15;
 const BATCH = 200;
 
 const ENDED = new Set(['done', 'undone', 'frozen', 'cancelled']);
+
+/** Signals within this process that a job has changed, so that listeners do not have to poll the database often. */
+@Injectable()
+export class JobBell {
+  private readonly emitter = new EventEmitter().setMaxListeners(0);
+
+  ring(jobId: string): void {
+    this.emitter.emit(jobId);
+  }
+
+  /** Waits for the next change of this job. The limit matters because changes made by other processes are not signalled here. */
+  async wait(jobId: string, atMostMs: number, signal: AbortSignal): Promise<void> {
+    const until = AbortSignal.any([signal, AbortSignal.timeout(atMostMs)]);
+    await once(this.emitter, jobId, { signal: until }).catch(() => undefined);
+  }
+}
 
 /** One job's events, from the reader's last event to the end of the job. */
 @Injectable()

@@ -23,7 +23,8 @@ import {
   type RestartVerdict,
 } from '../../rules/restart-impact.ts';
 import { stateNow } from '../../rules/state-now.ts';
-import { InstanceViews, type InstanceView } from './instance-views.ts';
+import type { ArbiterView } from '../../rules/views.ts';
+import { NewestViews } from '../../store/newest-views.ts';
 import { RiskStore, type ClusterWithVote } from './risk.store.ts';
 
 /** The part of an arbiter that the caller may see. */
@@ -69,6 +70,30 @@ export interface ArbiterImpact {
   readonly safe: boolean;
   readonly verdict: RestartVerdict;
   readonly instances: readonly InstanceImpact[];
+}
+
+export interface InstanceView {
+  readonly instance: QnetdInstance;
+  /** Null before the first reading. */
+  readonly view: ArbiterView | null;
+  readonly isFresh: boolean;
+}
+
+/** The newest views of qnetd instances. */
+@Injectable()
+export class InstanceViews {
+  constructor(
+    private readonly newest: NewestViews,
+    private readonly evaluate: EvaluateVotes,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async ofInstance(instance: QnetdInstance): Promise<InstanceView> {
+    const source = { kind: 'arbiter', instanceId: instance.id, arbiterId: instance.arbiterId } as const;
+    const newest = await this.newest.of(source);
+    const view = newest && { ...newest.content, at: newest.lastAt };
+    return { instance, view, isFresh: view !== null && this.evaluate.isFresh(source, view.at, this.clock.now()) };
+  }
 }
 
 /**

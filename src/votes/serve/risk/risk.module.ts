@@ -4,8 +4,7 @@ import { ClustersModule } from '../../../inventory/clusters/clusters.module.ts';
 import { VotesModule } from '../../votes.module.ts';
 import { AnswerWhatIf } from './answer-what-if.ts';
 import { ArbiterRiskController } from './arbiter-risk.controller.ts';
-import { ArbiterRisk } from './arbiter-risk.ts';
-import { InstanceViews } from './instance-views.ts';
+import { ArbiterRisk, InstanceViews } from './arbiter-risk.ts';
 import { RiskStore } from './risk.store.ts';
 
 @Module({

@@ -7,12 +7,12 @@ import { ageMs } from '../../rules/views.ts';
 import {
   withImpact,
   type ArbiterImpact,
-  type InstanceImpact,
   type ClientRow,
+  type InstanceImpact,
+  type InstanceView,
   type ListedClients,
 } from './arbiter-risk.ts';
 import { clientPage } from './client-page.ts';
-import type { InstanceView } from './instance-views.ts';
 
 const impactSchema = resource('ClusterImpact', {
   clusterId: uuid.nullable().describe('null for a connected cluster that is not registered.'),

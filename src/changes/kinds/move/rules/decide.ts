@@ -1,6 +1,5 @@
-import { CONFIG_GATES, type ReadConfig } from '../../../rules/gates/config-gates.ts';
+import { CONFIG_GATES, decideConfig, type ReadConfig } from '../../../rules/gates/config-gates.ts';
 import { forecastOf, nodeObstacles } from '../../../rules/gates/database-gates.ts';
-import { decideConfig } from '../../../rules/gates/decide-config.ts';
 import { withoutNulls } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { nameFindings, INSTANCE_RULES } from '../../../rules/gates/instance-rules.ts';

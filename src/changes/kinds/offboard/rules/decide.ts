@@ -1,6 +1,5 @@
 import { isBeingRenamed, OFFBOARDING_RULES, votesNeeded, type OffboardingSituation } from './rules.ts';
-import { CONFIG_GATES, type ReadConfig } from '../../../rules/gates/config-gates.ts';
-import { decideConfig } from '../../../rules/gates/decide-config.ts';
+import { CONFIG_GATES, decideConfig, type ReadConfig } from '../../../rules/gates/config-gates.ts';
 import { withoutNulls } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { arbiterLeftBehind, notGone } from '../../../rules/gates/gone-arbiter.ts';

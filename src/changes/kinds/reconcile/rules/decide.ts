@@ -1,8 +1,6 @@
-import { notRenamed } from './rename.ts';
-import { RECONCILE_RULES } from './rules.ts';
+import { notRenamed, RECONCILE_RULES } from './rules.ts';
 import type { ReconcilingSituation } from './membership.ts';
-import { CONFIG_GATES } from '../../../rules/gates/config-gates.ts';
-import { decideConfig } from '../../../rules/gates/decide-config.ts';
+import { CONFIG_GATES, decideConfig } from '../../../rules/gates/config-gates.ts';
 import { NO_FINDINGS } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
