@@ -40,11 +40,14 @@ wait "$others"
 [ "$status" = 0 ] || exit "$status"
 touch dist/.built
 
-# npm now packs its temporary clone and unpacks it again, so the fewer files the better.
-if $from_git; then
-  run dist/scripts/copy-release.js . .release
+# npm is about to pack node_modules, and cannot leave out files of a dependency. So it gets those of a release, which are a fifth.
+# "postpack" in package.json puts the others back. If that is interrupted, the next build installs them again.
+if $from_git || [ "${npm_command:-}" = pack ]; then
+  rm -rf .release
+  run dist/scripts/copy-release.js --portable . .release
   # A release does not need this script, but npm runs it.
   cp node_modules/ssh2/install.js .release/node_modules/ssh2/
-  rm -rf node_modules
+  mv node_modules .release/node_modules/.all
   mv .release/node_modules .
+  rm -rf .release
 fi

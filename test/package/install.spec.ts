@@ -10,6 +10,8 @@ import { PROJECT } from '../machine/build.ts';
 import { copyRelease, copySources, listedIn, OUTSIDE_NPM, packagesIn } from './package.ts';
 
 const COMPILERS = /^(.*-)?(gcc|g\+\+|cc|c\+\+|clang|make|python)([-\d.+]*)$/;
+/** With whole dependencies, it would be over 200. */
+const MOST_INSTALLED_MB = 70;
 const TSC = join(PROJECT, 'node_modules/@typescript/native/bin/tsc');
 
 describe('the package, on a machine without a compiler', () => {
@@ -31,10 +33,12 @@ describe('the package, on a machine without a compiler', () => {
   afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
   /** @returns the directory of the installed package */
-  const install = async (what: string, prefix: string): Promise<string> => {
-    await run('npm', ['install', '--global', '--prefer-offline', '--no-audit', '--prefix', prefix, what]);
+  const install = async (what: string, prefix: string, network = '--prefer-offline'): Promise<string> => {
+    await run('npm', ['install', '--global', network, '--no-audit', '--prefix', prefix, what]);
     const installed = join(prefix, 'lib/node_modules/umpire');
     expect(globSync('node_modules/{@scarf,cpu-features,msgpackr-extract,nan}', { cwd: installed })).toEqual([]);
+    const { stdout } = await run('du', ['--summarize', '--apparent-size', '--block-size=MB', installed]);
+    expect(Number.parseInt(stdout)).toBeLessThan(MOST_INSTALLED_MB);
     return installed;
   };
 
@@ -64,10 +68,19 @@ describe('the package, on a machine without a compiler', () => {
   };
 
   it('is installed from its tarball, and its client can be imported and type-checked', async () => {
-    const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', directory];
-    const tarball = join(directory, (await run('npm', pack, PROJECT)).stdout.trim());
+    // Packing replaces node_modules for a moment, and other tests use that of the project.
+    const clone = join(directory, 'clone');
+    copySources(clone);
+    await run('cp', ['-a', `${PROJECT}/node_modules/.`, join(clone, 'node_modules')]);
+    const cloneFiles = (): string[] => globSync(['{.,}*', 'node_modules/{.,}*/*'], { cwd: clone }).toSorted();
+    const before = cloneFiles();
+    const pack = ['pack', '--silent', '--pack-destination', directory];
+    const tarball = join(directory, (await run('npm', pack, clone)).stdout.trim());
+    expect(cloneFiles()).toEqual([...before, 'compiled', 'dist'].toSorted());
+
     const prefix = join(directory, 'from-tarball');
-    const installed = await install(tarball, prefix);
+    const installed = await install(tarball, prefix, '--offline');
+    expect(globSync('node_modules/better-sqlite3/prebuilds/linux-*', { cwd: installed })).toHaveLength(2);
     expect(listedIn(join(installed, 'dist/sbom.cdx.json'), 'service')).toEqual(packagesIn(installed));
     await expectToWork(join(prefix, 'bin/umpire'));
 
