@@ -36,14 +36,12 @@ const NAME = /^[!-*,-~]+$/;
 const SIGNATURE = /^\u2014 ([!-*,-~]+) ([A-Za-z0-9+/]+={0,2})$/;
 const MAX_SIGNATURES = 100;
 
-const hex = (bytes: Uint8Array): string => [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
-const fromHex = (text: string): Uint8Array => Uint8Array.from(text.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 const typed = (publicKey: Uint8Array): Uint8Array => Uint8Array.of(ED25519, ...publicKey);
 
 /** @param publicKey the 32 bytes of an Ed25519 key */
 export const verifierKey = (sha256: Sha256, name: string, publicKey: Uint8Array): VerifierKey => {
-  const id = hex(sha256(Uint8Array.of(...UTF8.encode(`${name}\n`), ...typed(publicKey))).subarray(0, 4));
-  return { name, id, publicKey };
+  const hash = sha256(Uint8Array.of(...UTF8.encode(`${name}\n`), ...typed(publicKey)));
+  return { name, id: hash.subarray(0, 4).toHex(), publicKey };
 };
 
 /** The key in the format of Go's `sumdb/note`: `name+id+base64`. */
@@ -63,7 +61,7 @@ export const readVkey = (sha256: Sha256, text: string): VerifierKey | null => {
 export const checkpointBody = ({ origin, size, rootHash }: TreeHead): string => `${origin}\n${size}\n${rootHash}\n`;
 
 export const signedNote = (body: string, { name, id }: VerifierKey, signature: Uint8Array): string =>
-  `${body}\n\u2014 ${name} ${Uint8Array.of(...fromHex(id), ...signature).toBase64()}\n`;
+  `${body}\n\u2014 ${name} ${Uint8Array.of(...Uint8Array.fromHex(id), ...signature).toBase64()}\n`;
 
 /** Verifies nothing. @returns null if the text is not a checkpoint */
 export const readCheckpoint = (text: string): Checkpoint | null => {
@@ -77,7 +75,7 @@ export const readCheckpoint = (text: string): Checkpoint | null => {
     const [, name = '', encoded = ''] = SIGNATURE.exec(line) ?? [];
     const bytes = fromBase64(encoded);
     if (bytes === null || bytes.length < 5) return null;
-    signatures.push({ name, keyId: hex(bytes.subarray(0, 4)), signature: bytes.subarray(4) });
+    signatures.push({ name, keyId: bytes.subarray(0, 4).toHex(), signature: bytes.subarray(4) });
   }
   const head = { origin, size: Number(size), rootHash };
   return { ...head, body: checkpointBody(head), signatures };

@@ -21,7 +21,5 @@ export const serialNumber = (bytes: Uint8Array): Result<SerialNumber> => {
 };
 
 /** Reads a serial number back from its hexadecimal form, for example from a database row. */
-export const parseSerialNumber = (text: string): Result<SerialNumber> => {
-  const pairs = /^(?:[0-9a-f]{2})+$/.test(text) ? text.match(/../g) : null;
-  return serialNumber(Uint8Array.from(pairs ?? [], (pair) => Number.parseInt(pair, 16)));
-};
+export const parseSerialNumber = (text: string): Result<SerialNumber> =>
+  serialNumber(Uint8Array.fromHex(/^(?:[0-9a-f]{2})+$/.test(text) ? text : ''));

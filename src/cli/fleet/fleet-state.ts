@@ -55,12 +55,5 @@ export const routeName = ({ jumpHosts }: FleetState, via: string | null | undefi
   jumpHosts.find(({ id }) => id === via)?.name ?? via ?? undefined;
 
 /** By the id of their customer. */
-export const clustersByCustomer = ({ clusters }: FleetState): Map<string, ClusterWithVote[]> => {
-  const groups = new Map<string, ClusterWithVote[]>();
-  for (const cluster of clusters)
-    groups
-      .set(cluster.customerId, groups.get(cluster.customerId) ?? [])
-      .get(cluster.customerId)
-      ?.push(cluster);
-  return groups;
-};
+export const clustersByCustomer = ({ clusters }: FleetState): Map<string, ClusterWithVote[]> =>
+  Map.groupBy(clusters, ({ customerId }) => customerId);

@@ -63,12 +63,8 @@ export const inviteCustomers = async (
   const { umpire, terminal } = session;
   const records = await Records.of(umpire);
   const survey = new Survey(session, records, trust);
-  const byCustomer = new Map<string, [Wanted, ...Wanted[]]>();
-  for (const row of wanted) {
-    const key = survey.customerOf(row)?.id ?? nameKey(row.customer);
-    byCustomer.set(key, [...(byCustomer.get(key) ?? []), row] as [Wanted, ...Wanted[]]);
-  }
-  const all = [...byCustomer.values()].map((rows) => ({
+  const byCustomer = Map.groupBy(wanted, (row) => survey.customerOf(row)?.id ?? nameKey(row.customer));
+  const all = ([...byCustomer.values()] as [Wanted, ...Wanted[]][]).map((rows) => ({
     rows,
     customer: survey.customerOf(rows[0]),
     arbiterId: arbiterIdOf(records, rows),

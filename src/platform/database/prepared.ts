@@ -10,11 +10,8 @@ type Prepared = Statement<Bound[]>;
 const prepared = new WeakMap<Connection, Map<string, Prepared>>();
 
 const preparedOn = (connection: Connection, sql: string): Prepared => {
-  const known = prepared.get(connection) ?? new Map<string, Prepared>();
-  prepared.set(connection, known);
-  const statement = known.get(sql) ?? connection.prepare<Bound[]>(sql);
-  known.set(sql, statement);
-  return statement;
+  const known = prepared.getOrInsertComputed(connection, () => new Map<string, Prepared>());
+  return known.getOrInsertComputed(sql, () => connection.prepare<Bound[]>(sql));
 };
 
 /** A prepared statement on SQLite, which avoids TypeORM's overhead; null on PostgreSQL. */

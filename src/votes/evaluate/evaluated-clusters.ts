@@ -94,8 +94,7 @@ export class EvaluatedClusters {
     // The arbiter's list alone can show the repair. If that is then missing once, old views of the nodes would show two votes again.
     if (hadTwoVotes && vote.state === 'ok') this.overdue.set(id, note);
     if (change.changedAt === null) return;
-    const others = this.unhealthy.get(instanceId) ?? new Set();
-    this.unhealthy.set(instanceId, others.add(id));
+    this.unhealthy.getOrInsert(instanceId, new Set()).add(id);
     this.unhealthyCount += 1;
   }
 

@@ -83,9 +83,7 @@ export class JobSessions {
   }
 
   private turnsAt(address: string): ChangeTurns {
-    const turns = this.turns.get(address) ?? new ChangeTurns();
-    this.turns.set(address, turns);
-    return turns;
+    return this.turns.getOrInsertComputed(address, () => new ChangeTurns());
   }
 }
 

@@ -64,8 +64,7 @@ export const factsIn = (text: string): Facts | ReportProblem => {
   const byKind = new Map<string, Fact[]>();
   for (const line of lines) {
     const [kind = '', id = '', ...pairs] = line.split(' ');
-    const facts = byKind.get(kind) ?? [];
-    byKind.set(kind, facts);
+    const facts = byKind.getOrInsert(kind, []);
     if (facts.push(new Fact(id, pairs)) > (MOST_FACTS.get(kind) ?? MOST_OTHER_FACTS)) return 'too_large';
     if (line.replace(/ resources=\S+/, '').split(/[ ,]/, MOST_ITEMS + 1).length > MOST_ITEMS) return 'too_large';
   }
