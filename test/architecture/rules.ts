@@ -71,6 +71,7 @@ const SHARED_WITH_COMMAND = /^src\/(platform\/version\.ts|platform\/crypto\/(dig
 /** Files that assemble the application and so belong to no room. */
 const BOOT = [
   'src/main.ts',
+  'src/run-service.ts',
   'src/internals.ts',
   'src/local-commands.ts',
   'src/with-settings.ts',

@@ -32,6 +32,9 @@ export class MigrationRefused extends Error {}
 /** A long backup or a large transaction makes SQLite's log grow. Afterwards it shrinks to this size, about twice its usual one. */
 const KEPT_LOG_BYTES = 8_000_000;
 
+/** Each connection would keep 16 MB of pages, which the system's cache has too. */
+const CACHE_KIB = 4000;
+
 /** For a new connection to PostgreSQL or a free one of the pool. Shorter than the time limit of `umpire check`. */
 const CONNECT_MS = 20_000;
 /** A server that works has ended the statement by itself before this. */
@@ -105,6 +108,7 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
     prepareDatabase: (connection: Sqlite.Database) => defineLatestTime(connection, timesInMemory),
   });
   await reader.initialize();
+  for (const source of [writer, reader]) await source.query(`PRAGMA cache_size = -${CACHE_KIB}`);
   return { writer, reader, oneWriter: true, timesInMemory };
 };
 
