@@ -1,13 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
+import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { hostFailure } from '../inventory/hosts/host-session.ts';
+import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import type { Finding } from '../kernel/finding.ts';
-import type { Transaction } from '../platform/database/database.ts';
+import { Database, type Transaction } from '../platform/database/database.ts';
+import { AdoptFirewall } from './adopt-firewall.ts';
 import { AdoptInstances } from './adopt-instances.ts';
-import { AdoptPromotion, type SurveyedHost } from './adopt-promotion.ts';
+import { AdoptPromotion } from './adopt-promotion.ts';
 import { AdoptRebuild } from './adopt-rebuild.ts';
-import { AdoptRedirect } from './adopt-redirect.ts';
+import { AdoptRevocations } from './adopt-revocations.ts';
 import { notCompared } from './rules/differences.ts';
-import type { SeenArbiter, SeenCluster } from './survey-hosts.ts';
+import type { SeenArbiter, SeenCluster, SeenInstance, SurveyedHost } from './survey-hosts.ts';
 
 /** One comparison of all hosts with the records. */
 export interface Comparison {
@@ -25,10 +29,14 @@ export type AdoptedArbiter = { readonly host: Arbiter; readonly seen: SeenArbite
 @Injectable()
 export class AdoptArbiters {
   constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly hosts: ReadHosts,
     private readonly instances: AdoptInstances,
     private readonly promotion: AdoptPromotion,
     private readonly rebuild: AdoptRebuild,
-    private readonly redirect: AdoptRedirect,
+    private readonly firewalls: AdoptFirewall,
+    private readonly revocations: AdoptRevocations,
   ) {}
 
   async run(
@@ -67,6 +75,26 @@ export class AdoptArbiters {
     return read.ok ? { host, seen: read.value } : 'unread';
   }
 
+  /** Compares the instances on record with what runs there. Comes after the clusters. */
+  async compareRecorded(arbiter: Arbiter, seen: SeenArbiter, { stop, report, adopt }: Comparison): Promise<void> {
+    const instances = await this.arbiters.preparedOf(this.database.read, arbiter.id);
+    const running: { instance: QnetdInstance; there: SeenInstance }[] = [];
+    for (const instance of instances) {
+      const there = seen.instances.find(({ port }) => port === instance.port);
+      await adopt(arbiter.name, (tx) => this.instances.recorded(tx, arbiter, instance, there));
+      if (!there) continue;
+      await adopt(arbiter.name, (tx) => this.firewalls.admitted(tx, arbiter, instance.id, there));
+      running.push({ instance, there });
+    }
+    // Each instance has CAs of its own, so no two write to the same rows. One that fails does not keep the others from it.
+    const read = await this.hosts.each(arbiter, stop, running, ({ instance, there }, host) =>
+      this.revocations
+        .run(host, arbiter, instance, there)
+        .catch((thrown: unknown) => [notCompared(arbiter.name, hostFailure(thrown))]),
+    );
+    report(...(read.ok ? read.value.flat() : [notCompared(arbiter.name, read.findings[0])]));
+  }
+
   private async adoptInstances(
     host: Arbiter,
     { instances }: SeenArbiter,
@@ -74,7 +102,7 @@ export class AdoptArbiters {
   ): Promise<void> {
     for (const seen of instances) {
       await adopt(host.name, (tx) => this.instances.found(tx, host, seen, clusters));
-      await adopt(host.name, (tx) => this.redirect.run(tx, host, seen));
+      await adopt(host.name, (tx) => this.firewalls.redirect(tx, host, seen));
     }
   }
 }

@@ -6,6 +6,9 @@ import { NO_DEVICE, recordDevice } from '../changes/steps/device/record-device.t
 import type { ConfView } from '../corosync/conf/read.ts';
 import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { DependenciesStore, newDependency } from '../inventory/arbiters/dependencies.store.ts';
+import { isLeftBehind, type Dependency } from '../inventory/arbiters/rules/dependency.ts';
+import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
@@ -13,17 +16,16 @@ import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import type { Transaction } from '../platform/database/database.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
 import { StoreStates } from '../votes/evaluate/store-states.ts';
 import { deviceFor } from '../votes/rules/arithmetic.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
-import { AdoptDependencies } from './adopt-dependencies.ts';
-import { adopted, adoptedDetail, differs } from './rules/differences.ts';
-import { configuredQnetd, qnetdFor } from './rules/named-qnetds.ts';
+import { adopted, adoptedDetail, differs, leftBehind } from './rules/differences.ts';
+import { configuredQnetd, keysOf, namedQnetds, namesInstance, qnetdFor } from './rules/named-qnetds.ts';
 import type { SeenCluster, SeenNode } from './survey-hosts.ts';
 
 /** An instance with the address of its present host. */
-export type PlacedInstance = QnetdInstance & { readonly address: string };
+type PlacedInstance = QnetdInstance & { readonly address: string };
 
 /** Makes the records of a cluster say what its nodes have: whether a device, from which qnetd, and with which certificates. */
 @Injectable()
@@ -33,11 +35,21 @@ export class AdoptCluster {
     private readonly arbiters: ArbitersStore,
     private readonly store: CertificatesStore,
     private readonly certificates: AdoptCertificates,
-    private readonly dependencies: AdoptDependencies,
+    private readonly dependencies: DependenciesStore,
     private readonly votes: StoreStates,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  /** Each instance by its address and port, also by those of the hosts that it has left. */
+  async preparedByPlace(session: Session): Promise<ReadonlyMap<string, PlacedInstance>> {
+    const addresses = new Map((await this.arbiters.all(session)).map((one) => [one.id, voteAddressOf(one)]));
+    const prepared = await this.arbiters.preparedInstances(session);
+    const placed = prepared.map((instance) => ({ ...instance, address: addresses.get(instance.arbiterId) ?? '' }));
+    const at = (address: string, one: PlacedInstance) => keysOf(address, one).map((key) => [key, one] as const);
+    const former = placed.flatMap((one) => one.formerHosts.flatMap(({ address }) => at(address, one)));
+    return new Map([...former, ...placed.flatMap((one) => at(one.address, one))]);
+  }
 
   /** @param instances the prepared ones, by address and port */
   async run(tx: Transaction, seen: SeenCluster, instances: ReadonlyMap<string, PlacedInstance>): Promise<Finding[]> {
@@ -75,7 +87,7 @@ export class AdoptCluster {
       ...(await this.move(tx, cluster, instance)),
       ...(await this.onboard(tx, cluster, nodes, view)),
       ...(await this.adoptCertificates(tx, cluster, nodes, instance)),
-      ...(await this.dependencies.run(tx, seen, instance, instance.address)),
+      ...(await this.adoptDependencies(tx, seen, instance)),
       ...(hasChanged
         ? [differs(name, 'Its name or its nodes have changed. Run "umpire reconcile" after "umpire unfreeze".')]
         : []),
@@ -175,6 +187,25 @@ export class AdoptCluster {
           await this.certificates.supersede(tx, old);
     }
     return findings;
+  }
+
+  /** Records which former hosts of its instance the cluster still needs: each one that any of its nodes may name. */
+  private async adoptDependencies(tx: Transaction, seen: SeenCluster, instance: PlacedInstance): Promise<Finding[]> {
+    const { cluster, nodes, unread } = seen;
+    const named = namedQnetds(nodes);
+    const needed = instance.formerHosts.filter(
+      (host) =>
+        host.kind === 'left' && host.address !== instance.address && namesInstance(named, host.address, instance),
+    );
+    const isOver = (one: Dependency): boolean =>
+      isLeftBehind(one, instance.id) && unread.length === 0 && !namesInstance(named, one.address, instance);
+    await this.dependencies.change(tx, cluster.id, (before) => [
+      ...before.filter((one) => !isOver(one)),
+      ...needed
+        .filter((host) => !before.some((one) => isLeftBehind(one, instance.id) && one.address === host.address))
+        .map((host) => newDependency('left-behind', instance, host)),
+    ]);
+    return needed.slice(-1).map((host) => leftBehind(cluster, host.address));
   }
 
   private record(tx: Transaction, { customerId }: Cluster, event: AuditEvent): Promise<void> {

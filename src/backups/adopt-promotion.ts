@@ -6,21 +6,15 @@ import { ReplaceHost } from '../failover/replace-host.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { isLeftBehind } from '../inventory/arbiters/rules/dependency.ts';
-import type { Finding, Result } from '../kernel/finding.ts';
+import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
 import { adopted } from './rules/differences.ts';
 import { namedQnetds, namesInstance } from './rules/named-qnetds.ts';
 import { wasPromoted, type HostEvidence } from './rules/promotion.ts';
 import { clustersConnectedTo, servesAny } from './rules/vote-address.ts';
-import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
+import { SurveyHosts, type SeenCluster, type SurveyedHost } from './survey-hosts.ts';
 import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
-
-/** A host on record, and what was read there. */
-export interface SurveyedHost {
-  readonly host: Arbiter;
-  readonly read: Result<SeenArbiter>;
-}
 
 /** The standby that has taken over, and whether it has the arbiter's address now. */
 export interface FoundPromotion extends SurveyedHost {

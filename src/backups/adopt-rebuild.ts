@@ -12,7 +12,6 @@ import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
-import type { SurveyedHost } from './adopt-promotion.ts';
 import { RestoresStore } from './restores.store.ts';
 import {
   adopted,
@@ -26,7 +25,7 @@ import {
 } from './rules/differences.ts';
 import { isHostLost } from './rules/lost-host.ts';
 import { clustersConnectedTo, servesAny } from './rules/vote-address.ts';
-import type { SeenArbiter, SeenCluster, SeenNode } from './survey-hosts.ts';
+import type { SeenArbiter, SeenCluster, SeenNode, SurveyedHost } from './survey-hosts.ts';
 import { hasSeparateVoteAddress, isLoopback, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 /** Follows a rebuild that is newer than the backup. Only a person can confirm the key of its host, so this takes two comparisons. */

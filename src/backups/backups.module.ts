@@ -16,12 +16,10 @@ import { VotesModule } from '../votes/votes.module.ts';
 import { AdoptArbiters } from './adopt-arbiters.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import { AdoptCluster } from './adopt-cluster.ts';
-import { AdoptDependencies } from './adopt-dependencies.ts';
 import { AdoptFirewall } from './adopt-firewall.ts';
 import { AdoptInstances } from './adopt-instances.ts';
 import { AdoptPromotion } from './adopt-promotion.ts';
 import { AdoptRebuild } from './adopt-rebuild.ts';
-import { AdoptRedirect } from './adopt-redirect.ts';
 import { AdoptRestriction } from './adopt-restriction.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
 import { ApplyLaterAccess } from './apply-later-access.ts';
@@ -34,7 +32,6 @@ import { RegularBackups } from './regular-backups.ts';
 import { RestoreController } from './restore.controller.ts';
 import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
-import { ReturningTunnels } from './returning-tunnels.ts';
 import { SurveyHosts } from './survey-hosts.ts';
 import { SuspensionsStore } from './suspensions.store.ts';
 
@@ -65,7 +62,7 @@ import { SuspensionsStore } from './suspensions.store.ts';
     NoticeRestore,
     CompareHosts,
     SurveyHosts,
-    ReturningTunnels,
+
     AdoptCertificates,
     AdoptInstances,
     AdoptCluster,
@@ -74,9 +71,9 @@ import { SuspensionsStore } from './suspensions.store.ts';
     AdoptArbiters,
     AdoptPromotion,
     AdoptRebuild,
-    AdoptRedirect,
+
     AdoptFirewall,
-    AdoptDependencies,
+
     RestoredAccess,
     ApplyLaterAccess,
   ],

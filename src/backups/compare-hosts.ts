@@ -2,37 +2,21 @@ import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common'
 import { AuditStore } from '../audit/audit.store.ts';
 import { LeaseKeeper } from '../changes/engine/hosts/lease-keeper.ts';
 import { Leases } from '../changes/engine/hosts/leases.ts';
-import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
-import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
-import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
-import { hostFailure } from '../inventory/hosts/host-session.ts';
-import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
-import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { sideBySide } from '../platform/side-by-side.ts';
 import { WatchVotes } from '../votes/watch/watch-votes.ts';
 import { AdoptArbiters, type AdoptedArbiter, type Comparison } from './adopt-arbiters.ts';
-import { AdoptCluster, type PlacedInstance } from './adopt-cluster.ts';
-import { AdoptFirewall } from './adopt-firewall.ts';
-import { AdoptInstances } from './adopt-instances.ts';
-import type { SurveyedHost } from './adopt-promotion.ts';
+import { AdoptCluster } from './adopt-cluster.ts';
 import { AdoptRestriction } from './adopt-restriction.ts';
-import { AdoptRevocations } from './adopt-revocations.ts';
 import type { Restore } from './restore.entity.ts';
 import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
-import { ReturningTunnels } from './returning-tunnels.ts';
 import { aboutCluster, adoptedDetail, listed, notCompared } from './rules/differences.ts';
-import { keysOf } from './rules/named-qnetds.ts';
-import { SurveyHosts, type SeenArbiter, type SeenCluster, type SeenInstance } from './survey-hosts.ts';
-import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
-
-const AT_ONCE = { arbiters: 8, clusters: 24 };
+import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
 
 /** Reads all hosts after a restore, and makes the records say what is true there. No host is changed. */
 @Injectable()
@@ -43,17 +27,10 @@ export class CompareHosts implements OnApplicationBootstrap {
   constructor(
     private readonly database: Database,
     private readonly restores: RestoresStore,
-    private readonly arbiters: ArbitersStore,
-    private readonly clusters: ClustersStore,
-    private readonly hosts: ReadHosts,
     private readonly survey: SurveyHosts,
-    private readonly tunnels: ReturningTunnels,
-    private readonly instances: AdoptInstances,
     private readonly adoptArbiters: AdoptArbiters,
     private readonly adoptCluster: AdoptCluster,
     private readonly restriction: AdoptRestriction,
-    private readonly revocations: AdoptRevocations,
-    private readonly firewalls: AdoptFirewall,
     private readonly access: RestoredAccess,
     private readonly leases: Leases,
     private readonly votes: WatchVotes,
@@ -93,7 +70,7 @@ export class CompareHosts implements OnApplicationBootstrap {
       stop.throwIfAborted();
       report(...(await this.database.write(work).catch((thrown: unknown) => this.failed(subject, thrown))));
     };
-    const { hosts, clusters } = await this.surveyAll(stop);
+    const { hosts, clusters } = await this.survey.all(stop, (thrown) => this.repeat.logFailure(thrown));
     const comparison = { clusters, stop, report, adopt };
     for (const { unread } of clusters) report(...unread);
     const arbiters = new Map<string, AdoptedArbiter>();
@@ -101,7 +78,7 @@ export class CompareHosts implements OnApplicationBootstrap {
       const standby = hosts.find(({ host }) => host.standbyFor === recorded.host.id);
       arbiters.set(recorded.host.id, await this.adoptArbiters.run(recorded, standby, comparison));
     }
-    const places = await this.preparedByPlace();
+    const places = await this.adoptCluster.preparedByPlace(this.database.read);
     // The others are compared once a person has confirmed the new host of their arbiter.
     for (const seen of clusters.filter(({ cluster }) => arbiters.get(cluster.arbiterId) !== 'unconfirmed'))
       await adopt(seen.fullName, async (tx) =>
@@ -109,50 +86,11 @@ export class CompareHosts implements OnApplicationBootstrap {
       );
     for (const seen of clusters) await this.restriction.run(seen, comparison);
     for (const arbiter of arbiters.values())
-      if (typeof arbiter === 'object') await this.compareRecorded(arbiter.host, arbiter.seen, comparison);
+      if (typeof arbiter === 'object') await this.adoptArbiters.compareRecorded(arbiter.host, arbiter.seen, comparison);
     const read = hosts.flatMap((one) => (one.read.ok ? [one.read.value] : []));
     const serving = [...arbiters.values()].flatMap((one) => (typeof one === 'object' ? [one.seen] : []));
     await adopt('service', (tx) => this.raiseFences(tx, [...new Set([...read, ...serving])], clusters));
     return findings;
-  }
-
-  private async surveyAll(stop: AbortSignal): Promise<{ hosts: SurveyedHost[]; clusters: SeenCluster[] }> {
-    const session = this.database.read;
-    const arbiters = await this.arbiters.all(session);
-    const recorded: ClusterWithNodes[] = [];
-    for (const arbiter of arbiters)
-      for (const { id } of await this.arbiters.instancesOf(session, EVERYTHING, arbiter.id))
-        recorded.push(...(await this.clusters.ofInstance(session, EVERYTHING, id)));
-    await this.tunnels.wait(recorded, stop);
-    const readArbiter = async (host: Arbiter) => ({ host, read: await this.survey.arbiter(host, stop) });
-    const readCluster = (cluster: ClusterWithNodes) =>
-      this.survey.cluster(cluster, stop).catch((thrown: unknown) => void this.repeat.logFailure(thrown));
-    const hosts = await sideBySide(arbiters, AT_ONCE.arbiters, readArbiter);
-    const clusters = await sideBySide(recorded, AT_ONCE.clusters, readCluster);
-    return { hosts, clusters: clusters.filter((seen) => seen !== undefined) };
-  }
-
-  private async compareRecorded(
-    arbiter: Arbiter,
-    seen: SeenArbiter,
-    { stop, report, adopt }: Comparison,
-  ): Promise<void> {
-    const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.id);
-    const running: { instance: QnetdInstance; there: SeenInstance }[] = [];
-    for (const instance of instances.filter(({ state }) => state === 'prepared')) {
-      const there = seen.instances.find(({ port }) => port === instance.port);
-      await adopt(arbiter.name, (tx) => this.instances.recorded(tx, arbiter, instance, there));
-      if (!there) continue;
-      await adopt(arbiter.name, (tx) => this.firewalls.run(tx, arbiter, instance.id, there));
-      running.push({ instance, there });
-    }
-    // Each instance has CAs of its own, so no two write to the same rows. One that fails does not keep the others from it.
-    const read = await this.hosts.each(arbiter, stop, running, ({ instance, there }, host) =>
-      this.revocations
-        .run(host, arbiter, instance, there)
-        .catch((thrown: unknown) => [notCompared(arbiter.name, hostFailure(thrown))]),
-    );
-    report(...(read.ok ? read.value.flat() : [notCompared(arbiter.name, read.findings[0])]));
   }
 
   /** A node is believed only about its own cluster. */
@@ -168,16 +106,6 @@ export class CompareHosts implements OnApplicationBootstrap {
     return raised > 0
       ? [adoptedDetail('routine', 'service', `Later jobs have left ${raised} higher fencing numbers on the hosts.`)]
       : [];
-  }
-
-  /** Each instance by its address and port, also by those of the hosts that it has left. */
-  private async preparedByPlace(): Promise<ReadonlyMap<string, PlacedInstance>> {
-    const addresses = new Map((await this.arbiters.all(this.database.read)).map((one) => [one.id, voteAddressOf(one)]));
-    const prepared = await this.arbiters.preparedInstances(this.database.read);
-    const placed = prepared.map((instance) => ({ ...instance, address: addresses.get(instance.arbiterId) ?? '' }));
-    const at = (address: string, one: PlacedInstance) => keysOf(address, one).map((key) => [key, one] as const);
-    const former = placed.flatMap((one) => one.formerHosts.flatMap(({ address }) => at(address, one)));
-    return new Map([...former, ...placed.flatMap((one) => at(one.address, one))]);
   }
 
   private failed(subject: string, thrown: unknown): Finding[] {

@@ -13,16 +13,14 @@ import { SCRIPTS } from '../corosync/scripts.ts';
 import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
-import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { MINUTE_MS, SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { MINUTE_MS, SECOND_MS } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
-import { ConnectionPool } from '../votes/read/connection-pool.ts';
+import { KeptConnections } from '../votes/read/kept-connections.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { NoticeRestore } from './notice-restore.ts';
 import { RestoresStore } from './restores.store.ts';
@@ -47,13 +45,13 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
   /** By the id of the arbiter: the mark that it has, and when to try one again that did not answer. */
   private readonly marks = new Map<string, string>();
   private readonly notBefore = new Map<string, number>();
-  /** In a large fleet the log never rests, and logging in to every arbiter each time would stall the service. */
-  private readonly connections: ConnectionPool;
 
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
     private readonly hosts: ReadHosts,
+    // In a large fleet the log never rests, and logging in to every arbiter each time would stall the service.
+    private readonly connections: KeptConnections,
     private readonly audit: AuditStore,
     private readonly restores: RestoresStore,
     private readonly notice: NoticeRestore,
@@ -61,14 +59,11 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
     private readonly freezeSwitch: FreezeSwitch,
     private readonly watchers: Watchers,
     @Inject(CONFIG) private readonly config: Config,
-    reach: ReachHosts,
-    @Inject(CLOCK) clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('mark-history', (stop) =>
       this.markAll(AbortSignal.any([stop, AbortSignal.timeout(PATIENTLY_MS)]), 'watched'),
     );
-    this.connections = new ConnectionPool((host) => reach.connections([host]), clock, MINUTE_MS);
   }
 
   async onModuleInit(): Promise<void> {
@@ -85,7 +80,6 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
   async beforeApplicationShutdown(): Promise<void> {
     await this.repeat.stop();
     if (this.repeat.runsHere) await this.markAll(AbortSignal.timeout(BRIEFLY_MS), 'all').catch(() => undefined);
-    await this.connections.closeAll();
   }
 
   private async markAll(until: AbortSignal, which: Which): Promise<void> {

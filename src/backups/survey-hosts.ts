@@ -1,4 +1,5 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { databaseUnreadable, readCertificates, type SeenCertificate } from '../certificates/seen-certificates.ts';
 import { configOf } from '../changes/rules/gates/node-config.ts';
 import type { ConfView } from '../corosync/conf/read.ts';
@@ -12,18 +13,28 @@ import { SCRIPTS } from '../corosync/scripts.ts';
 import { qnetdListTool, type QnetdCluster } from '../corosync/tools/qnetd-tool.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
-import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { HostRefusal, type HostSession } from '../inventory/hosts/host-session.ts';
 import { readAccess } from '../inventory/hosts/read-access.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
+import { TunnelAccess } from '../inventory/tunnels/tunnel-access.ts';
+import { TunnelsStore } from '../inventory/tunnels/tunnels.store.ts';
 import { fail, succeed, type CalledSubject, type Finding, type Result } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
+import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
+import { sideBySide } from '../platform/side-by-side.ts';
 import { nodeNotCompared } from './rules/differences.ts';
 import { qnetdAt } from './rules/named-qnetds.ts';
+
+const AT_ONCE = { arbiters: 8, clusters: 24 };
+/** A node gives up a call to a dead server after 20 s, and calls again within 10 s (`enrol.sh`). This allows for two such calls. */
+const AFTER_START_MS = 60 * SECOND_MS;
+const POLL_MS = 250;
 
 export interface SeenInstance extends InstanceTrace {
   readonly database: string;
@@ -59,15 +70,52 @@ export interface SeenCluster {
   readonly access: readonly (AccessFacts | null)[];
 }
 
+/** A host on record, and what was read there. */
+export interface SurveyedHost {
+  readonly host: Arbiter;
+  readonly read: Result<SeenArbiter>;
+}
+
 /** Reads what arbiters and nodes have now. Changes nothing. */
 @Injectable()
-export class SurveyHosts {
+export class SurveyHosts implements OnModuleInit {
+  private startedAt = 0;
+
   constructor(
     private readonly database: Database,
     private readonly customers: CustomersStore,
     private readonly hosts: ReadHosts,
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
+    private readonly tunnels: TunnelsStore,
+    private readonly access: TunnelAccess,
+    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  onModuleInit(): void {
+    this.startedAt = this.clock.now();
+  }
+
+  /** @param onFailure hears of each cluster that is left out because of a fault */
+  async all(
+    stop: AbortSignal,
+    onFailure: (thrown: unknown) => void,
+  ): Promise<{ hosts: SurveyedHost[]; clusters: SeenCluster[] }> {
+    const session = this.database.read;
+    const arbiters = await this.arbiters.all(session);
+    const recorded: ClusterWithNodes[] = [];
+    for (const arbiter of arbiters)
+      for (const { id } of await this.arbiters.instancesOf(session, EVERYTHING, arbiter.id))
+        recorded.push(...(await this.clusters.ofInstance(session, EVERYTHING, id)));
+    await this.waitForTunnels(recorded, stop);
+    const readArbiter = async (host: Arbiter) => ({ host, read: await this.arbiter(host, stop) });
+    const readCluster = (cluster: ClusterWithNodes) =>
+      this.cluster(cluster, stop).catch((thrown: unknown) => void onFailure(thrown));
+    const hosts = await sideBySide(arbiters, AT_ONCE.arbiters, readArbiter);
+    const clusters = await sideBySide(recorded, AT_ONCE.clusters, readCluster);
+    return { hosts, clusters: clusters.filter((seen) => seen !== undefined) };
+  }
 
   async arbiter(arbiter: Arbiter, stop: AbortSignal): Promise<Result<SeenArbiter>> {
     const traces = await this.hosts.one(arbiter, stop, async (host) => tracesOf(await host.read(SCRIPTS.lookTraces)));
@@ -131,5 +179,19 @@ export class SurveyHosts {
       jobId: builderOf(facts.database),
       fences: tracesOf(await host.read(SCRIPTS.lookTraces)).fences,
     };
+  }
+
+  /** Just after a start, no node with a tunnel can be read. This waits until they have connected, or have had the time to. */
+  private async waitForTunnels(clusters: readonly ClusterWithNodes[], stop: AbortSignal): Promise<void> {
+    if (!this.config.tunnels) return;
+    const tunnels = await this.tunnels.admittedIds(this.database.read);
+    const used = clusters.flatMap(({ nodes }) => nodes.flatMap(({ via }) => (via && tunnels.has(via) ? [via] : [])));
+    while (this.hasJustStarted() && (await this.access.states(used)).includes('absent'))
+      await sleep(POLL_MS, undefined, { signal: stop });
+  }
+
+  /** A clock that is set back must not prolong the wait by as much. */
+  private hasJustStarted(): boolean {
+    return Math.abs(this.clock.now() - this.startedAt) < AFTER_START_MS;
   }
 }

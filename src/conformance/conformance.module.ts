@@ -12,12 +12,13 @@ import { InstalledCertificates } from './installed-certificates.ts';
 import { CheckArbiter } from './check-arbiter.ts';
 import { CheckCluster } from './check-cluster.ts';
 import { CheckRestriction } from './check-restriction.ts';
-import { CheckOldHosts } from './old-hosts.ts';
 import { CompareRevocations } from './compare-revocations.ts';
 import { RestoreRevocations } from './restore-revocations.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
 import { WatchConformance } from './watch-conformance.ts';
 import { FailoverModule } from '../failover/failover.module.ts';
+import { CheckInstance } from './check-instance.ts';
+import { EarlyChecks } from './early-checks.ts';
 
 @Module({
   imports: [HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule, JobsModule, FailoverModule],
@@ -29,8 +30,9 @@ import { FailoverModule } from '../failover/failover.module.ts';
     CheckArbiter,
     CheckCluster,
     CheckRestriction,
-    CheckOldHosts,
+    CheckInstance,
     ConformanceChecks,
+    EarlyChecks,
     WatchConformance,
     CompareRevocations,
     RestoreRevocations,

@@ -1,4 +1,4 @@
-import { Inject, Injectable, type BeforeApplicationShutdown } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { Authorities } from '../certificates/authorities.ts';
 import { ImportRevocations } from '../certificates/import-revocations.ts';
@@ -12,27 +12,21 @@ import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entit
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { awaitsNewHost } from '../inventory/arbiters/rules/former-host.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
-import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
-import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
-import { EVERYTHING } from '../kernel/scope.ts';
-import { MINUTE_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
-import { ConnectionPool } from '../votes/read/connection-pool.ts';
+import { KeptConnections } from '../votes/read/kept-connections.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { CompareRevocations } from './compare-revocations.ts';
-import { WatchConformance } from './watch-conformance.ts';
+import { EarlyChecks } from './early-checks.ts';
 
 const ARBITERS_AT_ONCE = 8;
 
 /** Every minute, gives each qnetd the revocations that it has lost (invariant 43). If that fails, the check `revocations_in_force` says so. */
 @Injectable()
-export class RestoreRevocations implements BeforeApplicationShutdown {
+export class RestoreRevocations {
   private readonly repeat: Repeat;
-  private readonly connections: ConnectionPool;
   /** The instances that lacked any in the last round. */
   private readonly lacking = new Set<string>();
 
@@ -43,30 +37,23 @@ export class RestoreRevocations implements BeforeApplicationShutdown {
     private readonly revocations: Revocations,
     private readonly learning: ImportRevocations,
     private readonly authorities: Authorities,
-    private readonly hosts: ReadHosts,
+    private readonly connections: KeptConnections,
     private readonly work: HostWork,
-    private readonly conformance: WatchConformance,
+    private readonly early: EarlyChecks,
     private readonly watchers: Watchers,
     private readonly audit: AuditStore,
-    reach: ReachHosts,
-    @Inject(CLOCK) clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('restore-revocations', (stop) => this.run(stop));
-    this.connections = new ConnectionPool((host) => reach.connections([host]), clock, MINUTE_MS);
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.connections.closeAll();
   }
 
   private async run(stop: AbortSignal): Promise<void> {
     await Promise.all([this.connections.closeIdle(), this.watchers.refresh()]);
     const watched = (await this.arbiters.all(this.database.read)).filter(({ id }) => this.watchers.owns(id));
     await this.repeat.each(watched, ARBITERS_AT_ONCE, async (arbiter) => {
-      const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.id);
+      const instances = await this.arbiters.preparedOf(this.database.read, arbiter.id);
       // A job may be replacing the database.
-      const serving = instances.filter((one) => one.state === 'prepared' && !one.jobId && !awaitsNewHost(one));
+      const serving = instances.filter((one) => !one.jobId && !awaitsNewHost(one));
       await this.repeat.each(serving, 1, (instance) => this.check(arbiter, instance, stop));
     });
   }
@@ -75,7 +62,7 @@ export class RestoreRevocations implements BeforeApplicationShutdown {
     const revoked = await this.comparison.recorded(instance);
     if (revoked.length === 0) return;
     const read = (host: HostSession) => this.comparison.accepted(host, instance, revoked);
-    const accepted = await this.hosts.one(arbiter, stop, read, this.connections.to(arbiter));
+    const accepted = await this.connections.read(arbiter, stop, read);
     if (!accepted.ok) return;
     const serials = accepted.value.map(({ serial }) => serial);
     const isLacking = serials.length > 0;
@@ -93,7 +80,7 @@ export class RestoreRevocations implements BeforeApplicationShutdown {
           visit(arbiter, (host) => this.restore(host, arbiter, instance, caId)),
         );
     } finally {
-      if (hasChanged) this.conformance.checkSoon({ arbiterId: arbiter.id, clusterId: null });
+      if (hasChanged) this.early.checkSoon({ arbiterId: arbiter.id, clusterId: null });
     }
   }
 

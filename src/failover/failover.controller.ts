@@ -1,5 +1,6 @@
-import { Body, Controller, Get, Inject, Param, Post, Res } from '@nestjs/common';
+import { Body, Controller, Get, Inject, Param, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
+import type { z } from 'zod';
 import { ProofsStore } from '../changes/engine/proofs/proofs.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
@@ -9,7 +10,7 @@ import { DAY_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam } from '../platform/http/schemas.ts';
+import { idParam, pageQuery, presentPage } from '../platform/http/schemas.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import {
   presentTests,
@@ -21,6 +22,7 @@ import {
   type Rebuild,
   type Replacement,
 } from './failover.schema.ts';
+import { cursorOf, parseCursor, presentProof, proofPageSchema } from './proofs.schema.ts';
 import { ReplaceHost } from './replace-host.ts';
 
 @Controller('v1/arbiters/:id')
@@ -82,12 +84,28 @@ export class FailoverController {
   async results(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const session = this.database.read;
     if (!(await this.arbiters.find(session, scope, id))) throw notFound('arbiter');
-    const prepared = (await this.arbiters.instancesOf(session, scope, id)).filter(({ state }) => state === 'prepared');
+    const prepared = await this.arbiters.preparedOf(session, id);
     const standby = await this.arbiters.standbyOf(session, id);
     const needs = standby ? await this.dependencies.needsAt(session, standby) : [];
     const to = plus(this.clock.now(), 1);
     const proofs = await this.proofs.summary(session, id, 'prove-arbiter', { from: plus(to, -365 * DAY_MS), to });
     return presentTests(standby, prepared, await this.tests.of(session, prepared), needs, proofs);
+  }
+
+  @Get('proofs')
+  @Operation('arbiters.proofs', 'List the proofs of an arbiter', 'A scheduled proof that passes is listed only here.')
+  @Requires('read')
+  @Answers(200, 'The proofs of its qnetds and the tests of its standby, newest first.', proofPageSchema)
+  async listProofs(
+    @TheCaller() { scope }: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Query({ schema: pageQuery }) { limit, cursor }: z.output<typeof pageQuery>,
+  ) {
+    const session = this.database.read;
+    if (!(await this.arbiters.find(session, scope, id))) throw notFound('arbiter');
+    const rows = await this.proofs.latest(session, id, cursor === undefined ? null : parseCursor(cursor), limit + 1);
+    const last = rows.length > limit ? rows.at(-2) : undefined;
+    return presentPage({ items: rows.slice(0, limit).map(presentProof), next: last ? cursorOf(last) : null });
   }
 }
 

@@ -7,32 +7,31 @@ import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { CampaignsModule } from '../campaigns/campaigns.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
+import { CheckStandby } from './check-standby.ts';
 import { FailoverController } from './failover.controller.ts';
-import { OldHost } from './old-host.ts';
 import { OwnStandby } from './own-standby.ts';
 import { PlanReplacement } from './plan-replacement.ts';
-import { ProofsController } from './proofs.controller.ts';
+import { RecordSuccession } from './record-succession.ts';
 import { RefuseOldHosts } from './refuse-old-hosts.ts';
 import { ReplaceHost } from './replace-host.ts';
-import { RequestTest } from './request-test.ts';
-import { RetiredCopies } from './retired-copies.ts';
-import { RoutineTests } from './routine-tests.ts';
+import { RunTests } from './run-tests.ts';
 import { StandbyCopiesStore } from './standby-copies.store.ts';
 import { TestArbiters } from './test-arbiters.ts';
 import { TestResults } from './test-results.ts';
 
 @Module({
   imports: [HostsModule, ArbitersModule, ClustersModule, FreezeModule, JobsModule, CampaignsModule, VotesModule],
-  controllers: [FailoverController, ProofsController],
+  controllers: [FailoverController],
   providers: [
     ArbiterTestsStore,
     TestResults,
-    RequestTest,
-    RoutineTests,
-    RetiredCopies,
+
+    RunTests,
+    CheckStandby,
     TestArbiters,
-    OldHost,
+
     PlanReplacement,
+    RecordSuccession,
     ReplaceHost,
     RefuseOldHosts,
     StandbyCopiesStore,

@@ -2,7 +2,8 @@ import { Injectable } from '@nestjs/common';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { isLoopback } from '../inventory/arbiters/rules/vote-address.ts';
-import { EVERYTHING } from '../kernel/scope.ts';
+import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
+import { sha256 } from '../platform/crypto/digest.ts';
 import { Database } from '../platform/database/database.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { copyStatusOf, noCopy, type CopyStatus } from './rules/copy-status.ts';
@@ -24,6 +25,7 @@ export class OwnStandby {
     private readonly arbiters: ArbitersStore,
     private readonly copies: StandbyCopiesStore,
     private readonly tests: ArbiterTestsStore,
+    private readonly reach: ReachHosts,
   ) {}
 
   /** @returns null unless Umpire's own server is an arbiter */
@@ -41,9 +43,13 @@ export class OwnStandby {
     return copy && { arbiter, standby, copy };
   }
 
-  async qnetdsOf({ id }: Arbiter): Promise<QnetdInstance[]> {
-    const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, id);
-    return instances.filter(({ state }) => state === 'prepared');
+  /** How the standby names this server. Its host key tells it from the servers that had this database before. */
+  async serverId(arbiter: Arbiter): Promise<string> {
+    return sha256((await this.reach.confirmedKeyOf(arbiter)) ?? '').slice(0, 16);
+  }
+
+  qnetdsOf({ id }: Arbiter): Promise<QnetdInstance[]> {
+    return this.arbiters.preparedOf(this.database.read, id);
   }
 
   /** @returns null unless Umpire's own server is an arbiter */

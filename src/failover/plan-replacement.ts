@@ -11,18 +11,34 @@ import type { HostReplacement, SshAccess } from '../inventory/arbiters/rules/for
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { CheckPermits } from '../inventory/permits/check-permits.ts';
 import { fail, hasError, succeed, type Finding, type Result } from '../kernel/finding.ts';
-import { MINUTE_MS, type Clock } from '../kernel/time.ts';
+import { MINUTE_MS, SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { REBUILD_PACE } from '../campaigns/rules/campaign.ts';
 import { minutesForMoving } from '../campaigns/rules/window.ts';
+import { oldHostUnconfirmed } from '../changes/steps/former-hosts/rules/departure.ts';
+import { planStop } from '../changes/steps/former-hosts/stop-old-host.ts';
+import { section } from '../corosync/facts/sections.ts';
+import { SCRIPTS } from '../corosync/scripts.ts';
+import { qdeviceTool } from '../corosync/tools/qdevice-tool.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import type { Promotion } from './failover.schema.ts';
-import { OldHost, type Service } from './old-host.ts';
 import { brokenStandby } from './rules/broken-standby.ts';
 import { classifySuccession } from './rules/succession.ts';
-import { nothingToRebuild, summaryOf } from './rules/take-over.ts';
+import { nothingToRebuild, oldHostStillVotes, summaryOf } from './rules/take-over.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
+import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+
+/** An arbiter with everything that it serves. */
+export interface Service {
+  readonly arbiter: Arbiter;
+  readonly instances: readonly QnetdInstance[];
+  readonly clusters: readonly ClusterWithNodes[];
+}
+
+/** Clusters are waiting for their vote, so silent hosts get little time. A device that is reconnecting takes up to three seconds. */
+const PATIENCE_MS = 5 * SECOND_MS;
+const MAX_WITNESSES = 8;
 
 /** The arbiter's entry as it would be. */
 export interface NewHost {
@@ -41,7 +57,6 @@ export class PlanReplacement {
     private readonly dependencies: DependenciesStore,
     private readonly tests: ArbiterTestsStore,
     private readonly hosts: ReadHosts,
-    private readonly oldHost: OldHost,
     private readonly permits: CheckPermits,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -81,8 +96,8 @@ export class PlanReplacement {
       ...found.findings,
       ...(await this.testFindings(service, standby, asked.ignoreFailedTests)),
       ...stillNeeded(standby ? 'standby_in_use' : 'instance_in_use', newAddress, 'new-host', inTheWay),
-      ...(stopAt ? await this.oldHost.whyNotStopped(service, stopAt) : []),
-      ...(takesAddress && !stopAt ? await this.oldHost.whyNotOff(clusters, newAddress, asked.oldHostIsOff) : []),
+      ...(stopAt ? await this.whyNotStopped(service, stopAt) : []),
+      ...(takesAddress && !stopAt ? await this.whyNotOff(clusters, newAddress, asked.oldHostIsOff) : []),
     ];
     if (hasError(findings)) return fail(...findings);
     const summary = summaryOf({
@@ -126,6 +141,35 @@ export class PlanReplacement {
     if ('unreachable' in found) return fail(found.unreachable);
     const findings: Finding[] = arbiterHostFindings(found.facts, host.address);
     return hasError(findings) ? fail(...findings) : succeed(found.facts, findings);
+  }
+
+  /** Nodes could not tell two hosts with one address apart. This says why the old one cannot be stopped now. */
+  private whyNotStopped({ arbiter, instances, clusters }: Service, access: SshAccess): Promise<Finding[]> {
+    const host = { ...arbiter, ...access };
+    const all = [host, ...clusters.flatMap(({ nodes }) => nodes)];
+    return this.hosts.many(all, AbortSignal.timeout(10 * MINUTE_MS), async (sessionOf) => {
+      for (const instance of instances) {
+        const served = clusters.filter(({ instanceId }) => instanceId === instance.id);
+        const stop = await planStop({ host, instance, served }, sessionOf, this.clock);
+        if (!stop.ok) return [...stop.findings];
+      }
+      return [];
+    });
+  }
+
+  /** Why the old host does not count as off: a person has to say so, and no node may contradict that. */
+  private async whyNotOff(clusters: readonly ClusterWithNodes[], address: string, isOff: boolean): Promise<Finding[]> {
+    if (!isOff) return [oldHostUnconfirmed(address, 'its address leads to the new one')];
+    const until = AbortSignal.timeout(PATIENCE_MS);
+    const nodes = clusters.flatMap((cluster) => cluster.nodes).toSorted((one, other) => one.position - other.position);
+    const statements = nodes.slice(0, MAX_WITNESSES).map(async (node) => {
+      const seen = await this.hosts.one(node, until, (host) => host.read(SCRIPTS.lookNode));
+      const device = seen.ok ? qdeviceTool.parse(section(seen.value, 'device'), node.address) : null;
+      const isConnected =
+        device?.kind === 'known' && device.value.net.state === 'connected' && device.value.net.host === address;
+      return isConnected ? [oldHostStillVotes(address, node.name ?? node.address)] : [];
+    });
+    return (await Promise.all(statements)).flat().slice(0, 1);
   }
 }
 

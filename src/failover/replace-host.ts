@@ -1,34 +1,27 @@
 import { Injectable } from '@nestjs/common';
-import { ServerCertificates } from '../changes/steps/former-hosts/server-certificates.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
-import { refusedByFreeze } from '../changes/freeze/service-frozen.ts';
 import { noStandby } from '../changes/kinds/sync-standby/sync-standby.ts';
-import { AuditStore } from '../audit/audit.store.ts';
 import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { Arbiters } from '../inventory/arbiters/arbiters.ts';
-import { RecordReplacement } from '../inventory/arbiters/record-replacement.ts';
-import type { HostReplacement } from '../inventory/arbiters/rules/former-host.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { HostKeys } from '../inventory/hosts/host-keys.ts';
 import type { ArbiterHostChange } from '../inventory/arbiters/arbiters.schema.ts';
-import { HostsStore } from '../inventory/hosts/hosts.store.ts';
 import { findFromEarlierAttempt, theServiceAsCaller, type Caller } from '../kernel/caller.ts';
 import { conflict, notFound, refused } from '../kernel/refusal.ts';
-import { EVERYTHING } from '../kernel/scope.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { CampaignsStore } from '../campaigns/campaigns.store.ts';
 import type { Phases } from '../campaigns/members.ts';
 import { instanceTarget } from '../campaigns/plan-move.ts';
 import { REBUILD_PACE } from '../campaigns/rules/campaign.ts';
 import { StartCampaign } from '../campaigns/start-campaign.ts';
-import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import type { Promotion, Rebuild, Replacement } from './failover.schema.ts';
-import type { Service } from './old-host.ts';
-import { PlanReplacement } from './plan-replacement.ts';
+import { PlanReplacement, type Service } from './plan-replacement.ts';
 import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 import { leadsToStandby } from './rules/vote-holder.ts';
 import { CheckVoteAddress } from '../inventory/arbiters/check-vote-address.ts';
+import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
+import { RecordSuccession } from './record-succession.ts';
 
 /** The host that takes over, and what else changes in the records. */
 interface Successor {
@@ -48,17 +41,14 @@ export class ReplaceHost {
     private readonly store: ArbitersStore,
     private readonly arbiters: Arbiters,
     private readonly clusters: ClustersStore,
-    private readonly keys: HostsStore,
+    private readonly reach: ReachHosts,
     private readonly hostKeys: HostKeys,
     private readonly voteAddresses: CheckVoteAddress,
     private readonly plan: PlanReplacement,
-    private readonly replacement: RecordReplacement,
-    private readonly servers: ServerCertificates,
+    private readonly succession: RecordSuccession,
     private readonly freezes: FreezeStore,
     private readonly campaigns: CampaignsStore,
     private readonly start: StartCampaign,
-    private readonly tests: ArbiterTestsStore,
-    private readonly audit: AuditStore,
   ) {}
 
   /** @throws a refusal: 404; 409 with findings, except in a dry run */
@@ -97,19 +87,17 @@ export class ReplaceHost {
   /** Stores a promotion that the hosts have been through, but a restored database has not. @returns the arbiter with its new host */
   async recordPromotion(arbiter: Arbiter, standby: Arbiter, takesAddress: boolean): Promise<Arbiter> {
     const caller = theServiceAsCaller('');
-    const { instances } = await this.serviceOf(caller, arbiter.id);
+    const service = await this.serviceOf(caller, arbiter.id);
     const old = { address: voteAddressOf(arbiter), hostKey: (await this.hostOf(arbiter)).hostKeyFingerprint };
     const { host, alsoSave } = await this.asSuccessor(caller, arbiter, standby, takesAddress);
     const { arbiter: next, save } = await this.arbiters.draftChange(caller, arbiter, host);
-    const isReturn = instances.some(({ formerHosts }) =>
+    const isReturn = service.instances.some(({ formerHosts }) =>
       formerHosts.some(({ kind, address }) => kind === 'left' && address === voteAddressOf(next)),
     );
     await this.database.write(async (tx) => {
       await save(tx);
       await alsoSave?.(tx);
-      await this.replacement.run(tx, arbiter.id, { old, newAddress: voteAddressOf(next), isReturn });
-      for (const instance of instances) await this.servers.discardUnconfirmed(tx, instance);
-      await this.tests.forget(tx, instances);
+      await this.succession.run(tx, caller, service, { old, newAddress: voteAddressOf(next), isReturn });
     });
     return next;
   }
@@ -127,7 +115,8 @@ export class ReplaceHost {
     return {
       host: { ...host, address, voteAddress: old.voteAddress },
       standby,
-      alsoSave: (tx) => this.dissolve(tx, caller, standby),
+      // The old host has no known address any more, so it cannot become the standby.
+      alsoSave: (tx) => this.arbiters.remove(tx, caller.actor, standby),
     };
   }
 
@@ -142,7 +131,7 @@ export class ReplaceHost {
     );
     if (before) return { allowed: true, findings: [], campaignId: before.id };
     const service = await this.serviceOf(caller, id);
-    if (!asked.dryRun) await this.requireUnfrozen();
+    if (!asked.dryRun) await this.freezes.requireNone(this.database.read);
     const successor = await find(service.arbiter);
     const { arbiter: next, save } = await this.arbiters.draftChange(caller, service.arbiter, successor.host);
     const { hostKeyFingerprint: oldKey } = await this.hostOf(service.arbiter);
@@ -159,8 +148,7 @@ export class ReplaceHost {
       await save(tx);
       await successor.alsoSave?.(tx);
       await this.voteAddresses.requireUnshared(tx, next);
-      await this.record(tx, caller, service, plan.value, asked);
-      await this.tests.forget(tx, service.instances);
+      await this.succession.run(tx, caller, service, plan.value, asked.oldHostIsOff);
       const reason = `${standby ? 'Promotion of the standby' : 'Rebuild'} of "${next.name}" at ${next.address}`;
       const work = { kind: 'rebuild', reason, pace: REBUILD_PACE, options: {} } as const;
       return this.start.insert(tx, caller, work, phasesOf(service, next, asked));
@@ -168,52 +156,20 @@ export class ReplaceHost {
     return { allowed: true, findings: plan.findings, campaignId: campaign.id };
   }
 
-  private async record(
-    tx: Transaction,
-    { actor }: Caller,
-    { arbiter: { id: arbiterId, name, address, credentialId }, instances }: Service,
-    replacement: HostReplacement | null,
-    { oldHostIsOff }: Promotion,
-  ): Promise<void> {
-    // The old host may have died after an earlier request, which wanted to stop it.
-    if (oldHostIsOff) await this.replacement.confirmOff(tx, arbiterId);
-    if (!replacement) return;
-    await this.replacement.run(tx, arbiterId, replacement);
-    for (const instance of instances) await this.servers.discardUnconfirmed(tx, instance);
-    const data = { arbiterId, name, address, credentialId };
-    if (replacement.old.stopAt) await this.audit.record(tx, actor, null, { kind: 'arbiter.stop-ordered', data });
-  }
-
   private async serviceOf({ scope }: Caller, id: string): Promise<Service> {
     const session = this.database.read;
     const arbiter = await this.store.find(session, scope, id);
     if (!arbiter) throw notFound('arbiter');
-    const instances = (await this.store.instancesOf(session, scope, id)).filter(({ state }) => state === 'prepared');
+    const instances = await this.store.preparedOf(session, id);
     const clusters = await this.clusters.findAll(session, scope, await this.store.onboardedClusterIds(session, id));
     return { arbiter, instances, clusters: clusters.toSorted((one, other) => one.id.localeCompare(other.id)) };
   }
 
-  private async requireUnfrozen(): Promise<void> {
-    if ((await this.freezes.find(this.database.read)).frozen) throw refusedByFreeze();
-  }
-
   private async hostOf(arbiter: Arbiter): Promise<Required<ArbiterHostChange>> {
-    const { address, voteAddress, sshPort, via, credentialId, hostKeyId } = arbiter;
-    const key = await this.keys.findHostKey(this.database.read, EVERYTHING, hostKeyId);
-    const hostKeyFingerprint = key?.status === 'confirmed' ? key.fingerprint : null;
+    const { address, voteAddress, sshPort, via, credentialId } = arbiter;
+    const hostKeyFingerprint = await this.reach.confirmedKeyOf(arbiter);
     if (hostKeyFingerprint === null) throw conflict('host_key_unconfirmed', { address });
     return { address, voteAddress, sshPort, via, credentialId, hostKeyFingerprint };
-  }
-
-  /** The old host has no known address any more, so it cannot become the standby. */
-  private async dissolve(tx: Transaction, { actor }: Caller, standby: Arbiter): Promise<void> {
-    const { id: arbiterId, name, address, credentialId, hostKeyId } = standby;
-    await this.store.delete(tx, arbiterId);
-    await this.keys.deleteHostKey(tx, hostKeyId);
-    await this.audit.record(tx, actor, null, {
-      kind: 'arbiter.deleted',
-      data: { arbiterId, name, address, credentialId },
-    });
   }
 }
 

@@ -14,6 +14,7 @@ import { RolloversStore } from '../campaigns/rollovers.store.ts';
 import { forgetRequest, type ForgetRequest, type RemovalReport } from './forget.schema.ts';
 import { RefuseCertificates } from './refuse-certificates.ts';
 import { Removals, type RemovalTarget, type RemovedRows } from './removals.ts';
+import { RemoveRecords } from './remove-records.ts';
 import { consequencesOf, hostInUse } from './rules/consequences.ts';
 
 /** Removes clusters and arbiters that no longer exist from the records. It needs the same approval as an off-boarding. */
@@ -24,6 +25,7 @@ export class Forget implements ApprovableChange, OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly removals: Removals,
+    private readonly records: RemoveRecords,
     private readonly certificates: RefuseCertificates,
     private readonly rollovers: RolloversStore,
     private readonly campaigns: ChangeCampaign,
@@ -96,7 +98,7 @@ export class Forget implements ApprovableChange, OnModuleInit {
 
   private async remove(caller: Caller, target: RemovalTarget, rows: RemovedRows): Promise<void> {
     await this.database
-      .write((tx) => this.removals.carryOut(tx, caller.actor, target, rows))
+      .write((tx) => this.records.run(tx, caller.actor, target, rows))
       .catch((thrown: unknown) => {
         // A cluster was registered for the arbiter at the same moment.
         requireWritten(!isForeignKeyViolation(thrown));

@@ -18,6 +18,7 @@ import { Forget } from './forget.ts';
 import { RefuseCertificates } from './refuse-certificates.ts';
 import { Removals } from './removals.ts';
 import { RemoveCluster } from './remove-cluster.ts';
+import { RemoveRecords } from './remove-records.ts';
 
 @Module({
   imports: [
@@ -35,6 +36,6 @@ import { RemoveCluster } from './remove-cluster.ts';
     AlertsModule,
   ],
   controllers: [ForgetController],
-  providers: [ForgetStore, RefuseCertificates, Removals, Forget, DeleteNode, RemoveCluster],
+  providers: [ForgetStore, RefuseCertificates, Removals, RemoveRecords, Forget, DeleteNode, RemoveCluster],
 })
 export class RemovalModule {}

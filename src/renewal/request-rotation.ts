@@ -1,4 +1,4 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
@@ -16,21 +16,22 @@ import { Database } from '../platform/database/database.ts';
 import { theServiceAsCaller } from '../kernel/caller.ts';
 import { Refusal } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { ROTATE } from './certificates-in-use.store.ts';
+import { CertificatesInUseStore, ROTATE } from './certificates-in-use.store.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { FlightsStore } from '../campaigns/flights.store.ts';
 import { EvaluateRenewal, JOB_CHECK_MS } from './evaluate-renewal.ts';
 import type { Renewal } from './renewal.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';
+import { chooseNow, Flights } from './rules/choose.ts';
 
 /** These refusals say nothing about the target itself: they are retried soon, and do not count as failures. */
 const TEMPORARY: readonly string[] = ['change_in_progress', 'service_frozen'];
 const RETRY_MS = 2 * MINUTE_MS;
 const UNSIGNED_RETRY_MS = 10 * MINUTE_MS;
 
-/** Requests the rotation of one target on behalf of the service itself. */
+/** Requests rotations on behalf of the service itself, within the limits on how many run at once. */
 @Injectable()
-export class RequestRotation {
+export class RequestRotation implements OnModuleInit {
   private readonly log = new Logger('renewal');
 
   constructor(
@@ -43,9 +44,30 @@ export class RequestRotation {
     private readonly flights: FlightsStore,
     private readonly clusters: ClustersStore,
     private readonly permits: CheckPermits,
+    private readonly inUse: CertificatesInUseStore,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  onModuleInit(): void {
+    this.flights.countAlso((session) => this.renewals.claims(session));
+  }
+
+  /** The targets that are ready, and for which there is room now. */
+  async choose(most: number): Promise<Renewal[]> {
+    const session = this.database.read;
+    const inFlight = await this.flights.inFlight(session);
+    const held = await this.inUse.held(session);
+    const troubled = new Set([
+      ...(await this.renewals.troubledArbiters(session)),
+      ...held.map(({ arbiterId }) => arbiterId),
+    ]);
+    const flights = new Flights(this.config.rotations, { inFlight, troubled });
+    const heldIds = held.map(({ id }) => id);
+    const ready = await this.renewals.ready(session, this.clock.now(), flights.full, heldIds, most);
+    const candidates = ready.map((row) => ({ ...row, endsAt: row.endsAt ?? row.updatedAt, row }));
+    return chooseNow(candidates, flights).map(({ row }) => row);
+  }
 
   /**
    * Evaluates the target again, and requests the rotation if it is still due. The job's id is recorded before the request, so a process

@@ -2,15 +2,12 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable, Logger, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
 import { FollowRestoredHosts } from '../certificates/follow-restored-hosts.ts';
 import { isInFuture } from '../kernel/clock-change.ts';
-import { FlightsStore } from '../campaigns/flights.store.ts';
-import { chooseNow, Flights } from './rules/choose.ts';
 import { NOTHING_REMEMBERED } from './rules/progress.ts';
 import { DAY_MS, MINUTE_MS, plus, type Clock, type Instant } from '../kernel/time.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops } from '../platform/clock/loops.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
@@ -57,20 +54,17 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
     private readonly inUse: CertificatesInUseStore,
     private readonly evaluate: EvaluateRenewal,
     private readonly requestRotation: RequestRotation,
-    private readonly flights: FlightsStore,
     private readonly freezes: FreezeStore,
     private readonly ends: JobEnds,
     private readonly restored: FollowRestoredHosts,
     private readonly queue: WorkQueue,
     @Inject(CLOCK) private readonly clock: Clock,
-    @Inject(CONFIG) private readonly config: Config,
     private readonly loops: Loops,
   ) {
     this.retiringSince = plus(clock.now(), -DAY_MS);
   }
 
   onModuleInit(): void {
-    this.flights.countAlso((session) => this.renewals.claims(session));
     this.queue.register({
       name: WATCH,
       concurrency: 1,
@@ -147,20 +141,9 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
   }
 
   private async requestReady(signal: AbortSignal): Promise<void> {
-    const session = this.database.read;
-    const inFlight = await this.flights.inFlight(session);
-    const held = await this.inUse.held(session);
-    const troubled = new Set([
-      ...(await this.renewals.troubledArbiters(session)),
-      ...held.map(({ arbiterId }) => arbiterId),
-    ]);
-    const flights = new Flights(this.config.rotations, { inFlight, troubled });
-    const heldIds = held.map(({ id }) => id);
-    const ready = await this.renewals.ready(session, this.clock.now(), flights.full, heldIds, BATCH);
-    const candidates = ready.map((row) => ({ ...row, endsAt: row.endsAt ?? row.updatedAt, row }));
-    const chosen = chooseNow(candidates, flights);
+    const chosen = await this.requestRotation.choose(BATCH);
     for (let from = 0; from < chosen.length && !signal.aborted; from += REQUESTED_AT_ONCE) {
-      const some = chosen.slice(from, from + REQUESTED_AT_ONCE).map(({ row }) => this.requestRotation.run(row));
+      const some = chosen.slice(from, from + REQUESTED_AT_ONCE).map((row) => this.requestRotation.run(row));
       this.logFailures(await Promise.allSettled(some));
     }
   }

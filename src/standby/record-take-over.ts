@@ -8,7 +8,6 @@ import { HostKeys } from '../inventory/hosts/host-keys.ts';
 import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
 import { TOOK_OVER_MARK } from '../kernel/standby-copy.ts';
 import { Database } from '../platform/database/database.ts';
-import { CopyContents } from './copy-contents.ts';
 
 /**
  * At the first start after a take-over, the records still name the first server. This corrects them before any host is read, which would
@@ -20,7 +19,6 @@ export class RecordTakeOver implements OnModuleInit {
     private readonly database: Database,
     private readonly own: OwnStandby,
     private readonly arbiters: ArbitersStore,
-    private readonly contents: CopyContents,
     private readonly hostKeys: HostKeys,
     private readonly reach: ReachHosts,
     private readonly replace: ReplaceHost,
@@ -34,7 +32,7 @@ export class RecordTakeOver implements OnModuleInit {
   private async record(): Promise<void> {
     const replaced = await readFile(TOOK_OVER_MARK, 'utf8').catch(() => null);
     const arbiter = replaced === null ? null : await this.own.localArbiter();
-    if (!arbiter || replaced?.trim() !== (await this.contents.serverId(arbiter))) return;
+    if (!arbiter || replaced?.trim() !== (await this.own.serverId(arbiter))) return;
     const standby = await this.arbiters.standbyOf(this.database.read, arbiter.id);
     if (standby) await this.replace.recordPromotion(arbiter, await this.overLoopback(standby, arbiter), true);
   }

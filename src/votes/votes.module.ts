@@ -43,6 +43,7 @@ import { SharedTimes } from './store/shared-times/shared-times.ts';
 import { AcceptReport } from './serve/accept-report.ts';
 import { VotesController } from './serve/votes.controller.ts';
 import { StoppedUnits } from './evaluate/stopped-units.ts';
+import { KeptConnections } from './read/kept-connections.ts';
 import { VotesStore } from './store/votes.store.ts';
 import { WatchClosely } from './watch/watch-closely.ts';
 import { WatchOverdue } from './watch/watch-overdue.ts';
@@ -51,6 +52,7 @@ import { WatchRegistered } from './watch/watch-registered.ts';
 import { WatchVotes } from './watch/watch-votes.ts';
 import { WatchersStore } from './store/watchers/watchers.store.ts';
 import { Watchers } from './store/watchers/watchers.ts';
+import { CheckNodes } from './watch/check-nodes.ts';
 
 @Module({
   imports: [
@@ -88,6 +90,7 @@ import { Watchers } from './store/watchers/watchers.ts';
     RecordClientAddresses,
     ProcessReadings,
     ReadingSessions,
+    KeptConnections,
     ReadVotes,
     SharedTimesStore,
     SharedTimes,
@@ -98,6 +101,7 @@ import { Watchers } from './store/watchers/watchers.ts';
     LinesStore,
     ReadLines,
     MeasureLines,
+    CheckNodes,
     WatchVotes,
     WatchRegistered,
     WatchClosely,
@@ -109,6 +113,7 @@ import { Watchers } from './store/watchers/watchers.ts';
   ],
   exports: [
     ReadVotes,
+    KeptConnections,
     ReadingSessions,
     Watchers,
     WatchVotes,

@@ -397,6 +397,11 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     wouldBreak: [{ path: 'src/a.ts', text: '\n'.repeat(251) }],
   },
   {
+    says: 'a constructor has at most twelve parameters: a class that needs more has several jobs',
+    breaches: (file) => placesOf(file, (node) => ts.isConstructorDeclaration(node) && node.parameters.length > 12),
+    wouldBreak: [{ path: 'src/a.ts', text: `class A { constructor(a, b, c, d, e, f, g, h, i, j, k, l, m) {} }` }],
+  },
+  {
     says: 'a file’s name says what is in it: no utils, helpers, common, base, Impl, index',
     breaches: ({ path }) => (/(^|[/.-])(utils?|helpers?|common|base|impl|index|misc)\.ts$/i.test(path) ? [path] : []),
     wouldBreak: ['src/changes/index.ts', 'src/kernel/time-utils.ts', 'src/kernel/helper.ts'].map((path) => ({

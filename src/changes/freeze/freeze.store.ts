@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { rowWhere, updateRow } from '../../platform/database/rows.ts';
 import { Freeze } from './freeze.entity.ts';
+import { refusedByFreeze } from './service-frozen.ts';
 
 const NAME = 'service';
 
@@ -12,6 +13,11 @@ export class FreezeStore {
     const freeze = await rowWhere(session, Freeze, { name: NAME });
     if (!freeze) throw new Error('the database has no row for the change freeze');
     return freeze;
+  }
+
+  /** @throws a refusal: `service_frozen` */
+  async requireNone(session: Session): Promise<void> {
+    if ((await this.find(session)).frozen) throw refusedByFreeze();
   }
 
   async update(tx: Transaction, { frozen, reason, since, by, version }: Freeze): Promise<void> {

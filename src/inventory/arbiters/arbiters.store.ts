@@ -4,7 +4,7 @@ import { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { insertRows, plainRows, rowsWhere, rowWhere } from '../../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
-import type { Scope } from '../../kernel/scope.ts';
+import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
 import { Cluster } from '../clusters/cluster.entity.ts';
 import { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { indexed } from '../../platform/database/index-choice.ts';
@@ -98,6 +98,11 @@ export class ArbitersStore {
   instancesOf(session: Session, scope: Scope, arbiterId: string): Promise<QnetdInstance[]> {
     if (scope.kind !== 'all') return Promise.resolve([]);
     return rowsWhere(session, QnetdInstance, { arbiterId }, 'ORDER BY id');
+  }
+
+  /** The instances of one arbiter that serve clusters. Callers have checked the scope. */
+  async preparedOf(session: Session, arbiterId: string): Promise<QnetdInstance[]> {
+    return (await this.instancesOf(session, EVERYTHING, arbiterId)).filter(({ state }) => state === 'prepared');
   }
 
   /** A customer's own instance, or with null the shared one. */

@@ -3,6 +3,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
 import { QNETD_PORT } from '../../corosync/qnetd/nss.ts';
+import type { Actor } from '../../kernel/actor.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
@@ -144,6 +145,15 @@ export class Arbiters {
       await this.audit.record(tx, caller.actor, null, { kind: 'arbiter.changed', data });
     };
     return { arbiter, save };
+  }
+
+  /** Deletes the entry and its host key. */
+  async remove(tx: Transaction, actor: Actor, arbiter: Arbiter): Promise<void> {
+    const { id: arbiterId, name, address, credentialId, hostKeyId } = arbiter;
+    await this.arbiters.delete(tx, arbiterId);
+    await this.hosts.deleteHostKey(tx, hostKeyId);
+    const data = { arbiterId, name, address, credentialId };
+    await this.audit.record(tx, actor, null, { kind: 'arbiter.deleted', data });
   }
 
   private async requirePlaceBeside(tx: Transaction, id: string, hostKey: HostKey): Promise<void> {

@@ -86,7 +86,7 @@ export interface ScriptParts {
   readonly server: Endpoint;
   /** The server's, as in `known_hosts`. */
   readonly publicKeys: readonly string[];
-  /** See `OwnServer`. */
+  /** See `SetupScripts`. */
   readonly processName: string;
   readonly isReusable: boolean;
 }

@@ -16,7 +16,6 @@ import { Secret } from '../../platform/crypto/secret.ts';
 import { hashToken } from '../../platform/crypto/token-hash.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
-import { ServerKey } from '../../platform/tunnel/server-key.ts';
 import { ArbitersStore } from '../arbiters/arbiters.store.ts';
 import { idOfScript, pastedLine } from './enrolment-texts.ts';
 import { InvitationsStore } from './invitations.store.ts';
@@ -24,7 +23,6 @@ import { RevokeInvitations } from './revoke-invitations.ts';
 import { INVITATION_MS, isReusable } from './rules/enrolment.ts';
 import { countUnused, stateOfInvitation, type InvitationState } from './rules/invitation-state.ts';
 import { SetupScripts } from './setup-scripts.ts';
-import { TunnelKeys } from './tunnel-keys.ts';
 import type { InvitationLine } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels, type TunnelWithState } from './tunnels.ts';
@@ -78,7 +76,6 @@ export class Invitations {
     private readonly arbiters: ArbitersStore,
     private readonly scripts: SetupScripts,
     private readonly tunnels: Tunnels,
-    private readonly keys: TunnelKeys,
     private readonly revocation: RevokeInvitations,
     private readonly audit: AuditStore,
     @Inject(CONFIG) private readonly config: Config,
@@ -97,8 +94,7 @@ export class Invitations {
     // Last, so that a request that is refused leaves no new customer behind.
     const customerId = asked.customerId ?? (await this.customers.findOrAdd(caller, asked.customer ?? ''));
     const server = this.config.tunnels.address;
-    const key = new ServerKey(await this.keys.get(this.config.tunnels.key));
-    const script = await this.scripts.make({ server, isReusable: reusable !== undefined });
+    const { key, script } = await this.scripts.make(this.config.tunnels, reusable !== undefined);
     const invitationId = caller.newResourceId ?? randomUUIDv7();
     const expiresAt = plus(this.clock.now(), reusable ? reusable.validSeconds * SECOND_MS : INVITATION_MS);
     const tokens = Array.from({ length: reusable ? 1 : asked.nodes }, () => new Secret(randomNonceText()));

@@ -7,7 +7,6 @@ import { EnrolHosts } from './enrol-hosts.ts';
 import { InvitationsController } from './invitations.controller.ts';
 import { InvitationsStore } from './invitations.store.ts';
 import { Invitations } from './invitations.ts';
-import { OwnServer } from './own-server.ts';
 import { ProcessLogins } from './process-logins.ts';
 import { RecordEnrolment } from './record-enrolment.ts';
 import { RevokeInvitations } from './revoke-invitations.ts';
@@ -29,7 +28,7 @@ import { Tunnels } from './tunnels.ts';
     InvitationsStore,
     TunnelKeysStore,
     TunnelKeys,
-    OwnServer,
+
     SetupScripts,
     RecordEnrolment,
     TryLogin,

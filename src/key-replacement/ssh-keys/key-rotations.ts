@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
-import { refusedByFreeze } from '../../changes/freeze/service-frozen.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
 import { ReachHosts } from '../../inventory/hosts/reach-hosts.ts';
 import { commentFor } from '../../inventory/hosts/rules/default-credential.ts';
@@ -64,7 +63,7 @@ export class KeyRotations {
   /** Begins a rotation, or has the one that is under way try again at the next `wake`. */
   async beginIn(tx: Transaction, actor: Actor, held: SshCredential, isSeparating = false): Promise<SshCredential> {
     const { id, rotation } = held;
-    if ((await this.freezes.find(tx)).frozen) throw refusedByFreeze();
+    await this.freezes.requireNone(tx);
     if (rotation)
       return this.hosts.changeCredential(tx, held, { rotation: { ...rotation, nextAttemptAt: this.clock.now() } });
     const pair = await generateSshKey(commentFor(id));

@@ -2,7 +2,6 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Visit } from '../../changes/engine/hosts/host-work.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
-import { refusedByFreeze } from '../../changes/freeze/service-frozen.ts';
 import { answer } from '../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { hostFailure } from '../../inventory/hosts/host-session.ts';
@@ -44,7 +43,7 @@ export class AddressChange {
   request(actor: Actor, server: Endpoint, customerId: string | undefined): Promise<void> {
     const address = endpointText(server);
     return this.database.write(async (tx) => {
-      if ((await this.freezes.find(tx)).frozen) throw refusedByFreeze();
+      await this.freezes.requireNone(tx);
       for (const tunnel of await this.store.notCalling(tx, address)) {
         if (tunnel.customerId !== (customerId ?? tunnel.customerId)) continue;
         await this.records.update(tx, tunnel.id, { wantedAddress: address, addressFailure: null });

@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
-import { refusedByFreeze } from '../../changes/freeze/service-frozen.ts';
 import { RevokeInvitations } from '../../inventory/tunnels/revoke-invitations.ts';
 import { TunnelAccess } from '../../inventory/tunnels/tunnel-access.ts';
 import { TunnelKeys, type KeyPairs, type KeySet } from '../../inventory/tunnels/tunnel-keys.ts';
@@ -97,7 +96,7 @@ export class KeyReplacement {
 
   private change(work: (tx: Transaction, keys: KeySet) => Promise<void>): Promise<void> {
     return this.database.write(async (tx) => {
-      if ((await this.freezes.find(tx)).frozen) throw refusedByFreeze();
+      await this.freezes.requireNone(tx);
       await work(tx, await this.keys.hold(tx));
     });
   }

@@ -1,18 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Inject, Injectable, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import type { FirewallTrace } from '../../inventory/clusters/rules/firewall-trace.ts';
 import { HostSession } from '../../inventory/hosts/host-session.ts';
-import { ReachHosts, type HostRef } from '../../inventory/hosts/reach-hosts.ts';
+import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { MINUTE_MS, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { LocalQueue } from '../../platform/queue/memory-queue.ts';
 import type { WorkOutcome } from '../../platform/queue/queue.ts';
-import { ConnectionPool } from '../read/connection-pool.ts';
 import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
 import { ProcessReadings } from '../evaluate/process-readings.ts';
 import { evidenceIn, type NodeEvidence } from '../rules/evidence.ts';
@@ -20,6 +17,7 @@ import { withoutPushes } from '../rules/pushes.ts';
 import { isCutOff } from '../rules/firewall/vote-rules.ts';
 import { TraceFirewall } from '../read/trace-firewall.ts';
 import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
+import { KeptConnections } from '../read/kept-connections.ts';
 
 const TRACE_FIREWALL = 'trace-firewall';
 /** Traces share a connection to the arbiter, and sshd allows ten sessions on one. */
@@ -32,10 +30,7 @@ interface CutOff {
 
 /** Traces nodes that cannot connect to a port with a firewall, and stores the results for the findings of their vote. It admits nobody. */
 @Injectable()
-export class WatchFirewalls implements OnModuleInit, OnApplicationShutdown {
-  /** Apart from those of the readings: a trace that fails drops its connection. */
-  private readonly connections: ConnectionPool;
-
+export class WatchFirewalls implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
@@ -44,11 +39,9 @@ export class WatchFirewalls implements OnModuleInit, OnApplicationShutdown {
     private readonly readings: ProcessReadings,
     private readonly tracer: TraceFirewall,
     private readonly queue: LocalQueue,
-    reach: ReachHosts,
-    @Inject(CLOCK) clock: Clock,
-  ) {
-    this.connections = new ConnectionPool((host) => reach.connections([host]), clock, MINUTE_MS);
-  }
+    // Apart from those of the readings: a trace that fails drops its connection.
+    private readonly connections: KeptConnections,
+  ) {}
 
   onModuleInit(): void {
     this.queue.register({
@@ -56,10 +49,6 @@ export class WatchFirewalls implements OnModuleInit, OnApplicationShutdown {
       concurrency: TRACES_AT_ONCE,
       process: (id, { signal }) => this.update(id, signal),
     });
-  }
-
-  onApplicationShutdown(): Promise<void> {
-    return this.connections.closeAll();
   }
 
   closeIdle(): Promise<void> {

@@ -6,11 +6,10 @@ import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { LocalQueue } from '../../platform/queue/memory-queue.ts';
 import type { WorkContext, WorkOutcome } from '../../platform/queue/queue.ts';
-import { ReadJournals } from '../read/read-journals.ts';
 import { ReadVotes } from '../read/read-votes.ts';
 import { ReadingSessions } from '../read/reading-sessions.ts';
-import { VotesStore } from '../store/votes.store.ts';
 import { Watchers } from '../store/watchers/watchers.ts';
+import { CheckNodes } from './check-nodes.ts';
 import { WatchFirewalls } from './watch-firewalls.ts';
 import { MeasureLines } from './measure-lines.ts';
 import { WatchRegistered } from './watch-registered.ts';
@@ -26,48 +25,19 @@ const SCHEDULE = 'schedule-checks';
 const ARBITERS_AT_ONCE = 200;
 const NODES_AT_ONCE = 500;
 
-/** A host that could not be reached this many times in a row is skipped every other time. */
-const MAX_FAILURES = 2;
-
-/**
- * Decides which hosts to skip in a regular check. A host that drops packets costs ten seconds each time, so it is checked half as often.
- * It must not be checked less often than that: otherwise the result "unreachable" would expire between two checks (`FreshnessLimits`).
- */
-export class UnreachableHosts {
-  private readonly failed = new Map<string, { failures: number; skipNext: boolean }>();
-
-  /** @returns false if this check is to be skipped; the next one then is not */
-  isDue(hostId: string): boolean {
-    const host = this.failed.get(hostId);
-    if (!host?.skipNext) return true;
-    host.skipNext = false;
-    return false;
-  }
-
-  /** Records the outcome of a check. */
-  record(hostId: string, wasReached: boolean): void {
-    const failures = (this.failed.get(hostId)?.failures ?? 0) + 1;
-    if (wasReached) this.failed.delete(hostId);
-    else this.failed.set(hostId, { failures, skipNext: failures >= MAX_FAILURES });
-  }
-}
-
 /**
  * Regularly reads the arbiters that this process watches, with their prepared instances (by default every 5 s), and the nodes of their
  * onboarded clusters (every 60 s).
  */
 @Injectable()
 export class WatchVotes implements OnModuleInit {
-  private readonly unreachable = new UnreachableHosts();
-
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
     private readonly sessions: ReadingSessions,
     private readonly votes: ReadVotes,
-    private readonly journals: ReadJournals,
-    private readonly states: VotesStore,
+    private readonly nodes: CheckNodes,
     private readonly registered: WatchRegistered,
     private readonly firewalls: WatchFirewalls,
     private readonly lines: MeasureLines,
@@ -139,8 +109,7 @@ export class WatchVotes implements OnModuleInit {
 
   private async readArbiter(arbiterId: string): Promise<WorkOutcome> {
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
-    const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiterId);
-    const prepared = instances.filter(({ state }) => state === 'prepared');
+    const prepared = await this.arbiters.preparedOf(this.database.read, arbiterId);
     if (!arbiter || prepared.length === 0 || !this.watchers.owns(arbiterId)) {
       this.lines.forget(arbiterId);
       await this.loops.cancel(LOOK_AT_ARBITER, this.queue, arbiterId);
@@ -156,21 +125,11 @@ export class WatchVotes implements OnModuleInit {
   private async readNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
     if (cluster?.state !== 'onboarded' || !this.watchers.owns(cluster.arbiterId)) {
-      this.journals.forget(clusterId);
+      this.nodes.forget(clusterId);
       await this.loops.cancel(LOOK_AT_NODES, this.queue, clusterId);
       return 'done';
     }
-    const nodes = cluster.nodes.filter((node) => !beat || this.unreachable.isDue(node.id));
-    let answered = await this.votes.ofNodes(cluster, nodes);
-    const answering = answered.map(({ node }) => node);
-    for (const node of nodes) this.unreachable.record(node.id, answering.includes(node));
-    if ((await this.states.awaitingSecondReading(this.database.read, [clusterId])).length > 0) {
-      await this.arbiterNow(cluster.arbiterId);
-      // Waiting for a node that did not answer would only delay the alert about a split brain.
-      answered = await this.votes.ofNodes(cluster, answering);
-    }
-    await this.journals.run(cluster, answered);
-    await this.sessions.release(nodes);
+    await this.nodes.run(cluster, beat, () => this.arbiterNow(cluster.arbiterId));
     await this.firewalls.traceIfNeeded(cluster);
     return 'done';
   }

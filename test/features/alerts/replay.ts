@@ -7,7 +7,7 @@ import { ProcessReadings } from '../../../src/votes/evaluate/process-readings.ts
 import type { RawReading } from '../../../src/votes/store/raw-reading.ts';
 import { nodeSource, type NewReading, type Source } from '../../../src/votes/store/source.ts';
 import { VoteStateRow } from '../../../src/votes/store/vote.entity.ts';
-import { UnreachableHosts } from '../../../src/votes/watch/watch-votes.ts';
+import { UnreachableHosts } from '../../../src/votes/watch/check-nodes.ts';
 import { HOSTS, type HostName } from '../../fixtures/faults/recording.ts';
 import type { Chance } from '../audit/seeded.ts';
 import type { AlertsApp } from './alerts-app.ts';
@@ -104,7 +104,7 @@ export class Replay {
     this.#underWay.set(host, { source: this.#sourceOf(host), askedAt, at, raw });
   }
 
-  /** As in `WatchVotes`. @returns whether a reading has arrived */
+  /** As in `CheckNodes`. @returns whether a reading has arrived */
   async #storeArrived(): Promise<boolean> {
     const arrived = [...this.#underWay].filter(([, { at }]) => at <= this.#app.clock.now());
     for (const [host, reading] of arrived.toSorted(([, a], [, b]) => a.at - b.at)) {

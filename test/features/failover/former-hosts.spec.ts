@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
 import { Steps } from '../../../src/changes/engine/steps.ts';
-import { CheckOldHosts } from '../../../src/conformance/old-hosts.ts';
+import { CheckInstance } from '../../../src/conformance/check-instance.ts';
 import { Arbiter, QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { DependenciesStore } from '../../../src/inventory/arbiters/dependencies.store.ts';
 import { RecordReplacement } from '../../../src/inventory/arbiters/record-replacement.ts';
@@ -98,8 +98,12 @@ describe('a host whose address was taken over', () => {
     const { manager } = app.database.read;
     const check = async () =>
       app.umpire.app
-        .get(CheckOldHosts, { strict: false })
-        .run(await manager.findOneByOrFail(Arbiter, {}), await manager.findOneByOrFail(QnetdInstance, {}), 'north');
+        .get(CheckInstance, { strict: false })
+        .checkOldHosts(
+          await manager.findOneByOrFail(Arbiter, {}),
+          await manager.findOneByOrFail(QnetdInstance, {}),
+          'north',
+        );
     expect(await check()).toMatchObject([{ result: 'met' }]);
     advanceTo(old, 90);
     expect(await check()).toMatchObject([

@@ -4,7 +4,7 @@ import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { Job, JobStep, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
 import { Proof } from '../../../src/changes/engine/proofs/proof.entity.ts';
 import { RoutineVoteProof } from '../../../src/changes/proofs/routine-vote-proof.ts';
-import { RoutineTests } from '../../../src/failover/routine-tests.ts';
+import { RunTests } from '../../../src/failover/run-tests.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import { DAY_MS, iso, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
@@ -48,7 +48,7 @@ onEachDatabase('The nightly proof', (start) => {
     void vi.spyOn(part(RoutineVoteProof), 'withSerial').mockReturnValue({ name: 'prove-vote', do: decide, undo: null });
   const runDue = async (): Promise<void> => {
     await app.tick('test-arbiters');
-    await part(RoutineTests).ended();
+    await part(RunTests).ended();
   };
   const night = async (): Promise<void> => {
     app.clock.advance(DAY_MS);
@@ -177,7 +177,7 @@ onEachDatabase('The nightly proof', (start) => {
     await app.admin.post(`/v1/jobs/${id}/cancel`).expect(202);
     await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
     split.resolve({ winner: 1 });
-    await part(RoutineTests).ended();
+    await part(RunTests).ended();
     expect(await proofs()).toMatchObject([{ outcome: 'unfinished' }]);
     await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
     await runDue();

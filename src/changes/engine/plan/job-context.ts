@@ -8,7 +8,6 @@ import type { Job, JobStep } from '../records/job.entity.ts';
 import { presentJob } from '../records/jobs.schema.ts';
 import { JobsStore } from '../records/jobs.store.ts';
 import { FreezeStore } from '../../freeze/freeze.store.ts';
-import { refusedByFreeze } from '../../freeze/service-frozen.ts';
 import { nodeOfAnother } from '../../rules/gates/one-cluster.ts';
 import { jobInTheWay } from '../../rules/jobs/actions.ts';
 import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
@@ -38,7 +37,7 @@ export class JobContext {
 
   /** @throws a refusal: 409 while the service is frozen */
   async requireUnfrozen(session: Session = this.database.read): Promise<void> {
-    if ((await this.freezes.find(session)).frozen) throw refusedByFreeze();
+    await this.freezes.requireNone(session);
   }
 
   async target(caller: Caller, kind: JobKind, asked: NewJob): Promise<JobTarget> {
