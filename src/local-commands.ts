@@ -10,7 +10,7 @@ const run = async ([name, ...args]: readonly string[]): Promise<CommandResult> =
   const { ENTITIES } = await import('./entities.ts');
   if (name === 'restore') return runRestore(args, process.env, ENTITIES);
   if (name === 'restore-copy')
-    return (await import('./standby/restore-copy-command.ts')).runRestoreCopy(args, process.env, ENTITIES);
+    return (await import('./standby/restore-copy.ts')).runRestoreCopy(args, process.env, ENTITIES);
   if (name === 'lost-key' && args[0] === 'reset') return runReset(args.slice(1), process.env, ENTITIES);
   return { exitCode: 2, lines: ['This file is a part of the "umpire" command. See "umpire --help".'] };
 };

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThanOrEqual, Not, type EntityTarget, type FindOptionsWhere } from 'typeorm';
 import { Certificate } from '../certificates/certificate.entity.ts';
-import { ConformanceRow } from '../conformance/conformance.entity.ts';
+import { ConformanceRow } from '../conformance/conformance.store.ts';
 import { GuestState } from '../guests/guests.entity.ts';
 import type { AlertSubject } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';

@@ -11,8 +11,7 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
 import { adopted } from './rules/differences.ts';
 import { namedQnetds, namesInstance } from './rules/named-qnetds.ts';
-import { wasPromoted, type HostEvidence } from './rules/promotion.ts';
-import { clustersConnectedTo, servesAny } from './rules/vote-address.ts';
+import { wasPromoted, clustersConnectedTo, servesAny, type HostEvidence } from './rules/serving-host.ts';
 import { SurveyHosts, type SeenCluster, type SurveyedHost } from './survey-hosts.ts';
 import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 

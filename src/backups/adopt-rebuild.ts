@@ -23,8 +23,7 @@ import {
   unknownSshAddress,
   type Connections,
 } from './rules/differences.ts';
-import { isHostLost } from './rules/lost-host.ts';
-import { clustersConnectedTo, servesAny } from './rules/vote-address.ts';
+import { isHostLost, clustersConnectedTo, servesAny } from './rules/serving-host.ts';
 import type { SeenArbiter, SeenCluster, SeenNode, SurveyedHost } from './survey-hosts.ts';
 import { hasSeparateVoteAddress, isLoopback, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 

@@ -8,7 +8,7 @@ import { Tokens } from '../access/tokens.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Transaction } from '../platform/database/database.ts';
-import type { LaterAccess } from './restore.entity.ts';
+import type { LaterAccess } from './restores.store.ts';
 import { SuspensionsStore } from './suspensions.store.ts';
 
 /** Ends again the access that was ended after the backup, and suspends the tokens if that is not fully known (invariant 43). */

@@ -2,8 +2,21 @@ import { Controller, Get, Post } from '@nestjs/common';
 import { requireProvider } from '../changes/freeze/freeze-switch.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { backupsSchema, presentBackups } from './backups.schema.ts';
 import { RegularBackups } from './regular-backups.ts';
+import { z } from 'zod';
+import { withIsoTimes } from '../kernel/iso-times.ts';
+import { resource, time } from '../platform/http/schemas.ts';
+import { BACKUP_STATES, type BackupStatus } from './rules/schedule.ts';
+
+export const backupsSchema = resource('Backups', {
+  state: z
+    .enum(BACKUP_STATES)
+    .describe('overdue: by more than an hour. missing: there is none yet. off: `UMPIRE_BACKUP_DIR` is `off`.'),
+  everyHours: z.number().nullable().describe('null if Umpire makes no regular backups.'),
+  lastAt: time.nullable().describe('The newest backup in `UMPIRE_BACKUP_DIR`, as the process that answers sees it.'),
+});
+
+export const presentBackups = (status: BackupStatus) => withIsoTimes(status, 'lastAt');
 
 @Controller('v1/backups')
 export class BackupsController {

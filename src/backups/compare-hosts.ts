@@ -12,9 +12,8 @@ import { WatchVotes } from '../votes/watch/watch-votes.ts';
 import { AdoptArbiters, type AdoptedArbiter, type Comparison } from './adopt-arbiters.ts';
 import { AdoptCluster } from './adopt-cluster.ts';
 import { AdoptRestriction } from './adopt-restriction.ts';
-import type { Restore } from './restore.entity.ts';
+import { RestoresStore, type Restore } from './restores.store.ts';
 import { RestoredAccess } from './restored-access.ts';
-import { RestoresStore } from './restores.store.ts';
 import { aboutCluster, adoptedDetail, listed, notCompared } from './rules/differences.ts';
 import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
 

@@ -13,9 +13,8 @@ import { Database, type Transaction } from '../platform/database/database.ts';
 import { CampaignsStore } from '../campaigns/campaigns.store.ts';
 import { ApplyLaterAccess } from './apply-later-access.ts';
 import { CompareHosts } from './compare-hosts.ts';
-import type { Restore } from './restore.entity.ts';
+import { RestoresStore, type Restore } from './restores.store.ts';
 import { RestoredAccess } from './restored-access.ts';
-import { RestoresStore } from './restores.store.ts';
 import { campaignFromBackup, jobFromBackup, listed } from './rules/differences.ts';
 
 const REASON = 'the database is older than the hosts; "umpire unfreeze" lists the differences';

@@ -2,7 +2,7 @@ import type { PlainRow } from '../platform/database/rows.ts';
 import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
 import { openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import type { DatabasePlace } from './make-backup.ts';
-import type { LaterAccess } from './restore.entity.ts';
+import type { LaterAccess } from './restores.store.ts';
 
 /** The database that a restore replaces. */
 export interface Previous extends DatabasePlace {

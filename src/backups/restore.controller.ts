@@ -9,9 +9,8 @@ import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { findingSchema, resource, time, uuid, withNames } from '../platform/http/schemas.ts';
 import { NoticeRestore } from './notice-restore.ts';
-import { RESTORE_CAUSES, type Restore } from './restore.entity.ts';
+import { RESTORE_CAUSES, RestoresStore, type Restore } from './restores.store.ts';
 import { RestoredAccess } from './restored-access.ts';
-import { RestoresStore } from './restores.store.ts';
 import { summarize } from './rules/summary.ts';
 
 const restoreSchema = resource('Restore', {

@@ -17,12 +17,24 @@ import { DatabaseDirectory, TrustFlags } from '../corosync/qnetd/nss.ts';
 import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
 import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
-import { SCRIPTS } from '../corosync/scripts.ts';
+import { SCRIPTS, UMPIRE_GATE } from '../corosync/scripts.ts';
 import { gatherFacts } from '../changes/engine/hosts/gather-facts.ts';
+import { AuthorizedKeys } from '../changes/steps/access/authorized-keys.ts';
+import { keysOf } from '../changes/steps/access/rules/keys-on-node.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { CheckRestriction } from './check-restriction.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 import { voteAddressOf, votePortOf } from '../inventory/arbiters/rules/vote-address.ts';
+import { HostsStore } from '../inventory/hosts/hosts.store.ts';
+import { Installation } from '../inventory/hosts/installation.ts';
+import { findAccess } from '../inventory/hosts/read-access.ts';
+import { Permits } from '../inventory/permits/permits.ts';
+import { Database } from '../platform/database/database.ts';
+import {
+  REFUSED_CHECK,
+  RESTRICTION_CHECKS,
+  type RestrictionOnRecord,
+  type RestrictionSeen,
+} from './rules/restriction-checks.ts';
 
 export type SessionTo = (host: { readonly id: string; readonly address: string }) => HostSession;
 
@@ -37,10 +49,14 @@ export interface ServedCluster {
 @Injectable()
 export class CheckCluster {
   constructor(
+    private readonly database: Database,
     private readonly installed: InstalledCertificates,
-    private readonly permits: CheckPermits,
-    private readonly restriction: CheckRestriction,
+    private readonly checkPermits: CheckPermits,
     private readonly oldHosts: RefuseOldHosts,
+    private readonly permits: Permits,
+    private readonly authorized: AuthorizedKeys,
+    private readonly hosts: HostsStore,
+    private readonly installation: Installation,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -77,7 +93,7 @@ export class CheckCluster {
     return [
       ...withoutRefusedJobs(ofNodes, probes),
       ...ofTunnels,
-      ...(await this.restriction.run(served.cluster, to)),
+      ...(await this.checkRestriction(served.cluster, to)),
       ...runChecks(CLUSTER_CHECKS, served.cluster.name, { seen: { versions: new Map(versions), unreachable } }),
     ];
   }
@@ -95,7 +111,10 @@ export class CheckCluster {
     arbiter: NodeSeen['arbiter'],
     session: HostSession,
   ): Promise<Probed<NodeSeen>> {
-    const unsigned = await this.permits.signature([cluster], [SCRIPTS.lookConformanceNode, SCRIPTS.gatherCertificates]);
+    const unsigned = await this.checkPermits.signature(
+      [cluster],
+      [SCRIPTS.lookConformanceNode, SCRIPTS.gatherCertificates],
+    );
     if (unsigned) return { unreachable: unsigned };
     const found = await gatherFacts(session, SCRIPTS.lookConformanceNode, this.clock, nodeProbe);
     if (!('facts' in found)) return found;
@@ -116,6 +135,47 @@ export class CheckCluster {
         supportDigest: SUPPORT_DIGEST,
         rotation: clusterJob('rotate', cluster.id),
         repair: clusterJob('reconcile', cluster.id),
+      },
+    };
+  }
+
+  /** Whether the nodes of a restricted cluster still are. */
+  private async checkRestriction(cluster: ClusterWithNodes, to: SessionTo): Promise<CheckedNow[]> {
+    const { nodes, restriction } = cluster;
+    if (!restriction) return [];
+    const unsigned = await this.checkPermits.signature([cluster], [SCRIPTS.lookAccess]);
+    const ofCluster = {
+      recorded: restriction,
+      signers: await this.permits.signers(),
+      permitIssuedAt: (await this.permits.routine())?.issuedAt,
+      isGateOutdated: restriction.gate !== UMPIRE_GATE.sha256,
+      repair: clusterJob('restrict', cluster.id),
+    };
+    const check = async (node: Node): Promise<readonly CheckedNow[]> => {
+      const onRecord = { ...ofCluster, subject: subjectOf(node, nodes) };
+      const probed = unsigned ? { unreachable: unsigned } : await this.readAccess(node, onRecord, to(node));
+      const checked = runChecks(RESTRICTION_CHECKS, onRecord.subject, probed);
+      if (unsigned || 'seen' in probed || probed.unreachable.code !== 'signature_needed') return checked;
+      const refused = runChecks([REFUSED_CHECK], onRecord.subject, { seen: onRecord });
+      return checked.flatMap((one) => (one.code === REFUSED_CHECK.code ? refused : one));
+    };
+    return (await Promise.all(nodes.map(check))).flat();
+  }
+
+  private async readAccess(
+    node: Node,
+    onRecord: RestrictionOnRecord,
+    session: HostSession,
+  ): Promise<Probed<RestrictionSeen>> {
+    const found = await findAccess(session);
+    if (!('facts' in found)) return found;
+    return {
+      seen: {
+        ...onRecord,
+        facts: found.facts,
+        installation: await this.installation.id(),
+        ownKeys: keysOf(await this.authorized.credentialOf(node)),
+        heldKeys: await this.hosts.heldAmong(this.database.read, found.facts.lines ?? []),
       },
     };
   }

@@ -11,7 +11,6 @@ import { ConformanceStore } from './conformance.store.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 import { CheckArbiter } from './check-arbiter.ts';
 import { CheckCluster } from './check-cluster.ts';
-import { CheckRestriction } from './check-restriction.ts';
 import { CompareRevocations } from './compare-revocations.ts';
 import { RestoreRevocations } from './restore-revocations.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
@@ -29,7 +28,7 @@ import { EarlyChecks } from './early-checks.ts';
     InstalledCertificates,
     CheckArbiter,
     CheckCluster,
-    CheckRestriction,
+
     CheckInstance,
     ConformanceChecks,
     EarlyChecks,

@@ -4,7 +4,7 @@ import { outcomeOf } from './rules/due.ts';
 import { CONFORMANCE_STATES, conformanceState, type StoredCheck } from './rules/judge.ts';
 import { iso } from '../kernel/time.ts';
 import { actionSchema, resource, time, uuid } from '../platform/http/schemas.ts';
-import type { ConformanceRow } from './conformance.entity.ts';
+import type { ConformanceRow } from './conformance.store.ts';
 import type { CheckedQnetd } from './serving-qnetd.ts';
 
 const checkSchema = resource('Check', {

@@ -18,11 +18,14 @@ import {
   rebuild,
   replacementSchema,
   testsSchema,
+  cursorOf,
+  parseCursor,
+  presentProof,
+  proofPageSchema,
   type Promotion,
   type Rebuild,
   type Replacement,
 } from './failover.schema.ts';
-import { cursorOf, parseCursor, presentProof, proofPageSchema } from './proofs.schema.ts';
 import { ReplaceHost } from './replace-host.ts';
 
 @Controller('v1/arbiters/:id')

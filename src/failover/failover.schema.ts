@@ -1,14 +1,17 @@
 import { z } from 'zod';
-import type { ProofSummary } from '../changes/rules/jobs/proof.ts';
+import { type ProofSummary, PROOF_OUTCOMES, TEST_KINDS } from '../changes/rules/jobs/proof.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { QnetdNeed } from '../inventory/arbiters/dependencies.store.ts';
 import { addressField } from '../inventory/hosts/hosts.schema.ts';
 import type { Finding } from '../kernel/finding.ts';
-import { iso } from '../kernel/time.ts';
-import { findingSchema, resource, time, uuid, withNames } from '../platform/http/schemas.ts';
-import type { ArbiterTest } from './arbiter-test.entity.ts';
+import { iso, instant } from '../kernel/time.ts';
+import { findingSchema, resource, time, uuid, withNames, invalidCursor, pageOf } from '../platform/http/schemas.ts';
+import type { ArbiterTest } from './arbiter-tests.store.ts';
 import type { TestKind } from './rules/test-result.ts';
 import { arbiterHostChange } from '../inventory/arbiters/arbiters.schema.ts';
+import type { Proof } from '../changes/engine/proofs/proof.entity.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
+import { COPY_STATES, type CopyStatus } from './rules/copy-status.ts';
 
 const asked = {
   oldHostIsOff: z
@@ -100,3 +103,53 @@ export const presentTests = (
   const proofs = { passedCount: passed, total, lastPassedAt: lastPassedAt === null ? null : iso(lastPassedAt) };
   return { standby: standby && { id: standby.id, name: standby.name, ready, neededBy }, proofs, instances };
 };
+
+export const proofPageSchema = pageOf(
+  resource('Proof', {
+    id: uuid,
+    at: time,
+    kind: z.enum(TEST_KINDS).describe('`sync-standby` for a test of the copy on the standby.'),
+    instanceId: uuid,
+    outcome: z.enum(PROOF_OUTCOMES).describe('`unfinished` if it is running, or was interrupted.'),
+    cause: z.string().nullable().describe('The code of the failure, or of the warning that it passed with.'),
+    jobId: uuid.nullable().describe('The job with its steps and commands; null for a scheduled proof that passed.'),
+    serial: z
+      .string()
+      .nullable()
+      .describe('Of the stand-in cluster’s certificate; null if that is in the list of certificates.'),
+  }),
+);
+
+export const presentProof = ({ id, at, kind, instanceId, outcome, cause, hasJob, serial }: Proof) => ({
+  id,
+  at: iso(at),
+  kind,
+  instanceId,
+  outcome,
+  cause,
+  jobId: hasJob ? id : null,
+  serial,
+});
+
+export const cursorOf = ({ at, id }: Proof): string => `${at} ${id}`;
+
+/** @throws Refusal `invalid_cursor` */
+export const parseCursor = (cursor: string): Pick<Proof, 'at' | 'id'> => {
+  const [, at, id] = /^(\d{1,15}) ([0-9a-f-]{36})$/.exec(Buffer.from(cursor, 'base64url').toString('latin1')) ?? [];
+  if (at === undefined || id === undefined) throw invalidCursor();
+  return { at: instant(Number(at)), id };
+};
+
+export const standbyCopySchema = resource('StandbyCopy', {
+  state: z
+    .enum(COPY_STATES)
+    .describe('ready: the copy of Umpire and that of each qnetd have passed their tests. copying: not all have yet.'),
+  name: z.string().nullable().describe('Of the standby; null if there is no copy.'),
+  backupAt: time.nullable().describe('When the newest backup on the standby was made.'),
+  testedAt: time.nullable(),
+  hasKey: z.boolean().describe('Whether the standby has the key file.'),
+  qnetds: z.object({ total: z.int().min(0), ready: z.int().min(0) }),
+  finding: findingSchema.nullable().describe('Why it is failing, or a warning.'),
+});
+
+export const presentCopy = (status: CopyStatus) => withIsoTimes(status, 'backupAt', 'testedAt');

@@ -7,8 +7,7 @@ import { sha256 } from '../platform/crypto/digest.ts';
 import { Database } from '../platform/database/database.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { copyStatusOf, noCopy, type CopyStatus } from './rules/copy-status.ts';
-import { StandbyCopiesStore } from './standby-copies.store.ts';
-import type { StandbyCopy } from './standby-copy.entity.ts';
+import { StandbyCopiesStore, type StandbyCopy } from './standby-copies.store.ts';
 
 /** Umpire's own server as an arbiter, and the standby that has a copy of Umpire. */
 export interface ServerPair {

@@ -23,9 +23,8 @@ import { SCRIPTS } from '../corosync/scripts.ts';
 import { qdeviceTool } from '../corosync/tools/qdevice-tool.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import type { Promotion } from './failover.schema.ts';
-import { brokenStandby } from './rules/broken-standby.ts';
-import { classifySuccession } from './rules/succession.ts';
-import { nothingToRebuild, oldHostStillVotes, summaryOf } from './rules/take-over.ts';
+import { brokenStandby } from './rules/test-result.ts';
+import { classifySuccession, nothingToRebuild, oldHostStillVotes, summaryOf } from './rules/succession.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 

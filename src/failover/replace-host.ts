@@ -18,7 +18,7 @@ import { StartCampaign } from '../campaigns/start-campaign.ts';
 import type { Promotion, Rebuild, Replacement } from './failover.schema.ts';
 import { PlanReplacement, type Service } from './plan-replacement.ts';
 import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
-import { leadsToStandby } from './rules/vote-holder.ts';
+import { leadsToStandby } from './rules/succession.ts';
 import { CheckVoteAddress } from '../inventory/arbiters/check-vote-address.ts';
 import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
 import { RecordSuccession } from './record-succession.ts';

@@ -7,8 +7,7 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
-import type { ArbiterTest } from './arbiter-test.entity.ts';
-import { ArbiterTestsStore } from './arbiter-tests.store.ts';
+import { ArbiterTestsStore, type ArbiterTest } from './arbiter-tests.store.ts';
 import { testedOn } from './rules/test-result.ts';
 
 /** Records the latest result of each test. */

@@ -11,15 +11,13 @@ import { VotesModule } from '../votes/votes.module.ts';
 import { ExchangeKeys } from './ssh-keys/exchange-keys.ts';
 import { KeyRotationController } from './ssh-keys/key-rotation.controller.ts';
 import { KeyRotations } from './ssh-keys/key-rotations.ts';
-import { ProveGroup } from './ssh-keys/prove-group.ts';
 import { SeparateKeys } from './ssh-keys/separate-keys.ts';
 import { SharedKeysStore } from './ssh-keys/shared-keys.store.ts';
 import { AddressChange } from './tunnel-keys/address-change.ts';
 import { ContinueReplacement } from './tunnel-keys/continue-replacement.ts';
 import { KeyReplacement } from './tunnel-keys/key-replacement.ts';
 import { TrustedKeysStore } from './tunnel-keys/trusted-keys.store.ts';
-import { TunnelAddressController } from './tunnel-keys/tunnel-address.controller.ts';
-import { TunnelKeysController } from './tunnel-keys/tunnel-keys.controller.ts';
+import { TunnelServerController } from './tunnel-keys/tunnel-server.controller.ts';
 import { UpdateNode } from './tunnel-keys/update-node.ts';
 
 @Module({
@@ -34,9 +32,8 @@ import { UpdateNode } from './tunnel-keys/update-node.ts';
     FreezeModule,
     JobsModule,
   ],
-  controllers: [KeyRotationController, TunnelKeysController, TunnelAddressController],
+  controllers: [KeyRotationController, TunnelServerController],
   providers: [
-    ProveGroup,
     ExchangeKeys,
     KeyRotations,
     SharedKeysStore,

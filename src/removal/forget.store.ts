@@ -2,14 +2,14 @@ import { Injectable } from '@nestjs/common';
 import { In, MoreThan } from 'typeorm';
 import { Certificate, type CertificateState } from '../certificates/certificate.entity.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
-import { ConformanceRow } from '../conformance/conformance.entity.ts';
+import { ConformanceRow } from '../conformance/conformance.store.ts';
 import { MaintenanceWindowRow } from '../inventory/maintenance/maintenance-window.entity.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/rows.ts';
 import { indexed } from '../platform/database/index-choice.ts';
 import { Renewal } from '../renewal/renewal.entity.ts';
-import { RotationSchedule } from '../renewal/rotation-schedule.entity.ts';
+import { RotationSchedule } from '../renewal/rotation-schedules.store.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/store/vote.entity.ts';
 
 type Owner = { readonly clusterId: string } | { readonly arbiterId: string };

@@ -1,4 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { RolloversStore } from '../campaigns/rollovers.store.ts';
+import type { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
+import { SERVER_COMMON_NAME } from '../certificates/rules/subject.ts';
+import { keyOfCertificate } from '../certificates/x509/certificate-key.ts';
 import { warning, type Finding } from '../kernel/finding.ts';
 import { rankOf } from './rules/choose.ts';
 import { afterFailure, judgeRenewal, type Due, type Remembered, type Resting } from './rules/progress.ts';
@@ -6,12 +10,20 @@ import { needOfTarget, type TargetNeed } from './rules/target.ts';
 import { DAY_MS, MINUTE_MS, plus, type Clock, type Instant } from '../kernel/time.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { PLANNED_WITHIN_MS } from '../changes/engine/plan/request-job.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { subjectsOf } from '../inventory/clusters/rules/node-subject.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Database } from '../platform/database/database.ts';
+import { Database, type Session } from '../platform/database/database.ts';
 import { CertificatesInUseStore } from './certificates-in-use.store.ts';
-import { GatherRenewal } from './gather-renewal.ts';
+import { ConnectedNodes } from './connected-nodes.ts';
+import { RenewalPolicies } from './renewal-policies.ts';
 import type { Renewal } from './renewal.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';
+import { RotationSchedules } from './rotation-schedules.ts';
+import type { Hours } from './rules/begin.ts';
+import type { CaState, OnRecord, RenewalInput } from './rules/reasons.ts';
 
 /** Only the process that ran a job reports its end. If that process died, this check finds out. */
 export const JOB_CHECK_MS = 5 * MINUTE_MS;
@@ -22,6 +34,22 @@ export interface Evaluated {
   readonly judged: Due | Resting | null;
 }
 
+/** Everything that the decision about one target is based on. */
+interface Gathered {
+  readonly inputs: readonly RenewalInput[];
+  readonly hours: Hours;
+  /** The state of its vote. When it changes, a rotation that was refused may now be allowed. */
+  readonly vote: string;
+}
+
+/** The names of its hosts, the subject that their certificates should have, and which of them are connected. */
+interface TargetHosts {
+  readonly customerId: string | null;
+  readonly expectedSubject: string;
+  readonly hosts: ReadonlyMap<string, string>;
+  readonly connected: ReadonlyMap<string, boolean | null>;
+}
+
 /** Decides what one target needs now, and records it. */
 @Injectable()
 export class EvaluateRenewal {
@@ -29,7 +57,12 @@ export class EvaluateRenewal {
     private readonly database: Database,
     private readonly renewals: RenewalsStore,
     private readonly inUse: CertificatesInUseStore,
-    private readonly gather: GatherRenewal,
+    private readonly clusters: ClustersStore,
+    private readonly arbiters: ArbitersStore,
+    private readonly policies: RenewalPolicies,
+    private readonly schedules: RotationSchedules,
+    private readonly connections: ConnectedNodes,
+    private readonly rollovers: RolloversStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -48,7 +81,9 @@ export class EvaluateRenewal {
 
   private async evaluate(row: Renewal, now: Instant): Promise<Evaluated | null> {
     const session = this.database.read;
-    const gathered = await this.gather.of(session, row);
+    const gathered = await (row.kind === 'cluster'
+      ? this.gatherCluster(session, row.id)
+      : this.gatherInstance(session, row.id));
     if (!gathered) return null;
     const target = needOfTarget(gathered.inputs, now);
     const job = row.state === 'asked' && row.jobId !== null ? await this.inUse.job(session, row.jobId) : null;
@@ -57,6 +92,64 @@ export class EvaluateRenewal {
     const remembered = row.state === 'asked' && target?.need ? afterJob(row, job, now) : row;
     const judged = judgeRenewal(target, remembered, gathered, now);
     return { row: rowOf(row, target, judged, now), judged };
+  }
+
+  private async gatherCluster(session: Session, id: string): Promise<Gathered | null> {
+    const cluster = await this.clusters.find(session, EVERYTHING, id);
+    if (cluster?.state !== 'onboarded') return null;
+    const target = {
+      customerId: cluster.customerId,
+      expectedSubject: `CN=${cluster.name}`,
+      hosts: subjectsOf(cluster.nodes),
+      connected: await this.connections.of(cluster),
+    };
+    const { customerId, arbiterId } = cluster;
+    const hours = await this.schedules.hoursOf(session, { clusterId: id, customerId, arbiterId });
+    const inputs = await this.inputs(session, 'cluster', id, target);
+    return { inputs, hours, vote: await this.inUse.voteOf(session, id) };
+  }
+
+  private async gatherInstance(session: Session, id: string): Promise<Gathered | null> {
+    const instance = await this.arbiters.findInstance(session, id);
+    const arbiter = instance && (await this.arbiters.find(session, EVERYTHING, instance.arbiterId));
+    if (!arbiter || instance.state !== 'prepared') return null;
+    const target = {
+      customerId: null,
+      expectedSubject: `CN=${SERVER_COMMON_NAME}`,
+      hosts: new Map([[arbiter.id, arbiter.name]]),
+      connected: new Map<string, null>(),
+    };
+    const hours = await this.schedules.hoursOf(session, { arbiterId: arbiter.id });
+    return { inputs: await this.inputs(session, 'instance', id, target), hours, vote: '' };
+  }
+
+  private async inputs(session: Session, kind: Renewal['kind'], id: string, target: TargetHosts) {
+    const certificates = await this.inUse.of(session, { kind, id });
+    const authorities = await this.inUse.issuersOf(session, certificates);
+    const inCampaign = await this.casInCampaigns(session, authorities);
+    const { customerId, expectedSubject, hosts, connected } = target;
+    const key = { kind: kind === 'cluster' ? 'client' : 'server', customerId } as const;
+    const { policy, since: policySince } = await this.policies.inForce(session, key);
+    return certificates.flatMap((certificate): RenewalInput[] => {
+      const hostId = certificate.nodeId ?? '';
+      const host = hosts.get(hostId);
+      const authority = authorities.find((one) => one.id === certificate.caId);
+      const onRecord = host === undefined ? null : recordOf(certificate, host);
+      if (!onRecord || !authority) return [];
+      const ca = caStateOf(authority, inCampaign);
+      const isConnected = connected.get(hostId) ?? null;
+      return [{ certificate: onRecord, policy, policySince, ca, expectedSubject, connected: isConnected }];
+    });
+  }
+
+  /** CAs whose certificates a campaign replaces in waves. Automatic renewal must not get ahead of those waves. */
+  private async casInCampaigns(
+    session: Session,
+    authorities: readonly CertificateAuthority[],
+  ): Promise<ReadonlySet<string>> {
+    const retiring = authorities.filter(({ retiringAt }) => retiringAt !== null);
+    const rollovers = await Promise.all(retiring.map(({ instanceId }) => this.rollovers.underWay(session, instanceId)));
+    return new Set(rollovers.flatMap((one) => (one?.clients === 'waves' ? [one.fromCaId] : [])));
   }
 }
 
@@ -85,4 +178,28 @@ const rowOf = (row: Renewal, target: TargetNeed | null, judged: Due | Resting, n
     windowMs: target?.windowMs ?? DAY_MS,
     updatedAt: now,
   };
+};
+
+/**
+ * A user who revokes a certificate because its key leaked, or because its node should not have one, does not want the service to issue
+ * another to that node. Only the reason `superseded` asks for a replacement.
+ */
+const isWithdrawn = ({ state, revocationReason }: Certificate): boolean =>
+  state === 'revoked' && revocationReason !== 'superseded';
+
+const recordOf = (certificate: Certificate, host: string): OnRecord | null => {
+  const { serial, purpose, subject, notBefore, notAfter, createdAt: issuedAt, state, pem } = certificate;
+  if (notBefore === null || notAfter === null || isWithdrawn(certificate)) return null;
+  const revokedAt = state === 'revoked' ? (certificate.revokedAt ?? issuedAt) : null;
+  const key = pem === null ? null : keyOfCertificate(pem);
+  return { serial, purpose, host, subject, notBefore, notAfter, issuedAt, revokedAt, key };
+};
+
+const caStateOf = (
+  { id, retiringAt, distrustedAt, notAfter, createdAt }: CertificateAuthority,
+  inCampaign: ReadonlySet<string>,
+): CaState => {
+  if (distrustedAt !== null) return { state: 'distrusted', since: distrustedAt, notAfter };
+  if (retiringAt !== null && !inCampaign.has(id)) return { state: 'retiring', since: retiringAt, notAfter };
+  return { state: 'in-use', since: createdAt, notAfter };
 };

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { RENEWED_KINDS, type RenewalSettings } from './rules/policy.ts';
-import type { PolicyInForce } from './rules/settings.ts';
+import { RENEWED_KINDS, type RenewalSettings, type PolicyInForce } from './rules/policy.ts';
 import { iso, MINUTE_MS, type Instant } from '../kernel/time.ts';
 import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 

@@ -10,18 +10,18 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
-import { RenewalPoliciesStore, ownerKey } from './renewal-policies.store.ts';
+import { RenewalPoliciesStore, ownerKey, type RenewalPolicyRow } from './renewal-policies.store.ts';
 import type { PolicyChange, ShownPolicy } from './renewal-policies.schema.ts';
-import type { RenewalPolicyRow } from './renewal-policy.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';
 import {
   renewalPolicy,
   RENEWED_KINDS,
   USUAL_SETTINGS,
+  policyInForce,
   type RenewalSettings,
   type RenewedKind,
+  type PolicyInForce,
 } from './rules/policy.ts';
-import { policyInForce, type PolicyInForce } from './rules/settings.ts';
 
 /** Which policy: for one customer's certificates, or with `customerId` null for everybody's. */
 export interface PolicyKey {

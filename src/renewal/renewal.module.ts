@@ -1,4 +1,4 @@
-import { Module } from '@nestjs/common';
+import { Module, Global } from '@nestjs/common';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { CampaignsModule } from '../campaigns/campaigns.module.ts';
@@ -12,15 +12,33 @@ import { VotesModule } from '../votes/votes.module.ts';
 import { RequestRotation } from './request-rotation.ts';
 import { CertificatesInUseStore } from './certificates-in-use.store.ts';
 import { ConnectedNodes } from './connected-nodes.ts';
-import { GatherRenewal } from './gather-renewal.ts';
 import { EvaluateRenewal } from './evaluate-renewal.ts';
 import { RenewalMetrics } from './renewal-metrics.ts';
-import { RenewalPoliciesModule } from './renewal-policies.module.ts';
 import { RenewalsController } from './renewals.controller.ts';
 import { RotationSchedulesController } from './rotation-schedules.controller.ts';
 import { RotationSchedules } from './rotation-schedules.ts';
 import { RotationSchedulesStore } from './rotation-schedules.store.ts';
 import { WatchRenewals } from './watch-renewals.ts';
+import { IssuingPolicy } from '../certificates/issuing-policy.ts';
+import { RenewalPolicies } from './renewal-policies.ts';
+import { RenewalPoliciesController } from './renewal-policies.controller.ts';
+import { RenewalPoliciesStore } from './renewal-policies.store.ts';
+import { RenewalsStore } from './renewals.store.ts';
+
+/** Global, because `certificates` comes before this room and asks for the policy through its own `IssuingPolicy`. */
+@Global()
+@Module({
+  imports: [CustomersModule],
+  controllers: [RenewalPoliciesController],
+  providers: [
+    RenewalPoliciesStore,
+    RenewalsStore,
+    RenewalPolicies,
+    { provide: IssuingPolicy, useExisting: RenewalPolicies },
+  ],
+  exports: [IssuingPolicy, RenewalPolicies, RenewalsStore],
+})
+class RenewalPoliciesModule {}
 
 @Module({
   imports: [
@@ -42,7 +60,6 @@ import { WatchRenewals } from './watch-renewals.ts';
     RotationSchedules,
     CertificatesInUseStore,
     ConnectedNodes,
-    GatherRenewal,
     EvaluateRenewal,
     RequestRotation,
     WatchRenewals,

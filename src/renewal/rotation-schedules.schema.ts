@@ -4,7 +4,7 @@ import { nextOpening } from '../kernel/schedule.ts';
 import { iso, type Instant } from '../kernel/time.ts';
 import { readSchedule } from '../platform/clock/cron.ts';
 import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
-import type { RotationSchedule } from './rotation-schedule.entity.ts';
+import type { RotationSchedule } from './rotation-schedules.store.ts';
 import { reasonFor } from '../kernel/own-words.ts';
 import type { Scope } from '../kernel/scope.ts';
 

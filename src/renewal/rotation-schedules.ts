@@ -12,9 +12,8 @@ import { readSchedule } from '../platform/clock/cron.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import { RenewalsStore } from './renewals.store.ts';
-import type { RotationSchedule } from './rotation-schedule.entity.ts';
+import { RotationSchedulesStore, type RotationSchedule } from './rotation-schedules.store.ts';
 import type { NewSchedule } from './rotation-schedules.schema.ts';
-import { RotationSchedulesStore } from './rotation-schedules.store.ts';
 import type { Hours } from './rules/begin.ts';
 import { authorIn } from '../kernel/own-words.ts';
 

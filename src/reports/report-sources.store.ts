@@ -7,7 +7,7 @@ import { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { AuditEventRow } from '../audit/audit-event.entity.ts';
 import { Certificate, wasDelivered } from '../certificates/certificate.entity.ts';
 import { Cluster, Node } from '../inventory/clusters/cluster.entity.ts';
-import { ConformanceRow } from '../conformance/conformance.entity.ts';
+import { ConformanceRow } from '../conformance/conformance.store.ts';
 import { Incident } from '../incidents/incident.entity.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';

@@ -9,8 +9,7 @@ import { EVERY_MS as GUESTS_MS } from '../guests/rules/next-state.ts';
 import { SETTLING_MS } from '../incidents/rules/sighting.ts';
 import { INVITATION_MS, MAX_INVITATION_MS } from '../inventory/tunnels/rules/enrolment.ts';
 import { POSTPONED_MS } from '../campaigns/begin-member.ts';
-import { LONGEST_PAUSE_MS as RENEWAL_PAUSE_MS } from '../renewal/rules/back-off.ts';
-import { LONGEST_REST_MS } from '../renewal/rules/progress.ts';
+import { LONGEST_PAUSE_MS as RENEWAL_PAUSE_MS, LONGEST_REST_MS } from '../renewal/rules/progress.ts';
 import { LEASE_MS as REPORT_LEASE_MS } from '../reports/run-report.ts';
 import { SKEW_MS } from '../votes/rules/cadence.ts';
 

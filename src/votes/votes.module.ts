@@ -46,7 +46,6 @@ import { StoppedUnits } from './evaluate/stopped-units.ts';
 import { KeptConnections } from './read/kept-connections.ts';
 import { VotesStore } from './store/votes.store.ts';
 import { WatchClosely } from './watch/watch-closely.ts';
-import { WatchOverdue } from './watch/watch-overdue.ts';
 import { WatchFreshness } from './watch/watch-freshness.ts';
 import { WatchRegistered } from './watch/watch-registered.ts';
 import { WatchVotes } from './watch/watch-votes.ts';
@@ -105,7 +104,7 @@ import { CheckNodes } from './watch/check-nodes.ts';
     WatchVotes,
     WatchRegistered,
     WatchClosely,
-    WatchOverdue,
+
     WatchFreshness,
     PruneHistory,
     ReportSequences,

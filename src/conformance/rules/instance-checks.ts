@@ -11,9 +11,8 @@ import { noForeign, noStock, ownCertificate, type CertificateDatabase } from './
 import { failed, met, metIf, unknown, unreached, type Check, type CheckEvidence, type CheckVerdict } from './check.ts';
 import type { InstanceProbe } from './instance-probe.ts';
 import { asPrepared, byRunning, commands } from './fixes.ts';
-import { fixedAddressesVerdict, type FirewallSeen } from './firewall-check.ts';
+import { fixedAddressesVerdict, portVerdict, type FirewallSeen, type GuardedPort } from './port-check.ts';
 import { isWithin } from '../../kernel/ip-range.ts';
-import { portVerdict, type GuardedPort } from './port-check.ts';
 import { qnetdOptions } from './qnetd-arguments.ts';
 import { redirectVerdict, type RedirectSeen } from './redirect-check.ts';
 import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './versions.ts';

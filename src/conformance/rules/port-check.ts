@@ -6,6 +6,8 @@ import { ipRange } from '../../kernel/ip-range.ts';
 import { byRunning, type Fix } from './fixes.ts';
 import { admittedBy } from './nft-admitted.ts';
 import type { Ruleset } from './nft-ruleset.ts';
+import { describeTranslation } from '../../kernel/findings/closed-ports.ts';
+import { findTranslation, type ConnectingNode, type PortFirewall } from '../../votes/rules/firewall/port-firewall.ts';
 
 /** The input of the check of an arbiter's port. */
 export interface GuardedPort {
@@ -95,4 +97,17 @@ const fixFor = ({ arbiter, port, elsewhere, firewall }: GuardedPort, isOpen: boo
   return isOpen
     ? byRunning(firewall)
     : `The firewall on ${arbiter} blocks nodes from port ${port}. Run "nft list ruleset" there to find the rule. If it is one of Umpire's own, update it with "${firewall.command}".`;
+};
+
+/** The firewall of a qnetd's port, if it has one, and the nodes of its onboarded clusters. */
+export interface FirewallSeen extends PortFirewall {
+  readonly nodes: readonly ConnectingNode[];
+}
+
+export const fixedAddressesVerdict = (firewall: FirewallSeen): CheckVerdict => {
+  const translation = findTranslation(firewall, firewall.nodes);
+  const { port, admit } = firewall;
+  return translation
+    ? failed(describeTranslation(translation), { port, admit, translated: translation.addresses })
+    : met({ port, admit });
 };

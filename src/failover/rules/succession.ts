@@ -1,5 +1,22 @@
 import type { Dependency } from '../../inventory/arbiters/rules/dependency.ts';
 import type { FormerHost, Machine } from '../../inventory/arbiters/rules/former-host.ts';
+import { error, info, warning, type Finding } from '../../kernel/finding.ts';
+import type { PlannedChange } from '../../kernel/findings/planned-changes.ts';
+
+interface KeysSeen {
+  /** The SSH host key at the arbiter's vote address; null if nothing answers. */
+  readonly there: string | null;
+  readonly arbiter: string;
+  readonly standby: string;
+  /** Whether the vote address is not the SSH address. */
+  readonly isSeparate: boolean;
+}
+
+/** Whether the arbiter's vote address leads to the standby; null if it is unknown, because a separate address need not let SSH through. */
+export const leadsToStandby = ({ there, arbiter, standby, isSeparate }: KeysSeen): boolean | null => {
+  if (there === standby) return true;
+  return isSeparate && there !== arbiter ? null : false;
+};
 
 interface Need {
   readonly dependency: Dependency;
@@ -44,4 +61,39 @@ export const classifySuccession = <Needs extends Need>(succession: Succession<Ne
     takesAddress: !isElsewhere || (!isReturn && needs.some(waitsHere)),
     inTheWay: needs.filter((need) => isOnIt(need) && !(isReturn && waitsHere(need))),
   };
+};
+
+export const oldHostStillVotes = (address: string, node: string): Finding =>
+  error('old_host_still_votes', address, { node });
+
+export const nothingToRebuild = (arbiter: string): Finding =>
+  error('arbiter_not_prepared', arbiter, { reason: 'nothing-to-rebuild' });
+
+interface TakeOver {
+  readonly arbiter: string;
+  readonly oldAddress: string;
+  readonly newAddress: string;
+  readonly isSameHost: boolean;
+  readonly stopsOldHost: boolean;
+  readonly instances: number;
+  readonly clusters: number;
+}
+
+/** What will happen, for the person who asked. */
+export const summaryOf = (takeOver: TakeOver): Finding[] => {
+  const { arbiter, oldAddress, newAddress, stopsOldHost, instances } = takeOver;
+  const start: PlannedChange = { reason: 'start-instances', instances, address: newAddress };
+  return [
+    ...(stopsOldHost ? [warning('old_host_stopped', oldAddress)] : []),
+    ...[start, ...consequencesOf(takeOver)].map((change) => info('change_planned', arbiter, change)),
+  ];
+};
+
+const consequencesOf = ({ oldAddress, newAddress, isSameHost, clusters }: TakeOver): PlannedChange[] => {
+  const stays: PlannedChange = { reason: 'keep-address' };
+  const write: PlannedChange = { reason: 'write-address', address: newAddress, clusters };
+  if (isSameHost) return [oldAddress === newAddress ? stays : write];
+  return oldAddress === newAddress
+    ? [stays, { reason: 'refuse-old-host' }]
+    : [write, { reason: 'keep-old-host', address: oldAddress }];
 };

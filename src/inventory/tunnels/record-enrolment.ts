@@ -16,7 +16,6 @@ import { HostsStore } from '../hosts/hosts.store.ts';
 import type { SshCredential } from '../hosts/ssh-credential.entity.ts';
 import { SshCredentials } from '../hosts/ssh-credentials.ts';
 import { knownHosts } from './enrolment-texts.ts';
-import { lockedOut } from './failed-answers.ts';
 import { InvitationsStore } from './invitations.store.ts';
 import {
   flawOfKey,
@@ -33,6 +32,23 @@ import { TryLogin } from './try-login.ts';
 import { keysIn, TunnelKeys } from './tunnel-keys.ts';
 import { calling, type InvitationLine, type Tunnel } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
+import type { Finding } from '../../kernel/finding.ts';
+
+/** The exit codes of a reusable command, as in `scripts/enrol.sh`. */
+export const TRY_AGAIN = 75;
+export const REFUSED = 77;
+const UNSUITABLE = 78;
+
+const KEY_REFUSED = [
+  "If a configuration tool manages root's authorized_keys, let it keep Umpire's line.",
+  'To add that again, your provider runs "umpire invite --cluster", or the command that "umpire status" shows.',
+];
+
+/** It gives only the code of any other failure, because the message may name a jump host. */
+export const lockedOut = (hostname: string, { code }: Finding): ListenerAnswer =>
+  code === 'ssh_authentication_failed'
+    ? { ok: false, text: [`${hostname} refuses Umpire's SSH key.`, ...KEY_REFUSED].join('\n'), exitCode: UNSUITABLE }
+    : { ok: false, text: `Umpire cannot log in to ${hostname} (${code}). Is sshd running?`, exitCode: TRY_AGAIN };
 
 const AS_SERVICE = { scope: EVERYTHING, actor: THE_SERVICE };
 

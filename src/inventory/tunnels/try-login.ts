@@ -3,9 +3,20 @@ import type { Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { hostFailure } from '../hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../hosts/reach-hosts.ts';
-import { asEnrolled } from './enrolled-host.ts';
 import type { Tunnel } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
+
+/** A host that is in no cluster yet has the login of its enrolment, and has proven its key with each call. */
+export const asEnrolled = ({ id, customerId, address, sshPort, credentialId, fingerprint }: Tunnel): HostRef => ({
+  id,
+  customerId,
+  address,
+  sshPort,
+  credentialId,
+  via: id,
+  hostKeyId: '',
+  confirmedKey: fingerprint,
+});
 
 /** Logs in to a host that runs an invitation command, which succeeds only if that works. Each method returns why it failed, or null. */
 @Injectable()

@@ -7,9 +7,14 @@ import { error, type Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { sideBySide } from '../../platform/side-by-side.ts';
 import type { Visit } from '../../changes/engine/hosts/host-work.ts';
+import { notOneCluster } from '../../changes/rules/gates/one-cluster.ts';
 import { accepts, AuthorizedKeys } from '../../changes/steps/access/authorized-keys.ts';
 import { KeyUsersStore, type KeyUser } from '../../changes/steps/access/key-users.store.ts';
-import { ProveGroup } from './prove-group.ts';
+import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
+import { proveOneCluster } from '../../inventory/clusters/prove-one-cluster.ts';
+import { ReadHosts } from '../../inventory/hosts/read-hosts.ts';
+import { CheckPermits } from '../../inventory/permits/check-permits.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
 
 export type Rotating = SshCredential & { readonly rotation: KeyRotation };
 
@@ -21,8 +26,10 @@ export class ExchangeKeys {
   constructor(
     private readonly database: Database,
     private readonly users: KeyUsersStore,
-    private readonly proof: ProveGroup,
     private readonly authorized: AuthorizedKeys,
+    private readonly clusters: ClustersStore,
+    private readonly hosts: ReadHosts,
+    private readonly permits: CheckPermits,
   ) {}
 
   /** @returns a finding for each host that is not done */
@@ -38,8 +45,8 @@ export class ExchangeKeys {
     await sideBySide(groups, GROUPS_AT_ONCE, async ([groupId, group]) => {
       // A cancellation only takes the new key away again.
       const obstacle =
-        (await this.proof.missingWindow(groupId)) ??
-        (rotation.phase === 'withdrawing' ? null : await this.proof.obstacle(groupId, ended));
+        (await this.missingWindow(groupId)) ??
+        (rotation.phase === 'withdrawing' ? null : await this.proveGroup(groupId, ended));
       // The hosts of a group take turns, because they may write to the same file.
       for (const host of group) {
         const finding = obstacle ?? (await exchange(host).catch(hostFailure));
@@ -49,6 +56,27 @@ export class ExchangeKeys {
       }
     });
     return findings;
+  }
+
+  /** @returns null unless the group is a restricted cluster without a window */
+  private async missingWindow(groupId: string): Promise<Finding | null> {
+    const cluster = await this.clusters.find(this.database.read, EVERYTHING, groupId);
+    return (await this.permits.windows(cluster ? [cluster] : []))[0] ?? null;
+  }
+
+  /**
+   * Keeps a new key from hosts that are on record as one cluster but are not (invariant 33).
+   * A node that is away does not hold up the others: the rotation waits for it, and asks again when it is back.
+   * @param groupId of a cluster, or of an arbiter, which has nothing to prove
+   * @returns why no host of the group may get the key; null if they may
+   */
+  private async proveGroup(groupId: string, stop: AbortSignal): Promise<Finding | null> {
+    const nodes = (await this.clusters.find(this.database.read, EVERYTHING, groupId))?.nodes ?? [];
+    const { conflicts } = await this.hosts.many(nodes, stop, (sessionOf) =>
+      proveOneCluster(nodes.map(({ id, address, nodeId }) => ({ address, nodeId, session: sessionOf(id, address) }))),
+    );
+    stop.throwIfAborted();
+    return conflicts.map(notOneCluster)[0] ?? null;
   }
 
   /** Logs in with one key to add the second. Only a login with the second counts, so a person may also have added it. */

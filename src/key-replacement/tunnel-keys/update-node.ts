@@ -2,19 +2,21 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Visit } from '../../changes/engine/hosts/host-work.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
+import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { hostFailure } from '../../inventory/hosts/host-session.ts';
 import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
-import { asEnrolled } from '../../inventory/tunnels/enrolled-host.ts';
+import { CheckPermits } from '../../inventory/permits/check-permits.ts';
+import { asEnrolled } from '../../inventory/tunnels/try-login.ts';
 import { knownHosts } from '../../inventory/tunnels/enrolment-texts.ts';
 import { keysIn, TunnelKeys, type KeySet } from '../../inventory/tunnels/tunnel-keys.ts';
 import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
 import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
-import { ProveGroup } from '../ssh-keys/prove-group.ts';
 import { TrustedKeysStore } from './trusted-keys.store.ts';
 
 const fingerprintsIn = (keys: KeySet): string[] => keysIn(keys).map(({ fingerprint }) => fingerprint);
@@ -27,7 +29,8 @@ export class UpdateNode {
     private readonly store: TrustedKeysStore,
     private readonly tunnels: TunnelsStore,
     private readonly keys: TunnelKeys,
-    private readonly groups: ProveGroup,
+    private readonly clusters: ClustersStore,
+    private readonly permits: CheckPermits,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -63,7 +66,8 @@ export class UpdateNode {
   /** @returns null unless the node is restricted, and no window is open */
   async missingWindow({ id }: Tunnel): Promise<Finding | null> {
     const node = await this.store.nodeBehind(this.database.read, id);
-    return node && this.groups.missingWindow(node.clusterId);
+    const cluster = node && (await this.clusters.find(this.database.read, EVERYTHING, node.clusterId));
+    return cluster && ((await this.permits.windows([cluster]))[0] ?? null);
   }
 
   storeFailure({ id }: Tunnel, finding: Finding): Promise<void> {

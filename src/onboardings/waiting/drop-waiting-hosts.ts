@@ -7,7 +7,7 @@ import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { Clusters } from '../../inventory/clusters/clusters.ts';
 import { hostFailure } from '../../inventory/hosts/host-session.ts';
 import { Installation } from '../../inventory/hosts/installation.ts';
-import { asEnrolled } from '../../inventory/tunnels/enrolled-host.ts';
+import { asEnrolled } from '../../inventory/tunnels/try-login.ts';
 import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
 import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
 import { Tunnels } from '../../inventory/tunnels/tunnels.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { incidentSchema } from '../../incidents/incidents.schema.ts';
-import { backupsSchema } from '../../backups/backups.schema.ts';
+import { backupsSchema } from '../../backups/backups.controller.ts';
 import { windowSchema } from '../../inventory/maintenance/maintenance.schema.ts';
 import { resource } from '../../platform/http/schemas.ts';
 import { WATCHER_STATES } from './rules/watcher.ts';

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { Incidents } from '../../incidents/incidents.ts';
 import { SendHeartbeat } from '../../health/send-heartbeat.ts';
-import { presentBackups } from '../../backups/backups.schema.ts';
+import { presentBackups } from '../../backups/backups.controller.ts';
 import { RegularBackups } from '../../backups/regular-backups.ts';
 import { presentWindow } from '../../inventory/maintenance/maintenance.schema.ts';
 import type { Scope } from '../../kernel/scope.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ALERT_SEVERITIES } from '../../alerts/rules/rule.ts';
 import { notificationsStateSchema } from '../../delivery/silence/silence.schema.ts';
-import { presentCopy, standbyCopySchema } from '../../failover/standby-copy.schema.ts';
+import { presentCopy, standbyCopySchema } from '../../failover/failover.schema.ts';
 import { warning } from '../../kernel/finding.ts';
 import { MAX_NAMED } from '../../kernel/in-order.ts';
 import { iso, isoOrNull } from '../../kernel/time.ts';

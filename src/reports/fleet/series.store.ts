@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { In } from 'typeorm';
 import { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { Certificate, CertificateAuthority } from '../../certificates/certificate.entity.ts';
-import { ConformanceRow } from '../../conformance/conformance.entity.ts';
+import { ConformanceRow } from '../../conformance/conformance.store.ts';
 import type { ConformanceState } from '../../conformance/rules/judge.ts';
 import { linesFrom } from '../../votes/store/lines.store.ts';
 import type { Presence, State } from '../../votes/rules/vote-state.ts';

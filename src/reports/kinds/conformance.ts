@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../alerts/alert.entity.ts';
 import { UseNames } from '../../changes/advice/use-names.ts';
-import type { ConformanceRow } from '../../conformance/conformance.entity.ts';
+import type { ConformanceRow } from '../../conformance/conformance.store.ts';
 import { ServingQnetd, type CheckedQnetd } from '../../conformance/serving-qnetd.ts';
 import { outcomeOf } from '../../conformance/rules/due.ts';
 import { conformanceState } from '../../conformance/rules/judge.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { DueChecks1764000094000 } from '../../../migrations/1764000094000-due-checks.ts';
-import { ConformanceRow } from '../../../src/conformance/conformance.entity.ts';
+import { ConformanceRow } from '../../../src/conformance/conformance.store.ts';
 import { onEachEarlierDatabase } from '../access/earlier-data.ts';
 
 const idOf = (number: number): string => `01900000-0000-7000-8000-${String(number).padStart(12, '0')}`;

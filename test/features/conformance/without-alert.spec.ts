@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Conformance, FleetSummary } from '../../../client/umpire.ts';
-import { ConformanceRow } from '../../../src/conformance/conformance.entity.ts';
+import { ConformanceRow } from '../../../src/conformance/conformance.store.ts';
 import { SUPPORT_DIGEST } from '../../../src/corosync/node-support.ts';
 import { Routes } from '../../../src/inventory/hosts/routes.ts';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';

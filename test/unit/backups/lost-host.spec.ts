@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isHostLost } from '../../../src/backups/rules/lost-host.ts';
+import { isHostLost } from '../../../src/backups/rules/serving-host.ts';
 
 describe('after a restore, the host of an arbiter', () => {
   it.each([

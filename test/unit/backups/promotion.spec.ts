@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { wasPromoted, type HostEvidence } from '../../../src/backups/rules/promotion.ts';
+import { wasPromoted, type HostEvidence } from '../../../src/backups/rules/serving-host.ts';
 
 const IDLE: HostEvidence = { serves: false, hasNewCertificate: false, clusters: 0 };
 const asRecorded = (clusters: number): HostEvidence => ({ serves: true, hasNewCertificate: false, clusters });

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { brokenStandby } from '../../../../src/failover/rules/broken-standby.ts';
+import { brokenStandby, testedOn } from '../../../../src/failover/rules/test-result.ts';
 import { classifySuccession } from '../../../../src/failover/rules/succession.ts';
-import { testedOn } from '../../../../src/failover/rules/test-result.ts';
 import type { Dependency } from '../../../../src/inventory/arbiters/rules/dependency.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { anyError } from '../../any-finding.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pauseAfter } from '../../../../src/renewal/rules/back-off.ts';
+import { pauseAfter } from '../../../../src/renewal/rules/progress.ts';
 import { mayBegin } from '../../../../src/renewal/rules/begin.ts';
 import type { InFlight } from '../../../../src/campaigns/rules/in-flight.ts';
 import { chooseNow, Flights, rankOf, type Candidate } from '../../../../src/renewal/rules/choose.ts';

@@ -7,8 +7,9 @@ import {
   usualPolicy,
   windowBounds,
   windowFor,
+  policyInForce,
+  type SetPolicy,
 } from '../../../../src/renewal/rules/policy.ts';
-import { policyInForce, type SetPolicy } from '../../../../src/renewal/rules/settings.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../src/kernel/time.ts';
 import { issuedNow, moments, NOW, policies, policyOf, serials } from './worlds.ts';
 

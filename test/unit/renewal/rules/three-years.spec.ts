@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { pauseAfter } from '../../../../src/renewal/rules/back-off.ts';
+import { pauseAfter } from '../../../../src/renewal/rules/progress.ts';
 import { mayBegin } from '../../../../src/renewal/rules/begin.ts';
 import { chooseNow, Flights, rankOf } from '../../../../src/renewal/rules/choose.ts';
 import type { OnRecord } from '../../../../src/renewal/rules/reasons.ts';

@@ -14,8 +14,7 @@ import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import { JOB_KINDS } from '../../../../src/changes/engine/records/job-requests.schema.ts';
 import type { ReportDocument } from '../../../../src/reports/rules/document.ts';
 import { certificates, configuration, jobs, report, reports } from './world.ts';
-import { OLD_HOST_CHECK } from '../../../../src/conformance/rules/old-host-check.ts';
-import { REVOCATION_CHECK } from '../../../../src/conformance/rules/revocation-check.ts';
+import { OLD_HOST_CHECK, REVOCATION_CHECK } from '../../../../src/conformance/rules/refusal-checks.ts';
 import { COPY_CHECK, TEST_CHECKS } from '../../../../src/conformance/rules/test-checks.ts';
 
 const figures = ({ summary }: ReportDocument): Record<string, unknown> =>

@@ -5,10 +5,10 @@ import { onHostOfTunnel } from '../../kernel/guarded-commands.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { quoted } from '../../kernel/shell-word.ts';
 import { iso } from '../../kernel/time.ts';
-import type { TunnelConfig } from '../../platform/config/tunnel-config.ts';
+import { type TunnelConfig, endpointText, type Endpoint } from '../../platform/config/tunnel-config.ts';
 import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { ReplacementProgress } from './key-replacement.ts';
-import { NODE_STATES, phaseOf, PHASES, stateOf } from './rules/progress.ts';
+import { NODE_STATES, phaseOf, PHASES, stateOf, MOVE_STATES, moveStateOf } from './rules/progress.ts';
 
 export const forcedSwitch = z
   .strictObject({
@@ -66,3 +66,33 @@ export const presentProgress = ({ keys, outdated, invitations }: ReplacementProg
   tunnels: outdated.map((tunnel) => presentTunnel(tunnel, keys.current[inUse].publicKey)),
   invitations: invitations.map((invitation) => withIsoTimes(invitation, 'expiresAt')),
 });
+
+export const tunnelMove = z
+  .strictObject({ customerId: uuid.optional().describe('Only the tunnels of this customer.') })
+  .meta({ id: 'TunnelMove' });
+
+const unmovedTunnel = resource('UnmovedTunnel', {
+  id: uuid,
+  customerId: uuid,
+  hostname: z.string(),
+  calls: z.string().nullable().describe('Its address. null until a node of an earlier version has been asked.'),
+  state: z.enum(MOVE_STATES).describe('`failed` is tried again every five minutes, and `absent` when it connects.'),
+  finding: findingSchema.nullable().describe('Why it has failed.'),
+});
+
+export const tunnelAddressSchema = resource('TunnelAddress', {
+  address: z.string().describe('`UMPIRE_TUNNEL_ADDRESS`, with its port.'),
+  tunnels: z.array(unmovedTunnel).describe('Those that are not known to use it.'),
+});
+
+const presentUnmoved = (tunnel: TunnelWithState, address: string) => {
+  const { id, customerId, hostname, calledAddress = null, addressFailure } = tunnel;
+  const state = moveStateOf(tunnel, address);
+  const finding = state === 'failed' ? (addressFailure?.finding ?? null) : null;
+  return { id, customerId, hostname, calls: calledAddress, state, finding };
+};
+
+export const presentAddress = (server: Endpoint, outdated: readonly TunnelWithState[]) => {
+  const address = endpointText(server);
+  return { address, tunnels: outdated.map((tunnel) => presentUnmoved(tunnel, address)) };
+};
