@@ -68,14 +68,11 @@ export const runVerify = async (
 
 const textOrFile = (given: string): string => (existsSync(given) ? readFileSync(given, 'utf8') : given);
 
-const databaseVerdict = async (database: Snapshot, options: LogCheckOptions): Promise<CommandResult> => {
-  try {
-    const verdict = await verifyDatabase(database, options);
-    if (!verdict.ok) return tampered(describeBad(verdict.bad));
-    return good(`good: ${verdict.size} entries, ${verdict.checkpoints} checkpoints`, options);
-  } finally {
-    await database.close();
-  }
+const databaseVerdict = async (snapshot: Snapshot, options: LogCheckOptions): Promise<CommandResult> => {
+  await using database = snapshot;
+  const verdict = await verifyDatabase(database, options);
+  if (!verdict.ok) return tampered(describeBad(verdict.bad));
+  return good(`good: ${verdict.size} entries, ${verdict.checkpoints} checkpoints`, options);
 };
 
 const exportVerdict = async (path: string, options: LogCheckOptions): Promise<CommandResult> => {

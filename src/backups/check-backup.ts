@@ -110,9 +110,9 @@ const openSecrets = async (session: Session, kekFile: string): Promise<string> =
 const verifyLog = async (session: Session, file: string): Promise<string> => {
   const key = await new CheckpointsStore().findKey(session);
   if (!key) return 'audit log: not signed yet';
-  const snapshot = snapshotOfFile(file);
+  await using snapshot = snapshotOfFile(file);
   const options = { sha256: sha256Bytes, sha256Base64, verify: verifyEd25519, key: verifierOf(key), known: [] };
-  const verdict = await verifyDatabase(snapshot, options).finally(() => snapshot.close());
+  const verdict = await verifyDatabase(snapshot, options);
   return verdict.ok
     ? `audit log: ${verdict.size} entries, intact`
     : `${LOG_DAMAGED} at entry ${verdict.bad.from}: ${verdict.bad.why}`;

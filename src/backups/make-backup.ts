@@ -86,7 +86,7 @@ const requireSpace = async (directory: string, bytes: number): Promise<void> => 
 
 /** Every service has one secret, the key of its audit log. A sealed text names the key that opens it. */
 export const hasKeyOf = async (backup: string, kekFile: string): Promise<boolean> => {
-  const snapshot = snapshotOfFile(backup);
+  await using snapshot = snapshotOfFile(backup);
   try {
     const file = readKekFile(kekFile);
     const ids = file ? [file.kek, ...file.older].map(({ id }) => id) : [];
@@ -95,8 +95,6 @@ export const hasKeyOf = async (backup: string, kekFile: string): Promise<boolean
     return false;
   } catch {
     return false;
-  } finally {
-    await snapshot.close();
   }
 };
 

@@ -5,8 +5,8 @@ import type { TunnelKey } from '../inventory/tunnels/tunnel.entity.ts';
 import type { Config } from '../platform/config/config.ts';
 import { readKekFile } from '../platform/config/kek-file.ts';
 import { Keyring } from '../platform/crypto/sealing.ts';
-import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
-import { openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
+import { snapshotOf, snapshotOfFile, type Snapshot } from '../platform/database/snapshot.ts';
+import { openFile } from '../platform/database/sqlite-file.ts';
 import type { DatabasePlace } from './make-backup.ts';
 import { readBackupName } from './stored-backups.ts';
 
@@ -66,12 +66,8 @@ const opens = ({ keys }: Source, keyring: Keyring): boolean => {
 };
 
 /** Newest first. */
-const sourcesIn = async ({ file, backups, dataDirectory, databaseUrl }: RestoreContext): Promise<Source[]> => {
-  const sources = [
-    await read('the previous database', () =>
-      databaseUrl === null ? snapshotOfFile(sqliteFileIn(dataDirectory)) : snapshotOfPostgres(databaseUrl),
-    ),
-  ];
+const sourcesIn = async ({ file, backups, ...place }: RestoreContext): Promise<Source[]> => {
+  const sources = [await read('the previous database', () => snapshotOf(place))];
   for (const directory of new Set([resolve(backups?.directory ?? dirname(file)), resolve(dirname(file))])) {
     const names = (await readdir(directory).catch(() => [])).filter(readBackupName).toSorted().toReversed();
     for (const path of names.map((name) => join(directory, name)))
@@ -82,15 +78,12 @@ const sourcesIn = async ({ file, backups, dataDirectory, databaseUrl }: RestoreC
 
 /** A database that is missing, damaged or of an earlier version has no keys to give. */
 const read = async (name: string, open: () => Snapshot | Promise<Snapshot>): Promise<Source> => {
-  let snapshot: Snapshot | undefined;
   try {
-    snapshot = await open();
+    await using snapshot = await open();
     const keys = await Array.fromAsync(snapshot.rows<KeyRow>(KEYS));
     return { name, keys, tunnels: await Array.fromAsync(snapshot.rows<TunnelRow>(TUNNELS)) };
   } catch {
     return { name, keys: [], tunnels: [] };
-  } finally {
-    await snapshot?.close();
   }
 };
 

@@ -1,6 +1,6 @@
 import type { PlainRow } from '../platform/database/rows.ts';
-import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
-import { openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
+import { snapshotOf, type Snapshot } from '../platform/database/snapshot.ts';
+import { openFile } from '../platform/database/sqlite-file.ts';
 import type { DatabasePlace } from './make-backup.ts';
 import type { LaterAccess } from './restores.store.ts';
 
@@ -30,11 +30,8 @@ export const noteLaterAccess = async (copy: string, previous: Previous): Promise
 };
 
 const readPrevious = async (previous: Previous, lastEventId: unknown): Promise<LaterAccess> => {
-  const { dataDirectory, databaseUrl, isOutdated } = previous;
-  await using after = new AsyncDisposableStack();
-  const opened =
-    databaseUrl === null ? snapshotOfFile(sqliteFileIn(dataDirectory)) : await snapshotOfPostgres(databaseUrl);
-  const snapshot = after.adopt(opened, () => opened.close());
+  const { databaseUrl, isOutdated } = previous;
+  await using snapshot = await snapshotOf(previous);
   const access = await accessIn(snapshot);
   const isTrusted = async (): Promise<boolean> =>
     !isOutdated && (await hasEvent(snapshot, lastEventId)) && (databaseUrl !== null || (await isIntact(snapshot)));

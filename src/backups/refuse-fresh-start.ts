@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { quoted } from '../kernel/shell-word.ts';
 import { iso, type Instant } from '../kernel/time.ts';
 import type { Config } from '../platform/config/config.ts';
-import { snapshotOfFile, snapshotOfPostgres } from '../platform/database/snapshot.ts';
+import { snapshotOf } from '../platform/database/snapshot.ts';
 import { sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { hasKeyOf } from './make-backup.ts';
 import { backupToRestore, NOTHING, type Contents } from './rules/ownership.ts';
@@ -49,10 +49,9 @@ const commandLine = ({ runsAs, databaseUrl, dataDirectory, kekFile }: Config, ..
 };
 
 /** @throws if the database exists and cannot be read */
-const contentsOfDatabase = async ({ databaseUrl, dataDirectory }: Config): Promise<Contents> => {
-  const file = sqliteFileIn(dataDirectory);
-  if (databaseUrl === null && !existsSync(file)) return NOTHING;
-  const snapshot = databaseUrl === null ? snapshotOfFile(file) : await snapshotOfPostgres(databaseUrl);
+const contentsOfDatabase = async (config: Config): Promise<Contents> => {
+  if (config.databaseUrl === null && !existsSync(sqliteFileIn(config.dataDirectory))) return NOTHING;
+  await using snapshot = await snapshotOf(config);
   try {
     return await contentsOf(snapshot);
   } catch (thrown) {
@@ -60,7 +59,5 @@ const contentsOfDatabase = async ({ databaseUrl, dataDirectory }: Config): Promi
     const UNDEFINED_TABLE = '42P01';
     if (code === UNDEFINED_TABLE || message.startsWith('no such table')) return NOTHING;
     throw thrown;
-  } finally {
-    await snapshot.close();
   }
 };

@@ -49,14 +49,11 @@ export const backupsIn = async (directory: string, prefix = ''): Promise<FoundBa
 };
 
 const read = async (path: string): Promise<Pick<FoundBackup, 'contents' | 'serial'>> => {
-  let snapshot: Snapshot | undefined;
   try {
-    snapshot = snapshotOfFile(path);
+    await using snapshot = snapshotOfFile(path);
     const { user_version: serial } = await firstRow<{ user_version: number }>(snapshot, 'PRAGMA user_version');
     return { serial, contents: await contentsOf(snapshot) };
   } catch {
     return { contents: null };
-  } finally {
-    await snapshot?.close();
   }
 };

@@ -11,31 +11,25 @@ const ROWS_AT_ONCE = 500;
 /** Replaces the rows of an SQLite file with a consistent view of PostgreSQL's. @throws if their schemas are of different versions */
 export const copyFromPostgres = async (url: string, path: string): Promise<void> => {
   using file = openFile(path);
-  const snapshot = await snapshotOfPostgres(url);
-  try {
-    let versions = 0;
-    for await (const { count } of snapshot.rows('SELECT COUNT(*) AS count FROM migrations')) versions = Number(count);
-    if (versions !== file.prepare('SELECT COUNT(*) FROM migrations').pluck().get())
-      throw new Error(
-        'the database belongs to another version of Umpire. Use the command of the version that runs on it',
-      );
-    file.exec('PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF; BEGIN');
-    for (const table of tablesIn(file)) {
-      file.exec(`DELETE FROM "${table}"`);
-      const columns = file
-        .prepare(`SELECT * FROM "${table}"`)
-        .columns()
-        .map(({ name }) => name);
-      const insert = file.prepare(`INSERT INTO "${table}" VALUES (${columns.map(() => '?').join(', ')})`);
-      for await (const row of snapshot.rows(`SELECT * FROM "${table}"`))
-        insert.run(
-          columns.map((name) => (typeof (row[name] as unknown) === 'boolean' ? Number(row[name]) : row[name])),
-        );
-    }
-    file.exec('COMMIT');
-  } finally {
-    await snapshot.close();
+  await using snapshot = await snapshotOfPostgres(url);
+  let versions = 0;
+  for await (const { count } of snapshot.rows('SELECT COUNT(*) AS count FROM migrations')) versions = Number(count);
+  if (versions !== file.prepare('SELECT COUNT(*) FROM migrations').pluck().get())
+    throw new Error(
+      'the database belongs to another version of Umpire. Use the command of the version that runs on it',
+    );
+  file.exec('PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF; BEGIN');
+  for (const table of tablesIn(file)) {
+    file.exec(`DELETE FROM "${table}"`);
+    const columns = file
+      .prepare(`SELECT * FROM "${table}"`)
+      .columns()
+      .map(({ name }) => name);
+    const insert = file.prepare(`INSERT INTO "${table}" VALUES (${columns.map(() => '?').join(', ')})`);
+    for await (const row of snapshot.rows(`SELECT * FROM "${table}"`))
+      insert.run(columns.map((name) => (typeof (row[name] as unknown) === 'boolean' ? Number(row[name]) : row[name])));
   }
+  file.exec('COMMIT');
 };
 
 /** Replaces the rows of a PostgreSQL database with those of an SQLite file of the same version, all or none. */

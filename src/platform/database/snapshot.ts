@@ -1,13 +1,14 @@
-import Sqlite from 'better-sqlite3';
 import { types, type CustomTypesConfig } from 'pg';
+import type { Config } from '../config/config.ts';
 import type { PlainRow } from './rows.ts';
 import { connectToTables } from './postgres-schema.ts';
+import { sqliteFileIn } from './sqlite-file.ts';
+import Sqlite from 'better-sqlite3';
 
 /** A consistent, read-only view of all tables, even while a service is writing. */
-export interface Snapshot {
+export interface Snapshot extends AsyncDisposable {
   /** The rows one after another, however many there are. */
   rows<Row extends PlainRow>(sql: string): Iterable<Row> | AsyncIterable<Row>;
-  close(): Promise<void>;
 }
 
 /** @throws if the file is missing or is not a SQLite database */
@@ -16,7 +17,7 @@ export const snapshotOfFile = (path: string): Snapshot => {
   database.exec('BEGIN');
   return {
     rows: <Row extends PlainRow>(sql: string) => database.prepare(sql).iterate() as Iterable<Row>,
-    close: () => Promise.resolve(void database.close()),
+    [Symbol.asyncDispose]: () => Promise.resolve(void database.close()),
   };
 };
 
@@ -42,6 +43,12 @@ export const snapshotOfPostgres = async (url: string): Promise<Snapshot> => {
       }
       await client.query('CLOSE all_rows');
     },
-    close: () => client.end(),
+    [Symbol.asyncDispose]: () => client.end(),
   };
 };
+
+/** Of the database that these settings name. */
+export const snapshotOf = async (place: Pick<Config, 'dataDirectory' | 'databaseUrl'>): Promise<Snapshot> =>
+  place.databaseUrl === null
+    ? snapshotOfFile(sqliteFileIn(place.dataDirectory))
+    : await snapshotOfPostgres(place.databaseUrl);

@@ -113,7 +113,7 @@ describe('1,000 random tamperings: all are found, and the first bad entry is nam
     const database = new Sqlite(join(folder, 'umpire.sqlite'));
     const snapshot: Snapshot = {
       rows: <Row>(sql: string) => database.prepare(sql).iterate() as Iterable<Row>,
-      close: () => Promise.resolve(),
+      [Symbol.asyncDispose]: () => Promise.resolve(),
     };
     const kinds = new Map<string, number>();
     for (let round = 0; round < 500; round += 1) {
