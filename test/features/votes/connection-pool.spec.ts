@@ -1,9 +1,10 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import type { HostRef } from '../../../src/inventory/hosts/reach-hosts.ts';
 import type { HostConnections } from '../../../src/platform/ssh/host-connections.ts';
 import { ConnectionPool } from '../../../src/votes/read/connection-pool.ts';
-import { TestClock } from '../app.ts';
+import { KeptConnections } from '../../../src/votes/read/kept-connections.ts';
+import { startApp, TestClock } from '../app.ts';
 
 const kept = (everyMs = MINUTE_MS) => {
   const clock = new TestClock();
@@ -80,4 +81,11 @@ describe('pooled connections', () => {
     await connections.closeAll();
     expect(closed).toEqual(['a', 'b']);
   });
+});
+
+it('each of the five loops that keep connections has its own, and the shutdown closes them', async () => {
+  const closeAll = vi.spyOn(KeptConnections.prototype, 'closeAll');
+  onTestFinished(() => closeAll.mockRestore());
+  await (await startApp()).close();
+  expect(new Set(closeAll.mock.contexts).size).toBe(5);
 });
