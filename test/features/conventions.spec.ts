@@ -1,12 +1,9 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startApp, type TestApp } from './app.ts';
+import { describe, expect, it } from 'vitest';
+import { forAllTests } from '../runner/set-up.ts';
+import { startApp } from './app.ts';
 
 describe('conventions of every route', () => {
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await startApp();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startApp);
 
   const post = (body: string | Buffer, headers: Record<string, string> = {}) =>
     app.admin

@@ -1,15 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { TestApp } from './app.ts';
+import { beforeAll, expect, it } from 'vitest';
+import { forAllTests } from '../runner/set-up.ts';
 import { created, FINGERPRINT } from './changes/jobs-app.ts';
 import { onEachDatabasePreferringPostgres } from './each-database.ts';
 
 onEachDatabasePreferringPostgres('input as people type and save it', (start) => {
-  let app: TestApp;
   let ids: { customerId: string; credentialId: string };
+  const app = forAllTests(start);
   beforeAll(async () => {
-    app = await start();
     const credentialId = await created(app.admin, '/v1/ssh-credentials', {
       name: 'c',
       user: 'first.last',
@@ -17,7 +16,6 @@ onEachDatabasePreferringPostgres('input as people type and save it', (start) => 
     });
     ids = { customerId: await app.customer('ACME'), credentialId };
   });
-  afterAll(() => app.close());
 
   const post = (path: string, body: object) => app.admin.post(path).send(body);
   const arbiterAt = (address: string) =>

@@ -2,8 +2,6 @@
  * @module-tag pgbouncer
  * @module-tag thorough
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Client } from 'pg';
@@ -13,6 +11,7 @@ import { runVerify } from '../../src/audit/verify-command.ts';
 import { runBackup, runRestore } from '../../src/backups/backup-commands.ts';
 import { ENTITIES } from '../../src/entities.ts';
 import { openDatabase } from '../../src/platform/database/open-database.ts';
+import { directoryForEachTest } from '../runner/set-up.ts';
 import { startPgBouncer } from '../unit/platform/pgbouncer.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
 import { startApp, type TestApp, type TestOptions } from './app.ts';
@@ -61,17 +60,13 @@ describe('The tables in PostgreSQL', () => {
   onPostgres(() => {
     const server = PostgresServer.running(inject('postgresFolder') ?? '');
     let url: string;
-    let directory: string;
     let running: TestApp[];
+    const directory = directoryForEachTest();
     beforeEach(() => {
       url = server.createDatabase(MIGRATED);
-      directory = mkdtempSync(join(tmpdir(), 'umpire-pooler-'));
       running = [];
     });
-    afterEach(async () => {
-      await stopAll();
-      rmSync(directory, { recursive: true });
-    });
+    afterEach(() => stopAll());
     afterAll(() => server.dropCreatedDatabases());
 
     const sql = (statement: string): string => server.sql(new URL(url).pathname.slice(1), statement);

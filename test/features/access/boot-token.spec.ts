@@ -1,20 +1,13 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { DAY_MS } from '../../../src/kernel/time.ts';
+import { directoryForEachTest } from '../../runner/set-up.ts';
 import { startApp, TestClock, type TestApp } from '../app.ts';
 
 const FIRST = 'the-first-admin-token-of-this-installation';
 const SECOND = 'the-second-admin-token-of-this-installation';
 
 describe('the first admin token', () => {
-  let dataDirectory: string;
-
-  beforeEach(() => {
-    dataDirectory = mkdtempSync(join(tmpdir(), 'umpire-boot-'));
-  });
-  afterEach(() => rmSync(dataDirectory, { recursive: true }));
+  const dataDirectory = directoryForEachTest();
 
   /** One run of the service, from start to stop. */
   const during = async <T>(

@@ -1,22 +1,21 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { ReadHostKeys } from '../../../src/inventory/hosts/read-host-keys.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import type { Agent } from '../app.ts';
-import { created, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { created, startJobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { keyOf, patch, shown } from '../records/requests.ts';
 
 const STRANGER = keyOf('a host that the customer chose');
 
 onEachDatabase('the provider’s SSH key and a host that only a customer trusts', (start) => {
-  let app: JobsApp;
   let customer: Agent;
   let ownCredentialId: string;
+  const app = forAllTests(() => startJobsApp({ start }));
   beforeAll(async () => {
-    app = await startJobsApp({ start });
     ({ agent: customer } = await app.tokenFor({ scopes: ['admin'], customerId: app.customerId }));
     ownCredentialId = await created(customer, '/v1/ssh-credentials', { name: 'own', user: 'root', generate: true });
   });
-  afterAll(() => app.close());
 
   /** A cluster whose first node is `NAME.example`. */
   const register = async (agent: Agent, name: string, node: { credentialId: string; hostKeyFingerprint?: string }) => {

@@ -1,22 +1,19 @@
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { storedKeyOf } from '../../../src/access/idempotency-key.ts';
 import { IdempotentAnswer } from '../../../src/access/idempotency.entity.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { Keyring, unseal } from '../../../src/platform/crypto/sealing.ts';
 import { hashToken } from '../../../src/platform/crypto/token-hash.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
-import { ADMIN_TOKEN, type Agent, type TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { ADMIN_TOKEN, type Agent } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { Token } from '../../../src/access/token.entity.ts';
 import { ROUTES } from './route-table.ts';
 import { startWorld } from './world.ts';
 
 onEachDatabase('a POST with an Idempotency-Key', (start) => {
-  let app: TestApp;
-  beforeAll(async () => {
-    app = await start();
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(start);
 
   const post = (key: string, body: object, path = '/v1/customers', agent: Agent = app.admin) =>
     agent.post(path).set('Idempotency-Key', key).send(body);

@@ -1,17 +1,17 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Agent, TestApp } from '../app.ts';
+import { beforeAll, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
+import type { Agent } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 
 onEachDatabase('a token of one customer', (start) => {
-  let app: TestApp;
   let mine: string;
   let others: string;
   let agent: Agent;
   /** A path for each of the other customer's resources. */
   let foreign: string[];
 
+  const app = forAllTests(start);
   beforeAll(async () => {
-    app = await start();
     mine = await app.customer('Mine');
     others = await app.customer('Others');
     agent = (await app.tokenFor({ scopes: ['admin'], customerId: mine })).agent;
@@ -22,7 +22,6 @@ onEachDatabase('a token of one customer', (start) => {
       .expect(201);
     foreign = [`/v1/customers/${others}`, `/v1/tokens/${token.id}`, credential.headers['location'] ?? ''];
   });
-  afterAll(() => app.close());
 
   it('sees its own customer, and no other, in every list', async () => {
     const own = await agent.post('/v1/ssh-credentials').send({ name: 'own', user: 'root', generate: true }).expect(201);

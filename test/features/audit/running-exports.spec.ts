@@ -1,18 +1,18 @@
 /** @module-tag thorough */
 import http from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { AuditCheckpoints } from '../../../src/audit/checkpoints.ts';
-import { ADMIN_TOKEN, type TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { ADMIN_TOKEN } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { fillLog } from './filled-log.ts';
 
 onEachDatabase('a long-running export of the audit log', (start) => {
-  let app: TestApp;
   let asked = 0;
+  const app = forAllTests(start);
   beforeAll(async () => {
-    app = await start();
     await fillLog(app, [null], [600]);
     const audit = app.umpire.app.get(AuditStore);
     const checkpoints = app.umpire.app.get(AuditCheckpoints);
@@ -25,7 +25,6 @@ onEachDatabase('a long-running export of the audit log', (start) => {
     });
     vi.spyOn(checkpoints, 'current').mockImplementation(async () => ({ ...(await current()), size: 5_000_000 }));
   });
-  afterAll(() => app.close());
 
   const open: http.ClientRequest[] = [];
   afterEach(async () => {

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { REBUILD_PACE } from '../../../src/campaigns/rules/campaign.ts';
 import { StartCampaign } from '../../../src/campaigns/start-campaign.ts';
 import { RequestJob } from '../../../src/changes/engine/plan/request-job.ts';
@@ -8,15 +8,12 @@ import { error } from '../../../src/kernel/finding.ts';
 import { refused } from '../../../src/kernel/refusal.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { startCampaignApp, type CampaignApp } from './campaign-app.ts';
+import { startCampaignApp } from './campaign-app.ts';
 
 onEachDatabase('the moves of a failover', (start) => {
-  let app: CampaignApp;
-  beforeEach(async () => {
-    app = await startCampaignApp(start);
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(() => startCampaignApp(start));
 
   const idOf = (index: number): string => app.clusterIds[index] ?? '';
   const timesAsked = (index: number): number => app.asked.filter((id) => id === idOf(index)).length;

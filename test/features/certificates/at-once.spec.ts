@@ -9,10 +9,11 @@ import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { DAY_MS } from '../../../src/kernel/time.ts';
 import { theJob } from '../../../src/kernel/actor.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { honest } from '../../unit/certificates/x509/hostile-requests.ts';
 import { request } from '../../unit/certificates/x509/request-builder.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
-import { startApp, type TestApp } from '../app.ts';
+import { startApp } from '../app.ts';
 import { MIGRATED } from '../prepared-databases.ts';
 import { clientOrder } from './host-orders.ts';
 
@@ -22,20 +23,16 @@ const COUNT = 6;
 describe('concurrent writes of certificates on PostgreSQL', () => {
   onPostgres(() => {
     const server = PostgresServer.running(inject('postgresFolder') ?? '');
-    let app: TestApp;
     let issued: string[];
+    const app = forEachTest(() => startApp({ config: { databaseUrl: server.createDatabase(MIGRATED) } }));
     beforeEach(async () => {
-      app = await startApp({ config: { databaseUrl: server.createDatabase(MIGRATED) } });
       const instanceId = randomUUIDv7();
       const asked = request(honest).toString('base64');
       const issue = () => app.umpire.app.get(IssueCertificate).issue(clientOrder(instanceId), asked);
       issued = [await issue()];
       issued.push(...(await Promise.all(Array.from({ length: COUNT - 1 }, issue))));
     });
-    afterEach(async () => {
-      vi.restoreAllMocks();
-      await app.close();
-    });
+    afterEach(() => void vi.restoreAllMocks());
 
     it('produce revocation lists one at a time, and the last list is complete', async () => {
       const revocations = app.umpire.app.get(Revocations);

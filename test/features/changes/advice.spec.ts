@@ -1,20 +1,17 @@
 /** @module-tag thorough */
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Finding } from '../../../client/umpire.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import { addressOf, CLUSTER_NAME } from '../fake-cluster.ts';
-import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { created, startJobsApp } from './jobs-app.ts';
 
 const PATH = `The customer/${CLUSTER_NAME}`;
 
 onEachDatabasePreferringPostgres('the advice in an answer', (start) => {
-  let app: JobsApp;
-  beforeEach(async () => {
-    app = await startJobsApp({ start });
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(() => startJobsApp({ start }));
 
   const refusalOfVerify = async (agent: Agent = app.admin): Promise<Finding> => {
     const { body } = await agent.post('/v1/jobs').send({ kind: 'verify', clusterId: app.clusterId }).expect(409);

@@ -1,13 +1,12 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
 import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { startJobsApp } from './jobs-app.ts';
 
 const SECOND = addressOf(2);
 
-let app: JobsApp;
-beforeAll(async () => void (app = await startJobsApp()));
+const app = forAllTests(startJobsApp);
 afterEach(() => ['try-port.sh', 'try-certificate.sh'].forEach((script) => app.hosts.leave(script)));
-afterAll(() => app.close());
 
 describe('a node that cannot reach the arbiter', () => {
   it.each([

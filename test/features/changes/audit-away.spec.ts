@@ -1,14 +1,11 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';
-import { jobsOnRecord, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { forEachTest } from '../../runner/set-up.ts';
+import { jobsOnRecord, startJobsApp } from './jobs-app.ts';
 
-let app: JobsApp;
-beforeEach(async () => {
-  app = await startJobsApp();
-});
-afterEach(() => app.close());
+const app = forEachTest(startJobsApp);
 
 const query = (sql: string) => app.database.write((tx) => tx.manager.query(sql));
 interface Fault {

@@ -1,28 +1,25 @@
 /** @module-tag thorough */
 import { X509Certificate } from 'node:crypto';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { Authorities } from '../../../src/certificates/authorities.ts';
 import type { CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../src/certificates/certificates.store.ts';
 import { theJob } from '../../../src/kernel/actor.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { addressOf } from '../fake-cluster.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { startOnboardedApp } from './jobs-app.ts';
 
-let app: JobsApp;
 let next: CertificateAuthority;
 
+const app = forEachTest(startOnboardedApp);
 beforeEach(async () => {
-  app = await startJobsApp();
-  expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
   const first = await app.umpire.app
     .get(CertificatesStore, { strict: false })
     .findAuthority(app.database.read, await caId());
   if (!first) throw new Error('there is no CA');
   next = await app.umpire.app.get(Authorities, { strict: false }).next(first, theJob(randomUUIDv7()));
-  app.hosts.calls.length = 0;
 });
-afterEach(() => app.close());
 
 const caId = async (): Promise<string> =>
   (await app.admin.get('/v1/authorities').expect(200)).body.items[0].id as string;

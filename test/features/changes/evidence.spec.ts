@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { created, eventually, FINGERPRINT, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
+import { created, eventually, FINGERPRINT, startJobsApp } from './jobs-app.ts';
 
 interface Command {
   readonly id: string;
@@ -31,14 +32,12 @@ const sorted = (value: unknown): unknown =>
     : value;
 
 describe('the evidence of a job', () => {
-  let app: JobsApp;
   let jobId: string;
+  const app = forAllTests(startJobsApp);
   beforeAll(async () => {
-    app = await startJobsApp();
     jobId = await app.onboard();
     await app.ended(jobId);
   });
-  afterAll(() => app.close());
 
   const evidence = async () => (await app.admin.get(`/v1/jobs/${jobId}/evidence`).expect(200)).body;
 

@@ -3,6 +3,7 @@ import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
+import { failing } from './interferences.ts';
 import { startJobsApp, type JobsApp, type ShownJob, type Wishes } from './jobs-app.ts';
 
 let app: JobsApp;
@@ -43,13 +44,7 @@ const revoke = async (id: string, body: object = {}): Promise<ShownJob> => {
 };
 
 const unreachable = (address: string): void =>
-  app.hosts.before(
-    'gather-node.sh',
-    () => {
-      throw new SshFailure('ssh_connect_timeout', address as never);
-    },
-    address,
-  );
+  app.hosts.before('gather-node.sh', failing('ssh_connect_timeout'), address);
 
 const stepNames = ({ steps }: ShownJob) => steps.map(({ name }) => name);
 const changes = () => app.hosts.changes.map(({ script }) => script);
@@ -153,13 +148,7 @@ describe('a revocation with "now" stays in effect (invariant 27)', () => {
     const { id } = await onboarded();
     app.hosts.before('distrust-certificate.sh', () => {
       for (const script of ['look-gates.sh', 'end-connection.sh'])
-        app.hosts.before(
-          script,
-          () => {
-            throw new SshFailure('ssh_connect_timeout', FIRST as never);
-          },
-          FIRST,
-        );
+        app.hosts.before(script, failing('ssh_connect_timeout'), FIRST);
     });
     await left(id);
     expect(changes()).not.toContain('end-connection.sh');

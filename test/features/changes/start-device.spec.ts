@@ -22,7 +22,7 @@ const expectsOneVote = ({ address }: FakeNode) => {
 const nameOtherArbiter = (node: FakeNode) => (node.config = config.replace(/host: .*/, 'host: 192.0.2.9'));
 
 const app = forAllTests(startOnboardedApp);
-beforeAll(async () => {
+beforeAll(() => {
   [first, second] = [app.hosts.cluster.node(addressOf(1)), app.hosts.cluster.node(addressOf(2))];
   config = first.config;
 });

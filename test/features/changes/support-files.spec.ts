@@ -1,13 +1,10 @@
-import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { forEachTest } from '../../runner/set-up.ts';
+import { created, startJobsApp } from './jobs-app.ts';
+import { describe, expect, it } from 'vitest';
 import { addressOf } from '../../unit/votes/rules/worlds.ts';
 import { refusing } from '../fake-hosts.ts';
 
-let app: JobsApp;
-beforeEach(async () => {
-  app = await startJobsApp();
-});
-afterEach(() => app.close());
+const app = forEachTest(startJobsApp);
 
 const installed = (): boolean[] => app.hosts.cluster.nodes.map(({ hasSupport }) => hasSupport);
 const reconcile = async () =>

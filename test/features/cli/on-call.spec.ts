@@ -1,19 +1,13 @@
 /** @module-tag thorough */
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { User } from '../../cli/user.ts';
-import { ABSENT, found, LOST, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { ABSENT, found, LOST, startAlertsApp } from '../alerts/alerts-app.ts';
 
-let app: AlertsApp;
-let user: User;
-beforeAll(async () => {
-  app = await startAlertsApp();
-  user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: (await app.tokenFor({ scopes: ['operate'] })).token });
-});
-afterAll(async () => {
-  user[Symbol.dispose]();
-  await app.close();
-  vi.restoreAllMocks();
-});
+const app = forAllTests(startAlertsApp);
+const user = forAllTests(
+  async () => new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: (await app.tokenFor({ scopes: ['operate'] })).token }),
+);
 
 it('the umpire command takes an alert, links its ticket and mutes it', async () => {
   expect(await user.run('take', 'duo')).toMatchObject({

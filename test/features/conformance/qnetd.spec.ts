@@ -1,23 +1,22 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import { iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { takeOwnForPrepared } from '../changes/own-instance.ts';
 import { readJson } from '../reports/reports-app.ts';
-import { startConformanceApp, type ConformanceApp, type ShownConformance } from './conformance-app.ts';
+import { startConformanceApp, type ShownConformance } from './conformance-app.ts';
 
 onEachDatabase('the qnetd that serves a cluster', (start) => {
-  let app: ConformanceApp;
   let customer: Agent;
+  const app = forAllTests(() => startConformanceApp(start));
   beforeAll(async () => {
-    app = await startConformanceApp(start);
     customer = (await app.tokenFor({ scopes: ['read', 'report'], customerId: app.customerId })).agent;
     await app.checkNow('clusters');
     await app.checkNow('arbiters');
   });
-  afterAll(() => app.close());
 
   const ofQnetd = ({ qnetd, checks }: ShownConformance) => checks.filter(({ subject }) => subject === qnetd?.name);
   const report = () => {

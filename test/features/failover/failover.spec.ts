@@ -1,18 +1,15 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { SCRIPTS } from '../../../src/corosync/scripts.ts';
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { Sandbox } from '../../unit/corosync/scripts/sandbox/sandbox.ts';
-import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { created, FINGERPRINT, startJobsApp } from '../changes/jobs-app.ts';
 import { takeOwnForPrepared } from '../changes/own-instance.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { refusing } from '../fake-hosts.ts';
 
 onEachDatabase('Standbys', (start) => {
-  let app: JobsApp;
-  beforeEach(async () => {
-    app = await startJobsApp({ start });
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(() => startJobsApp({ start }));
 
   const standby = (number: number, rest = {}) => ({
     name: `standby-${number}`,

@@ -1,11 +1,12 @@
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { Alert } from '../../../src/alerts/alert.entity.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { startMailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp } from '../app.ts';
-import { handsOn, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { handsOn, startAlertsApp } from '../alerts/alerts-app.ts';
 import { ALLOWED, deliveriesOf, registerAt, settled } from '../delivery/receiver.ts';
 import { ARBITER_DOWN, QNETD_DOWN, Timeline, type Phase } from '../alerts/timeline.ts';
 import {
@@ -18,17 +19,9 @@ import {
   withoutQnetd,
 } from '../alerts/troubled-votes.ts';
 
-afterEach(() => vi.restoreAllMocks());
-
 describe('while the first message waits', () => {
-  let app: AlertsApp;
-  let timeline: Timeline;
-
-  beforeEach(async () => {
-    app = await startAlertsApp(startApp, { config: ALLOWED });
-    timeline = new Timeline(app);
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(() => startAlertsApp(startApp, { config: ALLOWED }));
+  const timeline = forEachTest(() => new Timeline(app));
 
   const receiver = async (asked: object) => {
     const web = await startWebServer();

@@ -1,8 +1,9 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { VoteStateRow, VoteTransition } from '../../../src/votes/store/vote.entity.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { startAlertsApp } from '../alerts/alerts-app.ts';
 import { Timeline } from '../alerts/timeline.ts';
 import { dark, found, stopped, type Vote } from '../alerts/troubled-votes.ts';
 
@@ -14,16 +15,12 @@ const FIRST_ANSWER = stopped(
 );
 
 onEachDatabase('a site whose switch returns', (start) => {
-  let app: AlertsApp;
-  let timeline: Timeline;
-
+  const app = forEachTest(() => startAlertsApp(start));
   beforeEach(async () => {
-    app = await startAlertsApp(start);
     await app.vote({});
     await app.pass(150);
-    timeline = new Timeline(app);
   });
-  afterEach(() => app.close());
+  const timeline = forEachTest(() => new Timeline(app));
 
   /** Also stores the change in the history, as an evaluation does. */
   const play = async (seconds: number, vote: Vote): Promise<void> => {

@@ -1,7 +1,8 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { fingerprintOfKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
-import { FINGERPRINT, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { FINGERPRINT, startJobsApp } from '../changes/jobs-app.ts';
 import { addressOf, told } from '../fake-cluster.ts';
 import { codesIn, keyOf } from '../records/requests.ts';
 
@@ -12,9 +13,8 @@ const BLOB = btoa('the host key of node 2');
 const SECOND_KEY = fingerprintOfKey(BLOB);
 
 describe('discovery of a node whose likeliest address leads elsewhere (invariant 33)', () => {
-  let app: JobsApp;
-  beforeAll(async () => {
-    app = await startJobsApp();
+  const app = forAllTests(startJobsApp);
+  beforeAll(() => {
     app.ssh.shown.set(FIRST, FINGERPRINT).set(SECOND, SECOND_KEY);
     app.hosts.printed.set(FIRST, { resolved: told(`${SECOND} ${ELSEWHERE}\n`) });
     app.ssh.answer = (target, options) =>
@@ -23,7 +23,6 @@ describe('discovery of a node whose likeliest address leads elsewhere (invariant
         : app.hosts.connect(target, options);
   });
   beforeEach(() => void app.hosts.ringKeys.set(2, BLOB));
-  afterAll(() => app.close());
 
   const discover = async (shownElsewhere: string) => {
     app.ssh.shown.set(ELSEWHERE, shownElsewhere);

@@ -1,19 +1,18 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { Activity, AuditEvent } from '../../../client/umpire.ts';
 import { byAJob, byAPerson } from '../../../src/audit/audit-event.entity.ts';
 import { AuditStore } from '../../../src/audit/audit.store.ts';
-import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startJobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 
 onEachDatabase('what people did', (start) => {
-  let app: JobsApp;
   let jobId: string;
+  const app = forAllTests(() => startJobsApp({ start }));
   beforeAll(async () => {
-    app = await startJobsApp({ start });
     jobId = await app.onboard();
     await app.ended(jobId);
   });
-  afterAll(() => app.close());
 
   const activity = async (query = '', agent = app.admin): Promise<Activity[]> =>
     (await agent.get(`/v1/audit/activity?${query}`).expect(200)).body.items;

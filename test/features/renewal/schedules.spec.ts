@@ -1,21 +1,20 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 import type { Agent } from '../app.ts';
-import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { startJobsApp } from '../changes/jobs-app.ts';
 
 const PATH = '/v1/rotation-schedules';
 const SATURDAYS = { cron: '30 2 * * 6', timeZone: 'Europe/Paris', durationMinutes: 120, reason: 'As agreed' };
 
 onEachDatabase('a rotation schedule', (start) => {
-  let app: JobsApp;
   let owner: Agent;
   let another: Agent;
+  const app = forAllTests(() => startJobsApp({ start }));
   beforeAll(async () => {
-    app = await startJobsApp({ start });
     owner = (await app.tokenFor({ scopes: ['read', 'operate'], customerId: app.customerId })).agent;
     another = (await app.tokenFor({ scopes: ['read', 'operate'], customerId: await app.customer('Another') })).agent;
   });
-  afterAll(() => app.close());
 
   const create = (agent: Agent, body: object = {}) => agent.post(PATH).send({ ...SATURDAYS, ...body });
   const codeOf = async (answer: ReturnType<typeof create>) => ((await answer).body as { code: string }).code;

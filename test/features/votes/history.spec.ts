@@ -1,9 +1,10 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { State } from '../../../src/votes/rules/vote-state.ts';
 import { DAY_MS, instant, iso, MINUTE_MS, monthOf, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
 import { StoreStates } from '../../../src/votes/evaluate/store-states.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { startJobsApp } from '../changes/jobs-app.ts';
 import { putState, putTransition } from '../vote-rows.ts';
 
 interface Shown {
@@ -16,11 +17,7 @@ interface Shown {
 }
 
 onEachDatabase('the history of a cluster’s vote', (start) => {
-  let app: JobsApp;
-  beforeEach(async () => {
-    app = await startJobsApp({ start });
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(() => startJobsApp({ start }));
 
   const page = async (query: string) =>
     (await app.admin.get(`/v1/clusters/${app.clusterId}/vote-history?${query}`).expect(200)).body as {

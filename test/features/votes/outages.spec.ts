@@ -1,9 +1,9 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { NodeOutage } from '../../../client/umpire.ts';
 import { DAY_MS, iso, SECOND_MS } from '../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
 import type { NewReading } from '../../../src/votes/store/source.ts';
-import type { JobsApp } from '../changes/jobs-app.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { sourcesOf, startWellApp } from './sources.ts';
 
@@ -15,9 +15,7 @@ const NO_DEVICE = {
 };
 
 onEachDatabase('the outage of a node', (start) => {
-  let app: JobsApp;
-  beforeEach(async () => void (app = await startWellApp(start)));
-  afterEach(() => app.close());
+  const app = forEachTest(() => startWellApp(start));
 
   const { saying, keep, sweep, state } = sourcesOf(() => app);
   const outages = async (query = ''): Promise<NodeOutage[]> =>

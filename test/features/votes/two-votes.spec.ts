@@ -1,10 +1,9 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { forEachTest } from '../../runner/set-up.ts';
+import { startJobsApp } from '../changes/jobs-app.ts';
 import { addressOf, CLUSTER_NAME, told } from '../fake-cluster.ts';
 
 describe('a reading that shows the nodes on two qnetds', () => {
-  let app: JobsApp;
-
   const useOtherQnetd = (id: number): void => {
     const { cluster, printed } = app.hosts;
     const { quorum, device } = cluster.viewOf(cluster.node(addressOf(id)));
@@ -18,13 +17,14 @@ describe('a reading that shows the nodes on two qnetds', () => {
     return (await app.admin.get('/v1/alerts?rule=two_qnetds').expect(200)).body.items as object[];
   };
 
+  const app = forEachTest(() =>
+    startJobsApp({ app: { config: { cadence: { arbiterEveryMs: 300_000, nodesEveryMs: 3_600_000 } } } }),
+  );
   beforeEach(async () => {
-    app = await startJobsApp({ app: { config: { cadence: { arbiterEveryMs: 300_000, nodesEveryMs: 3_600_000 } } } });
     await app.ended(await app.onboard());
     await app.tick('read-after-job');
     expect(await vote()).toMatchObject({ state: 'ok' });
   });
-  afterEach(() => app.close());
 
   it('is confirmed by a second one, and becomes a critical alert with a command that names the cluster', async () => {
     // A reading only counts as the second one if it begins later than the first one arrived.

@@ -1,5 +1,5 @@
 /** @module-tag thorough */
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { JOB_KINDS, type JobKindName } from '../../../src/changes/engine/records/job-requests.schema.ts';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
 import { StepFailure } from '../../../src/changes/engine/step.ts';
@@ -18,10 +18,7 @@ const NEED_WINDOW: readonly string[] = [
 ];
 
 let app: RestrictedApp;
-afterEach(async () => {
-  await app.close();
-  vi.restoreAllMocks();
-});
+afterEach(() => app.close());
 
 const requestFor = async (kind: JobKindName): Promise<object> => {
   app = await startRestrictedApp({ isOnboarded: kind !== 'onboard' });

@@ -1,20 +1,19 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { Approval } from '../../../../src/access/approvals/approval.entity.ts';
-import type { Agent, IssuedToken, TestApp } from '../../app.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
+import type { Agent, IssuedToken } from '../../app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 
 onEachDatabase('a customer that requires approvals', (start) => {
-  let app: TestApp;
   let admin: IssuedToken;
   let second: IssuedToken;
   let path: string;
+  const app = forAllTests(start);
   beforeAll(async () => {
-    app = await start();
     [admin, second] = [await app.tokenFor({ scopes: ['admin'] }), await app.tokenFor({ scopes: ['admin'] })];
     path = `/v1/customers/${await app.customer('Careful')}`;
     await change({ requiresApproval: true }).expect(200);
   });
-  afterAll(() => app.close());
 
   const change = (wish: object) => admin.agent.patch(path).set('If-Match', '*').send(wish);
   const remove = () => admin.agent.delete(path).set('If-Match', '*');

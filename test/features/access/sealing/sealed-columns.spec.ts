@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { SealedStore } from '../../../../src/access/sealing/sealed.store.ts';
-import { startApp, type TestApp } from '../../app.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
+import { startApp } from '../../app.ts';
 import { fillSealedColumns, sealedTexts } from './sealed-rows.ts';
 
 const SRC = join(import.meta.dirname, '../../../../src');
@@ -18,14 +19,12 @@ const sources = readdirSync(SRC, { recursive: true, withFileTypes: true })
   .map((entry) => readFileSync(join(entry.parentPath, entry.name), 'utf8'));
 
 describe('the sealed columns', () => {
-  let app: TestApp;
   let known: string[];
-  beforeAll(async () => {
-    app = await startApp({ config: { webhookAllow: ['127.0.0.0/8'] } });
+  const app = forAllTests(() => startApp({ config: { webhookAllow: ['127.0.0.0/8'] } }));
+  beforeAll(() => {
     const columns = new SealedStore().columns(app.database.read);
     known = columns.map(({ table, column }) => `${table}.${column}`).toSorted();
   });
-  afterAll(() => app.close());
 
   it('cover everything the service seals, so a new one is re-keyed because of its name', () => {
     const places = sources.flatMap((text) =>

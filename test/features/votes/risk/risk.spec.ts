@@ -1,21 +1,16 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
-import type { HostAddress } from '../../../../src/kernel/names.ts';
 import { MINUTE_MS } from '../../../../src/kernel/time.ts';
-import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import type { Agent } from '../../app.ts';
+import { failing } from '../../changes/interferences.ts';
 import { onEachDatabasePreferringPostgres } from '../../each-database.ts';
 import { addressOf } from '../../fake-cluster.ts';
-import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { created, FINGERPRINT, startJobsApp, startOnboardedApp } from '../../changes/jobs-app.ts';
 import { putState, takeForOnboarded } from '../../vote-rows.ts';
 
 describe('what-if for an onboarded cluster', () => {
-  let app: JobsApp;
-  beforeAll(async () => {
-    app = await startJobsApp();
-    await app.ended(await app.onboard());
-  });
-  afterAll(() => app.close());
+  const app = forAllTests(startOnboardedApp);
 
   const whatIf = (query: string) => app.admin.get(`/v1/clusters/${app.clusterId}/what-if${query}`);
 
@@ -75,15 +70,13 @@ describe('what-if for a cluster that was never read', () => {
 });
 
 onEachDatabasePreferringPostgres('an arbiter with clusters of two customers', (start) => {
-  let app: JobsApp;
   let customerId: string;
   let otherCluster: string;
   let customer: Agent;
   let other: Agent;
 
+  const app = forAllTests(() => startOnboardedApp({ start }));
   beforeAll(async () => {
-    app = await startJobsApp({ start });
-    await app.ended(await app.onboard());
     await app.tick('read-after-job');
     expect((await app.admin.get(`/v1/arbiters/${app.arbiterId}/clients`)).body.items).toHaveLength(2);
     customerId = await app.customer('Another');
@@ -103,7 +96,6 @@ onEachDatabasePreferringPostgres('an arbiter with clusters of two customers', (s
     other = (await app.tokenFor({ scopes: ['read'], customerId })).agent;
     await putState(app, app, 'ok');
   });
-  afterAll(() => app.close());
 
   const impact = async (agent: Agent) =>
     (await agent.get(`/v1/arbiters/${app.arbiterId}/restart-impact`).expect(200)).body;
@@ -205,11 +197,7 @@ onEachDatabasePreferringPostgres('an arbiter with clusters of two customers', (s
     await putState(app, { clusterId: otherCluster, customerId }, 'ok');
     const address = addressOf(2);
     app.hosts.cluster.down.add(2);
-    app.hosts.before(
-      'look-node.sh',
-      () => Promise.reject(new SshFailure('ssh_connect_timeout', address as HostAddress)),
-      address,
-    );
+    app.hosts.before('look-node.sh', failing('ssh_connect_timeout'), address);
     await app.tick('look-at-nodes', 'look-at-arbiter');
     const { findings } = (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`)).body;
     expect(findings).toContainEqual(expect.objectContaining({ code: 'one_failure_from_loss' }));
