@@ -1,24 +1,21 @@
 /** @module-tag thorough */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import supertest from 'supertest';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { directoryForAllTests, forAllTests } from '../runner/set-up.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
-import { buildService, Run, type Build } from './built-service.ts';
+import { buildService, Run } from './built-service.ts';
 
 const ADMIN = 'an-admin-token-of-this-test-that-is-long-enough';
 
 const guarantees = (): void => {
-  let build: Build;
-  let postgres: PostgresServer;
-  let folder: string;
   let runs: Run[];
 
-  beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'umpire-roles-'));
-    build = buildService();
-    postgres = await PostgresServer.start();
+  const folder = directoryForAllTests();
+  const build = forAllTests(buildService);
+  const postgres = forAllTests(() => PostgresServer.start());
+  beforeAll(() => {
     const shared = {
       UMPIRE_ADMIN_TOKEN: ADMIN,
       UMPIRE_RATE_LIMIT_PER_MINUTE: '1000000',
@@ -31,15 +28,14 @@ const guarantees = (): void => {
 
   afterAll(async () => {
     for (const run of runs) await run.end('SIGKILL');
-    await postgres.stop();
-    build[Symbol.dispose]();
-    rmSync(folder, { recursive: true });
   });
 
   const url = (index: number): Promise<string> => {
     const run = runs[index];
     return run ? run.listening() : Promise.reject(new Error('no such process'));
   };
+
+  const adminOf = async (index: number) => supertest.agent(await url(index)).auth(ADMIN, { type: 'bearer' });
 
   it('all start at once on an empty database, and are ready', async () => {
     for (const index of [0, 1, 2]) {
@@ -51,24 +47,15 @@ const guarantees = (): void => {
   });
 
   it('the API processes serve the same data, and one token works on both', async () => {
-    const made = await supertest(await url(0))
-      .post('/v1/customers')
-      .auth(ADMIN, { type: 'bearer' })
-      .send({ name: 'A' });
+    const made = await (await adminOf(0)).post('/v1/customers').send({ name: 'A' });
     expect(made.status).toBe(201);
-    const read = await supertest(await url(1))
-      .get(made.headers['location'] ?? '')
-      .auth(ADMIN, { type: 'bearer' });
+    const read = await (await adminOf(1)).get(made.headers['location'] ?? '');
     expect(read.body).toEqual(made.body);
   });
 
   it('an Idempotency-Key applies across them', async () => {
     const post = async (index: number) =>
-      supertest(await url(index))
-        .post('/v1/customers')
-        .auth(ADMIN, { type: 'bearer' })
-        .set('Idempotency-Key', 'across')
-        .send({ name: 'Once' });
+      (await adminOf(index)).post('/v1/customers').set('Idempotency-Key', 'across').send({ name: 'Once' });
     const first = await post(0);
     const second = await post(1);
     expect(second.text).toBe(first.text);
@@ -76,10 +63,7 @@ const guarantees = (): void => {
   });
 
   it('the worker serves nothing but its health', async () => {
-    await supertest(await url(2))
-      .get('/v1/customers')
-      .auth(ADMIN, { type: 'bearer' })
-      .expect(404);
+    await (await adminOf(2)).get('/v1/customers').expect(404);
     await supertest(await url(2))
       .get('/metrics')
       .expect(200);
