@@ -115,8 +115,12 @@ export class SimulatedCluster {
   }
 
   protected async run(node: SimulatedNode, ...call: ScriptCall): Promise<ToolOutput> {
+    const [{ name }, [nonce = '']] = call;
+    return name === 'look-node.sh' ? told(report(this.readingOf(node), nonce)) : await this.askFake(node, ...call);
+  }
+
+  protected async askFake(node: SimulatedNode, ...call: ScriptCall): Promise<ToolOutput> {
     const [{ name }, args] = call;
-    if (name === 'look-node.sh') return told(report(this.readingOf(node), args[0] ?? ''));
     this.#updateConnections();
     this.fakes.printed.set(node.fake.address, this.sectionsOf(node, name, args));
     const output = await runOnFake(this.fakes, 'node', node.fake.address, ...call);

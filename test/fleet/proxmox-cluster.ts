@@ -131,7 +131,8 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
     }
     this.#databases[node.id].store(args, options);
     this.#showCertificate(node);
-    const output = await super.run(node, script, args, options);
+    // Readings too: the fake adds its clock, so each one is stored as new. The month of the pictures depends on that.
+    const output = await this.askFake(node, script, args, options);
     if (options.payload?.['PAYLOAD_CONFIG']) this.#spread(node.fake.config);
     return output;
   }
