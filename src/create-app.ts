@@ -3,6 +3,7 @@ import { NestFactory } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
 import type { DestinationStream } from 'pino';
 import { MIGRATIONS } from '../migrations/migrations.ts';
+import { sealClearUrls } from '../migrations/seal-clear-urls.ts';
 import { BootToken } from './access/boot-token.ts';
 import { IdempotencyInterceptor } from './access/idempotency.interceptor.ts';
 import { ReplayFilter } from './access/replay.filter.ts';
@@ -76,6 +77,7 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   const database = await openDatabase({ url, dataDirectory, entities: ENTITIES, migrations: MIGRATIONS });
   opened.adopt(database, () => database.close());
   const { keyring, warning } = await sealingKey(config.kekFile, database);
+  await sealClearUrls(database, keyring);
   const surroundings = { config, clock, loops, database, keyring, ssh, network, mailer };
   const logger = new Log(log);
   const options = { logger, bodyParser: false, abortOnError: false };

@@ -126,21 +126,6 @@ export class DeliveriesStore {
     return failures;
   }
 
-  /** The attempts at one target that got an answer with a body. */
-  answeredAttempts(session: Session, targetId: string): Promise<DeliveryAttempt[]> {
-    return session.manager
-      .createQueryBuilder(DeliveryAttempt, 'a')
-      .innerJoin(Delivery.tableName, 'd', 'd.id = a.deliveryId')
-      .where(`d.targetId = :targetId AND a.answer <> ''`, { targetId })
-      .getMany();
-  }
-
-  /** Deletes the row first, so that SQLite overwrites what it said. */
-  async replaceAttempt(tx: Transaction, attempt: DeliveryAttempt): Promise<void> {
-    await tx.manager.delete(DeliveryAttempt, { id: attempt.id });
-    await this.recordAttempt(tx, attempt);
-  }
-
   /** Releases all claims. Only for a database that no other process uses. */
   async releaseAll(tx: Transaction, now: Instant): Promise<void> {
     await tx.manager.update(Delivery, { claim: Not(IsNull()) }, { claim: null, dueAt: now });

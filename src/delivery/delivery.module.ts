@@ -21,7 +21,6 @@ import { NoticeAttachments } from './notice-attachments.ts';
 import { PacesStore } from './paces.store.ts';
 import { PruneNotices } from './prune-notices.ts';
 import { RepeatIncidents } from './repeat-incidents.ts';
-import { SealClearUrls } from './seal-clear-urls.ts';
 import { SendCheckpoints } from './send-checkpoints.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
@@ -50,7 +49,6 @@ import { Webhooks } from './webhooks.ts';
   providers: [
     WebhooksStore,
     WebhookSecrets,
-    SealClearUrls,
     Webhooks,
     MailRecipientsStore,
     MailRecipients,

@@ -28,12 +28,11 @@ export type Webhook = Row<typeof Webhook>;
 /** The URL is empty if it cannot be decrypted, so that the webhook can still be listed, corrected and deleted. */
 export type WebhookWithUrl = Webhook & { readonly url: string };
 
-/** The URL of a webhook from a version that did not seal it. `SealClearUrls` empties this table. */
+/** The URL of a webhook from a version that did not seal it. `migrations/seal-clear-urls.ts` empties this table. */
 export const ClearWebhookUrl = table('clear_webhook_urls', {
   webhookId: id().primary(),
   url: text(),
 });
-export type ClearWebhookUrl = Row<typeof ClearWebhookUrl>;
 
 /** Whose audit log has the events of a webhook. They name its host, so those of the provider's webhooks are not for a customer. */
 export const auditOwnerOf = ({ mayBeInside, customerId }: Webhook): string | null => (mayBeInside ? null : customerId);

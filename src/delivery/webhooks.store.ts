@@ -2,9 +2,9 @@ import { Injectable } from '@nestjs/common';
 import type { FindOptionsWhere } from 'typeorm';
 import type { Scope } from '../kernel/scope.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { lockIfShared, updateRow } from '../platform/database/rows.ts';
+import { updateRow } from '../platform/database/rows.ts';
 import { SubscribersStore } from './subscribers.store.ts';
-import { ClearWebhookUrl, Webhook } from './webhook.entity.ts';
+import { Webhook } from './webhook.entity.ts';
 
 @Injectable()
 export class WebhooksStore extends SubscribersStore<Webhook> {
@@ -14,17 +14,6 @@ export class WebhooksStore extends SubscribersStore<Webhook> {
   /** A webhook that the provider has created may lead into its network, or carry its credentials, even if it is about one customer. */
   protected override visibleIn(scope: Scope): FindOptionsWhere<Webhook> {
     return scope.kind === 'all' ? {} : { customerId: scope.customerId, mayBeInside: false };
-  }
-
-  clearUrls(session: Session): Promise<ClearWebhookUrl[]> {
-    return session.manager.find(ClearWebhookUrl);
-  }
-
-  /** Empties their table. Of several processes that start at once, only the first gets them. */
-  async takeClearUrls(tx: Transaction): Promise<ClearWebhookUrl[]> {
-    const urls = await tx.manager.find(ClearWebhookUrl, { order: { webhookId: 'ASC' }, ...lockIfShared(tx) });
-    await tx.manager.deleteAll(ClearWebhookUrl);
-    return urls;
   }
 
   activeIn(session: Session, format: Webhook['format']): Promise<Webhook[]> {
