@@ -87,6 +87,9 @@ import { SharedCredentials1764000118000 } from './1764000118000-shared-credentia
 import { Workers1764000119000 } from './1764000119000-workers.ts';
 import { NoFormerSteps1764000120000 } from './1764000120000-no-former-steps.ts';
 import { NoRejections1764000121000 } from './1764000121000-no-rejections.ts';
+import { RequiredFields1764000122000 } from './1764000122000-required-fields.ts';
+import { SightedIncidents1764000122100 } from './1764000122100-sighted-incidents.ts';
+import { ScheduledTests1764000122200 } from './1764000122200-scheduled-tests.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -179,4 +182,7 @@ export const MIGRATIONS = [
   Workers1764000119000,
   NoFormerSteps1764000120000,
   NoRejections1764000121000,
+  RequiredFields1764000122000,
+  SightedIncidents1764000122100,
+  ScheduledTests1764000122200,
 ];

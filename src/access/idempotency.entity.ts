@@ -7,8 +7,8 @@ export const IdempotentAnswer = table('idempotent_answers', {
   idempotencyKey: word().primary(),
   /** SHA-256 of the key, method, path and body. */
   requestHash: word(),
-  /** The id of the resource that the request creates, so that a second attempt finds what the first one created. null in old rows. */
-  newResourceId: id().named('made_id').nullable(),
+  /** The id of the resource that the request creates, so that a second attempt finds what the first one created. */
+  newResourceId: id().named('made_id'),
   /** null while the first request is still under way. */
   status: count().nullable(),
   /** Status, headers and body; sealed with the Idempotency-Key, and then with the key file. */

@@ -77,10 +77,9 @@ export class IdempotencyStore {
     now: Instant,
   ): Promise<ClaimOutcome> {
     const theLost = { ...placeOf(request), createdAt: lost.createdAt };
-    const newResourceId = lost.newResourceId ?? randomUUIDv7();
-    const { affected } = await tx.manager.update(IdempotentAnswer, theLost, { createdAt: now, newResourceId });
+    const { affected } = await tx.manager.update(IdempotentAnswer, theLost, { createdAt: now });
     return affected === 1
-      ? { kind: 'granted', claim: { ...request, claimedAt: now, newResourceId } }
+      ? { kind: 'granted', claim: { ...request, claimedAt: now, newResourceId: lost.newResourceId } }
       : { kind: 'running' };
   }
 }

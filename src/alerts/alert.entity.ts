@@ -25,8 +25,6 @@ export const Alert = table('alerts', {
   jobId: id().nullable(),
   /** null for the moment between its opening and the next round of `UpdateIncidents`, which alone writes it. */
   incidentId: id().nullable().indexed(),
-  /** It was sent to people by itself, before an upgrade, so they are told when it is resolved. */
-  predatesIncidents: flag().nullable().optional(),
   summary: text(),
   findings: json<readonly Finding[]>(),
   /** Data that depends on the rule, such as the vote's state. */

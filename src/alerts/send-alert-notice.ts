@@ -6,7 +6,7 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Notice } from '../kernel/notice.ts';
 import { Outbox } from './outbox.ts';
-import { noticeData, noticeWords, urgencyOf, type AlertAction, type Names, type NoticeAlert } from './rules/notice.ts';
+import { noticeData, describe, urgencyOf, type AlertAction, type Names, type NoticeAlert } from './rules/notice.ts';
 import type { Instant } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
@@ -39,7 +39,7 @@ export class SendAlertNotice {
     const names = await this.namesOf(session, alert);
     const contentWith = async (shown: Names, scope: Scope) => {
       const noticed = await this.asNoticed(session, scope, alert);
-      return { data: noticeData(action, noticed, shown), ...noticeWords(action, noticed, shown) };
+      return { data: noticeData(action, noticed, shown), subject: alert.summary, text: describe(noticed) };
     };
     return {
       event: EVENTS[action],
@@ -48,7 +48,6 @@ export class SendAlertNotice {
       urgency: urgencyOf(alert),
       page: `/alerts/${alertId}`,
       thread: alert.dedupKey,
-      isForPeopleToo: action === 'resolve' && alert.predatesIncidents === true,
       ...(await contentWith(names, EVERYTHING)),
       forCustomer: await contentWith({ ...names, arbiter: null }, onlyCustomer(customerId ?? '')),
     };

@@ -24,7 +24,7 @@ const checkSchema = resource('Check', {
     .describe(
       'How to fix a failed check. If it begins with #, paste all of it into a root shell on the host. null for customers if only the MSP can fix it.',
     ),
-  action: actionSchema.nullable().default(null).describe('The fix, if it is one command of Umpire.'),
+  action: actionSchema.nullable().describe('The fix, if it is one command of Umpire.'),
   since: time.describe('Since when the check has had this result.'),
 });
 

@@ -49,7 +49,7 @@ export class SendDigest {
 
   private async include(tx: Transaction, incident: Incident): Promise<OldOutage> {
     const { key, severity, assessment, since } = incident;
-    const notified = { severity, assessment, isForProviderOnly: true } as const;
+    const notified = { severity, assessment, topics: [], isForProviderOnly: true } as const;
     if (!(await this.incidents.change(tx, incident, { notified }))) throw new Overtaken(key);
     const { customer, cluster } = await this.alerts.namesOf(tx, incident);
     return { path: [customer?.name, cluster?.name].filter(Boolean).join('/'), since, assessment };

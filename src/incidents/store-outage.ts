@@ -106,7 +106,7 @@ const incidentOf = (
     openedAt: now,
     changedAt: now,
     clearedAt: to,
-    notified: isSent ? { severity, assessment } : null,
+    notified: isSent ? { severity, assessment, topics: [] } : null,
     outages: [outage],
   };
 };

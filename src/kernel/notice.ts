@@ -36,8 +36,6 @@ export interface Notice {
   readonly isForCustomerOnly?: boolean;
   /** Skips those who listen to one customer. */
   readonly isForProviderOnly?: boolean;
-  /** A notice about an alert that also goes to those who get incidents instead. */
-  readonly isForPeopleToo?: boolean;
   /** Goes only to receivers that hold an alarm or a ticket open until they get it. People have read all that it says. */
   readonly onlyEndsAlarm?: boolean;
   /** It is not sent before this. */

@@ -14,8 +14,8 @@ export interface Given {
   readonly invitationIds: readonly string[];
   /** How many nodes are expected to connect, until the first one names them all. */
   readonly invitedNodes: number;
-  /** Whether a `restrict` job follows the vote. Missing in rows from older releases. */
-  readonly restricted?: boolean;
+  /** Whether a `restrict` job follows the vote. */
+  readonly restricted: boolean;
   /** Of a cluster that was waiting. Its hosts may be a stranger's, so they must not bring in another name or further nodes. */
   readonly waitingName?: string;
   /** For the job. */

@@ -187,7 +187,7 @@ export const presentOnboarding = (state: OnboardingState, lines: readonly string
     clusterId,
     stage: state.stage,
     invited: given.invitationIds.length > 0,
-    restricted: given.restricted ?? false,
+    restricted: given.restricted,
     name: cluster?.name ?? progress.found?.name ?? null,
     nodes: shown.map((node) => ({ fingerprint: null, confirmed: false, ...node })),
     namedNodes: given.nodes,

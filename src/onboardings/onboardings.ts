@@ -85,7 +85,7 @@ export class Onboardings implements OnModuleInit {
         hostKeys: asked.hostKeys ?? [],
         invitationIds: invitation ? [invitation.id] : [],
         invitedNodes: lines.length,
-        restricted: asked.restricted,
+        restricted: asked.restricted ?? false,
         waitingName,
         options: asked.options ?? {},
       },

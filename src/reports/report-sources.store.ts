@@ -14,7 +14,6 @@ import type { AuditEvent } from '../audit/rules/event.ts';
 import type { Period } from '../kernel/time.ts';
 import { Customer } from '../customers/customer.entity.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
-import { isNotRoutine } from '../changes/engine/proofs/routine-jobs.ts';
 import type { Session } from '../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../platform/database/rows.ts';
 import { indexed, optional } from '../platform/database/index-choice.ts';
@@ -186,7 +185,7 @@ const jobHeads = (session: Session) =>
   session.manager
     .createQueryBuilder(Job, 'row')
     .select(JOB_COLUMNS.map((column) => `row.${column}`))
-    .where(isNotRoutine('row'));
+    .where(`NOT (row.isScheduledTest AND row.state = 'done')`);
 
 const JOB_COLUMNS = [
   ...(['id', 'kind', 'customerId', 'clusterId', 'arbiterId', 'state', 'finding'] as const),

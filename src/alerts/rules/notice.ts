@@ -57,7 +57,7 @@ export const RESOLUTIONS: Readonly<Record<Resolution, string>> = {
   gone: 'Umpire no longer monitors this.',
 };
 
-const describe = ({ rule, summary, findings, resolution }: NoticeAlert): string => {
+export const describe = ({ rule, summary, findings, resolution }: NoticeAlert): string => {
   if (resolution !== null) return `${RESOLUTIONS[resolution]} The alert was: ${summary}`;
   const { why, remedy } = alertRule(rule);
   const seen = findings.map(({ subject, message }) => `- ${subject}: ${message}`);
@@ -106,10 +106,6 @@ export const noticeData = (
   links: linksOf(alert, names),
 });
 
-const PREFIXES: Readonly<Record<AlertAction, string>> = { open: '', update: 'Update: ', resolve: 'Resolved: ' };
-
-const line = (name: string, value: string | null | undefined): string[] => (value ? [`${name}: ${value}`] : []);
-
 /** Some pagers show only 130 bytes, which must leave room for the problem. */
 const LONGEST_CUSTOMER = 40;
 
@@ -123,34 +119,4 @@ export const withCustomerFirst = (text: string, { customer, cluster }: Names, co
   const name =
     letters.length > LONGEST_CUSTOMER ? `${letters.slice(0, LONGEST_CUSTOMER - 1).join('')}…` : customer.name;
   return `${name}${cluster ? `/${cluster.name}` : ''}${colon} ${text}`;
-};
-
-const topicOf = (rule: AlertRuleName, { cluster, arbiter, customer }: Names): string => {
-  const { title } = alertRule(rule);
-  if (customer && (cluster || !arbiter)) return title;
-  return `${title}: ${cluster?.name ?? arbiter?.name ?? 'Umpire'}`;
-};
-
-export const headlineOf = (rule: AlertRuleName, names: Names): string => withCustomerFirst(topicOf(rule, names), names);
-
-export const noticeWords = (
-  action: AlertAction,
-  alert: NoticeAlert,
-  names: Names,
-): { readonly subject: string; readonly text: string } => {
-  const text = [
-    describe(alert),
-    '',
-    ...line('Customer', names.customer?.name),
-    ...line('Cluster', names.cluster?.name),
-    ...line('Arbiter', names.arbiter?.name),
-    ...line('Since', iso(alert.since)),
-    ...line('Resolved', isoOrNull(alert.resolvedAt)),
-    ...line('Ticket', alert.ticket && `${alert.ticket.system} ${alert.ticket.id}`),
-    ...line('Alert', `/v1/alerts/${alert.id}`),
-  ].join('\n');
-  return {
-    subject: withCustomerFirst(`[${alert.severity}] ${PREFIXES[action]}${topicOf(alert.rule, names)}`, names),
-    text,
-  };
 };

@@ -41,8 +41,8 @@ export interface CheckedNow {
   readonly evidence: CheckEvidence;
   /** How to fix it; null unless the check has failed. */
   readonly mend: string | null;
-  /** If the fix is one command of Umpire. Missing in rows from older releases. */
-  readonly action?: Action | null;
+  /** If the fix is one command of Umpire. */
+  readonly action: Action | null;
 }
 
 /** Whether it is unknown only because the host could not be reached. */

@@ -8,8 +8,8 @@ export interface StoredCheck extends CheckedNow, Due {
   readonly since: Instant;
   /** The last result that was not unknown; null if there was none. */
   readonly known: { readonly result: Exclude<CheckResult, 'unknown'>; readonly since: Instant } | null;
-  /** How many times in a row the host was reached but the result was unknown. Missing in rows from older releases. */
-  readonly unjudged?: number;
+  /** How many times in a row the host was reached but the result was unknown. */
+  readonly unjudged: number;
 }
 
 export const CONFORMANCE_STATES = ['conformant', 'not-conformant', 'unknown'] as const;
@@ -71,7 +71,7 @@ const wasMet = ({ result, known }: StoredCheck): boolean => result === 'unknown'
 
 /** It was met before, but can no longer be checked. The same change may have broken it. */
 export const isNoLongerCheckable = (check: StoredCheck): boolean =>
-  wasMet(check) && (check.unjudged ?? 0) >= UNKNOWN_RESULTS_TO_REPORT;
+  wasMet(check) && check.unjudged >= UNKNOWN_RESULTS_TO_REPORT;
 
 /** It was met before, and is unknown for the first time. Another check shows whether that lasts. */
 export const needsRecheck = (check: StoredCheck): boolean => wasMet(check) && check.unjudged === 1;

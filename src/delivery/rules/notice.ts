@@ -41,16 +41,13 @@ export interface Listener {
 /** Concerns all customers, but is sent only to those who have subscribed to it. */
 export const concernsAll = (event: NoticeEvent): boolean => event === 'audit.checkpoint';
 
-type Addressed = Pick<
-  Notice,
-  'event' | 'customerId' | 'isForCustomerOnly' | 'isForProviderOnly' | 'isForPeopleToo' | 'onlyEndsAlarm'
->;
+type Addressed = Pick<Notice, 'event' | 'customerId' | 'isForCustomerOnly' | 'isForProviderOnly' | 'onlyEndsAlarm'>;
 
 const includes = (events: readonly ChosenEvent[] | null, ...wanted: readonly string[]): boolean | undefined =>
   events?.some((event) => wanted.includes(event));
 
 /** Programs get every alert, and incidents only on request. People get incidents, whichever of the two they have chosen. */
-const isSubscribed = ({ event, isForPeopleToo = false }: Addressed, { events, format }: Listener): boolean => {
+const isSubscribed = ({ event }: Addressed, { events, format }: Listener): boolean => {
   // It replaces messages about incidents, but a program that has chosen its events does not expect it.
   if (event === 'restore.digest' && format !== 'umpire')
     return includes(events, 'alert.opened', 'incident.opened') ?? true;
@@ -58,7 +55,7 @@ const isSubscribed = ({ event, isForPeopleToo = false }: Addressed, { events, fo
   if (kind !== 'alert' && kind !== 'incident')
     return includes(events, event === 'report.failed' ? 'report.ready' : event) ?? !concernsAll(event);
   if (format === 'umpire') return includes(events, event) ?? kind === 'alert';
-  return (kind === 'incident' || isForPeopleToo) && (includes(events, `alert.${action}`, `incident.${action}`) ?? true);
+  return kind === 'incident' && (includes(events, `alert.${action}`, `incident.${action}`) ?? true);
 };
 
 /** Umpire's own format and templates may be anything, so they count as ticket systems. */

@@ -51,10 +51,7 @@ const listed = (label: string, codes: readonly CheckCode[], language: Language):
   return codes.length === 0 ? [] : [`${label} ${new Intl.ListFormat(language).format([...titles, ...rest])}.`];
 };
 
-/**
- * Names the checks after the opening sentence, and gives the cure of the first. The detail is empty in incidents of earlier versions,
- * and for customers if it is about an arbiter.
- */
+/** Names the checks after the opening sentence, and gives the cure of the first. The detail may be empty: customers get none of an arbiter. */
 export const withChecks = (opening: string, { detail }: Values, language: Language): { what: string; next: string } => {
   const checks = detail.split(' ').flatMap((word) => {
     const [code = '', obstacle] = word.split(':');

@@ -8,8 +8,8 @@ import { lasts, SETTLING_MS, type Sighting } from './sighting.ts';
 const isForCustomers = ({ key, customerId, notified }: IncidentState): boolean =>
   customerId === null && key !== KEYS.tunnels && notified !== null && !notified.isForProviderOnly;
 
-export const codesFor = (customerId: string, { parts, assessment }: Notified): CauseCode[] =>
-  [parts?.[customerId] ?? assessment.causes[0]?.code ?? []].flat();
+export const codesFor = (customerId: string, { parts, assessment }: Notified): readonly CauseCode[] =>
+  parts?.[customerId] ?? assessment.causes.slice(0, 1).map(({ code }) => code);
 
 /** Whether the recipients of this part of an incident have been notified. */
 export const isToldOf = ({ customerId }: Sighting, incident: IncidentState): boolean =>

@@ -68,21 +68,6 @@ const shownBy = (watched: Watched, facts: Facts): Map<string, Assessment> => {
   return shown;
 };
 
-/** The alerts in an incident that an earlier version has opened. */
-const adopted = ({ alerts, sightings, customerId, clusterId, arbiterId }: Watched, facts: Facts): Sighting[] => {
-  const ids = new Set(alerts.map(({ incidentId }) => incidentId));
-  for (const { incidentId } of sightings) ids.delete(incidentId);
-  ids.delete(null);
-  const incidents = ids.size === 0 ? [] : [...facts.open.values()].filter(({ id }) => ids.has(id));
-  return incidents.flatMap(({ id: incidentId, key, assessment, since, clearedAt: endedAt }) => {
-    if (sightings.some((one) => one.key === key)) return [];
-    const timers =
-      endedAt === null ? timersFor(key, assessment, [], { view: viewOf(null), start: since, now: facts.now }) : [];
-    const own = { id: facts.newId(), key, incidentId, assessment, timers, since, endedAt };
-    return { ...own, customerId, clusterId, arbiterId, alerts: [], heldUntil: null, version: 0 };
-  });
-};
-
 /** The delay of an alert's rule is part of the grace period. */
 const startOf = (key: string, watched: Watched, facts: Facts): Instant => {
   const assessment = facts.assessments.get(watched.id);
@@ -102,7 +87,7 @@ export const isReported = (sighting: Sighting, facts: Facts): boolean =>
   reportedIncidentOf(sighting, facts) !== undefined;
 
 const untoldTimers = (sighting: Sighting, facts: Facts): Timer[] =>
-  sighting.timers.filter((timer) => !reportedIncidentOf(sighting, facts)?.notified?.topics?.includes(topicOf(timer)));
+  sighting.timers.filter((timer) => !reportedIncidentOf(sighting, facts)?.notified?.topics.includes(topicOf(timer)));
 
 /** The message about a lost quorum has named it or its node, or that about a dark site a node that has not come back. */
 const isKnownFrom = (earlier: Sighting, sighting: Sighting, timer: Timer, facts: Facts): boolean => {
@@ -154,7 +139,7 @@ const withOthers = (sighting: Sighting, all: readonly Sighting[], watched: Watch
 export const followCauses = (watched: Watched, facts: Facts): Sighting[] => {
   const { id, customerId, clusterId, arbiterId } = watched;
   const { now } = facts;
-  const before = new Map([...adopted(watched, facts), ...watched.sightings].map((one) => [one.key, one]));
+  const before = new Map(watched.sightings.map((one) => [one.key, one]));
   const shown = shownBy(watched, facts);
   const view = viewOf(facts.assessments.get(id) ?? null, facts.subjects.get(id));
   const others = watched.sightings.flatMap((one) => (isAboutQuorum(one) ? [] : untoldTimers(one, facts)));

@@ -11,10 +11,10 @@ export type IncidentResolution = Resolution | 'merged';
 export interface Notified {
   readonly severity: AlertSeverity;
   readonly assessment: Assessment;
-  /** Those of the timers that people know of. Missing if an earlier version has sent the notice. */
-  readonly topics?: readonly string[];
-  /** What each customer was told of its part in an incident of the provider, by its id. Earlier versions stored one code. */
-  readonly parts?: Readonly<Record<string, CauseCode | readonly CauseCode[]>>;
+  /** Those of the timers that people know of. */
+  readonly topics: readonly string[];
+  /** What each customer was told of its part in an incident of the provider, by its id. */
+  readonly parts?: Readonly<Record<string, readonly CauseCode[]>>;
   /** Set when the first notice is sent, so that no customer gets an update without it. */
   readonly isForProviderOnly?: true;
 }

@@ -22,8 +22,8 @@ export interface IncidentNews extends Names {
   /** The site was dark, but the journals of its nodes show that they had their quorum. */
   readonly hasKeptRunning?: boolean;
   readonly guests?: GuestNews;
-  /** When its cause went away. Missing in notices that an earlier version stored. */
-  readonly clearedAt?: string | null;
+  /** When its cause went away. */
+  readonly clearedAt: string | null;
   readonly resolution: IncidentResolution | null;
   readonly ticket: Ticket | null;
 }

@@ -53,7 +53,7 @@ export const isPartOf = (quorum: Sighting | undefined, sighting: Sighting, now: 
 /** It still has a fault that the incident had reported before that seemed to be over. */
 export const hasOutlasted = ({ key, timers }: Sighting, incident: IncidentState): boolean =>
   key === incident.key &&
-  timers.some((one) => one.since < (incident.clearedAt ?? 0) && incident.notified?.topics?.includes(topicOf(one)));
+  timers.some((one) => one.since < (incident.clearedAt ?? 0) && incident.notified?.topics.includes(topicOf(one)));
 
 /** An incident that is over stays open for a while, in case its fault returns. It has to end before another fault gets its key. */
 export const awaitsKey = (sighting: Sighting, { alerts }: Watched, { open, now }: Facts): boolean => {

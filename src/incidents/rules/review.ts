@@ -82,7 +82,7 @@ const isUpdateDue = (
   const isMuted = now < (mutedUntil ?? now);
   const isAfter = (ms: number): boolean => updateSentAt === null || now - updateSentAt >= ms;
   // A mute covers only the hosts that people were told about.
-  if (news.some((timer) => !isMuted || (timer.host !== null && !namesHost(notified.topics ?? [], timer))))
+  if (news.some((timer) => !isMuted || (timer.host !== null && !namesHost(notified.topics, timer))))
     return isAfter(NEWS_EVERY_MS);
   if (!isSettled || now - changedAt < stableAfter(assessment, known)) return false;
   if (isWorse(severity, notified.severity) || (assessment.meaning === 'ran_twice' && known.meaning !== 'ran_twice'))
@@ -122,7 +122,7 @@ export const reviewIncident = <T extends IncidentState>(
   const status = statusOf(sightings);
   const incident = withStatus(before, status, severityOf(before, sightings), now);
   const all = sightings.flatMap(({ timers }) => timers);
-  const known = new Set(before.notified && (before.notified.topics ?? all.map(topicOf)));
+  const known = new Set(before.notified?.topics);
   const isKnown = (timer: Timer): boolean => known.has(topicOf(timer));
   // A fault that has returned since the last message gets its grace period again.
   const isStillKnown = (timer: Timer): boolean =>

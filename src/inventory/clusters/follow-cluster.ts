@@ -54,8 +54,7 @@ export class FollowCluster {
     if (node.confirmedKey === undefined) return;
     // The plan has checked the key. It does not say who confirmed it, so assume the customer wherever that was possible.
     const scope = (await this.hostKeys.needsProvider(node.credentialId)) ? EVERYTHING : onlyCustomer(customerId);
-    const { confirmedKey: hostKeyFingerprint, chosenBy = 'provider' } = node;
-    const hostKey = await this.hostKeys.prepare(scope, customerId, { ...node, hostKeyFingerprint, chosenBy });
+    const hostKey = await this.hostKeys.prepare(scope, customerId, { ...node, hostKeyFingerprint: node.confirmedKey });
     await this.hostKeys.insert(tx, actor, { ...hostKey, id: node.hostKeyId });
   }
 }
@@ -69,16 +68,5 @@ const rowOf = (
 ): Node => {
   const same = nodes.find(({ id, machineId }) => id === node.id && machineId === node.machineId);
   const { wayIn = null, brought = null, leftovers = null } = same ?? {};
-  // Plans from before there were routes lack the field.
-  return {
-    ...node,
-    via: node.via ?? null,
-    clusterId,
-    customerId,
-    position,
-    wayIn,
-    firewallTrace: null,
-    brought,
-    leftovers,
-  };
+  return { ...node, clusterId, customerId, position, wayIn, firewallTrace: null, brought, leftovers };
 };

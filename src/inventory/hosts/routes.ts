@@ -50,7 +50,6 @@ export class Routes {
    * @throws HostRefusal if there is no such route, or it is somebody else's, or the chooser may not name this address
    */
   async to({ address, via }: RoutedHost, customerId: string | null, chooser: Chooser): Promise<Route> {
-    // Plans from before there were routes lack the field.
     const found: OwnedRoute | null = via ? await this.find(via) : { route: DIRECT, customerId };
     if (found?.customerId !== customerId) throw new HostRefusal(error('route_missing', address));
     if (chooser === 'provider' || (await this.startsAtCustomer(found, chooser))) return found.route;

@@ -53,7 +53,7 @@ onEachDatabase('alerts', (start) => {
         event: 'alert.opened',
         customerId: app.customerId,
         occurredAt: app.clock.now(),
-        subject: 'Bakery/duo: [critical] Arbiter’s vote is missing',
+        subject: alert?.summary,
       }),
     ]);
     expect(app.notices[0]?.data).toMatchObject({

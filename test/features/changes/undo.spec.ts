@@ -1,6 +1,4 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Job } from '../../../src/changes/engine/records/job.entity.ts';
-import { anyError } from '../../unit/any-finding.ts';
 import { versionIn } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { startJobsApp, type JobsApp, type ShownJob } from './jobs-app.ts';
@@ -202,21 +200,5 @@ describe('a job that is asked to cancel', () => {
     begin();
     expect(await app.ended(id)).toMatchObject({ state: 'undone' });
     expect(answer).toBe(409);
-  });
-
-  it('keeps its finding after a retry if an earlier release froze it', { tags: 'thorough' }, async () => {
-    app.hosts.before('start-qdevice.sh', () => refusing('vote_not_cast'), SECOND);
-    app.hosts.before('stop-qdevice.sh', () => refusing('votes_missing'), SECOND);
-    const id = await app.onboard();
-    await app.ended(id);
-    const finding = anyError('job_frozen', SECOND, 'The undo failed.', {
-      step: 'start-qdevice',
-      cause: 'votes_missing',
-    });
-    await app.database.write((tx) => tx.manager.save(Job, { id, finding }));
-
-    app.hosts.leave('stop-qdevice.sh');
-    await app.admin.post(`/v1/jobs/${id}/retry`).expect(202);
-    expect(await app.until(id, 'undone', 'frozen')).toMatchObject({ state: 'undone', finding });
   });
 });

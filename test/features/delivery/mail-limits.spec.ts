@@ -7,7 +7,7 @@ import type { Agent } from '../app.ts';
 import { created, eventually } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { remove, shown } from '../records/requests.ts';
-import { deliveriesOf, enqueue } from './receiver.ts';
+import { deliveriesOf, enqueueIncident } from './receiver.ts';
 
 const RECIPIENTS = '/v1/mail-recipients';
 const DAILY = { kind: 'changes', format: 'json', covers: 'day', cron: '0 6 * * *', timeZone: 'UTC' };
@@ -84,17 +84,17 @@ onEachDatabase('the mail that a customer can cause', (start) => {
     const limits = app.umpire.app.get(MailLimits, { strict: false });
     await Promise.all(Array.from({ length: 199 }, () => limits.countMail(customerId, 'stranger@x.example')));
     mail.seen.length = 0;
-    for (const event of ['alert.opened', 'report.failed', 'alert.resolved'] as const) {
-      await enqueue(app, { event, customerId, subject: event });
+    for (const event of ['incident.opened', 'report.failed', 'incident.resolved'] as const) {
+      await enqueueIncident(app, { event, customerId, subject: event });
       for (const id of [stranger, manager, noc]) await settled(id);
     }
     const sent = mail.seen.map(({ to, source }) => `${to.join()} ${/^Subject: (\S*)/m.exec(source)?.[1]}`);
     expect(sent.toSorted()).toEqual([
-      'manager@msp.example alert.opened',
-      'manager@msp.example alert.resolved',
-      'noc@msp.example alert.opened',
-      'noc@msp.example alert.resolved',
-      'stranger@x.example alert.opened',
+      'manager@msp.example incident.opened',
+      'manager@msp.example incident.resolved',
+      'noc@msp.example incident.opened',
+      'noc@msp.example incident.resolved',
+      'stranger@x.example incident.opened',
     ]);
     expect((await settled(stranger))[0]).toMatchObject({
       state: 'failed',

@@ -4,7 +4,7 @@ import { Secret } from '../../../src/platform/crypto/secret.ts';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startApp, type TestApp } from '../app.ts';
-import { deliveriesOf, enqueue } from './receiver.ts';
+import { deliveriesOf, enqueueIncident } from './receiver.ts';
 
 const PASSWORD = 'the-password-of-the-mail-server';
 
@@ -42,8 +42,12 @@ describe('notices by e-mail', () => {
     const all = await add({ address: 'noc@msp.example' });
     const own = await add({ address: 'it@acme.example', customerId });
     const resolved = await add({ address: 'bills@msp.example', events: ['alert.resolved'] });
-    await enqueue(app, { customerId, subject: 'Acme: the vote is lost\r\nBcc: x@y.example', text: 'alpha lost it.' });
-    await enqueue(app, { customerId: null, event: 'alert.resolved', subject: 'The arbiter is back' });
+    await enqueueIncident(app, {
+      customerId,
+      subject: 'Acme: the vote is lost\r\nBcc: x@y.example',
+      text: 'alpha lost it.',
+    });
+    await enqueueIncident(app, { customerId: null, event: 'incident.resolved', subject: 'The arbiter is back' });
     await seen(4);
     const sent = mail.seen.map(({ to, source }) => `${to.join()} ${/^Subject: (.*)$/m.exec(source)?.[1]?.trim()}`);
     expect(sent.toSorted()).toEqual([
@@ -77,7 +81,7 @@ describe('notices by e-mail', () => {
     const id = await add({ address: 'noc@msp.example' });
     const log = async () => (await deliveriesOf(app, `/v1/mail-recipients/${id}`))[0]?.log;
     mail.refuse = { code: 550, words: '5.7.30 Basic authentication is not supported for Client Submission.' };
-    await enqueue(app);
+    await enqueueIncident(app);
     await expect.poll(log).toMatchObject([{ finding: { message: expect.stringContaining('UMPIRE_SMTP_OAUTH_URL') } }]);
     mail.refuse = null;
     await remove(id);
@@ -87,7 +91,7 @@ describe('notices by e-mail', () => {
     const id = await add({ address: 'nobody@msp.example' });
     const path = `/v1/mail-recipients/${id}`;
     mail.refuse = { code: 550, words: 'no such mailbox' };
-    await enqueue(app);
+    await enqueueIncident(app);
     await expect.poll(async () => (await deliveriesOf(app, path))[0]?.state).toBe('failed');
     const [failed] = await deliveriesOf(app, path);
     expect(failed?.log).toMatchObject([{ status: 550, finding: { code: 'mail_refused' } }]);

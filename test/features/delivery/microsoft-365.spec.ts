@@ -3,7 +3,7 @@ import { Secret } from '../../../src/platform/crypto/secret.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp } from '../app.ts';
-import { deliveriesOf, enqueue } from './receiver.ts';
+import { deliveriesOf, enqueueIncident } from './receiver.ts';
 
 /* After Microsoft's "Authenticate an IMAP, POP or SMTP connection using OAuth". */
 const USER = 'umpire@msp.example';
@@ -57,7 +57,7 @@ const lastAttempt = async () => JSON.stringify((await deliveriesOf(app, recipien
 const arrived = (count: number) => expect.poll(() => mail.seen.length, PATIENT).toBe(count);
 
 it('says why Microsoft 365 gives no token, and sends the mail once it does', async () => {
-  await enqueue(app);
+  await enqueueIncident(app);
   await expect.poll(lastAttempt, PATIENT).toContain('invalid_client, AADSTS7000215');
   expect((await lastAttempt()) + app.logged()).not.toContain(SECRET);
   secret = SECRET;
@@ -67,11 +67,11 @@ it('says why Microsoft 365 gives no token, and sends the mail once it does', asy
 });
 
 it('keeps a token until it is refused', async () => {
-  await enqueue(app);
+  await enqueueIncident(app);
   await arrived(2);
   expect(issued).toBe(1);
   valid = 2;
-  await enqueue(app);
+  await enqueueIncident(app);
   await expect.poll(lastAttempt, PATIENT).toContain('5.7.3');
   app.clock.advance(10_000);
   await app.tick('deliver-notices');

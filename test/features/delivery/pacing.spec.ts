@@ -8,7 +8,7 @@ import { startMailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
-import { ALLOWED, deliveriesOf, enqueue, registerAt, removeReceivers, settled } from './receiver.ts';
+import { ALLOWED, deliveriesOf, enqueue, enqueueIncident, registerAt, removeReceivers, settled } from './receiver.ts';
 
 const PATIENT = { timeout: 50_000 };
 
@@ -62,16 +62,16 @@ onEachDatabasePreferringPostgres('the pace of deliveries', (start) => {
 
   it('keeps the rate of a format, and gives the next turn to the most urgent', async () => {
     const path = `/v1/webhooks/${(await registerAt(app, web, { format: 'slack' })).id}`;
-    for (let n = 0; n < 8; n += 1) await enqueue(processes[n % processes.length]!, { subject: 'a report' });
+    for (let n = 0; n < 8; n += 1) await enqueueIncident(processes[n % processes.length]!, { subject: 'a report' });
     const waiting = (await after(0, path)).filter(({ state }) => state === 'pending');
     expect(web.seen).toHaveLength(5);
     expect(waiting.map(({ nextAttemptAt }) => Date.parse(nextAttemptAt!) - app.clock.now())).toEqual([
       1_000, 1_000, 1_000,
     ]);
 
-    await enqueue(app, { subject: 'a warning', urgency: 50, thread: 'a' });
-    await enqueue(app, { subject: 'an error', urgency: 20 });
-    await enqueue(app, { subject: 'the warning is now critical', urgency: 0, thread: 'a' });
+    await enqueueIncident(app, { subject: 'a warning', urgency: 50, thread: 'a' });
+    await enqueueIncident(app, { subject: 'an error', urgency: 20 });
+    await enqueueIncident(app, { subject: 'the warning is now critical', urgency: 0, thread: 'a' });
     for (let second = 0; second < 4; second += 1) await after(SECOND_MS, path);
     expect(titles().slice(5)).toEqual(['a warning', 'the warning is now critical', 'an error', 'a report']);
   });
@@ -108,7 +108,7 @@ onEachDatabasePreferringPostgres('the pace of deliveries', (start) => {
       onTestFinished(() => held.splice(0).forEach((done) => done()));
       const paths: string[] = [];
       for (let n = 0; n < 7; n += 1) paths.push(await addRecipient(`noc${n}@msp.example`));
-      await enqueue(app);
+      await enqueueIncident(app);
       await tickAll('deliver-notices');
       const deliveries = await Promise.all(paths.map((path) => deliveriesOf(app, path)));
       expect(deliveries.flat().filter(({ attempts }) => attempts > 0)).toHaveLength(3);

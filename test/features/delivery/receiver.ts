@@ -13,7 +13,6 @@ export const enqueue = (app: TestApp, notice: Partial<Notice> = {}): Promise<boo
   app.database.write((tx) =>
     app.umpire.app.get(EnqueueNotice, { strict: false }).run(tx, {
       event: 'alert.opened',
-      isForPeopleToo: true,
       customerId: null,
       occurredAt: app.clock.now(),
       data: { what: 'lost' },
@@ -22,6 +21,10 @@ export const enqueue = (app: TestApp, notice: Partial<Notice> = {}): Promise<boo
       ...notice,
     }),
   );
+
+/** Mailboxes, chats and pagers get no alerts. */
+export const enqueueIncident = (app: TestApp, notice: Partial<Notice> = {}): Promise<boolean> =>
+  enqueue(app, { event: 'incident.opened', ...notice });
 
 export interface MadeWebhook {
   readonly id: string;

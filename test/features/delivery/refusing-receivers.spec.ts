@@ -9,7 +9,7 @@ import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-
 import { created, eventually } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
-import { ALLOWED, deliveriesOf, enqueue, registerAt } from './receiver.ts';
+import { ALLOWED, deliveriesOf, enqueue, enqueueIncident, registerAt } from './receiver.ts';
 
 /** As Healthchecks has it, which is told of a failure. */
 const PING = '/ping/01900000-0000-7000-8000-000000000001';
@@ -68,7 +68,9 @@ onEachDatabase('receivers that may have stopped working', (start) => {
     await deliver();
   };
   const alert = async (customerId: string | null = null): Promise<void> => {
+    // Each receiver gets one of the two.
     await enqueue(app, { customerId });
+    await enqueueIncident(app, { customerId });
     await deliver();
   };
   /** What the watcher gets from one round. */

@@ -1,15 +1,16 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { Proofs1764000072000 } from '../../../migrations/1764000072000-proofs.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
-import { Job, JobStep, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
+import { RequestJob } from '../../../src/changes/engine/plan/request-job.ts';
+import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { Proof } from '../../../src/changes/engine/proofs/proof.entity.ts';
+import { isOnlyTest } from '../../../src/changes/rules/jobs/proof.ts';
 import { RoutineVoteProof } from '../../../src/changes/proofs/routine-vote-proof.ts';
 import { RunTests } from '../../../src/failover/run-tests.ts';
-import { THE_SERVICE } from '../../../src/kernel/actor.ts';
+import { theServiceAsCaller } from '../../../src/kernel/caller.ts';
 import { DAY_MS, iso, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
-import { insertRows } from '../../../src/platform/database/rows.ts';
 import { User } from '../../cli/user.ts';
 import { onEachEarlierDatabase } from '../access/earlier-data.ts';
 import { ADMIN_TOKEN } from '../app.ts';
@@ -143,23 +144,20 @@ onEachDatabase('The nightly proof', (start) => {
     ]);
   });
 
-  it('is left out of lists and reports if it passed as a job, unless a person asked or the standby got a new copy', async () => {
+  it('is left out of lists and reports if it passed as a job, unless a person asked', async () => {
     const from = iso(app.clock.now());
     const asked = await created(app.admin, '/v1/jobs', { kind: 'prove-arbiter', arbiterId: app.arbiterId }, 202);
     await app.ended(asked);
-    const copies = ['prove-arbiter', 'sync-standby', 'sync-standby'].map((kind) => ({ kind, id: randomUUIDv7() }));
-    const renewal = copies[2]?.id ?? '';
-    await app.database.write(async (tx) => {
-      await tx.manager.update(Job, { id: asked }, { state: 'done' });
-      const job = await tx.manager.findOneByOrFail(Job, { id: asked });
-      await insertRows(tx, Job, ...copies.map((copy) => ({ ...job, ...copy, askedBy: THE_SERVICE })));
-      const step = await tx.manager.findOneByOrFail(JobStep, { jobId: asked });
-      await insertRows(tx, JobStep, { ...step, jobId: renewal, name: 'record-standby' });
-      const command = await tx.manager.findOneByOrFail(TranscriptEntry, { jobId: asked });
-      await insertRows(tx, TranscriptEntry, ...copies.map(({ id }) => ({ ...command, id, jobId: id })));
-    });
-    expect((await get('/v1/jobs')).items).toHaveLength(4);
-    expect((await get('/v1/jobs?scheduledTests=hide')).items).toMatchObject([{ id: renewal }, { id: asked }]);
+    await app.database.write((tx) => tx.manager.update(Job, { id: asked }, { state: 'done' }));
+    await night();
+    const failed = await latestJob();
+    const passed = randomUUIDv7();
+    const scheduled = { kind: 'prove-arbiter', arbiterId: app.arbiterId, options: {}, dryRun: false } as const;
+    await part(RequestJob).run(theServiceAsCaller(passed), scheduled);
+    await app.ended(passed);
+    await app.database.write((tx) => tx.manager.update(Job, { id: passed }, { state: 'done' }));
+    expect((await get('/v1/jobs')).items).toHaveLength(3);
+    expect((await get('/v1/jobs?scheduledTests=hide')).items).toMatchObject([{ id: failed.id }, { id: asked }]);
     app.clock.advance(1_000);
     const { summary } = await readJson(app.admin, { kind: 'access', from, to: iso(app.clock.now()) });
     expect(summary).toMatchObject({ jobs: 2, sessions: 2 });
@@ -183,6 +181,12 @@ onEachDatabase('The nightly proof', (start) => {
     await runDue();
     expect((await proofs()).map(({ outcome }) => outcome).toSorted()).toEqual(['passed', 'unfinished']);
   });
+});
+
+it('a job that gives the standby a new copy is more than a test', () => {
+  expect(isOnlyTest('sync-standby', [{ name: 'try-instance' }])).toBe(true);
+  expect(isOnlyTest('sync-standby', [{ name: 'try-instance' }, { name: 'record-standby' }])).toBe(false);
+  expect(isOnlyTest('rotate', [])).toBe(false);
 });
 
 onEachEarlierDatabase('Proofs that ran as jobs', (upgrade) => {

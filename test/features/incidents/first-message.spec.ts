@@ -1,9 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Alert } from '../../../src/alerts/alert.entity.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import { forEachTest } from '../../runner/set-up.ts';
-import { startMailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp } from '../app.ts';
 import { handsOn, startAlertsApp } from '../alerts/alerts-app.ts';
@@ -125,22 +123,4 @@ describe('after a restart of Umpire', () => {
     await timeline.play([10, withoutArbiter('duo'), ARBITER_DOWN], [60, stopped('duo', ARBITER_AWAY), ARBITER_DOWN]);
     expect(timeline.messages.map(({ second }) => second)).toEqual([15, 60]);
   });
-});
-
-it('people hear when an alert is resolved that they were told of before the upgrade', async () => {
-  const mail = await startMailServer();
-  onTestFinished(() => mail.close());
-  const smtp = { host: '127.0.0.1', port: mail.port, isTls: false, login: null, from: 'umpire@msp.example' };
-  const app = await startAlertsApp(startApp, { config: { smtp } });
-  onTestFinished(() => app.close());
-  const timeline = new Timeline(app);
-  await timeline.play([60, nodeDown('duo')]);
-  await app.database.write((tx) => tx.manager.update(Alert, { state: 'open' }, { predatesIncidents: true }));
-  await app.admin
-    .post('/v1/mail-recipients')
-    .send({ address: 'noc@msp.example', events: ['alert.resolved'] })
-    .expect(201);
-  await timeline.heal();
-  await expect.poll(() => mail.seen.length).toBe(2);
-  expect(mail.seen.map(({ source }) => source).join()).toMatch(/Resolved: Next failure stops the cluster/);
 });

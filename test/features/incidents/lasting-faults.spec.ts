@@ -180,6 +180,6 @@ describe('a fault that outlasts the cause of its incident', () => {
     await app.database.write((tx) => tx.manager.update(Cluster, { id: app.clusterId }, { state: 'registered' }));
     await app.admin.post(`/v1/clusters/${app.clusterId}/removal`).send({ keepKey: true }).expect(200);
     expect(await app.alerts('?state=open')).toEqual([]);
-    expect(app.notices.at(-1)).toMatchObject({ event: 'alert.resolved', subject: expect.stringContaining('duo') });
+    expect(app.notices.at(-1)).toMatchObject({ event: 'alert.resolved', data: { cluster: { name: 'duo' } } });
   });
 });

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { SightedIncidents1764000122100 } from '../../../migrations/1764000122100-sighted-incidents.ts';
 import { Incident, SightingRow } from '../../../src/incidents/incident.entity.ts';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
@@ -169,6 +170,9 @@ onEachDatabase('two faults at once (invariant 48)', (start) => {
         { notified: { severity: notified!.severity, assessment: notified!.assessment } as never },
       );
       await manager.clear(SightingRow);
+      const migration = new SightedIncidents1764000122100();
+      await migration.down(manager.queryRunner!);
+      await migration.up(manager.queryRunner!);
     });
     await timeline.play([100, vote], [400, degraded('duo', DEVICE_STOPPED)]);
     await timeline.heal();

@@ -9,8 +9,8 @@ const ALLOWED: readonly RegExp[] = [
   /\b0=1\b/,
   // Only at the start, and deliveries are deleted after 30 days.
   /^UPDATE "deliveries" SET "claim"/,
-  // The filter `scheduledTests`. Before its page is full it skips only proofs of earlier releases, whose number no longer grows.
-  /name = 'record-standby'\)+( AND \("jobs"\."id" < \S+\))? ORDER BY "jobs"\."id" DESC LIMIT \d+$/,
+  // The filter `scheduledTests`. Before its page is full it skips only the tests that ran as jobs, which few do any more.
+  /"is_scheduled_test" AND state = 'done'\)+( AND \("jobs"\."id" < \S+\))? ORDER BY "jobs"\."id" DESC LIMIT \d+$/,
   // The filter `expiresBefore`. An index finds the newest certificate that matches, and most of those before it match too.
   /SELECT MAX\(id \|\| ''\) FROM certificates WHERE not_after </,
 ];

@@ -52,7 +52,7 @@ onEachDatabasePreferringPostgres('what customers get to see', (start) => {
       due: 0,
     } as const;
     const times = { checkedAt: ONBOARDED, nextAt: FRESH.freshUntil, evaluateAt: null };
-    const { kept: checks } = keepChecks(ONBOARDED, [check], []);
+    const { kept: checks } = keepChecks(ONBOARDED, [{ ...check, action: null }], []);
     await app.database.write((tx) => new ConformanceStore().keep(tx, { ...result, ...times, checks }));
   });
   afterAll(async () => {

@@ -14,7 +14,8 @@ const ARBITER: Subject = { id: 'N', name: 'north', customer: null, nodes: [] };
 
 const failed = (code: CheckCode, more: Partial<StoredCheck> = {}): StoredCheck => {
   const { title } = CONFORMANCE[code];
-  return { code, title, result: 'failed', subject: 'a', evidence: {}, mend: '', since, known: null, ...more };
+  const history = { since, known: null, unjudged: 0 };
+  return { code, title, result: 'failed', subject: 'a', evidence: {}, mend: '', action: null, ...history, ...more };
 };
 
 const diagnosisFor = (checks: readonly StoredCheck[], subject = CLUSTER, reader: Reader = 'provider') => {

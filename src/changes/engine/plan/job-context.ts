@@ -112,9 +112,7 @@ export class JobContext {
     const instance = job.instanceId === null ? null : await this.arbiters.findInstance(session, job.instanceId);
     if (!arbiter || !instance || (job.clusterId !== null && !cluster)) return null;
     const { toArbiterId, otherHost } = job.plan;
-    const nextArbiter =
-      (otherHost && { via: null, ...otherHost }) ??
-      (toArbiterId ? await this.arbiters.find(session, EVERYTHING, toArbiterId) : null);
+    const nextArbiter = otherHost ?? (toArbiterId ? await this.arbiters.find(session, EVERYTHING, toArbiterId) : null);
     return { arbiter, nextArbiter, instance, cluster, served: await this.servedBy(cluster, instance) };
   }
 

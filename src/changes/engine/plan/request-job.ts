@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { isAllowed, refusal, type Plan } from '../../rules/jobs/plan.ts';
+import { isOnlyTest } from '../../rules/jobs/proof.ts';
 import { MINUTE_MS, type Clock } from '../../../kernel/time.ts';
 import { HostSession, type InstallationId } from '../../../inventory/hosts/host-session.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';
@@ -193,6 +194,7 @@ export class RequestJob {
       instanceId: target.instance.id,
       options: options as Readonly<Record<string, unknown>>,
       askedBy,
+      isScheduledTest: askedBy?.kind === 'service' && isOnlyTest(asked.kind, plan.steps),
       state: 'queued',
       direction: 'forward',
       plan: { ...plan, steps: [] },

@@ -18,6 +18,8 @@ export const Job = table('jobs', {
   options: json<Readonly<Record<string, unknown>>>(),
   /** Who requested the job, and from where; null for old jobs, for which this was not recorded. */
   askedBy: json<Actor>().nullable(),
+  /** The service has requested it only to test a qnetd or its standby. */
+  isScheduledTest: flag().default(false).optional(),
   state: word<JobState>().indexed(),
   /** `backward` while the job undoes what it did. */
   direction: word<'forward' | 'backward'>(),
@@ -49,8 +51,8 @@ export const JobStep = table('job_steps', {
   /** The name of the host or cluster, for people. */
   subject: word(),
   hostId: id().nullable(),
-  /** The step cannot be undone: once it has begun, the job can only move forward. null for old steps, none of which were lasting. */
-  lasting: flag().nullable(),
+  /** The step cannot be undone: once it has begun, the job can only move forward. */
+  lasting: flag(),
   /** From the plan. Never contains a secret. */
   input: json<Readonly<Record<string, unknown>>>(),
   /** What later steps, or the undo, need to know. Never contains a secret. */

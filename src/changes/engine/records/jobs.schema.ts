@@ -162,7 +162,7 @@ export const presentStep = ({ name, subject, stage, attempts, finding, startedAt
   ...wordsFor(name),
   subject,
   stage,
-  lasting: step.lasting === true,
+  lasting: step.lasting,
   state: step.state,
   attempts,
   finding,

@@ -8,7 +8,6 @@ import { broadFilters } from '../../../platform/database/index-choice.ts';
 import { ownedBy, type Scope } from '../../../kernel/scope.ts';
 import { JobArchivesStore } from '../archive/job-archives.store.ts';
 import { Job, JobEvent, JobStep, TranscriptEntry } from './job.entity.ts';
-import { isNotRoutine } from '../proofs/routine-jobs.ts';
 
 export interface JobFilter {
   readonly clusterId?: string | undefined;
@@ -44,7 +43,7 @@ export class JobsStore {
     const isNarrowed = scope.kind !== 'all' || clusterId !== undefined;
     // Earlier releases ran a proof as a job, for each qnetd and night.
     const broad = broadFilters({ state, kind, arbiterId }, { isNarrowed, common: ['done', 'prove-arbiter'] });
-    const hidden = scheduledTests === 'hide' && { askedBy: Raw(() => isNotRoutine(Job.tableName)) };
+    const hidden = scheduledTests === 'hide' && { isScheduledTest: Raw((is) => `NOT (${is} AND state = 'done')`) };
     const where = { ...broad, ...hidden, ...definedOnly({ clusterId }), ...ownedBy(scope) };
     return findPage(session.manager, Job, where, request);
   }

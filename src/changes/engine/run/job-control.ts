@@ -161,9 +161,7 @@ const resumedRows = ({ job, steps }: JobWithSteps, next: JobProgress): JobWithSt
  */
 const findingAfter = (job: Job, steps: readonly JobStep[], next: JobProgress): Finding | null => {
   if (next.direction === 'forward') return null;
-  // Jobs frozen by earlier releases have no stored reason, and only a cancelled job may end without a finding.
-  if (job.finding?.code === 'job_frozen')
-    return reasonForUndo(job.finding) ?? (job.cancelRequested ? null : job.finding);
+  if (job.finding?.code === 'job_frozen') return reasonForUndo(job.finding);
   if (job.direction === 'forward' || job.finding?.code !== 'service_frozen') return job.finding;
   return steps.find((step) => step.finding !== null)?.finding ?? job.finding;
 };

@@ -21,12 +21,12 @@ interface Input {
   readonly device: Device;
   readonly setAside: SetAside | null;
   readonly certificateIds: readonly string[];
-  /** The certificates of jobs that were given up. Missing in old jobs. */
-  readonly unrecordedIds?: readonly string[];
+  /** The certificates of jobs that were given up. */
+  readonly unrecordedIds: readonly string[];
   /** What still has to be removed from each node. `clear-leftovers` removes it from those that are online. */
   readonly nodes: readonly { readonly id: string; readonly leftovers: Leftovers }[];
-  /** The nodes that are online. Missing in old jobs. */
-  readonly presentIds?: readonly string[];
+  /** The nodes that are online. */
+  readonly presentIds: readonly string[];
 }
 
 const USES = {
@@ -54,7 +54,7 @@ export const recordOffboarding = jobStep({
       const changed = await recordDevice(tx, clusters, input.clusterId, NO_DEVICE, clock.now());
       if (!changed) return;
       for (const { id, leftovers } of input.nodes) await clusters.updateNodeCleanup(tx, id, { leftovers });
-      const ids = [...input.certificateIds, ...(input.unrecordedIds ?? [])];
+      const ids = [...input.certificateIds, ...input.unrecordedIds];
       await setCertificates(services, tx, ids, job.id, { state: 'revoked', revokedAt: clock.now() });
       await votes.forget(tx, [input.clusterId]);
       await audit.record(tx, theJob(job.id), job.customerId, {
@@ -63,7 +63,7 @@ export const recordOffboarding = jobStep({
       });
     });
     // Earlier readings no longer count, so its votes would be unknown until the next ones.
-    await registered.readNow(input.clusterId, input.presentIds ?? []);
+    await registered.readNow(input.clusterId, input.presentIds);
   },
 
   async undo({ job, input }: StepWork<Input>, services): Promise<void> {
@@ -75,8 +75,7 @@ export const recordOffboarding = jobStep({
       if (!changed) return;
       for (const { id } of input.nodes) await clusters.updateNodeCleanup(tx, id, { leftovers: null });
       await setCertificates(services, tx, input.certificateIds, job.id, { state: 'installed', revokedAt: null });
-      for (const id of input.unrecordedIds ?? [])
-        await certificates.change(tx, id, { state: 'issued', revokedAt: null });
+      for (const id of input.unrecordedIds) await certificates.change(tx, id, { state: 'issued', revokedAt: null });
       await audit.record(tx, theJob(job.id), job.customerId, {
         kind: 'cluster.device-restored',
         data: { clusterId: changed.id, name: changed.name },

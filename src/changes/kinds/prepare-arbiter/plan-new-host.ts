@@ -49,7 +49,7 @@ export class PlanNewHost {
     if (needs.length > 0) return fail(...stillNeeded('instance_in_use', arbiter.name, 'this-host', needs));
     const old = instance.formerHosts.findLast(({ kind }) => kind === 'taken-over');
     if (!old?.stopAt || !awaitsNewHost(instance)) return succeed({ stage: [] });
-    const host = { via: null, ...old.stopAt, id: instance.id, hostKeyId: arbiter.hostKeyId };
+    const host = { ...old.stopAt, id: instance.id, hostKeyId: arbiter.hostKeyId };
     const sessionOf = (id: string, subject: string) => (id === host.id ? openOther(host) : openHost(id, subject));
     const stop = await planStop({ host, instance, served }, sessionOf, this.clock);
     return stop.ok ? succeed({ stage: [stop.value], otherHost: host }) : stop;

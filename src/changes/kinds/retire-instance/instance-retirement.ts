@@ -23,7 +23,7 @@ interface Input {
 }
 
 /** See `startQnetd`: when the last instance stops, Debian's own service runs again. */
-type StopInput = Pick<RunInput, 'quietStock' | 'address'> & { readonly wasStopped?: boolean };
+type StopInput = Pick<RunInput, 'quietStock' | 'address'> & { readonly wasStopped: boolean };
 
 /** Stops a customer's own qnetd, now and at boot. The script refuses while clients are connected. */
 export const stopInstance = hostStep({

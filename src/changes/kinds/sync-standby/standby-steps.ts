@@ -45,8 +45,8 @@ export const tryInstance = hostStep({
 interface Reached {
   readonly address: string;
   readonly port: number;
-  /** Whether the port has Umpire's firewall; missing in old jobs. */
-  readonly firewalled?: boolean;
+  /** Whether the port has Umpire's firewall. */
+  readonly firewalled: boolean;
   readonly nodes: readonly { readonly id: string; readonly address: string }[];
 }
 
@@ -65,9 +65,7 @@ export const reachStandby = jobStep({
     signal.throwIfAborted();
     const cutOff = nodes.filter((_, index) => hasFailed(tests[index])).map((node) => node.address);
     if (cutOff.length === 0) return;
-    throw new StepFailure(
-      error('standby_port_closed', subject, { address, port, nodes: cutOff, firewalled: Boolean(firewalled) }),
-    );
+    throw new StepFailure(error('standby_port_closed', subject, { address, port, nodes: cutOff, firewalled }));
   },
 
   undo: null,

@@ -1,5 +1,5 @@
 import { error, warning, type Finding } from '../../../kernel/finding.ts';
-import { isFindingCode } from '../../../kernel/findings/catalogue.ts';
+import type { FindingCode } from '../../../kernel/findings/catalogue.ts';
 import { NO_WINDOW_SENT } from '../../../kernel/permit.ts';
 import { waysOut, type JobStatus } from './actions.ts';
 import type { StepProgress } from './progress.ts';
@@ -77,10 +77,10 @@ export const awaitedPermit = (finding: Finding | null | undefined): PermitWait |
 };
 
 /** Once the undo continues, the advice to retry gives way to the reason for the undo. */
-export const reasonForUndo = ({ params: { reason, reasonSubject, reasonMessage } }: Finding): Finding | null =>
-  typeof reason === 'string' && isFindingCode(reason)
-    ? { code: reason, severity: 'error', subject: String(reasonSubject), message: String(reasonMessage), params: {} }
-    : null;
+export const reasonForUndo = ({ params: { reason, reasonSubject, reasonMessage } }: Finding): Finding | null => {
+  const [code, subject, message] = [reason as FindingCode | undefined, String(reasonSubject), String(reasonMessage)];
+  return code ? { code, severity: 'error', subject, message, params: {} } : null;
+};
 
 /** The steps that may have had an effect that is still there. */
 export const begunSteps = <Step extends StepProgress>(steps: readonly Step[]): Step[] =>

@@ -15,7 +15,7 @@ export interface StepProgress {
   readonly stage: number;
   readonly state: StepState;
   /** The step cannot be undone: once it has begun, the job can only move forward. */
-  readonly lasting?: boolean | null;
+  readonly lasting?: boolean;
 }
 
 export interface JobProgress {

@@ -11,6 +11,10 @@ export type ProofOutcome = (typeof PROOF_OUTCOMES)[number];
 
 export const isTestKind = (kind: string): kind is TestKind => TEST_KINDS.some((test) => test === kind);
 
+/** A job that gives the standby a new copy is more than a test. */
+export const isOnlyTest = (kind: string, steps: readonly { readonly name: string }[]): boolean =>
+  isTestKind(kind) && !steps.some(({ name }) => name === 'record-standby');
+
 /**
  * The steps that may run without a stored job. Each can be repeated, and leaves nothing that must be undone after a crash: the copy that
  * `try-instance` starts admits no node, and ends by itself within a minute.

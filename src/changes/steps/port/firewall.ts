@@ -13,7 +13,7 @@ interface Replaced extends Port {
   /** Whether addresses that are already admitted stay. */
   readonly keepsOthers?: boolean;
   readonly wasFirewalled: boolean;
-  /** The addresses that a person has added, now and before; missing in old jobs. */
+  /** The addresses that a person has added, now and before; missing if the job leaves them as they are. */
   readonly named?: readonly string[];
   readonly namedBefore?: readonly string[];
 }

@@ -7,14 +7,14 @@ export interface RunInput {
   /** The previous state of the unit, for the undo. */
   readonly wasEnabled: boolean;
   readonly wasActive: boolean;
-  /** Whether it already ran with the settings of this service. Missing in old jobs. */
-  readonly wasOurs?: boolean;
-  /** Whether an earlier job has set it up on this host, even if it did not run. Missing in old jobs. */
-  readonly wasSetUp?: boolean;
+  /** Whether it already ran with the settings of this service. */
+  readonly wasOurs: boolean;
+  /** Whether an earlier job has set it up on this host, even if it did not run. */
+  readonly wasSetUp: boolean;
   /** Whether to stop Debian's service, which nobody should use if all customers have instances of their own. */
-  readonly quietStock?: boolean;
-  /** What the nodes have as `host:`. Missing in old jobs. */
-  readonly address?: string;
+  readonly quietStock: boolean;
+  /** What the nodes have as `host:`. */
+  readonly address: string;
 }
 
 const yes = (value: boolean): string => (value ? 'yes' : 'no');
@@ -23,7 +23,7 @@ const yes = (value: boolean): string => (value ? 'yes' : 'no');
 export const startInstance = async (
   host: HostSession,
   { key }: InstancePlace,
-  { quietStock = false, address = '' }: Pick<RunInput, 'quietStock' | 'address'>,
+  { quietStock, address }: Pick<RunInput, 'quietStock' | 'address'>,
   keepsStopped = false,
 ): Promise<void> => {
   const args = [key, yes(quietStock), address, ...(keepsStopped ? ['keep-stopped'] : [])];
@@ -37,7 +37,7 @@ export const startQnetd = hostStep({
   undoTitle: 'Stop it, if it was not running before',
 
   async do({ host, qnetd, input }: HostStepWork<RunInput>): Promise<void> {
-    if (qnetd.key === STOCK_INSTANCE.key) await host().change(SCRIPTS.startQnetd, { args: [input.address ?? ''] });
+    if (qnetd.key === STOCK_INSTANCE.key) await host().change(SCRIPTS.startQnetd, { args: [input.address] });
     else await startInstance(host(), qnetd, input);
   },
 

@@ -1,15 +1,8 @@
-import type { Finding } from '../../../kernel/finding.ts';
 import type { Notice, NoticeEvent } from '../../../kernel/notice.ts';
 import { iso } from '../../../kernel/time.ts';
 import { incidentText, isIncidentNews } from '../../../incidents/rules/notice-text.ts';
-import {
-  headlineOf,
-  RESOLUTIONS,
-  type AlertAction,
-  type Names,
-  type NoticeAlert,
-} from '../../../alerts/rules/notice.ts';
-import { alertRule, type AlertSeverity } from '../../../alerts/rules/rule.ts';
+import type { AlertAction, Names } from '../../../alerts/rules/notice.ts';
+import type { AlertSeverity } from '../../../alerts/rules/rule.ts';
 
 /** A notice in the parts from which every format is put together. All texts are plain. */
 export interface Message {
@@ -36,14 +29,9 @@ export interface Message {
   readonly data: Notice['data'];
 }
 
-type AlertData = Names &
-  Pick<NoticeAlert, 'dedupKey' | 'rule' | 'severity' | 'summary' | 'resolution'> & {
-    readonly action: AlertAction;
-    readonly since: string;
-    readonly findings: readonly Finding[];
-  };
+/** What the data of alerts and of incidents have in common. */
+type Problem = Names & Pick<Message, 'action' | 'rule' | 'severity' | 'since'> & { readonly dedupKey: string };
 
-const MOST_FINDINGS = 5;
 const SEVERITIES: Partial<Record<NoticeEvent, AlertSeverity>> = {
   'audit.damaged': 'critical',
   'report.failed': 'warning',
@@ -54,45 +42,18 @@ type Stored = Pick<Notice, 'event' | 'occurredAt' | 'data' | 'subject' | 'text'>
 
 export const messageOf = ({ id, event, occurredAt, data, subject: title, text }: Stored): Message => {
   const link = (data['links'] as { page?: string } | undefined)?.page ?? null;
-  const common = { event, title, link, at: iso(occurredAt), data };
-  if ('dedupKey' in data) {
-    const about = aboutAlert(data as unknown as AlertData);
-    if (!isIncidentNews(data)) return { ...common, ...about };
-    const { headline, problem, remedy } = incidentText(data, 'en');
-    return { ...common, ...about, headline, text: problem, remedy };
+  const at = iso(occurredAt);
+  const news = isIncidentNews(data) ? incidentText(data, 'en') : null;
+  const words = { title, headline: news?.headline ?? title, text: news?.problem ?? text, remedy: news?.remedy ?? null };
+  const common = { event, link, at, data, ...words };
+  if (!('dedupKey' in data)) {
+    const nobody = { customer: null, cluster: null, arbiter: null };
+    const severity = SEVERITIES[event] ?? 'info';
+    return { ...common, ...nobody, action: 'inform', key: id, rule: event, severity, since: at };
   }
-  return {
-    ...common,
-    action: 'inform',
-    key: id,
-    rule: event,
-    severity: SEVERITIES[event] ?? 'info',
-    headline: title,
-    text,
-    remedy: null,
-    customer: null,
-    cluster: null,
-    arbiter: null,
-    since: common.at,
-  };
-};
-
-const aboutAlert = (alert: AlertData): Omit<Message, 'event' | 'title' | 'link' | 'at' | 'data'> => {
-  const { action, dedupKey: key, rule, severity, summary, findings, resolution, since } = alert;
-  const seen = findings.slice(0, MOST_FINDINGS).map(({ subject, message }) => `• ${subject}: ${message}`);
-  return {
-    action,
-    key,
-    rule,
-    severity,
-    since,
-    headline: headlineOf(rule, alert),
-    text: resolution === null ? [summary, ...seen].join('\n') : `${RESOLUTIONS[resolution]} The alert was: ${summary}`,
-    remedy: resolution === null ? alertRule(rule).remedy : null,
-    customer: alert.customer?.name ?? null,
-    cluster: alert.cluster?.name ?? null,
-    arbiter: alert.arbiter?.name ?? null,
-  };
+  const { action, dedupKey: key, rule, severity, since, customer, cluster, arbiter } = data as unknown as Problem;
+  const names = { customer: customer?.name ?? null, cluster: cluster?.name ?? null, arbiter: arbiter?.name ?? null };
+  return { ...common, ...names, action, key, rule, severity, since };
 };
 
 export const factsOf = ({ action, customer, cluster, arbiter, since }: Message): (readonly [string, string])[] =>

@@ -2,8 +2,7 @@
 export interface SshAccess {
   readonly address: string;
   readonly sshPort: number;
-  /** Missing in what was stored before there were routes. */
-  readonly via?: string | null;
+  readonly via: string | null;
   readonly credentialId: string;
   readonly confirmedKey: string;
 }

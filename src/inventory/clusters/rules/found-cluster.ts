@@ -13,7 +13,7 @@ export interface FoundNode {
   readonly hostKeyId: string;
   /** Its SSH host key, if `hostKeyId` is still to be created. */
   readonly confirmedKey?: string;
-  /** Who chose its place, with `confirmedKey`. Plans of earlier versions lack it. */
+  /** Who chose its place, with `confirmedKey`. */
   readonly chosenBy?: Chooser;
   readonly nodeId: number | null;
   readonly name: string | null;

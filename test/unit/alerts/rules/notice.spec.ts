@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import {
   noticeData,
-  noticeWords,
   urgencyOf,
+  withCustomerFirst,
   type Names,
   type NoticeAlert,
 } from '../../../../src/alerts/rules/notice.ts';
@@ -124,34 +124,10 @@ describe('the order of waiting notices', () => {
   });
 });
 
-describe('mail about an alert', () => {
-  it('has the severity, problem and owner in its subject', () => {
-    expect(noticeWords('open', alert, names).subject).toBe('Bakery/duo: [critical] Arbiter’s vote is missing');
-    expect(noticeWords('update', alert, names).subject).toBe(
-      'Bakery/duo: [critical] Update: Arbiter’s vote is missing',
-    );
-    expect(noticeWords('resolve', resolved, names).subject).toBe(
-      'Bakery/duo: [critical] Resolved: Arbiter’s vote is missing',
-    );
-    const withoutCustomer = { customer: null, cluster: null, arbiter: names.arbiter };
-    expect(noticeWords('open', alert, withoutCustomer).subject).toBe('[critical] Arbiter’s vote is missing: north');
-    const customer = { id: 'id', name: 'B'.repeat(200), externalRefs: [] };
-    expect(noticeWords('open', alert, { ...withoutCustomer, customer }).subject).toBe(
-      `${'B'.repeat(39)}…: [critical] Arbiter’s vote is missing: north`,
-    );
-  });
-
-  it('says what was found, what to do and where to look', () => {
-    const { text } = noticeWords('resolve', resolved, names);
-    expect(text.split('\n').slice(-7)).toEqual([
-      'Customer: Bakery',
-      'Cluster: duo',
-      'Arbiter: north',
-      'Since: 2026-11-22T10:00:00.000Z',
-      'Resolved: 2026-11-22T10:01:30.000Z',
-      'Ticket: psa T1',
-      'Alert: /v1/alerts/alert-1',
-    ]);
-    expect(noticeWords('open', alert, names).text).toContain('What to do: Check that qnetd is running');
-  });
+it('a title begins with the customer, whose name leaves room for the problem', () => {
+  expect(withCustomerFirst('No vote', names)).toBe('Bakery/duo: No vote');
+  const withoutCustomer = { customer: null, cluster: null, arbiter: names.arbiter };
+  expect(withCustomerFirst('No vote', withoutCustomer)).toBe('No vote');
+  const customer = { id: 'id', name: 'B'.repeat(200), externalRefs: [] };
+  expect(withCustomerFirst('No vote', { ...withoutCustomer, customer })).toBe(`${'B'.repeat(39)}…: No vote`);
 });

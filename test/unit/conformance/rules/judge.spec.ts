@@ -18,6 +18,7 @@ const check = (outcome: Outcome, code: FindingCode = 'clock_right'): CheckedNow 
   code,
   title: 'A title',
   subject: 'north',
+  action: null,
   result: outcome === 'unreached' ? 'unknown' : outcome,
   evidence:
     outcome === 'unreached'
