@@ -105,6 +105,12 @@ const CORRECTIONS: readonly Correction[] = [
     onlyWith: /^\.command was "systemctl (start|enable --now) corosync-qdevice" and is "umpire start-device /,
     reason: 'The advice for a stopped device was a root command, which nobody could run behind a closed router.',
   },
+  {
+    releases: ['v1.1.0-22b5fcb'],
+    difference:
+      /^GET \/v1\/clusters\/\S+: body\.(guests\.)?(counts\.(protected|restarting|unknown) |headline |warnings had |guests\[\d+\]\.(outcome was "restarts"|isProtected was true|reasons had |targets had ))/,
+    reason: 'Guests were said to restart on evidence that lacked the sources of their storages (invariant 45).',
+  },
 ];
 
 const applies = ({ difference, onlyWith }: Correction, line: string, all: readonly string[]): boolean => {
