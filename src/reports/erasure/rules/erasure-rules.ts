@@ -1,4 +1,5 @@
 import { HAS_SHARED_OUTPUT } from '../../../changes/rules/jobs/shared-output.ts';
+import { JOBS_BESIDE } from './jobs-beside.ts';
 
 /** Rows to delete, or to overwrite with the values in `set`. */
 export type ErasingRule = {
@@ -6,7 +7,7 @@ export type ErasingRule = {
   /** Each `?` stands for the customer's id or, with `each`, for one of the ids that it selects. */
   readonly where: string;
   /** For history, which can be long: selects the ids that it belongs to. It is erased first, one id at a time. */
-  readonly each?: string;
+  readonly each?: string | typeof JOBS_BESIDE;
 } & (
   | { readonly action: 'delete' }
   | { readonly action: 'overwrite'; readonly set: Readonly<Record<string, string | null>> }
@@ -29,10 +30,6 @@ const OWN_WEBHOOKS = 'SELECT id FROM webhooks WHERE customer_id = ?';
 const NO_PLAN = JSON.stringify({ steps: [], findings: [], quorum: null });
 
 const OWN_JOBS = 'SELECT id FROM jobs WHERE customer_id = ?';
-/** The jobs on its arbiters since its first own one. The proof of another customer's qnetd touches only that qnetd and its nodes. */
-const JOBS_BESIDE = `SELECT id FROM jobs WHERE arbiter_id IN (SELECT arbiter_id FROM jobs WHERE ${OWN})
-  AND (ended_at IS NULL OR ended_at >= (SELECT MIN(created_at) FROM jobs WHERE ${OWN}))
-  AND NOT (kind = 'prove-arbiter' AND options LIKE '%"customerId":"%' AND LOWER(options) NOT LIKE '%' || LOWER(?) || '%')`;
 /** From jobs, because the rows of the clusters have already been deleted. */
 const OWN_CLUSTERS = 'SELECT DISTINCT cluster_id AS id FROM jobs WHERE customer_id = ? AND cluster_id IS NOT NULL';
 const NOTED_CLIENTS = `job_id = ? AND name = 'note-clients'
