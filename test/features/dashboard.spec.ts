@@ -1,16 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { PROJECT } from '../machine/build.ts';
-import { startApp, type TestApp } from './app.ts';
+import { forAllTests } from '../runner/set-up.ts';
+import { startApp } from './app.ts';
 
 const ASSETS = join(PROJECT, 'dist/web/assets');
 
 describe('the files of the dashboard', () => {
-  let app: TestApp;
-  beforeAll(async () => void (app = await startApp({ config: { publicUrl: 'https://umpire.example' } })));
-  afterAll(() => app.close());
+  const app = forAllTests(() => startApp({ config: { publicUrl: 'https://umpire.example' } }));
 
   const browse = (path: string) => app.nobody.get(path).accept('text/html');
 

@@ -1,11 +1,12 @@
 import { once } from 'node:events';
 import { get, type ClientRequest, type IncomingMessage } from 'node:http';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
+import { forAllTests } from '../../runner/set-up.ts';
 import { startApp } from '../app.ts';
 import { patch, shown } from '../records/requests.ts';
 import { ROUTES } from './route-table.ts';
-import { startWorld, type World } from './world.ts';
+import { startWorld } from './world.ts';
 
 interface Schema {
   readonly $ref?: string;
@@ -21,13 +22,11 @@ const rows = Object.entries(ROUTES).map(([route, row]) => {
   return { route, method, template, row };
 });
 
-let world: World;
 let document: { paths: Record<string, Record<string, Operation>>; components: { schemas: Record<string, Schema> } };
+const world = forAllTests(() => startWorld(startApp));
 beforeAll(async () => {
-  world = await startWorld(startApp);
   document = await shown(world.nobody, '/openapi.json');
 });
-afterAll(() => world.close());
 
 const rowsWhere = (holds: (operation: Operation) => boolean) =>
   rows.filter(({ template, method }) => holds(document.paths[template]![method]!));

@@ -1,18 +1,16 @@
-import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
+import { describe, expect, inject, it } from 'vitest';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { PostgresServer, onPostgres } from '../../unit/platform/postgres-server.ts';
 import { startApp, type IssuedToken, type TestApp } from '../app.ts';
+import { holdUp } from '../changes/interferences.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { startJobsApp } from '../changes/jobs-app.ts';
 import { unhinderedMs } from '../../runner/cpu-time.ts';
 import { MIGRATED } from '../prepared-databases.ts';
 
 onEachDatabase('the rotation of a token', (start) => {
-  let app: TestApp;
-  beforeEach(async () => {
-    app = await start();
-  });
-  afterEach(() => app.close());
+  const app = forEachTest(start);
 
   const rotate = async (id: string, body: object = {}) =>
     (await app.admin.post(`/v1/tokens/${id}/rotate`).send(body).expect(200)).body as {
@@ -69,9 +67,7 @@ onEachDatabase('the rotation of a token', (start) => {
 describe('a stream of events', () => {
   const ended = async (revoke: (app: TestApp, token: IssuedToken) => Promise<unknown>): Promise<number> => {
     const app = await startJobsApp();
-    let begin = () => {};
-    const begun = new Promise<void>((resolve) => (begin = resolve));
-    app.hosts.before('install-packages.sh', () => begun);
+    const begin = holdUp(app.hosts, 'install-packages.sh');
     try {
       const id = await app.onboard();
       const token = await app.tokenFor({ scopes: ['read'], expiresAt: '2026-11-22T12:00:00.000Z' });

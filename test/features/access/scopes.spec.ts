@@ -1,6 +1,6 @@
 import type { ExecutionContext } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { Authenticate } from '../../../src/access/authenticate.ts';
 import { cannotGrant, mayDo } from '../../../src/access/rules/permission.ts';
 import type { RateLimits } from '../../../src/access/rate-limits.ts';
@@ -8,7 +8,8 @@ import { TokenGuard } from '../../../src/access/token.guard.ts';
 import { TOKEN_SCOPES, type TokenScope } from '../../../src/kernel/token-scopes.ts';
 import { OpenToAll, Requires } from '../../../src/platform/http/decorators.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
-import { startApp, type IssuedToken, type TestApp } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { startApp, type IssuedToken } from '../app.ts';
 
 describe('what a scope permits', () => {
   it('several scopes permit what any of them does, and no scope permits nothing', () => {
@@ -67,18 +68,16 @@ describe('the guard on every route', () => {
 });
 
 describe('over HTTP', () => {
-  let app: TestApp;
   let read: IssuedToken;
   let operate: IssuedToken;
   let report: IssuedToken;
 
+  const app = forAllTests(startApp);
   beforeAll(async () => {
-    app = await startApp();
     read = await app.tokenFor({ scopes: ['read'] });
     operate = await app.tokenFor({ scopes: ['operate'] });
     report = await app.tokenFor({ scopes: ['report'] });
   });
-  afterAll(() => app.close());
 
   it('reading needs read, which operate includes and report does not', async () => {
     await read.agent.get('/v1/customers').expect(200);

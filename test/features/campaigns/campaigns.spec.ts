@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { storedKeyOf } from '../../../src/access/idempotency-key.ts';
 import { IdempotentAnswer } from '../../../src/access/idempotency.entity.ts';
 import { BeginMember } from '../../../src/campaigns/begin-member.ts';
@@ -13,16 +13,13 @@ import { notFound, Refusal, refused } from '../../../src/kernel/refusal.ts';
 import { Renewal } from '../../../src/renewal/renewal.entity.ts';
 import { VoteTransition } from '../../../src/votes/store/vote.entity.ts';
 import { User } from '../../cli/user.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { eventually } from '../changes/jobs-app.ts';
-import { startCampaignApp, type CampaignApp } from './campaign-app.ts';
+import { startCampaignApp } from './campaign-app.ts';
 
-let app: CampaignApp;
-beforeEach(async () => {
-  app = await startCampaignApp();
-});
-afterEach(() => app.close());
+const app = forEachTest(startCampaignApp);
 
 const idOf = (index: number): string => app.clusterIds[index] ?? '';
 const indexes = (): number[] => app.asked.map((id) => app.clusterIds.indexOf(id));

@@ -1,20 +1,18 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { told } from '../fake-cluster.ts';
 import type { Call } from '../fake-hosts.ts';
-import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { created, startOnboardedApp } from './jobs-app.ts';
 import { takeOwnForPrepared } from './own-instance.ts';
 
 const SECOND = '10.77.1.2';
 
-let app: JobsApp;
 let own: QnetdInstance;
+const app = forEachTest(startOnboardedApp);
 beforeEach(async () => {
-  app = await startJobsApp();
-  await app.ended(await app.onboard());
   own = await takeOwnForPrepared(app, app.arbiterId, app.customerId);
 });
-afterEach(() => app.close());
 
 const move = (to: 'own' | 'shared' = 'own') =>
   created(app.admin, '/v1/jobs', { kind: 'move', clusterId: app.clusterId, options: { to } }, 202);

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf, ARBITER_ADDRESS, versionIn } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { putState } from '../vote-rows.ts';
-import { startJobsApp, type JobsApp, type ShownJob, type Wishes } from './jobs-app.ts';
+import { failing, holdUp } from './interferences.ts';
+import { startJobsApp, startOnboardedApp, type JobsApp, type ShownJob, type Wishes } from './jobs-app.ts';
 
 let app: JobsApp;
 afterEach(() => app.close());
@@ -19,9 +19,7 @@ interface ShownCluster {
 
 /** The service with a cluster that has its device. */
 const onboarded = async (wishes: Wishes = {}): Promise<void> => {
-  app = await startJobsApp(wishes);
-  expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
-  app.hosts.calls.length = 0;
+  app = await startOnboardedApp(wishes);
 };
 
 const cluster = async (): Promise<ShownCluster> =>
@@ -195,9 +193,7 @@ describe('past the point of no return', () => {
     app.hosts.before('delete-database.sh', async () => {
       answers.push((await app.admin.post(`/v1/jobs/${id}/cancel`)).status);
     });
-    let begin = () => {};
-    const begun = new Promise<void>((resolve) => (begin = resolve));
-    app.hosts.before('hold-qdevice.sh', () => begun);
+    const begin = holdUp(app.hosts, 'hold-qdevice.sh');
     id = await app.offboard();
     begin();
     expect(await app.ended(id)).toMatchObject({ state: 'done' });
@@ -206,13 +202,7 @@ describe('past the point of no return', () => {
 
   it('what cannot be removed from a node is recorded, reported, and removed by the next offboarding', async () => {
     await onboarded();
-    app.hosts.before(
-      'delete-database.sh',
-      () => {
-        throw new SshFailure('ssh_connection_lost', SECOND as never);
-      },
-      SECOND,
-    );
+    app.hosts.before('delete-database.sh', failing('ssh_connection_lost'), SECOND);
     const job = await app.ended(await app.offboard());
     expect(job.state).toBe('done');
     expect(stepsNamed(job, 'clear-leftovers').map(({ subject, finding }) => [subject, finding?.code])).toEqual([

@@ -1,25 +1,18 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { User } from '../../cli/user.ts';
-import { ADMIN_TOKEN, TestClock } from '../app.ts';
+import { forAllTests } from '../../runner/set-up.ts';
+import { ADMIN_TOKEN, presentClock } from '../app.ts';
 import { STORAGES } from '../../unit/guests/site.ts';
 import { readJson } from '../reports/reports-app.ts';
-import { ISO, LOCAL, SHARED, startGuestsApp, type GuestsApp } from './guests-app.ts';
+import { ISO, LOCAL, SHARED, startGuestsApp } from './guests-app.ts';
 
-let app: GuestsApp;
-let user: User;
-beforeAll(async () => {
-  const clock = new TestClock();
-  clock.advance(Date.now() - clock.now());
-  app = await startGuestsApp(undefined, { clock });
-  user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+const app = forAllTests(() => startGuestsApp(undefined, { clock: presentClock() }));
+const user = forAllTests(() => new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN }));
+beforeAll(() => {
   app.site.guest(100, `name: mail\n${SHARED}`).guest(101, `name: till\n${LOCAL}`).guest(102, SHARED, { ha: null });
   app.site.guest(103, 'scsi0: tank:vm-103-disk-0').replicated(103, { last_sync: app.site.now - 600 });
   app.site.guest(104, SHARED, { node: app.names[1] });
-});
-afterAll(async () => {
-  user[Symbol.dispose]();
-  await app.close();
 });
 
 it('what-if lists the guests that would not restart, and counts them in its exit code only if asked', async () => {

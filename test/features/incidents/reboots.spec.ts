@@ -1,17 +1,15 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
-import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { startAlertsApp } from '../alerts/alerts-app.ts';
 import { nodeDown, rejoined } from '../alerts/troubled-votes.ts';
 
 onEachDatabasePreferringPostgres('a node that rejoins its cluster before Umpire can log in again', (start) => {
-  let app: AlertsApp;
-
+  const app = forEachTest(() => startAlertsApp(start));
   beforeEach(async () => {
-    app = await startAlertsApp(start);
     await app.instance({});
   });
-  afterEach(() => app.close());
 
   const minutes = async (count: number) => {
     for (let half = 0; half < 2 * count; half += 1) await app.pass(30);

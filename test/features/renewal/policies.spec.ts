@@ -1,25 +1,24 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
+import { forAllTests } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
-import type { Agent, TestApp } from '../app.ts';
+import type { Agent } from '../app.ts';
 
 const PATH = '/v1/renewal-policies';
 const DAY = 24 * 60;
 const FORTNIGHT = { validityMinutes: 14 * DAY, renewBeforeMinutes: 4 * DAY };
 
 onEachDatabase('renewal policies', (start) => {
-  let app: TestApp;
   let customerId: string;
   let owner: Agent;
   let another: Agent;
   let reader: Agent;
+  const app = forAllTests(start);
   beforeAll(async () => {
-    app = await start();
     customerId = await app.customer('The customer');
     owner = (await app.tokenFor({ scopes: ['admin'], customerId })).agent;
     another = (await app.tokenFor({ scopes: ['admin'], customerId: await app.customer('Another') })).agent;
     reader = (await app.tokenFor({ scopes: ['read', 'operate'], customerId })).agent;
   });
-  afterAll(() => app.close());
 
   const shown = async (agent: Agent, kind = 'client', query = '') =>
     (await agent.get(`${PATH}/${kind}${query}`).expect(200)).body as Record<string, unknown>;

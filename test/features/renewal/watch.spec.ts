@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
@@ -11,22 +11,16 @@ import { FlightsStore } from '../../../src/campaigns/flights.store.ts';
 import { RequestRotation } from '../../../src/renewal/request-rotation.ts';
 import { Renewal } from '../../../src/renewal/renewal.entity.ts';
 import { RenewalsStore } from '../../../src/renewal/renewals.store.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { eventually } from '../changes/jobs-app.ts';
-import { epoch, startRenewalApp, type RenewalApp } from './renewal-app.ts';
+import { created, eventually } from '../changes/jobs-app.ts';
+import { epoch, startRenewalApp } from './renewal-app.ts';
 
 const DEGRADED = anyError('membership_differs', 'c1', 'A node is away.');
 
 onEachDatabase('automatic renewal', (start) => {
-  let app: RenewalApp;
-  beforeEach(async () => {
-    app = await startRenewalApp(start);
-  });
-  afterEach(async () => {
-    vi.restoreAllMocks();
-    await app.close();
-  });
+  const app = forEachTest(() => startRenewalApp(start));
 
   /** Shortly after the cluster's certificates become due. */
   const untilDue = async () => {
@@ -185,10 +179,7 @@ onEachDatabase('automatic renewal', (start) => {
 
   it('waits for its schedule, but not beyond its last call', async () => {
     const schedule = { customerId: app.customerId, cron: '0 3 1 1 *', timeZone: 'Europe/Paris', durationMinutes: 60 };
-    await app.admin
-      .post('/v1/rotation-schedules')
-      .send({ ...schedule, reason: 'New year' })
-      .expect(201);
+    await created(app.admin, '/v1/rotation-schedules', { ...schedule, reason: 'New year' });
     await untilDue();
     await app.pass();
     const waiting = await app.renewal();
@@ -210,10 +201,7 @@ onEachDatabase('automatic renewal', (start) => {
       timeZone: 'America/New_York',
       durationMinutes: 120,
     };
-    await app.admin
-      .post('/v1/rotation-schedules')
-      .send({ ...schedule, reason: 'Nights' })
-      .expect(201);
+    await created(app.admin, '/v1/rotation-schedules', { ...schedule, reason: 'Nights' });
     await untilDue();
     untilHour(12);
     await app.pass();
@@ -228,10 +216,7 @@ onEachDatabase('automatic renewal', (start) => {
   it('does not begin outside its schedule after missing the whole window', { tags: 'thorough' }, async () => {
     const { clock } = app;
     const schedule = { clusterId: app.clusterId, cron: '0 3 * * *', timeZone: 'UTC', durationMinutes: 60 };
-    await app.admin
-      .post('/v1/rotation-schedules')
-      .send({ ...schedule, reason: 'Nights' })
-      .expect(201);
+    await created(app.admin, '/v1/rotation-schedules', { ...schedule, reason: 'Nights' });
     await untilDue();
     untilHour(5);
     await app.pass();
@@ -254,10 +239,7 @@ onEachDatabase('automatic renewal', (start) => {
       from: iso(plus(app.clock.now(), HOUR_MS)),
       to: iso(plus(app.clock.now(), 3 * HOUR_MS)),
     };
-    await app.admin
-      .post('/v1/maintenance-windows')
-      .send({ ...window, reason: 'New disks' })
-      .expect(201);
+    await created(app.admin, '/v1/maintenance-windows', { ...window, reason: 'New disks' });
     app.clock.advance(11 * MINUTE_MS);
     await app.pass();
     expect(await app.renewal()).toMatchObject({ waitsFor: 'schedule', readyAt: window.from });

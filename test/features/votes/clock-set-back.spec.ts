@@ -1,9 +1,9 @@
 /** @module-tag thorough */
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { HOUR_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { VoteTransition } from '../../../src/votes/store/vote.entity.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { onEachDatabase } from '../each-database.ts';
-import type { JobsApp } from '../changes/jobs-app.ts';
 import { codesOf, DOWN, sourcesOf, startWellApp, type Outputs } from './sources.ts';
 
 /** Longer than any view stays fresh. */
@@ -12,18 +12,16 @@ const AHEAD_MS = 20 * HOUR_MS;
 const withoutQnetd = (outputs: Outputs): Outputs => ({ ...outputs, status: DOWN, clients: DOWN });
 
 onEachDatabase('a clock that was ahead and is set back', (start) => {
-  let app: JobsApp;
   const { rows, state, instance, saying, keep } = sourcesOf(() => app);
   const everybody = async () => [await saying('arbiter'), await saying(1), await saying(2)];
   const shown = async () => (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200)).body;
 
+  const app = forEachTest(() => startWellApp(start));
   beforeEach(async () => {
-    app = await startWellApp(start);
     app.clock.advance(AHEAD_MS);
     await keep(...(await everybody()));
     expect(await state()).toMatchObject({ state: 'ok' });
   });
-  afterEach(() => app.close());
 
   it('delays neither new readings nor alerts', async () => {
     const well = await everybody();

@@ -1,23 +1,19 @@
 import { X509Certificate } from 'node:crypto';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
+import { forEachTest } from '../../runner/set-up.ts';
 import { created, eventually } from '../changes/jobs-app.ts';
 import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
 import { epoch, type ShownRenewal } from '../renewal/renewal-app.ts';
-import { acceptAnyScript, startRestrictedApp, type RestrictedApp } from './restricted-app.ts';
+import { acceptAnyScript, startRestrictedApp } from './restricted-app.ts';
 
-let app: RestrictedApp;
+const app = forEachTest(startRestrictedApp);
 beforeEach(async () => {
-  app = await startRestrictedApp();
   acceptAnyScript(app);
   // Gives qnetd a certificate that is on record.
   await app.ended(await app.rotateServer());
-});
-afterEach(async () => {
-  await app.close();
-  vi.restoreAllMocks();
 });
 
 const get = async (path: string) => (await app.admin.get(path).expect(200)).body;

@@ -1,16 +1,16 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startApp, type Agent, type TestApp } from '../../app.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { forAllTests } from '../../../runner/set-up.ts';
+import { startApp, type Agent } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 
 const ABSENT = '01900000-0000-7000-8000-000000000000';
 
 describe('arbiters', () => {
-  let app: TestApp;
   let customer: Agent;
   let credentialId: string;
   let foreignCredential: string;
+  const app = forAllTests(startApp);
   beforeAll(async () => {
-    app = await startApp();
     app.ssh.shown.set('192.0.2.9', FINGERPRINT);
     const customerId = await app.customer('The customer');
     customer = (await app.tokenFor({ scopes: ['admin'], customerId })).agent;
@@ -22,7 +22,6 @@ describe('arbiters', () => {
       customerId,
     });
   });
-  afterAll(() => app.close());
 
   const register = (more: object = {}) =>
     app.admin

@@ -3,16 +3,16 @@
  * @module-tag thorough
  */
 import { appendFileSync, symlinkSync } from 'node:fs';
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { HostKey } from '../../../../src/inventory/hosts/host-key.entity.ts';
 import { InvitationsStore } from '../../../../src/inventory/tunnels/invitations.store.ts';
+import { forAllTests } from '../../../runner/set-up.ts';
 import { makeKey } from '../../../unit/platform/ssh/sshd.ts';
-import { startApp, type TestApp } from '../../app.ts';
+import { startApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { CallingNode, logInToCallingNode } from './calling-node.ts';
 import { freePort } from '../../../machine/free-port.ts';
 
-let app: TestApp;
 let acme: string;
 let other: string;
 let arbiterId: string;
@@ -37,18 +37,19 @@ const addNode = async (key: string, customerId: string): Promise<string> => {
   return created(app.admin, '/v1/clusters', { customerId, arbiterId, name: `secret-${hosts}`, kind: 'pve', nodes });
 };
 
-beforeAll(async () => {
+const app = forAllTests(async () => {
   const address = { host: '127.0.0.1', port: await freePort() };
-  app = await startApp({
+  return startApp({
     login: logInToCallingNode,
     config: { tunnels: { address, key: 'first', server: { runs: 'here', ...address } } },
   });
+});
+beforeAll(async () => {
   acme = await app.customer('ACME');
   other = await app.customer('Secret');
   arbiterId = await addArbiter(FINGERPRINT);
 });
 afterEach(() => vi.restoreAllMocks());
-afterAll(() => app.close());
 
 const invite = async (): Promise<{ id: string; lines: [string] }> =>
   (await app.admin.post('/v1/invitations').send({ customerId: acme, nodes: 1 }).expect(201)).body;
