@@ -11,6 +11,17 @@ interface Correction {
   readonly reason: string;
 }
 
+/** The lists whose CSV had other headings, or another order, than their table. */
+const CSV_HEADINGS = {
+  alerts: 'customer,severity,name,since,taken,what',
+  arbiters: 'name,address,vote address,qnetds,standby for',
+  clusters: 'customer,state,name,vote,since,arbiter',
+  guests: 'customer,name,would keep quorum,guests',
+  history: 'name,since,lasted,message,source,what,since at the latest,incident',
+  invitations: 'customer,state,unused commands,expires,made by,connected,id,reusable',
+  status: 'customer,state,name,vote,since,taken,why',
+};
+
 /**
  * Differences from a release that correct a wrong result. Anything else that a program can notice is a break. new-causes.ts has the causes
  * that replace a wrong one.
@@ -23,6 +34,11 @@ const CORRECTIONS: readonly Correction[] = [
       /^\.lists\.notify list --csv\[\d\]\.problem was "" and is "(The host name of the URL|UMPIRE_SMTP_URL is not set)/,
     reason: 'The list showed no problem for a receiver at which every attempt failed.',
   },
+  ...Object.entries(CSV_HEADINGS).map(([list, headings]) => ({
+    releases: ['v1.2.0'],
+    difference: new RegExp(`^the first row of ${list} --csv was .* and is ${headings}$`),
+    reason: 'The CSV and the table of one list had different columns.',
+  })),
   {
     releases: ['v1.2.0'],
     difference: /^\.reports\.summary\.\w+\.json\.summary\.incidents is missing$/,
