@@ -90,7 +90,7 @@ const accountsOfVotes = ({ voteHistory, outages, nodes, availability, availabili
   {
     source: 'availability report',
     kinds: ['interruption'],
-    events: interruptionsIn((availabilityReport.tables.incidents ?? []).filter(({ worst }) => worst !== 'unknown')),
+    events: interruptionsIn((availabilityReport.tables.interruptions ?? []).filter(({ worst }) => worst !== 'unknown')),
   },
 ];
 

@@ -31,13 +31,9 @@ export interface ListedEvent extends Omit<AnsweredEvent, 'nodeName' | 'reasons' 
 }
 
 interface Report<Tables> {
-  readonly summary: { readonly incidents: number } | { readonly interruptions: number };
+  readonly summary: { readonly interruptions: number };
   readonly tables: Partial<Tables>;
 }
-
-/** The availability report calls them `incidents`, as the API does. */
-export const interruptionCountIn = ({ summary }: Pick<Report<object>, 'summary'>): number =>
-  'interruptions' in summary ? summary.interruptions : summary.incidents;
 
 export interface Answers {
   readonly from: number;
@@ -55,7 +51,7 @@ export interface Answers {
   readonly days: readonly (string | null)[];
   readonly summaryReport: Report<{ events: readonly ListedEvent[] }>;
   readonly availabilityReport: Report<{
-    incidents: readonly (Timed & { readonly worst: string })[];
+    interruptions: readonly (Timed & { readonly worst: string })[];
     events: readonly ListedEvent[];
   }>;
 }

@@ -37,8 +37,8 @@ const answersOf = (events: AnsweredEvent[], interruption: Timed, states: Record<
   days: [null, Object.values(states).includes('lost') ? 'lost' : 'at-risk'],
   summaryReport: { summary: { interruptions: 1 }, tables: { events: events.map(rowOf) } },
   availabilityReport: {
-    summary: { incidents: 1 },
-    tables: { incidents: [{ ...interruption, worst: 'absent' }], events: events.map(rowOf) },
+    summary: { interruptions: 1 },
+    tables: { interruptions: [{ ...interruption, worst: 'absent' }], events: events.map(rowOf) },
   },
 });
 
@@ -160,7 +160,7 @@ describe('The score of a record counts', () => {
       { availability: { incidentCount: 1, incidents: [{ ...timed(100, 131), presence: 'unknown' }] } },
     ],
     ['missed in availability report', withTablesOfReport({ events: [] })],
-    ['missed in availability report', withTablesOfReport({ incidents: [] })],
+    ['missed in availability report', withTablesOfReport({ interruptions: [] })],
     ['missed in days', { days: ['unknown'] }],
     ['invented in days', { days: ['lost'] }],
   ])('what is %s only there', (error, change) => {

@@ -1,5 +1,5 @@
 import { accountsOf, recordedEventsOf, type Account } from './accounts.ts';
-import { interruptionCountIn, type Answers } from './answers.ts';
+import type { Answers } from './answers.ts';
 import type { Mismatch } from './compare.ts';
 import type { RunRecord } from './record.ts';
 import { compareWithoutSilences } from './silences.ts';
@@ -63,8 +63,8 @@ const scoreSite = (customer: string, record: RunRecord): SiteScore => {
     accounts: [...accountsOf(answers).map(scoreAccount), scoreDays(answers, truth, twoVotes.length > 0)],
     interruptions: {
       availability: answers.availability.incidentCount,
-      'availability report': interruptionCountIn(answers.availabilityReport),
-      'summary report': interruptionCountIn(answers.summaryReport),
+      'availability report': answers.availabilityReport.summary.interruptions,
+      'summary report': answers.summaryReport.summary.interruptions,
     },
   };
 };

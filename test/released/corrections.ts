@@ -40,11 +40,6 @@ const CORRECTIONS: readonly Correction[] = [
     reason: 'The CSV and the table of one list had different columns.',
   })),
   {
-    releases: ['v1.2.0'],
-    difference: /^\.reports\.summary\.\w+\.json\.summary\.incidents is missing$/,
-    reason: 'It counted fewer interruptions than the page of the same report. `interruptions` has all.',
-  },
-  {
     releases: 'all',
     difference: /^\w+ \/v1\/webhooks\S*: (body\S*\.rejection is missing|response \S+ ?\S*\.rejection is gone)$/,
     reason: '`lastFailure` in the list has rejections too.',
@@ -190,7 +185,9 @@ const REWORDED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 const reworded = <Output>(output: Output, language = 'en'): Output => {
-  let text = JSON.stringify(output).replace('"umpire.report/1"', '"umpire.report/2"');
+  let text = JSON.stringify(output)
+    .replace('"umpire.report/1"', '"umpire.report/2"')
+    .replaceAll('"incidents":', '"interruptions":');
   for (const [was, is] of Object.entries(REWORDED[language] ?? {})) text = text.replaceAll(was, is);
   return JSON.parse(text) as Output;
 };

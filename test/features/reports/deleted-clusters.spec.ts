@@ -51,7 +51,7 @@ onEachDatabase('an availability report', (start) => {
     const { agent } = await app.tokenFor({ scopes: ['report'], customerId: app.customerId });
     for (const after of [await read(), await read(agent)]) {
       expect(after.summary).toEqual(before.summary);
-      expect(after.tables['incidents']).toMatchObject([{ worst: 'absent' }, { worst: 'unknown', to: null }]);
+      expect(after.tables['interruptions']).toMatchObject([{ worst: 'absent' }, { worst: 'unknown', to: null }]);
       const expected: Record<string, unknown> = { ...cluster, deletedAt };
       if (after.customer) delete expected['customer'];
       expect(after.tables['clusters']).toEqual([expected]);

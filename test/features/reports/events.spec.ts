@@ -79,7 +79,7 @@ onEachDatabasePreferringPostgres('the events of a cluster in its reports', (star
         { presence: 'unknown', events: [{ kind: 'unchecked' }] },
       ],
     });
-    expect([report.summary, summary.summary]).toMatchObject([{ incidents: 4 }, { interruptions: 4 }]);
+    expect([report.summary, summary.summary]).toMatchObject([{ interruptions: 4 }, { interruptions: 4 }]);
     for (const file of [report, summary]) {
       expect(file.summary).toMatchObject({ stoppedSeconds: stopped, uncheckedSeconds: 100 });
       expect(file.summary['ranShare']).toBe(api.clusterSeconds.ran / (10 * 86_400));

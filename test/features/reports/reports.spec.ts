@@ -80,7 +80,7 @@ onEachDatabase('a report', (start) => {
       6,
     );
     expect(absentSeconds).toBe(3600);
-    expect(tables['incidents']).toMatchObject([{ worst: 'absent', lengthSeconds: 3600, maintenance: 'no' }]);
+    expect(tables['interruptions']).toMatchObject([{ worst: 'absent', lengthSeconds: 3600, maintenance: 'no' }]);
     expect(tables['clusters']).toHaveLength(1);
   });
 

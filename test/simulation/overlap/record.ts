@@ -1,4 +1,4 @@
-import { collectAnswers, interruptionCountIn, type Answers } from '../../quiet/answers.ts';
+import { collectAnswers, type Answers } from '../../quiet/answers.ts';
 import type { State } from '../../quiet/budget.ts';
 import type { Site } from '../../quiet/fleet.ts';
 import type { Condition, RunRecord } from '../../quiet/record.ts';
@@ -62,7 +62,7 @@ const withoutOthers = (answers: Answers, { cluster }: Site, others: readonly Ans
     return {
       ...report,
       tables: Object.fromEntries(tables),
-      summary: { incidents: interruptionCountIn(report) - elsewhere },
+      summary: { interruptions: report.summary.interruptions - elsewhere },
     };
   };
   return {
@@ -77,7 +77,7 @@ const askTogether = async (fleet: SimulatedFleet, sites: readonly Site[], period
   const ask = () => Promise.all(sites.map(async (site) => [site, await collectAnswers(fleet, site, period)] as const));
   const asked = await ask();
   const totals = asked.map(([, { summaryReport, availabilityReport }]) =>
-    [summaryReport, availabilityReport].map(interruptionCountIn).join(),
+    [summaryReport, availabilityReport].map(({ summary }) => summary.interruptions).join(),
   );
   return new Set(totals).size > 1 ? ask() : asked;
 };

@@ -119,7 +119,7 @@ const summaryOf = (
     figure('clusters', clusters.length),
     figure('presentShare', present, 'share'),
     figure('shareOutsideMaintenance', outsideMaintenance, 'share'),
-    figure('incidents', interruptions),
+    figure('interruptions', interruptions),
     ...PRESENCES.map((presence) => figure(presence, times[presence], 'duration')),
     figure('longest', longest === 0 ? null : longest, 'duration'),
     figure('unaccounted', unaccounted),
@@ -163,7 +163,7 @@ const clustersTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame,
     field('shareOutsideMaintenance', 'share', (one) => shares(one).outsideMaintenance, { width: 14 }),
     ...PRESENCES.map((presence) => field(presence, 'duration', ({ times }) => times[presence])),
     field('maintenance', 'duration', ({ inMaintenance }) => sumOf(inMaintenance)),
-    field('incidents', 'count', ({ interruptionCount }) => interruptionCount),
+    field('interruptions', 'count', ({ interruptionCount }) => interruptionCount),
     field('deletedAt', 'time', ({ deletedAt }) => deletedAt, { width: 13 }),
     field('measuredSince', 'time', (one) => (one.measuredSince > frame.period.from ? one.measuredSince : null), {
       width: 13,
@@ -187,7 +187,7 @@ const interruptionsTable = (clusters: readonly AvailabilityOfCluster[], frame: F
   const empty = isAllPresent(clusters) ? says.allPresent : says.noInterruptions;
   const rows = interruptions.toSorted((a, b) => a.from - b.from);
   return tableOf(
-    { key: 'incidents', title: says.interruptions, about: says.interruptionsAbout, empty },
+    { key: 'interruptions', title: says.interruptions, about: says.interruptionsAbout, empty },
     rows,
     words,
     (field) => [

@@ -135,7 +135,7 @@ const todayOf = ({ past, exposed, guests, down }: SummaryData, frame: Frame, wor
 };
 
 const shownFigures = (summary: readonly Figure[], { language }: Frame, { summary: says }: Words): Brief['figures'] =>
-  (['ranShare', 'shareOutsideMaintenance', 'stopped', 'unchecked', 'incidents'] as const).map((key) => {
+  (['ranShare', 'shareOutsideMaintenance', 'stopped', 'unchecked', 'interruptions'] as const).map((key) => {
     const { kind, value } = summary.find((figure) => figure.key === key) ?? {};
     const written = (number: number): string => {
       if (kind === 'share') return writtenShortShare(number, language);

@@ -60,7 +60,7 @@ export const DE_AVAILABILITY = {
     clusters: 'Cluster',
     presentShare: 'Verfügbarkeit',
     shareOutsideMaintenance: 'Ohne Wartung',
-    incidents: 'Unterbrechungen',
+    interruptions: 'Unterbrechungen',
     present: 'Vorhanden, insgesamt',
     degraded: 'Eingeschränkt',
     absent: 'Fehlend',

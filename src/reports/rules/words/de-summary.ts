@@ -32,7 +32,7 @@ export const DE_SUMMARY = {
     shareOutsideMaintenance: 'Stimme voll wirksam',
     stopped: 'Stillstand',
     unchecked: 'Nicht bekannt',
-    incidents: 'Unterbrechungen',
+    interruptions: 'Unterbrechungen',
   },
   days: { good: 'ohne Störung', middling: 'weniger Schutz', bad: 'Stillstand', nothing: 'nicht ganz geprüft' },
   seriousFault: 'schwere Störung',

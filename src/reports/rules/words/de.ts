@@ -78,7 +78,7 @@ export const DE = {
     presentShare: 'Verfügbarkeit',
     shareOutsideMaintenance: 'Ohne Wartung',
     maintenance: 'Wartung',
-    incidents: 'Unterbrechungen',
+    interruptions: 'Unterbrechungen',
     from: 'Von',
     to: 'Bis',
     length: 'Dauer',

@@ -56,7 +56,7 @@ export const EN_AVAILABILITY = {
     clusters: 'Clusters',
     presentShare: 'Availability',
     shareOutsideMaintenance: 'Without maintenance',
-    incidents: 'Interruptions',
+    interruptions: 'Interruptions',
     present: 'Present, total',
     degraded: 'Degraded',
     absent: 'Absent',

@@ -33,7 +33,7 @@ export const EN_SUMMARY = {
     shareOutsideMaintenance: 'Vote fully in place',
     stopped: 'Stopped',
     unchecked: 'Not known',
-    incidents: 'Interruptions',
+    interruptions: 'Interruptions',
   },
   days: { good: 'no fault', middling: 'less protection', bad: 'stopped', nothing: 'not fully checked' },
   seriousFault: 'serious fault',

@@ -75,7 +75,7 @@ export const EN = {
     presentShare: 'Availability',
     shareOutsideMaintenance: 'Without maintenance',
     maintenance: 'Maintenance',
-    incidents: 'Interruptions',
+    interruptions: 'Interruptions',
     from: 'From',
     to: 'To',
     length: 'Length',

@@ -60,7 +60,7 @@ export const FR_AVAILABILITY = {
     clusters: 'Clusters',
     presentShare: 'Disponibilité',
     shareOutsideMaintenance: 'Hors maintenance',
-    incidents: 'Interruptions',
+    interruptions: 'Interruptions',
     present: 'Présent, au total',
     degraded: 'Dégradé',
     absent: 'Absent',

@@ -33,7 +33,7 @@ export const FR_SUMMARY = {
     shareOutsideMaintenance: 'Voix bien en place',
     stopped: 'À l’arrêt',
     unchecked: 'Inconnu',
-    incidents: 'Interruptions',
+    interruptions: 'Interruptions',
   },
   days: { good: 'sans défaut', middling: 'protection réduite', bad: 'arrêt', nothing: 'contrôle incomplet' },
   seriousFault: 'panne grave',

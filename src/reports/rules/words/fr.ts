@@ -79,7 +79,7 @@ export const FR = {
     presentShare: 'Disponibilité',
     shareOutsideMaintenance: 'Hors maintenance',
     maintenance: 'Maintenance',
-    incidents: 'Interruptions',
+    interruptions: 'Interruptions',
     from: 'Début',
     to: 'Fin',
     length: 'Durée',

@@ -39,7 +39,7 @@ describe('an availability report', () => {
       expect(figure(presence)).toBe(rows);
       expect(chart?.bars.reduce((sum, { values }) => sum + (values[index] ?? 0), 0)).toBe(rows);
     }
-    expect(figure('incidents')).toBe(tables[1]?.rows.length);
+    expect(figure('interruptions')).toBe(tables[1]?.rows.length);
   });
 
   it('never counts unknown time as present (invariant 21)', () => {

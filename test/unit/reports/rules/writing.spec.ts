@@ -121,7 +121,7 @@ describe('JSON', () => {
 
   it('has times in ISO 8601, durations in seconds and shares as fractions', () => {
     const { tables, summary } = JSON.parse(text(jsonOf(report('availability')))) as {
-      tables: { clusters: object[]; incidents: object[] };
+      tables: { clusters: object[]; interruptions: object[] };
       summary: object;
     };
     expect(tables.clusters[2]).toMatchObject({
@@ -129,7 +129,7 @@ describe('JSON', () => {
       presentSeconds: 2_324_160,
       absentSeconds: 267_840,
     });
-    expect(tables.incidents.at(-1)).toMatchObject({ from: '2026-11-27T21:36:00.000Z', to: null, worst: 'absent' });
+    expect(tables.interruptions.at(-1)).toMatchObject({ from: '2026-11-27T21:36:00.000Z', to: null, worst: 'absent' });
     expect(summary).toMatchObject({ clusters: 12, presentShare: expect.closeTo(0.97286, 4) as number });
   });
 });
