@@ -1,8 +1,9 @@
 /** @module-tag chromium */
 /** @module-tag viewers */
-import { execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { execFile, execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdtempDisposableSync, readdirSync } from 'node:fs';
+import { promisify } from 'node:util';
 import type { Browser } from 'playwright-core';
 import { agent } from 'supertest';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -112,6 +113,15 @@ it('marks every other report too', async () => {
       const text = format === 'pdf' ? execFileSync('pdftotext', ['-', '-'], { input }) : input;
       expect.soft(text.toString(), `${kind}.${format}`).toContain('(simulation)');
     }
+});
+
+it('takes the vote of a cluster away, and removes it', async () => {
+  const env = { UMPIRE_URL: new URL(visitor.page.url()).origin, UMPIRE_TOKEN: /token=(\S+)/.exec(printed)![1]! };
+  const umpire = (...args: string[]) =>
+    promisify(execFile)(process.execPath, ['dist/umpire.cjs', ...args], { cwd: PROJECT, env });
+  expect((await umpire('clusters')).stdout).toContain('campus');
+  await umpire('remove', 'campus', '--offboard', '--yes');
+  expect((await umpire('clusters')).stdout).not.toContain('campus');
 });
 
 it('leaves nothing behind', async () => {

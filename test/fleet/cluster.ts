@@ -46,7 +46,7 @@ export class SimulatedCluster {
   protected readonly fakes: FakeHosts;
   protected connectedAt: Instant;
   protected ring = 1;
-  readonly #fleet: Pick<SimulatedFleet, 'qnetdAt'>;
+  protected readonly fleet: Pick<SimulatedFleet, 'qnetdAt'>;
   readonly #network: string;
 
   /** @param network the addresses of its nodes, without their number at the end */
@@ -55,7 +55,7 @@ export class SimulatedCluster {
     this.clock = fleet.clock;
     this.fakes = new FakeHosts(2, fleet.clock);
     this.connectedAt = fleet.clock.now();
-    this.#fleet = fleet;
+    this.fleet = fleet;
     this.#network = network;
     this.nodes = [this.#makeNode(1), this.#makeNode(2)];
   }
@@ -124,7 +124,7 @@ export class SimulatedCluster {
     this.#updateConnections();
     this.fakes.printed.set(node.fake.address, this.sectionsOf(node, name, args));
     const output = await runOnFake(this.fakes, 'node', node.fake.address, ...call);
-    if (node.fake.runsDevice) this.#dial(node, node.qnetd ?? this.#fleet.qnetdAt(...nextPlaceOf(node.fake)));
+    if (node.fake.runsDevice) this.#dial(node, node.qnetd ?? this.fleet.qnetdAt(...nextPlaceOf(node.fake)));
     else this.#dial(node, null);
     return { ...output, stdout: this.#renamed(output.stdout) };
   }

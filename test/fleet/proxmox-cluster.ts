@@ -6,6 +6,7 @@ import { SshFailure } from '../../src/platform/ssh/ssh-failure.ts';
 import { DONE, instanceIn, told, versionIn } from '../features/fake-cluster.ts';
 import { NODE_SECTIONS } from '../unit/conformance/rules/seen.ts';
 import { Site, type SiteGuest } from '../unit/guests/site.ts';
+import type { Qnetd } from './arbiter.ts';
 import { SimulatedCluster, type SimulatedNode } from './cluster.ts';
 import type { SimulatedFleet } from './fleet.ts';
 import { NssDatabases, type ScriptCall, type Sections } from './host.ts';
@@ -130,7 +131,10 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
       return DONE;
     }
     this.#databases[node.id].store(args, options);
-    this.#showCertificate(node);
+    // After an off-boarding the device dials none, but its certificate is still tried.
+    const [, address = '', port] = args;
+    const isTrial = script.name === 'try-certificate.sh';
+    this.#showCertificate(node, isTrial ? this.fleet.qnetdAt(address, Number(port)) : node.qnetd);
     // Readings too: the fake adds its clock, so each one is stored as new. The month of the pictures depends on that.
     const output = await this.askFake(node, script, args, options);
     if (options.payload?.['PAYLOAD_CONFIG']) this.#spread(node.fake.config);
@@ -147,7 +151,7 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
     return { ...sections, ...(packages && cmap && boot && modes && { packages, cmap, boot, modes }) };
   }
 
-  #showCertificate({ id, qnetd, fake: { address, hasCertificates, database } }: SimulatedNode): void {
+  #showCertificate({ id, fake: { address, hasCertificates, database } }: SimulatedNode, qnetd: Qnetd | null): void {
     const { databases, distrusted } = this.fakes.cluster;
     const serial = this.#databases[id].serialIn(database);
     databases.set(address, hasCertificates ? this.#databases[id].listOf(database) : '');
