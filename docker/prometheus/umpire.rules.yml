@@ -121,6 +121,14 @@ groups:
           summary: 'Umpire at {{ $labels.instance }} does not answer'
           description: 'No vote depends on it, but votes are not monitored and Umpire raises no alerts.'
 
+      - alert: UmpireFleetHidden
+        expr: up{job="umpire"} == 1 unless on (instance, job) umpire_fleet_read
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Umpire at {{ $labels.instance }} shows Prometheus no clusters'
+          description: 'Give Prometheus a token with the scope "read". Until then, no rule about votes can fire.'
+
       - alert: UmpireDatabaseAway
         expr: umpire_fleet_read == 0
         for: 1m

@@ -189,6 +189,10 @@ tests:
     input_series:
       - series: 'up{instance="api:8750",job="umpire"}'
         values: '0x80'
+      - series: 'up{instance="w1:8750",job="umpire"}'
+        values: '1x80'
+      - series: 'up{instance="w2:8750",job="umpire"}'
+        values: '1x80'
       - series: 'umpire_fleet_read{instance="w1:8750",job="umpire"}'
         values: '0x80'
       - series: 'umpire_queue_up{instance="w2:8750",job="umpire"}'
@@ -211,6 +215,13 @@ tests:
             exp_annotations:
               summary: 'Umpire at api:8750 does not answer'
               description: 'No vote depends on it, but votes are not monitored and Umpire raises no alerts.'
+      - eval_time: 2m
+        alertname: UmpireFleetHidden
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: 'w2:8750', job: umpire }
+            exp_annotations:
+              summary: 'Umpire at w2:8750 shows Prometheus no clusters'
+              description: 'Give Prometheus a token with the scope "read". Until then, no rule about votes can fire.'
       - eval_time: 2m
         alertname: UmpireDatabaseAway
         exp_alerts:
