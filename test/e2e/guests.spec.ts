@@ -117,13 +117,14 @@ describeWorld('The guests of a Proxmox VE node that loses power', { env }, (worl
     const answers = [];
     for (const command of commandsIn(pathOfPage('guests')))
       answers.push(await run(...command.replace('acme-pve', 'pve').split(' ').slice(1)));
-    const counting = (exitCode: number, guests: number) => ({
+    const counting = (exitCode: number, guests: number, restarts = restarting) => ({
       exitCode,
-      text: expect.stringContaining(`${restarting} of ${guests} guests would restart`),
+      text: expect.stringContaining(`${restarts} of ${guests} guests would restart`),
     });
     expect(answers).toEqual([
       counting(1, total),
-      counting(1, predictions().length),
+      // HA moves a guest whose first start has failed, so the survivor may have one that would restart too.
+      counting(1, predictions().length, predicted('restarts', 'restarts_from_copy').length),
       counting(0, total - 1),
       { exitCode: 1, text: expect.stringContaining('nothing to confirm') },
       counting(1, total - 1),
