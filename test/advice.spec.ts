@@ -53,6 +53,7 @@ const IN_SUITES = Object.entries({
   'life/events.ts': 'rename_pending',
   'named-arbiter.spec.ts': 'arbiter_address_loopback',
   'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',
+  'packages.spec.ts': 'packages_would_change',
   'proxmox-states.spec.ts': 'pve_cluster_stopped ha_state_unknown',
   'power-cuts.spec.ts': 'config_outdated node_rejoins node_cannot_rejoin',
   'real-files.spec.ts': 'quorum_section_missing arbiter_is_a_guest',

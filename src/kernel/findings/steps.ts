@@ -39,6 +39,11 @@ export const STEPS = {
     script: quoteScript,
     remedy: 'apt failed. Try `apt-get update && apt-get install corosync-qdevice libnss3-tools` on the host.',
   },
+  packages_would_change: {
+    script: quoteScript,
+    remedy:
+      'Umpire changes no installed package, because that can restart services. Do it yourself, on one host at a time: `apt-get install PACKAGE` upgrades one, and `dpkg --configure -a` finishes an interrupted installation. Then try again.',
+  },
   stage_not_writable: {
     script: quoteScript,
     remedy: '`/etc/corosync` cannot be written. Check whether its file system is full or read-only, then try again.',

@@ -11,6 +11,13 @@ export const JOBS: Worlds = {
   'first-onboardings': { clusters: ['duo:2'], arbiter: 'bare', minutes: 2 },
   'third-node': { clusters: ['life:3:pve'], arbiter: 'fresh', minutes: 3 },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare', minutes: 6 },
+  packages: {
+    clusters: ['raw:2:bare'],
+    arbiter: 'bare',
+    extraPackages: { needrestart: ['raw-1', 'raw-2'] },
+    minutes: 3,
+    isQuick: true,
+  },
   records: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 6 },
   safeguards: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 6, isQuick: true },
   'slow-hosts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 7 },

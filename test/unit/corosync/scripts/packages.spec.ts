@@ -4,12 +4,11 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { forEachTest } from '../../../runner/set-up.ts';
 import { ScriptHost, scriptText } from './change-script.ts';
 
-const INSTALL = scriptText('install-packages');
-const REMOVE = scriptText('remove-packages');
+const INSTALL = scriptText('apt', 'install-packages');
+const REMOVE = scriptText('apt', 'remove-packages');
 
-/** The output of apt for an installation that adds two packages and upgrades a third. */
+/** The output of apt for an installation that adds two packages. */
 const WOULD_INSTALL = [
-  'Inst libnss3 [2:3.87.1-1] (2:3.87.1-1+deb12u1 Debian:12 [amd64])',
   'Inst libnss3-tools (2:3.87.1-1+deb12u1 Debian:12 [amd64])',
   'Inst corosync-qnetd:amd64 (3.0.3-1 Debian:12 [amd64])',
   'Conf corosync-qnetd (3.0.3-1 Debian:12 [amd64])',
@@ -21,18 +20,22 @@ const host = forEachTest(() => ScriptHost.make());
 beforeEach(async () => {
   record = join(host.directory, 'var/lib/umpire/packages-1');
   await writeFile(join(host.directory, 'would'), WOULD_INSTALL);
+  await writeFile(join(host.directory, 'upgrades'), '');
   await installed('libnss3');
+  await program('systemctl', [':']);
   await program('apt-get', [
+    `echo "$NEEDRESTART_SUSPEND $SYSTEMD_OFFLINE" >>${host.directory}/switches`,
     'case "$*" in',
     // As on Proxmox VE without a subscription.
     '  *update) exit 100 ;;',
-    `  "-s "*install*) cat ${host.directory}/would ;;`,
-    `  "-s "*purge*) for name; do case $name in -s | purge) ;; *) echo "Purg $name [1]" ;; esac; done; cat ${host.directory}/along 2>/dev/null || true ;;`,
-    `  *install*) printf '%s\\n' corosync-qnetd libnss3-tools >>${host.directory}/installed ;;`,
+    `  "-s "*libnss3-tools=2:1*) cat ${host.directory}/would ;;`,
+    `  "-s "*" install "*) cat ${host.directory}/upgrades ${host.directory}/would ;;`,
+    `  "-s "*purge*) all=$*; printf 'Purg %s [1]\\n' \${all#* purge }; cat ${host.directory}/along 2>/dev/null || true ;;`,
+    `  *" install "*) echo "$*" >${host.directory}/asked; printf '%s\\n' corosync-qnetd libnss3-tools >>${host.directory}/installed ;;`,
     `  *purge*) echo "$*" >>${host.directory}/purged ;;`,
     'esac',
   ]);
-  await program('dpkg-query', [`sed 's/^/installed /' ${host.directory}/installed`]);
+  await program('dpkg-query', [`sort -u ${host.directory}/installed | sed 's/^/installed /'`]);
 });
 
 const program = (name: string, lines: readonly string[]) => host.program(name, lines.join('\n'));
@@ -49,8 +52,42 @@ const purged = async (): Promise<string[] | null> => {
   return told?.trim().split(' purge ')[1]?.split(' ') ?? null;
 };
 
+describe('a run of apt (invariant 53)', () => {
+  const textOf = (name: string) => readFile(join(host.directory, name), 'utf8').catch(() => null);
+  /** Only version 2:1 of libnss3-tools works with the installed library. */
+  const withPendingUpdate = async (priority: number) => {
+    await writeFile(join(host.directory, 'upgrades'), 'Inst libnss3 [2:1] (2:3.87.1-1+deb12u1 Debian:12 [amd64])\n');
+    const table = `2:1.9 100\n2:3.87.1-1+deb12u1 500\n500 http://deb bookworm/main amd64 Packages\n2:2 500\n2:1 ${priority}`;
+    await program('apt-cache', [`[ "$2" != libnss3-tools ] || echo '${table}'`]);
+  };
+
+  it('keeps hooks and maintainer scripts from restarting anything', async () => {
+    await install();
+    await run(REMOVE);
+    expect(await textOf('switches')).toBe('1 1\n'.repeat(5));
+  });
+
+  it('installs an older version if the newest needs an upgrade', async () => {
+    await withPendingUpdate(500);
+    expect(await install()).toMatchObject({ exitCode: 0 });
+    expect(await textOf('asked')).toMatch(/ install corosync-qnetd libnss3-tools libnss3-tools=2:1\n$/);
+  });
+
+  it('is refused if a pin forbids that version', async () => {
+    await withPendingUpdate(-1);
+    expect(await install()).toMatchObject({ exitCode: 70, stderr: expect.stringContaining('also upgrade libnss3') });
+    expect(await textOf('asked')).toBeNull();
+  });
+
+  it('finishes what an interrupted run of the same job has unpacked', async () => {
+    await install();
+    await writeFile(join(host.directory, 'would'), 'Conf corosync-qnetd (3.0.3-1 Debian:12 [amd64])');
+    expect(await install()).toMatchObject({ exitCode: 0 });
+  });
+});
+
 describe('packages that an installation added', () => {
-  it('are reported, also on a second run, without those that were only upgraded', async () => {
+  it('are reported, also on a second run, without those that were there', async () => {
     for (let times = 0; times < 2; times += 1)
       expect(await install()).toMatchObject({ exitCode: 0, stdout: 'corosync-qnetd\nlibnss3-tools\n' });
   });

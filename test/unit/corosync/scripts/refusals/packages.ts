@@ -10,11 +10,12 @@ const plans = (text: string): Step => prints('apt-get', '-s *', text);
 const purgeable = all(prints('dpkg-query', '*', `installed ${PACKAGE}`), plans(`Purg ${PACKAGE} [3.0.3-1]`));
 const needed = plans(`Purg ${PACKAGE} [3.0.3-1]\nPurg other [1]`);
 const cannotPlan = fails('apt-get', '-s *');
-const cannotChange = fails('apt-get', '-q -y *');
+const cannotChange = fails('apt-get', `-q *${PACKAGE}`);
+const STOP = `systemctl stop ${PACKAGE}.service`;
 
 const PURGE_CASES: readonly Case[] = [
   ['apt cannot tell what it would remove', 'packages_unavailable: cannot tell', cannotPlan],
-  ['apt cannot purge the packages', 'packages_unavailable: purge failed', cannotChange],
+  ['apt cannot purge the packages', 'packages_unavailable: purge failed', cannotChange, { after: [STOP] }],
 ];
 
 export const PACKAGE_TABLES: readonly Table[] = [
@@ -25,6 +26,16 @@ export const PACKAGE_TABLES: readonly Table[] = [
     does: [BROUGHT, `apt-get * install ${PACKAGE}`],
     cases: [
       ['apt does not know the packages', 'packages_unavailable: cannot tell', cannotPlan, { after: [UPDATE] }],
+      ...[
+        ['upgrade libnss3', 'Inst libnss3 [1] (2 Debian:12 [amd64])'],
+        ['remove corosync', 'Remv corosync [1]'],
+        ['configure corosync', 'Conf corosync (2 Debian:12 [amd64])'],
+      ].map(([effect, line]): Case => [
+        `apt would ${effect}`,
+        `packages_would_change: apt would also ${effect}`,
+        plans(`${line}\nInst ${PACKAGE} (3.0.3-1 Debian:12 [amd64])`),
+        { after: [UPDATE] },
+      ]),
       ['apt has no lists', 'packages_unavailable: update failed', fails('apt-get')],
       [
         'the packages cannot be noted for the undo',
@@ -46,7 +57,7 @@ export const PACKAGE_TABLES: readonly Table[] = [
     title: 'purge-packages.sh',
     given: purgeable,
     run: change(SCRIPTS.purgePackages, [PACKAGE]),
-    does: [PURGE],
+    does: [STOP, PURGE],
     cases: [...PURGE_CASES, ['another package needs them', 'packages_needed: other', needed]],
   },
 ];

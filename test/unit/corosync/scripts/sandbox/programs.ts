@@ -11,7 +11,7 @@ const REAL = words(`
 
 /** See programs.sh. */
 const REPLACED = words(`
-  apt-get chown chrt cibadmin corosync-cfgtool corosync-cmapctl corosync-qdevice-tool corosync-qnetd-tool corosync-quorumtool crm_attribute
+  apt-cache apt-get chown chrt cibadmin corosync-cfgtool corosync-cmapctl corosync-qdevice-tool corosync-qnetd-tool corosync-quorumtool crm_attribute
   crmadmin curl date dpkg-query getent ha-manager hostname id ip journalctl logger nft nsenter perl sleep ss ssh sshd sudo
   systemctl systemd-run uname`);
 
