@@ -162,7 +162,7 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     expect(job.state, stepsOf(job)).toBe('done');
     expect(await client.vote(clusterId)).toMatchObject({ state: 'ok' });
     expect((await lab.arbiter.run('systemctl is-active corosync-qnetd; ls /etc/corosync/qnetd')).stdout).toBe(
-      'inactive\n',
+      'inactive\nnssdb.before-umpire\n',
     );
   });
 });

@@ -29,7 +29,7 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
   });
   afterEach(() => operator.expectHealthy());
 
-  it('is adopted with its stock device, and the stock qnetd ends with its CA (invariants 1, 13)', async () => {
+  it('is adopted with its stock device, and the stock qnetd ends (invariants 1, 13)', async () => {
     const { arbiter } = world().lab;
     const before = await cluster.config();
     expect((await operator.refusal('onboard'))[0]?.message).toContain('"umpire reconcile"');
@@ -40,10 +40,10 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
         .replace(/ *tie_breaker/, `      port: ${OWN}\n$&`)
         .replace('version: 4', 'version: 5'),
     );
-    expect((await arbiter.run('systemctl is-active corosync-qnetd; find /etc/corosync/qnetd -type f')).stdout).toBe(
-      'inactive\n',
+    expect((await arbiter.run('systemctl is-active corosync-qnetd; find /etc/corosync -name key4.db')).stdout).toBe(
+      'inactive\n/etc/corosync/qnetd/nssdb.before-umpire/key4.db\n',
     );
-    expect((await cluster.first.run('find /etc/corosync -name "*.p12"')).stdout).toBe('');
+    expect((await cluster.first.run('find /etc/corosync/qdevice -name "*.p12"')).stdout).toBe('');
   });
 
   it('is not touched while it is healthy', async () => {

@@ -10,8 +10,8 @@ esac
 for path in "$live".umpire-*; do
   case $(basename "$path") in
   "$current") ;;
-  # A directory was there before us and is not ours to delete, unless we have adopted its device.
-  *.before) if [ -L "$path" ] || [ "${2:-}" = adopted ]; then rm -rf "$path"; fi ;;
+  # A directory was there before us and is not ours to delete. It has no use here once we have adopted its device.
+  *.before) if [ -L "$path" ]; then rm -f "$path"; elif [ "${2:-}" = adopted ]; then move_node_database_aside "$path"; fi ;;
   *) rm -rf "$path" ;;
   esac || refuse database_not_deleted "$path cannot be deleted"
 done

@@ -12,8 +12,9 @@ needed() {
 
 if [ -e "$record" ]; then
   there=$(packages_in installed | comm -12 "$record" -)
+  if [ -e "$record.no-purge" ]; then verb=remove; else verb=purge; fi
   # shellcheck disable=SC2086 # one word a package
-  [ -z "$there" ] || needed || remove_only purge $there
+  [ -z "$there" ] || needed || remove_only "$verb" $there
 fi
-rm -f "$1" "$record" "$record.new"
+rm -f "$1" "$record" "$record.new" "$record.no-purge"
 rmdir /var/lib/umpire 2>/dev/null || true

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Stops Debian's own qnetd for good and deletes its NSS database, with the key of its CA, if no cluster needs it.
+# Stops Debian's own qnetd for good and moves its NSS database aside, with the key of its CA, if no cluster needs it.
 # Payload: the names of the clusters that are known not to, one on each line. Prints 0, or else a number of clients or clusters.
 # shellcheck disable=SC2154
 qnetd_instance stock
@@ -25,5 +25,5 @@ if systemctl -q is-active "$qnetd_unit" || { [ -e "$qnetd_database" ] && [ ! -e 
 fi
 systemctl stop "$qnetd_unit" || refuse qnetd_not_stopped "systemctl stop $qnetd_unit failed"
 rm -f "/etc/systemd/system/multi-user.target.wants/$qnetd_unit"
-rm -rf "$qnetd_database" || refuse database_not_deleted "$qnetd_database cannot be deleted"
+[ ! -e "$qnetd_database" ] || move_aside "$qnetd_database" "$qnetd_database"
 echo 0

@@ -5,10 +5,10 @@ import { info, warning } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
 
-/** Stops the stock qnetd that an adopted cluster has left, and deletes the key of its CA, unless another cluster may need it. */
+/** Stops the stock qnetd that an adopted cluster has left, and moves its CA aside, unless another cluster may need it. */
 export const retireStockQnetd = hostStep({
   name: 'retire-stock-qnetd',
-  title: 'Stop the unused stock qnetd, and delete its CA',
+  title: 'Stop the unused stock qnetd, and move its CA to /etc/corosync/qnetd/nssdb.before-umpire',
   lasting: true,
   uses: { database: Database, clusters: ClustersStore },
   ifItFails: ({ subject, message }) => warning('stock_qnetd_kept', subject, { reason: 'failed', detail: message }),

@@ -5,7 +5,7 @@ import { type Finding, warning } from '../../../kernel/finding.ts';
 
 interface Input {
   readonly live: string;
-  /** Whether the database of another tool, which the job replaced, is deleted too. */
+  /** Whether the database of another tool, which the job replaced, is moved aside. */
   readonly adopted?: boolean;
 }
 

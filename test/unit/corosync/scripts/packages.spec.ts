@@ -32,7 +32,7 @@ beforeEach(async () => {
     `  "-s "*" install "*) cat ${host.directory}/upgrades ${host.directory}/would ;;`,
     `  "-s "*purge*) all=$*; printf 'Purg %s [1]\\n' \${all#* purge }; cat ${host.directory}/along 2>/dev/null || true ;;`,
     `  *" install "*) echo "$*" >${host.directory}/asked; printf '%s\\n' corosync-qnetd libnss3-tools >>${host.directory}/installed ;;`,
-    `  *purge*) echo "$*" >>${host.directory}/purged ;;`,
+    `  "-q "*purge* | "-q "*" remove "*) echo "$*" >>${host.directory}/purged ;;`,
     'esac',
   ]);
   await program('dpkg-query', [`sort -u ${host.directory}/installed | sed 's/^/installed /'`]);
@@ -108,6 +108,20 @@ describe('packages that an installation added', () => {
     await mkdir(join(host.directory, place), { recursive: true });
     expect(await run(REMOVE)).toMatchObject({ exitCode: 0, stderr: '' });
     expect(await purged()).toBeNull();
+  });
+
+  it.each([
+    ['dpkg has kept their configuration', 'dpkg'],
+    ['a qnetd has left its CA', 'etc/corosync/qnetd/nssdb'],
+  ])('are removed without a purge if %s (invariant 53)', async (_, place) => {
+    await mkdir(join(host.directory, place), { recursive: true });
+    await program('dpkg-query', [
+      `[ ! -e ${host.directory}/dpkg ] || echo config-files corosync-qnetd`,
+      `sed 's/^/installed /' ${host.directory}/installed`,
+    ]);
+    await install();
+    expect(await run(REMOVE)).toMatchObject({ exitCode: 0 });
+    expect(await readFile(join(host.directory, 'purged'), 'utf8')).toMatch(/ remove corosync-qnetd libnss3-tools\n$/);
   });
 
   it('are kept if removing them would also remove a package installed later', async () => {

@@ -23,7 +23,7 @@ const RESTORE = scriptText(
   'qnetd-clients',
   'restore-qnetd-database',
 );
-const DELETE_OLD = scriptText('delete-old-databases');
+const DELETE_OLD = scriptText('move-aside', 'delete-old-databases');
 const RESTART = scriptText('kill-qdevice', 'restart-qdevice');
 
 /** Where the daemon looks for its database: a link to the one of an earlier job. */
@@ -124,11 +124,11 @@ describe('a stock qnetd without clients', () => {
     await host.program('systemctl', ':');
     await host.program('sleep', ':');
     await host.program('corosync-qnetd-tool', 'echo "Connected clients: 0"');
-    const retire = scriptText('qnetd-instance', 'retire-stock-qnetd');
+    const retire = scriptText('qnetd-instance', 'move-aside', 'retire-stock-qnetd');
     expect(await run(`PAYLOAD_ADOPTED=duo\n${retire}`)).toMatchObject({ exitCode: 0, stdout: '1\n' });
     expect(await readdir(database)).toHaveLength(2);
     expect(await run(`PAYLOAD_ADOPTED='duo\ndark'\n${retire}`)).toMatchObject({ exitCode: 0, stdout: '0\n' });
-    expect(await readdir(dirname(database))).toEqual([]);
+    expect(await readdir(dirname(database))).toEqual(['nssdb.before-umpire']);
   });
 });
 

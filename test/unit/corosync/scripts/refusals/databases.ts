@@ -99,6 +99,12 @@ export const DATABASE_TABLES: readonly Table[] = [
     cases: [
       ['the live database is not ours', 'foreign_nss_database', foreign(LIVE)],
       ['a database cannot be deleted', 'database_not_deleted', fails('rm')],
+      [
+        'an adopted database cannot be moved',
+        'database_not_swapped',
+        all(file(`${LIVE}.umpire-0.before/key4.db`), fails('mv', '-T *nssdb*')),
+        { run: change(SCRIPTS.deleteOldDatabases, [LIVE, 'adopted']) },
+      ],
     ],
   },
   {
@@ -129,6 +135,12 @@ export const DATABASE_TABLES: readonly Table[] = [
     cases: [
       ['the live database is not ours', DECLINES, link(LIVE, 'other'), { after: [`${LIVE}.umpire-*`] }],
       ['a database cannot be deleted', 'database_not_deleted', fails('rm', '-rf *nssdb*'), { after: [LIVE] }],
+      [
+        'the database of another tool cannot be moved',
+        'database_not_swapped',
+        all(file(`${LIVE}.umpire-aside-1/key4.db`), fails('mv', '-T *nssdb*')),
+        { after: [LIVE] },
+      ],
     ],
   },
 ];

@@ -178,9 +178,9 @@ export const QNETD_TABLES: readonly Table[] = [
       ['qnetd does not count its clients', 'qnetd_hung', silent],
       ['qnetd does not stop', 'qnetd_not_stopped', fails('systemctl', 'stop *'), { after: ['*/umpire-retiring'] }],
       [
-        'the database cannot be deleted',
-        'database_not_deleted',
-        fails('rm', '-rf *'),
+        'the database cannot be moved',
+        'database_not_swapped',
+        fails('mv', '-T *nssdb*'),
         { after: ['*/umpire-retiring', `*${STOCK}`] },
       ],
     ],
