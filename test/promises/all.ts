@@ -2,6 +2,7 @@ import { FILES } from './files.ts';
 import { HOSTS } from './hosts.ts';
 import { JOBS } from './jobs.ts';
 import { KEYS } from './keys.ts';
+import { PLANS } from './plans.ts';
 import { PRIVACY } from './privacy.ts';
 import { QUORUM } from './quorum.ts';
 import { RECOVERY } from './recovery.ts';
@@ -11,7 +12,7 @@ import { VOTES } from './votes.ts';
 export const PROMISES_BY_SUBJECT = {
   Quorum: [...QUORUM, ...RECOVERY, ...SAFEGUARDS],
   Files: FILES,
-  Jobs: JOBS,
+  Jobs: [...JOBS, ...PLANS],
   "Other customers' hosts": HOSTS,
   'Keys and certificates': KEYS,
   Votes: VOTES,
