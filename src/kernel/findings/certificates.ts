@@ -70,9 +70,9 @@ export const CERTIFICATES = {
   },
   handshake_failed: {
     message: (subject: string, { why, address, port }: { why: string; address: string; port: number }) =>
-      `A test of the TLS handshake between ${subject} and port ${port} of the arbiter (${address}) failed (${why}). No existing connection was affected, and the job undoes its changes.`,
+      `A test of the TLS handshake between ${subject} and port ${port} of the arbiter (${address}) failed (${why}). No existing connection was affected.`,
     remedy:
-      'Node and arbiter did not accept each other in a test, and the job was undone. Compare `certutil -L` on both.',
+      'Node and arbiter did not accept each other in a test, so the job was refused or undone. Compare `certutil -L` and the clocks on both.',
     see: ['how-to/certificates.md#replace-a-ca'],
   },
   old_ca_kept: {

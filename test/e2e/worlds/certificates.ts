@@ -3,6 +3,7 @@ import type { Worlds } from './world-plan.ts';
 export const CERTIFICATES: Worlds = {
   rollover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 4 },
   rotation: { clusters: ['duo:2', 'trio:3'], arbiter: 'fresh', minutes: 5 },
+  'new-connections': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 4 },
   revocation: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   years: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2, isQuick: true },
   histories: {

@@ -89,6 +89,15 @@ describe('a hand-over (invariant 32)', () => {
     expect(devices()).toEqual([next, next]);
   });
 
+  it('does not go back to a qnetd that its second node cannot reach (invariant 52)', { tags: 'thorough' }, async () => {
+    app.hosts.before('reload.sh', () => {
+      app.hosts.before('try-port.sh', () => told('timeout 40000\n'), SECOND);
+      return refusing('reload_failed');
+    });
+    expect(await move()).toMatchObject({ state: 'frozen', finding: { params: { cause: 'arbiter_port_closed' } } });
+    expect(devices()).toEqual([next, next]);
+  });
+
   it(
     'releases all nodes for the old qnetd and begins again if one is slow, and its late hold changes nothing',
     { tags: 'thorough' },

@@ -8,7 +8,7 @@ import { plus } from '../../../src/kernel/time.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { anyError } from '../../unit/any-finding.ts';
-import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
+import { addressOf, ARBITER_ADDRESS } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { startJobsApp, type JobsApp, type Wishes } from './jobs-app.ts';
 
@@ -81,13 +81,6 @@ describe('a rotation of an arbiter’s server certificate', () => {
     expect(app.hosts.cluster.nodes).toMatchObject(
       Array(2).fill({ runsDevice: true, handOver: { isHeld: false, side: null } }),
     );
-  });
-
-  it('ends no device if one of them would not be accepted again', async () => {
-    await onboarded();
-    app.hosts.before('try-certificate.sh', () => told('failed\nbad database\n'), addressOf(2));
-    expect(await app.ended(await app.rotateServer())).toMatchObject({ state: 'done' });
-    expect(app.hosts.changes.map(({ script }) => script)).not.toContain('hold-device.sh');
   });
 
   it('replaces the first certificate with the second, in a copy of the live database, which has its revocations and CAs', async () => {

@@ -112,7 +112,8 @@ const succeeds = async (work: Promise<unknown>): Promise<boolean> => {
 /**
  * Swaps qnetd's database and restarts qnetd in one command. A few healthy clusters keep their votes, by a hand-over around the restart.
  * Otherwise it costs every cluster its vote for seconds. So every node of every connected cluster is checked right before, and the host
- * proceeds only if qnetd still has exactly these clients, which see exactly these nodes (invariants 4 and 5).
+ * proceeds only if qnetd still has exactly these clients, which see exactly these nodes (invariants 4 and 5). Either way, each connected
+ * node first makes a new connection (invariant 52).
  */
 export const replaceServerCertificate = hostStep({
   name: 'replace-server-certificate',
@@ -149,7 +150,7 @@ const byHandOver = async (services: Services, work: Work, script: Script): Promi
   const { instanceId } = work.input;
   const reading = await services.clients.read(work, instanceId);
   if (reading.kind !== 'known') return false;
-  const clients = await services.clients.readyForHandOver(work, instanceId, reading.value.connected);
+  const clients = await services.clients.readyForHandOver(work.hostOf, instanceId, reading.value);
   return clients !== null && restartInHandOver(work, clients, () => send(work, script, NO_CLIENTS, HELD));
 };
 
@@ -167,13 +168,17 @@ const whileAffordable = async (services: Services, work: Work, script: Script): 
   }
 };
 
-/** Why qnetd may not be restarted now, or null, and the digest of the clients that this is based on. */
+/**
+ * Why qnetd may not be restarted now, or null, and the digest of the clients that this is based on.
+ * @throws StepFailure if a node could not connect again
+ */
 const evaluate = async ({ clients }: Services, work: Work): Promise<{ shut: Finding | null; digest: string }> => {
   const reading = await clients.read(work, work.input.instanceId);
   // A qnetd that is down has no clients. One that does not answer may have many.
   if (reading.kind === 'down') return { shut: null, digest: NOBODY_ASKED };
   if (reading.kind === 'unknown') return { shut: { ...reading.finding, subject: work.subject }, digest: NOBODY_ASKED };
   const [first, ...others] = restartFindings(reading.value.connected);
+  if (!first) await clients.requireReconnection(work.hostOf, work.input.instanceId, reading.value);
   return { shut: first ? together(first, others) : null, digest: reading.value.digest };
 };
 

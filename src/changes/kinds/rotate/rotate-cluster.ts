@@ -20,6 +20,7 @@ import { hostStep, requireOutput, StepFailure, type HostStepWork, type ServicesO
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import { VOTE_S } from '../../steps/device/qdevice.ts';
+import { requireOpenPort } from '../../steps/qnetd/new-connections.ts';
 import { untilStable } from '../../steps/until-stable.ts';
 import { section, type Sections } from '../../../corosync/facts/sections.ts';
 import { qdeviceTool } from '../../../corosync/tools/qdevice-tool.ts';
@@ -174,7 +175,9 @@ const requireAccepted = async (work: HostStepWork<ProofInput>): Promise<void> =>
     throw new StepFailure(error('certificate_not_proven', subject, { detail: trial.why }));
 };
 
-const restart = async ({ host, input: { votes, stage } }: HostStepWork<ProofInput>): Promise<void> => {
+const restart = async ({ host, subject, input }: HostStepWork<ProofInput>): Promise<void> => {
+  const { votes, stage, address, port } = input;
+  await requireOpenPort(host(), { subject, name: null, address, port });
   await host().change(SCRIPTS.restartQdevice, {
     args: [String(votes), stage, String(VOTE_S)],
     timeoutMs: (VOTE_S + 15) * 1000,

@@ -1,5 +1,4 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { RefusedClients } from '../../../certificates/refused-clients.ts';
 import { SERVER_COMMON_NAME } from '../../../certificates/rules/subject.ts';
 import { hasError, error, type Finding } from '../../../kernel/finding.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
@@ -14,7 +13,6 @@ import {
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
-import { Database } from '../../../platform/database/database.ts';
 import type { PlanRequest } from '../../engine/job-kind.ts';
 import { probeClients, ConnectedClients } from '../../steps/qnetd/connected-clients.ts';
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
@@ -42,8 +40,7 @@ type Request = PlanRequest<RotateOptions>;
 @Injectable()
 export class PlanServerRotation {
   constructor(
-    private readonly database: Database,
-    private readonly refused: RefusedClients,
+    private readonly clients: ConnectedClients,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -62,9 +59,13 @@ export class PlanServerRotation {
     // The two checks may differ: the first one could read the list of clients, the second could not.
     if (clients.kind !== 'known') return refusal([...findings, clients.finding]);
     const { clusters } = clients.value;
-    const refused = await this.refused.of(this.database.read, target.served);
+    const refused = await this.clients.refused(target.instance.id);
     const all = [...findings, ...refusedFindings(refused.filter((client) => isConnected(client, clusters)))];
-    return hasError(all) ? refusal(all) : { steps: stepsFor(request), findings: all, quorum: null };
+    if (hasError(all)) return refusal(all);
+    const { obstacles } = await this.clients.tryAll(openHost, target.instance.id, clients.value);
+    return obstacles.length > 0
+      ? refusal([...obstacles, ...all])
+      : { steps: stepsFor(request), findings: all, quorum: null };
   }
 }
 

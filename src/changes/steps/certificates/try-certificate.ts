@@ -32,7 +32,7 @@ const TRIAL_MS = 15_000;
 const TRIES = 3;
 const PAUSE_MS = 500;
 
-type TrialWork = Pick<HostStepWork<TrialInput>, 'host' | 'input' | 'signal'>;
+type TrialWork = Pick<HostStepWork<TrialInput>, 'host' | 'input'> & { readonly signal?: AbortSignal };
 
 /** Tests a certificate of the node against qnetd, a few times if the result is not the expected one. */
 export const tryCertificate = async (work: TrialWork, isWanted: Trial['verdict']): Promise<Trial> => {
@@ -43,14 +43,14 @@ export const tryCertificate = async (work: TrialWork, isWanted: Trial['verdict']
   }
 };
 
-const tryOnce = async ({ host, input }: Omit<TrialWork, 'signal'>): Promise<Trial> => {
+const tryOnce = async ({ host, input }: TrialWork): Promise<Trial> => {
   const { database = DatabaseDirectory.qdevice, address, port, clusterName } = input;
   const args = [database, address, String(port), clusterName];
   return readTrial(await host().wait(SCRIPTS.tryCertificate, args, TRIAL_MS));
 };
 
 /** Tests once. If the node cannot be reached, the result is unclear. */
-export const tryIfReached = async (work: Omit<TrialWork, 'signal'>): Promise<Trial> => {
+export const tryIfReached = async (work: TrialWork): Promise<Trial> => {
   try {
     return await tryOnce(work);
   } catch (thrown) {

@@ -18,6 +18,7 @@ import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { jobStep, StepFailure, type StepWork } from '../../engine/step.ts';
 import { startDevice, stopDeviceAgain } from '../device/qdevice.ts';
 import { onEach } from '../on-each.ts';
+import { requireOpenPort } from '../qnetd/new-connections.ts';
 import { readPortTest } from '../../../corosync/qnetd/port-test.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { error } from '../../../kernel/finding.ts';
@@ -120,14 +121,17 @@ const handOverTo = (side: Side, work: Work): Promise<Order> => {
   });
 };
 
-/** Going back to a qnetd that has died meanwhile would take away the vote that the cluster now has. */
+/** Going back to a qnetd that has died meanwhile, or that a node can no longer reach, would take away the vote that the cluster now has. */
 const requirePreviousQnetd = async ({ subject, input: { nodes, sides }, hostOf }: Work): Promise<void> => {
-  const [node] = nodes;
+  const [node, ...others] = nodes;
   if (!node || !sides.previous || !changesQnetd(sides)) return;
   const { host, port } = sides.previous;
   const printed = await hostOf(node.hostId).wait(SCRIPTS.tryPort, [host, String(port)], 25_000);
-  if (readPortTest(printed).result === 'connected') return;
-  throw new StepFailure(error('previous_qnetd_away', subject, { host, port }));
+  if (readPortTest(printed).result !== 'connected')
+    throw new StepFailure(error('previous_qnetd_away', subject, { host, port }));
+  await onEach(others, (other) =>
+    requireOpenPort(hostOf(other.hostId), { subject: other.subject, name: null, address: host, port }),
+  );
 };
 
 /** The stages that replace the devices of a cluster, and change corosync.conf at the moment when that is safe. */

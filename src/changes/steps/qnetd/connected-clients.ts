@@ -2,13 +2,13 @@ import { Inject, Injectable } from '@nestjs/common';
 import { RefusedClients } from '../../../certificates/refused-clients.ts';
 import type { RefusedClient } from '../../../certificates/rules/refusal.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
-import type { StepWork, HostStepWork } from '../../engine/step.ts';
+import { StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { nodeGlance, type GlancedNode } from '../../rules/gates/step-gates.ts';
 import { minutesForJob } from '../../rules/jobs/window.ts';
-import { trialOf, tryIfReached } from '../certificates/try-certificate.ts';
 import type { HandedNode } from '../hand-over/node-orders.ts';
 import type { QnetdAddress } from '../hand-over/rules/sides.ts';
-import { clientLines } from './rules/clients.ts';
+import { tryReconnection } from './new-connections.ts';
+import { clientLines, connectedNodes } from './rules/clients.ts';
 import { allowsHandOver, type ConnectedCluster } from './rules/restart.ts';
 import { section, type Sections } from '../../../corosync/facts/sections.ts';
 import { placeOf, type InstanceIdentity } from '../../../corosync/qnetd/instance-place.ts';
@@ -20,6 +20,7 @@ import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vot
 import { type ClusterWithNodes, ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
+import type { Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
@@ -107,36 +108,72 @@ export class ConnectedClients {
     return probeClients({ id: hostId, name: subject, instance }, served, hostOf, this.clock);
   }
 
-  /** The nodes of these clusters, if each allows a hand-over, and its certificate would be accepted from a new device; otherwise null. */
-  async readyForHandOver(
-    { job, hostOf }: Pick<StepWork<unknown>, 'job' | 'hostOf'>,
+  /**
+   * Has every connected node make a new connection, as it must after a restart of qnetd (invariant 52). Nodes that Umpire cannot reach are
+   * left out, or one of them could make the certificate of all expire. So are revoked ones, which are meant to stay away.
+   * @returns why nodes could not, and the ids of those whose handshake was accepted
+   */
+  async tryAll(
+    sessionOf: SessionOf,
     instanceId: string,
-    connected: readonly ConnectedCluster[],
-  ): Promise<HeldClients | null> {
-    const session = this.database.read;
-    const arbiter = await this.arbiters.find(session, EVERYTHING, job.arbiterId);
-    const instance = await this.arbiters.findInstance(session, instanceId);
-    if (!arbiter || !instance || !allowsHandOver(connected)) return null;
-    const served = await this.clusters.ofInstance(session, EVERYTHING, instanceId);
-    const held = served.filter((cluster) => connected.some(({ name }) => name === cluster.name));
+    { clusters, connected }: ClientsProbe,
+  ): Promise<{ obstacles: Finding[]; accepted: Set<string> }> {
+    const { served, qnetd } = await this.recordsOf(instanceId);
+    const refused = new Map((await this.refused(instanceId)).map((client) => [client.hostId, client]));
+    const names = new Map(served.flatMap(({ nodes }) => nodes.map(({ id, name }) => [id, name])));
+    const nodes = connectedNodes(connected, clusters).filter(({ id }) => refused.get(id)?.cause !== 'revoked');
+    const obstacles: Finding[] = [];
+    const accepted = new Set<string>();
+    await sideBySide(nodes, AT_ONCE, async ({ id, address: subject, clusterName }) => {
+      // One is enough for a refusal, and each may take a quarter of a minute.
+      if (obstacles.length > 0) return;
+      const dial = { subject, name: names.get(id) ?? null, address: qnetd.host, port: qnetd.port, clusterName };
+      const node = { ...dial, session: sessionOf(id, subject), isDistrustedByHand: refused.get(id)?.since === null };
+      const result = await tryReconnection(node, this.clock);
+      if (result === 'accepted') accepted.add(id);
+      else if (result !== 'unproven') obstacles.push(result);
+    });
+    return { obstacles: obstacles.toSorted((one, other) => one.subject.localeCompare(other.subject)), accepted };
+  }
+
+  /** @returns the ids of the nodes whose handshake was accepted. @throws StepFailure if a node could not connect again */
+  async requireReconnection(sessionOf: SessionOf, instanceId: string, probe: ClientsProbe): Promise<Set<string>> {
+    const { obstacles, accepted } = await this.tryAll(sessionOf, instanceId, probe);
+    if (obstacles[0]) throw new StepFailure(obstacles[0]);
+    return accepted;
+  }
+
+  /**
+   * The nodes of the connected clusters, if each allows a hand-over, and its certificate would be accepted from a new device; otherwise null.
+   * @throws StepFailure if a node could not connect again
+   */
+  async readyForHandOver(sessionOf: SessionOf, instanceId: string, probe: ClientsProbe): Promise<HeldClients | null> {
+    if (!allowsHandOver(probe.connected)) return null;
+    const { served, qnetd } = await this.recordsOf(instanceId);
+    const held = served.filter((cluster) => probe.connected.some(({ name }) => name === cluster.name));
     if ((await this.permits.windows(held, minutesForJob(2))).length > 0) return null;
-    const tried = held.flatMap((cluster) =>
-      cluster.nodes.map(async ({ id: hostId, address: subject }): Promise<HandedNode | null> => {
-        const input = trialOf({ arbiter, instance, cluster, served });
-        const { verdict } = await tryIfReached({ host: () => hostOf(hostId), input });
-        const members = cluster.nodes.length;
-        return verdict === 'accepted' ? { hostId, subject, members, votes: members, stage: null, was: 'voting' } : null;
+    const accepted = await this.requireReconnection(sessionOf, instanceId, probe);
+    const nodes = held.flatMap(({ nodes: all }) =>
+      all.map(({ id: hostId, address: subject }): HandedNode => {
+        return { hostId, subject, members: all.length, votes: all.length, stage: null, was: 'voting' };
       }),
     );
-    const nodes = await Promise.all(tried);
-    const qnetd = { host: voteAddressOf(arbiter), port: votePortOf(instance), tls: 'required' } as const;
-    return nodes.length > 0 && nodes.every((node) => node !== null) ? { nodes, qnetd } : null;
+    return nodes.length > 0 && nodes.every(({ hostId }) => accepted.has(hostId)) ? { nodes, qnetd } : null;
   }
 
   /** The nodes that the instance will refuse at their next handshake. */
   async refused(instanceId: string): Promise<RefusedClient[]> {
     const session = this.database.read;
     return this.refusedClients.of(session, await this.clusters.ofInstance(session, EVERYTHING, instanceId));
+  }
+
+  private async recordsOf(instanceId: string): Promise<{ served: ClusterWithNodes[]; qnetd: QnetdAddress }> {
+    const session = this.database.read;
+    const instance = await this.arbiters.findInstance(session, instanceId);
+    const arbiter = instance && (await this.arbiters.find(session, EVERYTHING, instance.arbiterId));
+    if (!instance || !arbiter) throw new Error(`qnetd ${instanceId} no longer exists`);
+    const served = await this.clusters.ofInstance(session, EVERYTHING, instanceId);
+    return { served, qnetd: { host: voteAddressOf(arbiter), port: votePortOf(instance), tls: 'required' } };
   }
 }
 

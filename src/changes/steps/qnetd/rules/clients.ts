@@ -16,6 +16,18 @@ export const isConnected = (
 ): boolean =>
   clusters.some(({ name, clients }) => name === cluster && clients.some((client) => client.nodeId === nodeId));
 
+/** The nodes that could be checked, and that qnetd lists. */
+export const connectedNodes = (
+  connected: readonly ConnectedCluster[],
+  clusters: readonly QnetdCluster[],
+): { readonly id: string; readonly address: string; readonly clusterName: string }[] =>
+  connected.flatMap(({ name: cluster, nodes }) =>
+    (nodes ?? []).flatMap(({ id, address, found }) => {
+      const nodeId = 'facts' in found && found.facts.quorum.kind === 'known' ? found.facts.quorum.value.nodeId : null;
+      return isConnected({ cluster, nodeId }, clusters) ? [{ id, address, clusterName: cluster }] : [];
+    }),
+  );
+
 export const notedClients = (clusters: readonly QnetdCluster[]): NotedClient[] =>
   clusters.flatMap(({ name, clients }) =>
     clients.map(({ nodeId, vote }) => ({
