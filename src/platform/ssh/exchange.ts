@@ -2,6 +2,7 @@ import { constants } from 'node:os';
 import type { HostAddress } from '../../kernel/names.ts';
 import { isUsable } from './channel-stream.ts';
 import type { CapturedOutput } from './captured-output.ts';
+import type { Limits } from './deadline.ts';
 import { excerpt } from './quoting.ts';
 import type { SessionChannels } from './session-channels.ts';
 import { SshFailure } from './ssh-failure.ts';
@@ -13,7 +14,11 @@ export interface Request {
   readonly stdin: string;
   /** Whether the input ends after `stdin`, or stays open until we disconnect. */
   readonly endsInput: boolean;
+  readonly limits: Limits;
 }
+
+/** How much of its deadline a command may wait for a session. One that begins too late is cut off, together with its connection. */
+const WAITING_SHARE = 0.75;
 
 /**
  * Runs the line in a session channel, and keeps what it prints.
@@ -22,11 +27,11 @@ export interface Request {
  */
 export const exchange = async (
   channels: SessionChannels,
-  { host, line, stdin, endsInput }: Request,
+  { host, line, stdin, endsInput, limits }: Request,
   output: CapturedOutput,
 ): Promise<number> => {
   const refusal = (reason: string) => new SshFailure('ssh_command_refused', host, { reason: excerpt(reason) });
-  const channel = await channels.take();
+  const channel = await channels.take(limits.timeoutMs * WAITING_SHARE);
   if (channel instanceof Error) throw refusal(channel.message);
   if (!isUsable(channel)) throw new SshFailure('ssh_protocol_error', host);
   return new Promise((resolve, reject) => {

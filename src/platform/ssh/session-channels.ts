@@ -1,4 +1,5 @@
 import type { Client, ClientChannel } from 'ssh2';
+import { withinMs } from '../clock/within.ts';
 
 /** As ssh2 chooses them (1.17, `Channel.js`). Its channels assume these sizes. */
 const WINDOW_BYTES = 2 * 1024 * 1024;
@@ -22,6 +23,7 @@ interface ChannelInternals {
 }
 
 const internalsOf = (channel: ClientChannel): ChannelInternals => channel as unknown as ChannelInternals;
+const isRefusal = (channel: ClientChannel | Error): boolean => channel instanceof Error && 'reason' in channel;
 const isOpen = (channel: ClientChannel): boolean => internalsOf(channel).incoming.state === 'open';
 
 /**
@@ -34,17 +36,32 @@ export class SessionChannels {
   #spare: Promise<ClientChannel | Error> | null = null;
   /** Ends with the first refusal, because sshd logs each one. */
   #opensAhead: boolean;
+  #openChannels = 0;
+  /** Resolves when the next channel closes, with false if the whole connection has. */
+  #nextClose = Promise.withResolvers<boolean>();
 
   constructor(client: Client, opensAhead: boolean) {
     this.#client = client as unknown as ClientInternals;
     this.#opensAhead = opensAhead;
+    client.once('close', () => this.#nextClose.resolve(false));
   }
 
-  /** @returns a channel in which nothing has run, or why the host gave none */
-  async take(): Promise<ClientChannel | Error> {
-    const channel = await this.#spareOrNew();
-    // sshd frees a closed session only after all packets that it has read together, so it may have counted the one that has just ended.
-    return channel instanceof Error && 'reason' in channel ? this.#spareOrNew() : channel;
+  /**
+   * @param waitMs how long to wait for a free session, if other commands of this login have all that `MaxSessions` allows
+   * @returns a channel in which nothing has run, or why the host gave none
+   */
+  async take(waitMs: number): Promise<ClientChannel | Error> {
+    const until = performance.now() + waitMs;
+    for (;;) {
+      const nextClose = this.#nextClose;
+      let channel = await this.#spareOrNew();
+      // sshd frees a closed session only after all packets that it has read together, so it may have counted the one that has just ended.
+      if (isRefusal(channel)) channel = await this.#spareOrNew();
+      const wasBusy = this.#openChannels > 0 || nextClose !== this.#nextClose;
+      const leftMs = until - performance.now();
+      if (!isRefusal(channel) || !wasBusy || leftMs <= 0) return channel;
+      if (!this.#spare && !(await withinMs(leftMs, nextClose.promise).catch(() => false))) return channel;
+    }
   }
 
   /** @param onAnswer called before any output of the line is read */
@@ -69,10 +86,19 @@ export class SessionChannels {
 
   #open(): Promise<ClientChannel | Error> {
     const { promise, resolve } = Promise.withResolvers<ClientChannel | Error>();
-    const onOpen: OnOpen = (refusal, channel) => resolve(refusal ?? discardingOutput(channel));
+    const onOpen: OnOpen = (refusal, channel) => resolve(refusal ?? discardingOutput(this.#counted(channel)));
     const id = this.#client._chanMgr.add(Object.assign(onOpen, { type: 'session' as const }));
     this.#client._protocol.session(id, WINDOW_BYTES, PACKET_BYTES);
     return promise;
+  }
+
+  #counted(channel: ClientChannel): ClientChannel {
+    this.#openChannels += 1;
+    return channel.once('close', () => {
+      this.#openChannels -= 1;
+      this.#nextClose.resolve(true);
+      this.#nextClose = Promise.withResolvers();
+    });
   }
 }
 

@@ -72,6 +72,7 @@ export const MANUAL: Worlds = {
   'one-server': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   'second-server': { ...TWO_SERVERS, clusters: [ACME_PVE, 'dental=dental-pve:2:nat'], minutes: 13, isQuick: true },
   'take-over-faults': { ...TWO_SERVERS, clusters: [ACME_PVE], minutes: 9 },
+  'few-sessions': { clusters: ['duo:2:pve'], arbiter: 'fresh', minutes: 3 },
   'sshd-settings': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 3 },
   units: { ...UNITS, arbiter: 'fresh', slices: [1, 3] },
   'units-debian-13': { ...UNITS, arbiter: 'fresh:trixie', slices: [2, 4] },

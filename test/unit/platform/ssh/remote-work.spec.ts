@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 /** @module-tag sshd */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
@@ -112,14 +112,42 @@ describe('a command on a real sshd', () => {
     expect((await failing(work)).code).toBe('ssh_aborted');
     expect(existsSync(file)).toBe(false);
   });
+});
 
-  it('is refused, with the connection kept, when sshd opens no further session', async () => {
+describe('a command for which sshd has no free session', () => {
+  it.each([
+    [1, false],
+    [1, true],
+    [2, true],
+  ])('waits for one under MaxSessions %i, with opensAhead %s', async (sessions, opensAhead) => {
+    await using strict = await Sshd.start(['ed25519'], [`MaxSessions ${sessions}`]);
+    await using connection = await ssh.connect(strict.target, { ...DEADLINE, opensAhead });
+    const words = ['a', 'b', 'c', 'd', 'e', 'f'];
+    const done = await Promise.all(words.map((stdin) => connection.run(command('cat'), { timeoutMs: 120_000, stdin })));
+    expect(done.map(({ stdout }) => stdout)).toEqual(words);
+  });
+
+  it('is refused within its deadline, never runs, and leaves the other command alone (invariant 28)', async () => {
     await using strict = await Sshd.start(['ed25519'], ['MaxSessions 1']);
     await using connection = await ssh.connect(strict.target, DEADLINE);
-    const first = connection.run(command('sleep', '1'), SOON);
-    expect((await failing(connection.run(command('true'), SOON))).code).toBe('ssh_command_refused');
+    const [release, late] = [join(directory, 'release'), join(directory, 'late')];
+    const first = connection.run(command('sh', '-c', `until [ -e ${release} ]; do sleep 0.1; done`), {
+      timeoutMs: 120_000,
+    });
+    const second = connection.run(command('touch', late), { timeoutMs: 6_000 });
+    expect((await failing(second)).code).toBe('ssh_command_refused');
+    writeFileSync(release, '');
     expect((await first).exitCode).toBe(0);
-    expect(connection.isOpen).toBe(true);
+    expect((await connection.run(command('test', '-e', late), SOON)).exitCode).toBe(1);
+  });
+
+  it('ends with its connection', async () => {
+    await using strict = await Sshd.start(['ed25519'], ['MaxSessions 1']);
+    const connection = await ssh.connect(strict.target, DEADLINE);
+    const ends = [1, 2].map(() => failing(connection.run(command('sleep', '5'), { timeoutMs: 3_600_000 })));
+    await vi.waitUntil(() => strict.log.split('no more sessions').length > 2, { timeout: 60_000 });
+    await connection.close();
+    expect((await ends[1])?.code).toBe('ssh_connection_lost');
   });
 });
 

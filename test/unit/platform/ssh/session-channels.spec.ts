@@ -20,14 +20,15 @@ const hostThat = (answers: ('opens' | 'refuses')[]): Client => {
     const refusal = Object.assign(new Error('open failed'), { reason: 2 });
     setImmediate(() => (opens ? onOpen(undefined, openChannel()) : onOpen(refusal)));
   };
-  return { _chanMgr: { add }, _protocol: { session: () => undefined, exec: () => undefined } } as unknown as Client;
+  const _protocol = { session: () => undefined, exec: () => undefined };
+  return { _chanMgr: { add }, _protocol, once: () => undefined } as unknown as Client;
 };
 
 // A real sshd answers like this only on a busy machine: it frees a closed session between the second request and the third.
 it('gives a refused command the channel that was opened ahead in its place', async () => {
   const channels = new SessionChannels(hostThat(['opens', 'refuses', 'opens']), true);
-  const first = channels.take();
-  const second = channels.take();
+  const first = channels.take(0);
+  const second = channels.take(0);
   channels.exec((await first) as ClientChannel, 'true', () => undefined);
   expect(await second).not.toBeInstanceOf(Error);
 });
