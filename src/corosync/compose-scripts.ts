@@ -20,6 +20,8 @@ const NEEDS: Readonly<Record<string, string | readonly string[]>> = {
   'boot-wait': ['describe-wait', 'last-members'],
   'key-lines': 'sshd-settings',
   'look-conformance-arbiter': 'sshd-settings',
+  'look-conformance-instance': 'start-needs',
+  'look-conformance-node': 'start-needs',
   'port-rules': 'rules-unit',
   'rules-unit': 'rules-timer',
   'rules-timer': ['unit-hardening', 'put-file'],

@@ -86,6 +86,7 @@ export const SCRIPTS = {
       'device-hold',
       'device-attempt',
       'obstacles',
+      'state-directory',
       'version-exit',
       'proxmox',
       'guests',

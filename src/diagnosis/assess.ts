@@ -10,6 +10,7 @@ import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
 import { NamesStore } from '../inventory/names/names.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
+import { startFailureIn } from '../votes/rules/view-rules.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
 import { ArbiterClocks } from './arbiter-clocks.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
@@ -104,9 +105,16 @@ export class Assess {
       session,
       states.map(({ instanceId }) => instanceId),
     );
+    const ownerIds = states
+      .filter(({ findings }) => findings.some((one) => startFailureIn(one).failure))
+      .flatMap(({ instanceId }) => instances.get(instanceId)?.customerId ?? []);
+    const owners = ownerIds.length > 0 ? await this.names.of(session, EVERYTHING, 'customer', ownerIds) : null;
     const qnetds = states.flatMap(({ instanceId, findings }) => {
       const instance = instances.get(instanceId);
-      return instance?.state === 'prepared' ? [{ unit: placeOf(instance).unit, findings }] : [];
+      if (instance?.state !== 'prepared') return [];
+      const { customerId } = instance;
+      const customer = customerId && owners ? { id: customerId, name: owners.get(customerId) ?? '' } : undefined;
+      return [{ unit: placeOf(instance).unit, customer, findings }];
     });
     const isRefusing = qnetds.some(({ findings }) => findings.some(({ code }) => code === LOGIN_REFUSED));
     const isStranger = qnetds.some(({ findings }) => findings.some(({ code }) => isUnrecognised(code)));

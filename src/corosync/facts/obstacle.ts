@@ -1,12 +1,6 @@
 import { answer, type Sections } from './sections.ts';
 
-const OBSTACLES = [
-  'disk_full',
-  'package_manager_running',
-  'device_not_installed',
-  'name_not_resolved',
-  'handshake_stalls',
-] as const;
+const OBSTACLES = ['package_manager_running', 'device_not_installed', 'name_not_resolved', 'handshake_stalls'] as const;
 
 /** What outside corosync keeps a node from its vote. */
 export type Obstacle = (typeof OBSTACLES)[number];

@@ -6,12 +6,26 @@
 # queries all sockets with the protocol of corosync-qnetd-tool (store_command and read_ipc_reply in corosync-qnetd-tool.c) and
 # prints what the tool would print: `status.INSTANCE` and `clients.INSTANCE`. An empty `outdated.INSTANCE` follows if an upgrade has
 # replaced the program since that instance was started, and `started.INSTANCE` is the second at which it made its socket.
-# `clock` is the time in milliseconds, by which qnetd checks certificates.
+# `clock` is the time in milliseconds, by which qnetd checks certificates. `failure.INSTANCE` is the error with which a start has failed.
+
+# Customers see this line too, so it is only one of those that qnetd logs before it has clients (main in corosync-qnetd.c). After
+# ten journals, or one that is slow, the other instances wait for a later reading.
+journals_left=10
+report_failure() {
+  [ "$journals_left" -gt 0 ] || return 0
+  journals_left=$((journals_left - 1))
+  logged=$(timeout -s KILL 1 journalctl -q -b -o cat -n 10 -u "$qnetd_unit" 2>/dev/null) || journals_left=0
+  logged=$(printf '%s\n' "$logged" |
+    grep -E "^(NSS error|Can't (open NSS DB|acquire lock|create unix socket|initialize qnetd)|Another instance is running)" | tail -n 1)
+  [ -z "$logged" ] || section "failure.$qnetd_key" echo "$logged"
+}
+
 section sshd sshd_stamp
 [ ! -d /etc/umpire-redirect ] || section missingRules missing_rules
 shift
 for instance in "$@"; do
   qnetd_instance "$instance"
+  [ -S "$qnetd_socket" ] || report_failure
   shift
   set -- "$@" "$instance" "$qnetd_socket"
 done

@@ -22,6 +22,7 @@ section openFiles open_files
 section restarts systemctl show -p NRestarts --value "$qnetd_unit"
 section age age
 section boot boot_obstacles "$qnetd_unit"
+section needs qnetd_needs "$pid"
 section arguments arguments
 section environment environment
 section packages packages libnss3

@@ -9,19 +9,22 @@ if a_node_is_absent; then section membershipLog membership_log; fi
 corosync_has_lasted || has_all_members || section versionExit version_exit
 section device timeout -s KILL 3 corosync-qdevice-tool -sv
 device_code=$code
+is_connected=false
+! grep -q '^State:.*Connected$' "$out" || is_connected=true
 # A device that does not run (3) may have been removed from the configuration. One that does not answer (137) may be pausing after a
 # failed attempt to connect, for up to 4.5 s. These questions are skipped on healthy nodes.
 # shellcheck disable=SC2154
 case $code in
 3) section deviceModel timeout -s KILL 1 corosync-cmapctl -g quorum.device.model ;;
-0) grep -q '^State:.*Connected$' "$out" || explain_disconnection ;;
+0) $is_connected || explain_disconnection ;;
 137) explain_disconnection ;;
 esac
 if [ "$device_code" = 3 ] || [ "$device_code" = 127 ]; then
   section obstacle obstacle_to_daemons
-elif ! grep -q '^State:.*Connected$' "$out"; then
+elif ! $is_connected; then
   section obstacle obstacle_to_connection
 fi
+section stateFault state_fault
 if has_wait_to_report; then section wait device_wait; fi
 section hold device_hold
 section ownAddresses hostname -I

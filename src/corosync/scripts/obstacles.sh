@@ -12,12 +12,9 @@ package_manager_runs() {
   return 1
 }
 
-# corosync exits when it cannot store its ring id (corosync_ring_id_store in main.c). Debian's package stops the device when it is
-# unpacked, which in a release upgrade is minutes before it is configured.
+# Debian's package stops the device when it is unpacked, which in a release upgrade is minutes before it is configured.
 obstacle_to_daemons() {
-  if timeout -s KILL 1 df -P -k /var/lib/corosync | awk 'NR == 2 && $4 < 1024 { full = 1 } END { exit !full }'; then
-    echo disk_full
-  elif package_manager_runs; then
+  if package_manager_runs; then
     echo package_manager_running
   elif ! command -v corosync-qdevice-tool >/dev/null || [ ! -e /etc/corosync/qdevice/net/nssdb ]; then
     echo device_not_installed

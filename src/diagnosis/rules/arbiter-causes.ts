@@ -1,5 +1,6 @@
-import { onHosts, umpireCommand } from '../../kernel/action.ts';
+import { jobRequest, onHosts, umpireCommand } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
+import { startFailureIn } from '../../votes/rules/view-rules.ts';
 import {
   authorizeKey,
   CUT_OFF,
@@ -26,15 +27,22 @@ export interface KnownArbiter {
 }
 
 /** Why a qnetd could not be read, or does not serve. */
-export interface QnetdFailure {
+export interface QnetdFailure extends KnownQnetd {
   readonly reason: string;
+  /** The error with which it fails to start. */
+  readonly failure?: string;
+}
+
+interface KnownQnetd {
   readonly unit: string;
+  /** Whose it is, unless it is shared; only known while it fails to start. */
+  readonly customer?: { readonly id: string; readonly name: string };
 }
 
 /** Everything known about an arbiter. */
 export interface ArbiterFacts extends KnownArbiter {
   /** Only those with a problem. */
-  readonly qnetds: readonly { readonly unit: string; readonly findings: readonly Finding[] }[];
+  readonly qnetds: readonly (KnownQnetd & { readonly findings: readonly Finding[] })[];
   /** Whether one of its clusters is known to be without the vote. */
   readonly isVoteMissing: boolean;
   readonly isUmpireCutOff: boolean;
@@ -56,11 +64,24 @@ export const ofArbiter = (
   ...rest,
 });
 
+/** Starting it would fail again, so it is set up anew. One job prepares one qnetd, so they are offered in turn. */
+const failingQnetds = (arbiter: KnownArbiter, failures: readonly QnetdFailure[]): Cause[] => {
+  const failing = failures.filter(({ failure }) => failure);
+  const [first] = failing;
+  if (!first) return [];
+  const { customer, failure } = first;
+  const action = umpireCommand(
+    ['prepare', arbiter.name, ...(customer ? ['--customer', customer.name] : [])],
+    jobRequest('prepare-arbiter', { arbiterId: arbiter.id, options: customer ? { customerId: customer.id } : {} }),
+  );
+  return [ofArbiter(arbiter, 'qnetd_fails', { action, detail: failure, units: failing.map(({ unit }) => unit) })];
+};
+
 /** A cluster passes the failure of its own qnetd, and the arbiter those of all, so that both get the same words. */
 export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFailure[]): Cause[] => {
   const { name, login, jumpHost } = arbiter;
   const unitsWith = (wanted: string): string =>
-    failures.flatMap(({ reason, unit }) => (reason === wanted ? [unit] : [])).join(' ');
+    failures.flatMap(({ reason, unit, failure }) => (reason === wanted && !failure ? [unit] : [])).join(' ');
   if (failures.some(({ reason }) => isJumpHostFailure(reason))) {
     const action = umpireCommand(['test-arbiter', name]);
     return [ofArbiter(arbiter, 'arbiter_jump_host_failed', { action, detail: jumpHost })];
@@ -86,6 +107,7 @@ export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFai
   const start = onHosts([name], `systemctl enable --now ${stopped}`);
   const restart = onHosts([name], `systemctl kill -s KILL ${hung}; systemctl restart ${hung}`);
   const causes = [
+    ...failingQnetds(arbiter, failures),
     ...(stopped ? [ofArbiter(arbiter, 'qnetd_stopped', { action: start, units: stopped.split(' ') })] : []),
     ...(hung ? [ofArbiter(arbiter, 'qnetd_hung', { action: restart, units: hung.split(' ') })] : []),
   ];
@@ -99,17 +121,17 @@ export const unknownClientAt = (arbiter: Pick<KnownArbiter, 'id' | 'name'>): Cau
 
 const meaningOf = ({ isVoteMissing }: ArbiterFacts, { code }: Cause): Meaning => {
   if (code === 'unknown_client' || code === 'arbiter_misconfigured') return 'no_effect_yet';
-  if (isVoteMissing || code === 'qnetd_stopped') return 'votes_missing';
+  if (isVoteMissing || code === 'qnetd_stopped' || code === 'qnetd_fails') return 'votes_missing';
   return code === 'arbiter_clock_wrong' ? 'lost_at_reconnect' : 'votes_unknown';
 };
 
 /** @returns null if nothing is wrong */
 export const assessArbiter = (facts: ArbiterFacts): Assessment | null => {
   const strangers = facts.qnetds.flatMap(({ findings }) => unauthorisedClientsIn(findings));
-  const failures = facts.qnetds.flatMap(({ unit, findings }) =>
+  const failures = facts.qnetds.flatMap(({ findings, ...qnetd }) =>
     findings
       .filter((one) => one.severity !== 'info' && !strangers.includes(one))
-      .map(({ code }) => ({ reason: code, unit })),
+      .map((one) => ({ ...qnetd, reason: one.code, ...startFailureIn(one) })),
   );
   if (facts.isUmpireCutOff && failures.some(({ reason }) => isUnanswered(reason))) return CUT_OFF;
   const causes = [

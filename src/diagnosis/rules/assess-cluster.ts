@@ -21,15 +21,8 @@ import {
   type Vote,
 } from './cluster-facts.ts';
 import { blockedConnections, failedArbiter, otherQnetd, unknownClients } from './connection-causes.ts';
-import {
-  absentNodes,
-  changedCluster,
-  forcedVotes,
-  frozenGuests,
-  fullDisks,
-  stoppedDevices,
-  twoVotes,
-} from './node-causes.ts';
+import { unwritableDisks } from './disk-causes.ts';
+import { absentNodes, changedCluster, forcedVotes, frozenGuests, stoppedDevices, twoVotes } from './node-causes.ts';
 import { uninvitedNodes } from './tunnel-causes.ts';
 import { outdatedNodes, silentLoneNode, waitingDevices } from './wait-causes.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
@@ -53,7 +46,7 @@ const RULES: readonly CauseRule[] = [
   silentLoneNode,
   renumberedNodes,
   uninvitedNodes,
-  fullDisks,
+  unwritableDisks,
   absentNodes,
   waitingDevices,
   outdatedNodes,

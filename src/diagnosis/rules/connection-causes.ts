@@ -1,3 +1,5 @@
+import { STOCK_INSTANCE } from '../../corosync/qnetd/instance-place.ts';
+import { startFailureIn } from '../../votes/rules/view-rules.ts';
 import { umpireCommand, jobRequest, type Action } from '../../kernel/action.ts';
 import { reloadRedirect } from '../../kernel/findings/actions.ts';
 import { isTunnelMissing, isUnanswered } from './access.ts';
@@ -38,8 +40,9 @@ export const failedArbiter: CauseRule = (facts) => {
     return [ofCluster(facts, 'move_unfinished', { key, action: repair(facts) })];
   }
   const { unit } = facts.qnetd;
+  const customer = unit === STOCK_INSTANCE.unit ? undefined : facts.customer;
   const failures = [
-    ...findingsOf(facts, 'qnetd_down').map(({ code }) => ({ reason: code, unit })),
+    ...findingsOf(facts, 'qnetd_down').map((one) => ({ reason: one.code, unit, customer, ...startFailureIn(one) })),
     ...findingsOf(facts, 'arbiter_unreadable').map((finding) => ({ reason: reasonOf(finding), unit })),
   ];
   const causes = arbiterCauses({ ...facts.arbiter, login: null }, failures);

@@ -10,6 +10,7 @@ const CONFIRMED_MS = 20 * SECOND_MS;
 
 /** The causes that say why a vote is missing, each with how long it must have shown. Nodes that miss an arbiter which refuses Umpire may only be offline. */
 const REASONS: Partial<Record<CauseCode, readonly [VoteReason, number]>> = {
+  qnetd_fails: ['arbiter_failed', 0],
   qnetd_stopped: ['arbiter_failed', 0],
   qnetd_hung: ['arbiter_failed', CONFIRMED_MS],
   arbiter_down: ['arbiter_failed', CONFIRMED_MS],

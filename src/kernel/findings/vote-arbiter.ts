@@ -83,10 +83,12 @@ export const VOTE_ARBITER = {
       'The arbiter was not reached, or its answer cannot be used. If qnetd did not answer within 3 s, see its journal. If the host did not answer within 5 s, check its power and network.',
   },
   qnetd_down: {
-    message: (_subject: string, params: ToolExit | { reason: string }) =>
-      'exitCode' in params
-        ? describeDaemonDown(params.detail)
-        : 'corosync-qnetd is not running on the arbiter, so no cluster gets its vote. Start it; the nodes need no restart.',
+    message: (_subject: string, params: ToolExit | { reason: string; failure?: string }) => {
+      if ('exitCode' in params) return describeDaemonDown(params.detail);
+      return params.failure
+        ? `corosync-qnetd fails to start on the arbiter: "${params.failure}". Run "umpire prepare" for it; the nodes need no restart.`
+        : 'corosync-qnetd is not running on the arbiter, so no cluster gets its vote. Start it; the nodes need no restart.';
+    },
     remedy:
       'qnetd does not run: no cluster gets its vote. Run the command in the message on the arbiter. No node needs a restart.',
   },

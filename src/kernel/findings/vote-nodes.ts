@@ -5,6 +5,7 @@ import { clientNotVerified } from './clients.ts';
 import { type Declarations } from './declaration.ts';
 import { cannotStart, DEVICE_STOPPED, startAdvice, type StoppedDevice } from './device-start.ts';
 import type { Detail } from './sentences.ts';
+import { describeStateFault } from './state-directory.ts';
 import { describeDaemonDown, describeUnparsed, type ToolExit, type UnparsedOutput } from './tool-failures.ts';
 import { repairAdvice, type Repair } from './votes.ts';
 import { isGateFailure } from './ssh.ts';
@@ -121,6 +122,11 @@ export const VOTE_NODES = {
       `${capitalised(subject)} runs with ${flags.join(', ')}, which corosync does not allow together with a quorum device. It will not start again with this configuration. Remove the option from corosync.conf, unless the file has no quorum.device section.`,
     remedy:
       'An option is set that does not work together with a device. corosync will not start with this file again. Remove the option, unless the file has no `quorum.device` section.',
+  },
+  state_not_writable: {
+    message: describeStateFault,
+    remedy:
+      'corosync exits at the next change of the membership if it cannot write to `/var/lib/corosync`. Make room on that disk, repair or remount it, or restore the directory. Until then, restart no other node.',
   },
   device_held: {
     message: (subject: string, params: Repair & StoppedDevice & { isStopped: boolean }) => {

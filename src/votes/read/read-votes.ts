@@ -190,6 +190,7 @@ const outputOf = (key: string, sections: Sections): Readonly<Record<string, Tool
   clients: section(sections, `clients.${key}`),
   ...(sections.has(`outdated.${key}`) && { outdated: section(sections, `outdated.${key}`) }),
   ...(sections.has(`started.${key}`) && { started: section(sections, `started.${key}`) }),
+  ...(sections.has(`failure.${key}`) && { failure: section(sections, `failure.${key}`) }),
   ...(lacksRedirect(key, sections) && { redirectMissing: { exitCode: 0, stdout: '', stderr: '' } }),
 });
 

@@ -80,6 +80,7 @@ const nodeRules: readonly NodeRule[] = [
   onNode.sharesTheQuorum,
   onNode.hasTheQuorumOfItsShape,
   onNode.hasNoIncompatibleOption,
+  onNode.canStoreItsState,
   onNode.pveClusterRuns,
   onNode.deviceIsConfigured,
   deviceIsNotHeld,

@@ -23,17 +23,18 @@ const quoratePartition = (situation: Situation): Partition | null => {
 const survives = (situation: Situation, partition: Partition, failure: Failure): boolean | null => {
   const prediction = predict(situation, failure);
   if (isUnknown(prediction)) return null;
-  const rest = partition.filter((id) => !failure.down?.includes(id));
+  const rest = partition.filter((id) => !prediction.after.down.includes(id));
   return rest.length > 0 && rest.every((id) => prediction.quorate.includes(id));
 };
 
-/** The worst order in which to lose nodes: first those that can get the vote, and among them those that win a tie. */
-const worstOrder = (partition: Partition, { disconnected, tieBreaker }: Situation): NodeId[] => {
+/**
+ * The worst order in which to lose nodes: first those that can get the vote, and among them those that win a tie. Those that exit
+ * after any loss come last.
+ */
+const worstOrder = (partition: Partition, { disconnected, unwritable, tieBreaker }: Situation): NodeId[] => {
   const preferred = preferredNode(tieBreaker, partition) ?? 0;
-  const isDisconnected = (id: NodeId): number => Number(disconnected.includes(id));
-  return partition.toSorted(
-    (a, b) => isDisconnected(a) - isDisconnected(b) || Math.abs(a - preferred) - Math.abs(b - preferred),
-  );
+  const rankOf = (id: NodeId): number => (unwritable.includes(id) ? 2 : Number(disconnected.includes(id)));
+  return partition.toSorted((a, b) => rankOf(a) - rankOf(b) || Math.abs(a - preferred) - Math.abs(b - preferred));
 };
 
 const countLosses = (situation: Situation, partition: Partition, isArbiterDown: boolean): number | null => {

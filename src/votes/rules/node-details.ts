@@ -1,6 +1,7 @@
 import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
 import type { DeviceWait } from '../../kernel/findings/device-wait.ts';
+import type { StateFault } from '../../kernel/findings/state-directory.ts';
 import type { Obstacle } from '../../corosync/facts/obstacle.ts';
 import type { CleanDepartures } from '../../corosync/tools/departures.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
@@ -13,6 +14,8 @@ export interface NodeDetails {
   /** Set if corosync has exited because the node missed a change of corosync.conf. */
   readonly versionExit?: VersionExit;
   readonly obstacle?: Obstacle;
+  /** Missing if corosync can store its ring id. */
+  readonly stateFault?: StateFault;
   readonly wait?: DeviceWait;
   /** It has stopped waiting for nodes that may have newer data. */
   readonly mayBeOutdated?: boolean;

@@ -50,6 +50,10 @@ export const hasNoIncompatibleOption: NodeRule = ({ inventory }, node) => {
   return voteWarning('quorum_option_conflicts', about(node), { flags: found });
 };
 
+/** corosync would outlive the next change of the membership (invariant 52). */
+export const canStoreItsState: NodeRule = (_evidence, node) =>
+  node.stateFault ? voteError('state_not_writable', about(node), node.stateFault) : null;
+
 /** Without pve-cluster, the node counts the vote but can start no guest, and root cannot log in. */
 export const pveClusterRuns: NodeRule = (_evidence, node) =>
   node.isPveClusterStopped ? voteError('pve_cluster_stopped', about(node), { inVoteState: true }) : null;

@@ -35,7 +35,18 @@ const refusedIn = (situation: Situation): readonly NodeId[] =>
         .map(({ nodeId }) => nodeId)
     : situation.refused;
 
-const after = (situation: Situation, { down = [], isArbiterDown = false, sides }: Failure): Situation => {
+/** The nodes whose corosync exits in addition, because the failure changes their membership (invariant 52). */
+const exitingIn = ({ partitions, unwritable }: Situation, { down = [], sides = [] }: Failure): NodeId[] => {
+  const loses = (id: NodeId, peer: NodeId): boolean =>
+    down.includes(peer) || sides.some((side) => side.includes(id) && !side.includes(peer));
+  return partitions.flatMap((partition) =>
+    partition.filter((id) => unwritable.includes(id) && partition.some((peer) => loses(id, peer))),
+  );
+};
+
+const after = (situation: Situation, failure: Failure): Situation => {
+  const { isArbiterDown = false, sides } = failure;
+  const down = [...(failure.down ?? []), ...exitingIn(situation, failure)];
   const isUp = (id: NodeId): boolean => !down.includes(id);
   const partitions = situation.partitions.flatMap((partition) =>
     (sides ?? [partition]).map((side) => partition.filter((id) => side.includes(id) && isUp(id))),

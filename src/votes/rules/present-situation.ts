@@ -6,7 +6,7 @@ import type { Partition } from './device-vote.ts';
 import { valueOf, type Evidence, type NodeEvidence } from './evidence.ts';
 import { hasForcedVotes } from './forced-vote-rules.ts';
 import { opinionOf, ownVotes, countsDeviceVotes, effectiveVote, isConnected, rowVote } from './opinion.ts';
-import { allIdsAreKnown, inventoryIds, isTwoNode, ownCluster, sameIds, clientsOf } from './rule.ts';
+import { allIdsAreKnown, inventoryIds, isTwoNode, ownCluster, sameIds, clientsOf, unwritableIds } from './rule.ts';
 import { activePartitionOf, namesOf, type Situation, type Unknown } from './situation.ts';
 import { comparedValuesIn } from './compared-values.ts';
 import { verdictOf } from './verdict.ts';
@@ -88,6 +88,7 @@ export const presentSituation = (evidence: Evidence): Situation | Unknown => {
     disconnected: running.filter(({ connection }) => connection === 'disconnected').map(({ id }) => id),
     refused: [],
     unconfirmed: [],
+    unwritable: unwritableIds(evidence),
   };
   // A calculation that does not even reproduce the present cannot predict anything.
   const { outcomes } = whatIf(situation);

@@ -4,7 +4,7 @@ import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { countsDeviceVotes, opinionOf, rowVote } from './opinion.ts';
 import { fatalFailures } from './losses.ts';
 import { quorateSituation } from './present-situation.ts';
-import { inventoryIds, shapeOf, type ClusterRule } from './rule.ts';
+import { inventoryIds, shapeOf, unwritableIds, type ClusterRule } from './rule.ts';
 import { isUnknown, type Situation, type Unknown } from './situation.ts';
 import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
 
@@ -54,6 +54,7 @@ const situationToWarnAbout = (evidence: Evidence): Situation | Unknown => {
     disconnected: reference.members.filter(lacksVote).map(({ nodeId }) => nodeId),
     refused: [],
     unconfirmed: [],
+    unwritable: unwritableIds(evidence),
   };
 };
 

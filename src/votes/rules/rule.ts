@@ -28,6 +28,9 @@ export const withObstacle = ({ obstacle }: NodeEvidence): Pick<NodeEvidence, 'ob
 export const inventoryIds = (evidence: Evidence): readonly NodeId[] =>
   evidence.nodes.flatMap((node) => (node.nodeId === null ? [] : [node.nodeId])).toSorted((a, b) => a - b);
 
+export const unwritableIds = ({ nodes }: Evidence): readonly NodeId[] =>
+  nodes.flatMap(({ nodeId, stateFault }) => (stateFault && nodeId !== null ? [nodeId] : []));
+
 /** False until every node has been read once. Until then no member or client can be called unexpected. */
 export const allIdsAreKnown = (evidence: Evidence): boolean => evidence.nodes.every((node) => node.nodeId !== null);
 

@@ -11,6 +11,8 @@ export interface Situation extends Required<Omit<WhatIfQuestion, 'names'>> {
   readonly names: NodeNames | undefined;
   /** Running nodes of which it is not known whether they can get the arbiter's vote. */
   readonly unconfirmed: readonly NodeId[];
+  /** Nodes whose corosync cannot store its state, and so exits when the members of its partition change. */
+  readonly unwritable: readonly NodeId[];
 }
 
 /** Why nothing can be predicted, as the end of a sentence. */
@@ -69,5 +71,6 @@ export const healthySituation = (views: ClusterViews): Situation => {
     disconnected: [],
     refused: [],
     unconfirmed: [],
+    unwritable: [],
   };
 };

@@ -30,9 +30,13 @@ const ARBITER = 'arbiter';
 export const arbiterUnreadable = ({ code: reason }: Pick<Finding, 'code'>): VoteFinding =>
   voteWarning('arbiter_unreadable', ARBITER, { reason });
 
+/** The error of a qnetd that is down because it fails to start. */
+export const startFailureIn = ({ params: { failure } }: Finding): { readonly failure?: string } =>
+  typeof failure === 'string' ? { failure } : {};
+
 /** Adds the command that starts qnetd. It may have been disabled too. */
 export const withStartAdvice = <Found extends Finding>(finding: Found, unit: string | undefined): Found =>
-  unit === undefined
+  unit === undefined || startFailureIn(finding).failure
     ? finding
     : { ...finding, message: `${finding.message} Run "systemctl enable --now ${unit}" on the arbiter.` };
 
@@ -61,8 +65,10 @@ export const arbiterAnswers: ClusterRule = ({ clusters, inventory, unrecordedQne
     case 'unreachable':
     case 'unreadable':
       return arbiterUnreadable(clusters.finding);
-    case 'down':
-      return withStartAdvice(voteError('qnetd_down', ARBITER, { reason: clusters.finding.code }), inventory.unit);
+    case 'down': {
+      const params = { reason: clusters.finding.code, ...startFailureIn(clusters.finding) };
+      return withStartAdvice(voteError('qnetd_down', ARBITER, params), inventory.unit);
+    }
   }
 };
 

@@ -66,6 +66,7 @@ export const VOTE_FINDING_CODES = [
   'node_inquorate',
   'quorum_differs',
   'quorum_option_conflicts',
+  'state_not_writable',
   'pve_cluster_stopped',
   // what a node's device says
   'device_not_configured',

@@ -37,11 +37,13 @@ const IF_HEALTHY: Reason = {
 };
 
 /** What is broken before the failure. */
-const damageIn = ({ down, partitions, arbiter, disconnected, device, names }: Situation): Reason[] => {
+const damageIn = ({ down, partitions, arbiter, disconnected, unwritable, device, names }: Situation): Reason[] => {
   const sides = partitions.map((partition) => nodesInWords(partition, names));
   const texts = [
     down.length > 0 && `Already down: ${nodesInWords(down, names)}.`,
     sides.length > 1 && `The cluster is already split: ${sides.join(' / ')}.`,
+    unwritable.length > 0 &&
+      `corosync cannot store its state on ${nodesInWords(unwritable, names)}, so it exits there whenever a node leaves or joins.`,
     device && arbiter === 'down' && 'qnetd is not running on the arbiter.',
     device &&
       arbiter === 'up' &&

@@ -17,8 +17,9 @@ import { haMaintenanceIn, haPauseIn } from '../../corosync/facts/ha-pause.ts';
 import { obstacleIn } from '../../corosync/facts/obstacle.ts';
 import { routerGuestsOf } from '../../corosync/facts/guests.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
+import { stateFaultIn } from '../../corosync/facts/state-fault.ts';
 import { answer, section, type Sections } from '../../corosync/facts/sections.ts';
-import type { Finding } from '../../kernel/finding.ts';
+import { error, type Finding } from '../../kernel/finding.ts';
 import type { ArbiterViewContent } from '../rules/instance-state.ts';
 import type { NodeDetails } from '../rules/node-details.ts';
 import type { Excess, NodeView } from '../rules/views.ts';
@@ -109,6 +110,7 @@ const detailsIn = (sections: Sections, quorum: ToolReading<QuorumStatus>): Every
     versionExit,
     isPveClusterStopped: isPveClusterStopped(sections) || undefined,
     obstacle: obstacleIn(sections) ?? undefined,
+    stateFault: stateFaultIn(sections),
     wait: deviceWaitIn(sections) ?? undefined,
     mayBeOutdated: mayBeOutdated(sections) || undefined,
     haPause: haPauseIn(sections) ?? undefined,
@@ -145,6 +147,13 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
 
 const ARBITER = 'arbiter';
 
+/** Adds the error with which a qnetd that is down has failed to start. */
+const withFailure = <T>(reading: ToolReading<T>, sections: Sections): ToolReading<T> => {
+  const failure = /^[ -~]{1,200}/.exec(answer(sections, 'failure') ?? '')?.[0];
+  if (reading.kind !== 'down' || !failure) return reading;
+  return { ...reading, finding: error('qnetd_down', ARBITER, { reason: reading.finding.code, failure }) };
+};
+
 export const parseArbiterReading = (raw: RawReading): ArbiterViewContent => {
   if ('unreachable' in raw)
     return { reading: { kind: 'unknown', finding: raw.unreachable }, unreachable: raw.unreachable };
@@ -153,7 +162,7 @@ export const parseArbiterReading = (raw: RawReading): ArbiterViewContent => {
   return {
     ...(started && { startedAt: Number(started) * SECOND_MS - (raw.clockOffsetMs ?? 0) }),
     reading: qnetdListTool.parse(section(sections, 'clients'), ARBITER),
-    status: qnetdStatusTool.parse(section(sections, 'status'), ARBITER),
+    status: withFailure(qnetdStatusTool.parse(section(sections, 'status'), ARBITER), sections),
     ...(sections.has('outdated') ? { isOutdated: true } : {}),
     ...(sections.has('redirectMissing') ? { isRedirectMissing: true } : {}),
     ...(raw.clockOffsetMs ? { clockOffsetMs: raw.clockOffsetMs } : {}),

@@ -4,6 +4,7 @@ import type { Worlds } from './world-plan.ts';
 export const FAILURES: Worlds = {
   failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true, minutes: 17, isQuick: true },
   recovery: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true, minutes: 6 },
+  'next-start': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3, isQuick: true },
   'power-cuts': { clusters: ['pve:2:pve', 'duo:2'], arbiter: 'fresh', minutes: 6, isQuick: true },
   'hand-over': { clusters: ['duo:2', 'other:2'], arbiter: 'stock', minutes: 5, isQuick: true },
   'split-brain-promotion': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 4, isQuick: true },

@@ -119,9 +119,30 @@ describe('the diagnosis of findings from real daemons', () => {
   });
 
   it('names a full disk before the corosync that it has stopped', () => {
-    expect(diagnose(found('corosync_down', TWO, { obstacle: 'disk_full' }), found('node_offline', TWO))).toMatchObject({
+    const full = found('state_not_writable', TWO, { fault: 'disk_full', directory: '/var/lib/corosync' });
+    expect(diagnose(found('corosync_down', TWO), full, found('node_offline', TWO))).toMatchObject({
       what: 'The disk is full on duo-2. Corosync is not running on duo-2.',
       next: expect.stringContaining('Make room'),
+    });
+  });
+
+  it.each([
+    ['read_only', 'node_disk_read_only', 'findmnt -T /srv/state'],
+    ['no_inodes', 'node_disk_full', '--inodes'],
+    ['missing', 'state_directory_unusable', 'mkdir -p /srv/state'],
+  ])('names a state directory with the fault %s while corosync runs', (fault, cause, command) => {
+    expect(diagnose(found('state_not_writable', TWO, { fault, directory: '/srv/state' }))).toMatchObject({
+      cause,
+      action: { hosts: ['duo-2'], command: expect.stringContaining(command) },
+    });
+  });
+
+  it('quotes the error of a qnetd that fails to start, and does not advise starting it', () => {
+    expect(diagnose(found('qnetd_down', 'arbiter', { failure: 'NSS error (-8174)' }))).toMatchObject({
+      cause: 'qnetd_stopped',
+      reason: 'qnetd_fails',
+      what: expect.stringContaining('NSS error (-8174)'),
+      action: { command: expect.stringMatching(/^umpire prepare \S+ --customer Acme$/) },
     });
   });
 

@@ -73,14 +73,14 @@ export const CURES: Readonly<Record<CheckCode, Cure>> = {
   can_run_alone: RECONCILE,
   support_files_current: RECONCILE,
   device_starts_at_boot: {
-    en: 'Reconcile the cluster. Remove a failed condition, or a mask of corosync, by hand.',
-    de: 'Gleichen Sie den Cluster ab. Eine unerfüllte Bedingung oder eine Maskierung von corosync entfernen Sie von Hand.',
-    fr: 'Réconciliez le cluster. Retirez à la main une condition non remplie ou un masquage de corosync.',
+    en: 'Reconcile the cluster. Remove a failed condition, or a mask of corosync, by hand. Copy a missing key of corosync from another node.',
+    de: 'Gleichen Sie den Cluster ab. Eine unerfüllte Bedingung oder eine Maskierung von corosync entfernen Sie von Hand. Einen fehlenden Schlüssel von corosync kopieren Sie von einem anderen Knoten.',
+    fr: 'Réconciliez le cluster. Retirez à la main une condition non remplie ou un masquage de corosync. Copiez depuis un autre nœud une clé de corosync manquante.',
   },
   qnetd_starts_at_boot: {
-    en: 'Prepare that qnetd again. Remove a failed condition by hand.',
-    de: 'Bereiten Sie diesen qnetd erneut vor. Eine unerfüllte Bedingung entfernen Sie von Hand.',
-    fr: 'Préparez de nouveau ce qnetd. Retirez à la main une condition non remplie.',
+    en: 'Prepare that qnetd again. Remove a failed condition by hand. For its database, run the commands that the check gives.',
+    de: 'Bereiten Sie diesen qnetd erneut vor. Eine unerfüllte Bedingung entfernen Sie von Hand. Führen Sie für seine Datenbank die Befehle aus, die die Prüfung nennt.',
+    fr: 'Préparez de nouveau ce qnetd. Retirez à la main une condition non remplie. Pour sa base, exécutez les commandes que donne le contrôle.',
   },
   room_left: {
     en: 'Raise the LimitNOFILE of that qnetd, or move clusters to another.',

@@ -43,6 +43,7 @@ export const DE_CAUSES = {
   peer_got_vote: 'ein anderer Knoten erhielt die Stimme, während einer allein lief',
   node_runs_alone: 'ein Knoten läuft allein',
   votes_set_by_hand: 'Stimmen von Hand gesetzt',
+  state_not_writable: 'Corosync kann seinen Zustand auf einem Knoten nicht speichern',
   pve_cluster_stopped: 'pve-cluster läuft auf einem Knoten nicht',
   agent_silent: 'keine Berichte vom Agenten eines Knotens',
   node_output_excessive: 'ein Knoten gibt zu viel aus',

@@ -44,6 +44,7 @@ export const EN_CAUSES = {
   peer_got_vote: 'another node got the vote while one ran alone',
   node_runs_alone: 'a node runs alone',
   votes_set_by_hand: 'votes set by hand',
+  state_not_writable: 'corosync cannot store its state on a node',
   pve_cluster_stopped: 'pve-cluster stopped on a node',
   agent_silent: 'no reports from a node’s agent',
   node_output_excessive: 'a node prints too much',

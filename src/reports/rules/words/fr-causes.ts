@@ -43,6 +43,7 @@ export const FR_CAUSES = {
   peer_got_vote: 'un autre nœud a reçu la voix pendant qu’un nœud fonctionnait seul',
   node_runs_alone: 'un nœud fonctionne seul',
   votes_set_by_hand: 'voix modifiées à la main',
+  state_not_writable: 'Corosync ne peut pas enregistrer son état sur un nœud',
   pve_cluster_stopped: 'pve-cluster arrêté sur un nœud',
   agent_silent: 'agent d’un nœud muet',
   node_output_excessive: 'un nœud produit trop de texte',

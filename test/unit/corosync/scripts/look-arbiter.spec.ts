@@ -62,6 +62,15 @@ const look = async (...instances: readonly string[]) => {
 };
 
 describe('reading an arbiter', () => {
+  it.each([
+    ['NSS error (-8174): security library: bad database.', true],
+    ['Client 192.0.2.7 (cluster of-a-customer) sent an invalid message', false],
+  ])('quotes "%s" for an instance that is down: %s', async (line, isQuoted) => {
+    await host.program('journalctl', `printf '%s\\n' '${line}' 'Failed to start it.'`);
+    const { sections } = await look('5410');
+    expect(sections.get('failure.5410')?.stdout.trim()).toBe(isQuoted ? line : undefined);
+  });
+
   it('asks each instance for its status and its clients, under one nonce', async () => {
     await qnetd(join(host.directory, 'corosync-qnetd/corosync-qnetd.sock'), well);
     await qnetd(socketOf('5410'), well);

@@ -17,17 +17,15 @@ interface Node {
   readonly device: 'Connected' | 'Connecting' | 'stopped';
   readonly log?: readonly string[];
   readonly socket?: string;
-  readonly freeKiB?: number;
   readonly hasCertificate?: boolean;
 }
 
-const read = async ({ device, log = [], socket = '', freeKiB = 0, hasCertificate = true }: Node): Promise<Sections> => {
+const read = async ({ device, log = [], socket = '', hasCertificate = true }: Node): Promise<Sections> => {
   await using host = await ScriptHost.make();
   const printing = (...lines: readonly string[]): string => `cat <<'TEXT'\n${lines.join('\n')}\nTEXT`;
   await host.program('corosync-qdevice-tool', device === 'stopped' ? 'exit 3' : printing(`State:\t\t\t${device}`));
   await host.program('journalctl', printing(...log));
   await host.program('ss', printing(socket));
-  await host.program('df', printing('Filesystem 1024-blocks Used Available', `/dev/sda1 9000 9000 ${freeKiB} 100% /`));
   await host.program('sleep', ':');
   const text = SCRIPTS.lookNode.text
     .replaceAll('/run/umpire-look', `${host.directory}/look`)
@@ -38,14 +36,13 @@ const read = async ({ device, log = [], socket = '', freeKiB = 0, hasCertificate
 
 describe('the reading of a node', () => {
   it.each<[string, Node]>([
-    ['disk_full', { device: 'stopped' }],
-    ['device_not_installed', { device: 'stopped', freeKiB: 20_000, hasCertificate: false }],
+    ['device_not_installed', { device: 'stopped', hasCertificate: false }],
     ['name_not_resolved', { device: 'Connecting', log: UNRESOLVED }],
     ['handshake_stalls', { device: 'Connecting', log: [TIMEOUT], socket: SOCKET }],
   ])('finds %s', async (obstacle, node) => expect(obstacleIn(await read(node))).toBe(obstacle));
 
   it.each<[string, Node]>([
-    ['a disk that has room', { device: 'stopped', freeKiB: 20_000 }],
+    ['a device that is installed', { device: 'stopped' }],
     ['a name that resolves again', { device: 'Connecting', log: [...UNRESOLVED, TIMEOUT] }],
     ['a blocked port', { device: 'Connecting', log: [TIMEOUT], socket: SOCKET.replace('corosync-qdevic', 'ssh') }],
     ['a first attempt that is under way', { device: 'Connecting', socket: SOCKET }],

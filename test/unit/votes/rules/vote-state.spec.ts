@@ -373,7 +373,7 @@ describe('the findings', () => {
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 
-  it('cover every code except the infos above, those about agents (pushes.spec.ts), output (features/votes/odd-nodes.spec.ts), two votes and holds (split-brain.spec.ts), HA (ha.spec.ts), moves (unfinished-move.spec.ts), other qnetds (diagnosis/advice.spec.ts), routers (origins.spec.ts) and the firewall (../firewall)', () => {
+  it('cover every code except the infos above, those about agents (pushes.spec.ts), output (features/votes/odd-nodes.spec.ts), two votes and holds (split-brain.spec.ts), HA (ha.spec.ts), disks (unwritable-node.spec.ts), moves (unfinished-move.spec.ts), other qnetds (diagnosis/advice.spec.ts), routers (origins.spec.ts) and the firewall (../firewall)', () => {
     const reached = new Set<string>(all.map((finding) => finding.code));
     expect(VOTE_FINDING_CODES.filter((code) => !reached.has(code))).toEqual([
       'two_quorate_partitions',
@@ -390,6 +390,7 @@ describe('the findings', () => {
       'agent_silent',
       'node_clock_differs',
       'node_output_excessive',
+      'state_not_writable',
       'device_held',
       'device_in_hand_over',
       'client_from_elsewhere',

@@ -285,6 +285,9 @@ export const withRouterOn =
 
 export const withoutPveCluster = (id: number): Fault => withDetails(id, { isPveClusterStopped: true });
 
+export const withReadOnlyDisk = (id: number): Fault =>
+  withDetails(id, { stateFault: { fault: 'read_only', directory: '/var/lib/corosync' } });
+
 export const withHaPause = (id: number, haPause: HaPause): Fault => withDetails(id, { haPause });
 
 export const withQuorum = (id: number, change: (status: QuorumStatus) => QuorumStatus): Fault =>
