@@ -171,4 +171,40 @@ export const SAFEGUARDS: readonly SafetyPromise[] = [
       },
     ],
   },
+  {
+    never:
+      '**Call a vote `ok` that the next failure would end.** A node whose corosync could not store its state puts the vote at risk, and `what-if` does not count on it. A qnetd that could not open its database again fails a check while it still runs. [What else the daemons need](../decisions/0028-ok-covers-the-next-start.md), and what is not checked.',
+    invariants: [52],
+    proofs: [
+      ['unit/votes/rules/unwritable-node.spec.ts', 'a node whose corosync cannot store its state (invariant 52)'],
+      ['unit/corosync/scripts/state-directory.spec.ts', 'the state directory of corosync (invariant 52)'],
+      ['unit/corosync/scripts/start-needs.spec.ts', '(invariant 52)'],
+      ['e2e/next-start.spec.ts', 'does not count on a node whose disk is read-only'],
+      ['e2e/next-start.spec.ts', 'finds a qnetd that could not open its database again'],
+    ],
+    more: [
+      ['e2e/next-start.spec.ts', 'still names the disk after corosync has exited over it'],
+      ['e2e/next-start.spec.ts', 'quotes the error of a qnetd that keeps failing'],
+    ],
+    mutations: [
+      {
+        what: 'counts on a node that will exit',
+        file: 'src/votes/rules/prediction.ts',
+        from: ', ...exitingIn(situation, failure)]',
+        to: ']',
+      },
+      {
+        what: 'looks at the disk outside the mounts of corosync',
+        file: 'src/corosync/scripts/state-directory.sh',
+        from: 'view=/proc/$pid/root',
+        to: 'view=/',
+      },
+      {
+        what: 'opens the database of qnetd as root',
+        file: 'src/corosync/scripts/start-needs.sh',
+        from: `'QNetd Cert' "$@" &&`,
+        to: `'QNetd Cert' &&`,
+      },
+    ],
+  },
 ];
