@@ -136,6 +136,7 @@ export const SCRIPTS = {
   tryCertificate: composed('try-certificate', 'own-arbiter', 'try-certificate'),
   tryPort: composed('try-port', 'own-arbiter', 'try-port'),
   watchPort: reading('watch-port', 'port-rules', 'firewall'),
+  checkPackages: changing('check-packages', 'apt'),
   installPackages: changing('install-packages', 'apt'),
   removePackages: changing('remove-packages', 'apt'),
   forgetPackages: changing('forget-packages'),

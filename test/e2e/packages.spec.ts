@@ -54,7 +54,7 @@ describeWorld('On hosts that lack its packages, Umpire', {}, (world) => {
     expect(await printed(hosts, 'cat /run/hook')).toEqual(['ran\nran\n', 'ran\nran\n', 'ran\n']);
   });
 
-  it('upgrades no package, and refuses if a node would need that (invariant 53)', THOROUGH, async () => {
+  it('upgrades no package, and changes no node if one of them would need that (invariant 53)', THOROUGH, async () => {
     const { inventory, lab } = world();
     const [withChoice, withoutChoice] = [lab.host('raw-1'), lab.host('raw-2')];
     const libraryOn = (node: LabHost) => printed([node], 'dpkg-query -W libnss3');
@@ -62,7 +62,7 @@ describeWorld('On hosts that lack its packages, Umpire', {}, (world) => {
     await printed(nodes(), UPDATES);
     await withoutChoice.run('rm /etc/apt/sources.list');
     const [packages, library] = [await packagesAt(lab, 'raw'), await libraryOn(withChoice)];
-    const runs = await printed([withoutChoice], 'cat /run/hook');
+    const runs = await printed(nodes(), 'cat /run/hook');
 
     const job = await inventory.onboard(clusterId);
     expect(job, stepsOf(job)).toMatchObject({
@@ -70,7 +70,7 @@ describeWorld('On hosts that lack its packages, Umpire', {}, (world) => {
       finding: { code: 'packages_would_change', message: expect.stringContaining('upgrade libnss3') },
     });
     expect(await packagesAt(lab, 'raw')).toEqual(packages);
-    expect(await printed([withoutChoice], 'cat /run/hook')).toEqual(runs);
+    expect(await printed(nodes(), 'cat /run/hook')).toEqual(runs);
 
     await withoutChoice.run('NEEDRESTART_SUSPEND=1 apt-get install --yes --only-upgrade libnss3');
     expectDone(await inventory.onboard(clusterId));

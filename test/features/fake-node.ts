@@ -30,6 +30,7 @@ const configIn = (base64: Parameters<typeof textOf>[0]): string =>
   Buffer.from(textOf(base64), 'base64').toString('latin1');
 
 const PACKAGES: Record<string, NodeScript> = {
+  'check-packages.sh': () => told(''),
   'install-packages.sh': ({ node, args: [record = '', ...names] }) => {
     const added = node.brought.get(record) ?? names.filter((name) => !node.packages.has(name)).toSorted();
     node.brought.set(record, added);

@@ -18,6 +18,19 @@ interface Output {
 /** apt-get may have to fetch from slow mirrors. */
 const INSTALL_MS = 300_000;
 
+/** Comes before an installation on the nodes of a cluster, so that none is changed if another would refuse. */
+export const checkPackages = hostStep({
+  name: 'check-packages',
+  title: 'Check that apt would change no installed package',
+
+  async do({ host, input }: HostStepWork<Pick<Input, 'packages'>, null>): Promise<null> {
+    await host().change(SCRIPTS.checkPackages, { args: input.packages, timeoutMs: INSTALL_MS });
+    return null;
+  },
+
+  undo: null,
+});
+
 /** Installs missing packages from Debian. The undo removes only what was installed with them, and only if nothing else needs it. */
 export const installPackages = hostStep({
   name: 'install-packages',

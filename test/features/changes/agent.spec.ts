@@ -57,6 +57,8 @@ describe('install-agent', () => {
     expect(new Set(agents().map((agent) => agent?.token)).size).toBe(2);
     expect((await tokens()).map(({ sequence }) => sequence)).toEqual([1, 1]);
     expect(app.hosts.changes.map(({ script }) => script)).toEqual([
+      'check-packages.sh',
+      'check-packages.sh',
       'install-packages.sh',
       'install-packages.sh',
       'install-agent.sh',

@@ -6,7 +6,7 @@ import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind
 import { hostFindings } from '../../rules/gates/host-gates.ts';
 import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
-import { forgetPackages, installPackages } from '../../steps/install-packages.ts';
+import { checkPackages, forgetPackages, installPackages } from '../../steps/install-packages.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { error, hasError, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
@@ -80,6 +80,7 @@ const stepsFor = (
   const lacking = nodes.filter(({ facts }) => !facts.packages.has('curl'));
   const url = readingsUrl(target, clusterId);
   return inStages(
+    lacking.map((node) => checkPackages(node.address, node.id, { packages: ['curl'] })),
     lacking.map((node) => installPackages(node.address, node.id, { packages: ['curl'], record })),
     nodes.map((node) => installAgent(node.address, node.id, { clusterId, customerId, url })),
     nodes.map((node) => startAgent(node.address, node.id)),

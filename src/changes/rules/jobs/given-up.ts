@@ -15,6 +15,7 @@ const PREPARATIONS: ReadonlySet<string> = new Set([
   'cancel-timer',
   'note-unit',
   'enable-qdevice',
+  'check-packages',
   'install-packages',
   'install-support',
   'request-key',

@@ -19,7 +19,7 @@ import { arrivalStage, refusalStages } from '../former-hosts/stages.ts';
 import { handOverStages } from '../hand-over/hand-over-stages.ts';
 import { clearHandOver } from '../hand-over/prepare-device.ts';
 import { isInHandOver, type Sides } from '../hand-over/rules/sides.ts';
-import { forgetPackages, installPackages } from '../install-packages.ts';
+import { checkPackages, forgetPackages, installPackages } from '../install-packages.ts';
 import { admitNodes } from '../port/firewall.ts';
 import type { WatchdogPlan } from '../watchdogs/watchdogs.ts';
 import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
@@ -69,6 +69,7 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
   // In the middle of a rename, one node has no device.
   const isComplete = nodes.every(({ facts }) => (facts.runningName ?? cluster.name) === cluster.name);
   return [
+    lacking.map((node) => checkPackages(node.address, node.id, { packages: missingOn(node) })),
     lacking.map((node) => installPackages(node.address, node.id, { packages: missingOn(node), record })),
     certify.map(({ address, id }) => requestKey(address, id, place)),
     certify.map(({ address, id }) => issueCertificate(address, id, order)),

@@ -11,6 +11,7 @@ export const hasPackage =
     node.packages.add(name);
 
 export const PACKAGES: readonly NodeCase[] = [
+  ...onNode(call(SCRIPTS.checkPackages, ['corosync-qdevice']), { 'installs nothing': {} }),
   ...onNode(INSTALL, {
     'installs them': { prints: 'corosync-qdevice\nlibnss3-tools\n', changes: { packages: ALL, records: [RECORD] } },
     'prints only those that it has added': {

@@ -20,6 +20,15 @@ const PURGE_CASES: readonly Case[] = [
 
 export const PACKAGE_TABLES: readonly Table[] = [
   {
+    title: 'check-packages.sh',
+    given: plans(`Inst ${PACKAGE} (3.0.3-1 Debian:12 [amd64])`),
+    run: change(SCRIPTS.checkPackages, [PACKAGE]),
+    does: [UPDATE],
+    cases: [
+      ['apt would remove a package', 'packages_would_change: remove nano', plans('Remv nano [1]'), { after: [UPDATE] }],
+    ],
+  },
+  {
     title: 'install-packages.sh',
     given: plans(`Inst ${PACKAGE} (3.0.3-1 Debian:12 [amd64])`),
     run: change(SCRIPTS.installPackages, [RECORD, PACKAGE]),

@@ -1,0 +1,3 @@
+# shellcheck shell=sh
+# Refuses if install-packages.sh would. It changes only the lists of apt. Arguments: PACKAGE…
+plan_installation '' "$@"
