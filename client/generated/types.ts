@@ -2664,7 +2664,7 @@ export type ReconcileJob = {
          */
         oldHostIsOff?: boolean;
         /**
-         * With false, the job is refused if the cluster uses the qnetd of another provider or tool.
+         * Takes the cluster back if it uses the qnetd of another provider or tool.
          */
         takeBack?: boolean;
         /**
@@ -2963,7 +2963,7 @@ export type Plan = {
     } | null;
     allowed: boolean;
     /**
-     * What a person should be asked apart from the plan as a whole. Starting the job answers them with yes.
+     * What a person must decide first. The plan is refused until the request has the `options` of each.
      */
     questions: Array<PlanQuestion>;
     /**
@@ -3020,6 +3020,12 @@ export type PlanQuestion = {
      */
     code: string;
     text: string;
+    /**
+     * To say yes, add these to the options of the job.
+     */
+    options: {
+        [key: string]: unknown;
+    };
     /**
      * What to offer instead of the plan.
      */

@@ -136,11 +136,7 @@ export class BeginMember implements BeforeApplicationShutdown {
 
   private async jobOf(campaign: Campaign, { phase, clusterId, arbiterId, options }: CampaignMember): Promise<NewJob> {
     const about = { ...(clusterId === null ? { arbiterId } : { clusterId }), dryRun: false };
-    if (!isOfRollover(phase)) {
-      // Nobody is asked about a single cluster. In a failover, an unknown qnetd may be that of the lost host.
-      const unasked = phase === 'clusters' && campaign.kind !== 'rebuild' && { takeBack: false };
-      return { kind: KIND_OF_PHASE[phase], options: { ...unasked, ...(options ?? campaign.options) }, ...about };
-    }
+    if (!isOfRollover(phase)) return { kind: KIND_OF_PHASE[phase], options: options ?? campaign.options, ...about };
     const rollover = await this.rollovers.find(this.database.read, campaign.id);
     if (!rollover) throw new Error(`campaign ${campaign.id} has phases but no rollover`);
     const job = JOB_OF_PHASE[phase](rollover, campaign);

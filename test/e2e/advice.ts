@@ -49,6 +49,7 @@ export const optionsIn = ({ message }: Finding): Record<string, unknown> => {
     ...(dead && { deadNodes: [dead] }),
     ...(hostKey && { hostKeys: [hostKey] }),
     ...(message.includes('--accept-odd-node-risk') && { acceptOddNodeRisk: true }),
+    ...(message.includes('--take-back') && { takeBack: true }),
   };
 };
 

@@ -175,7 +175,10 @@ describeWorld('A site that somebody else changes', OPTIONS, (world) => {
       await declining.answer(/Take "pair" back from the other qnetd\? \[y\/N/, 'n');
       expect((await declining.ended()).out).toContain(`${ARBITER_ADDRESS}:5500`);
       expect(await filesOf(operator)).toEqual(before);
-      expect(await follow({ action })).toContain('takes_cluster_back');
+      expect(await user.run(`${action?.command} -y`)).toMatchObject({ exitCode: 1 });
+      expect(await filesOf(operator)).toEqual(before);
+      const takingBack = { command: `${action?.command} --take-back`, hosts: [], request: null };
+      expect(await follow({ action: takingBack })).toContain('takes_cluster_back');
       await untilWell(operator);
     });
 

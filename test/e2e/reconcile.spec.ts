@@ -54,7 +54,7 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
 
   it('gets lms for a third node, whose host key a person has to confirm (invariants 1, 7)', async () => {
     await EVENTS.join.happen(operator, cluster.last);
-    expect(operator.followed).toEqual(['host_key_unconfirmed']);
+    expect(operator.followed).toEqual(['host_key_unconfirmed', 'switches_to_lms']);
     expect(await certificates('installed')).toBe(3);
   });
 

@@ -52,7 +52,9 @@ describeWorld('A third node', { isolation: 'per-customer' }, (world) => {
     await running.answer(QUESTION, '');
     expect(await running.ended()).toMatchObject({ exitCode: 1, out: expect.stringContaining('Stopped.') });
     expect(await cluster.config()).toBe(before);
-    expect(await user.json(...reconcile, '--plan')).toMatchObject({ questions: [{ code: 'switches_to_lms' }] });
+    expect(JSON.parse((await user.run(...reconcile, '--plan', '--json')).out)).toMatchObject({
+      questions: [{ code: 'switches_to_lms' }],
+    });
   });
 
   it('may lead to the removal of the vote instead, without a loss of quorum', async () => {
@@ -77,12 +79,15 @@ describeWorld('A third node', { isolation: 'per-customer' }, (world) => {
     await expectNoDevice();
   });
 
-  it('gets lms from a script, which is not asked', async () => {
+  it('gets lms from a script only with the option for that (invariant 53)', async () => {
     const third = cluster.last;
     await cluster.stop(third);
     await cluster.remove(third);
     await growToThree();
-    const { exitCode, err } = await user.run(...reconcile, '--yes');
+    const refused = await user.run(...reconcile, '--yes');
+    expect(refused).toMatchObject({ exitCode: 1, err: expect.stringContaining('--accept-odd-node-risk') });
+    expect(await cluster.config()).toContain('algorithm: ffsplit');
+    const { exitCode, err } = await user.run(...reconcile, '--yes', '--accept-odd-node-risk');
     expect(exitCode, err).toBe(0);
     expect(await cluster.config()).toContain('algorithm: lms');
     await operator.expectHealthy();

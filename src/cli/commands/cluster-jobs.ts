@@ -190,6 +190,7 @@ interface ReconcileFlags extends JobFlags {
   readonly acceptOddNodeRisk?: boolean;
   readonly adjustSbd?: boolean;
   readonly oldHostIsOff?: boolean;
+  readonly takeBack?: boolean;
 }
 
 const routeCalled = async ({ umpire }: Session, { customerId }: Cluster, text: string): Promise<string | null> => {
@@ -214,7 +215,7 @@ const namedNodes = async (session: Session, cluster: Cluster, { address: texts =
 
 const reconcile = async (session: Session, name: string, flags: ReconcileFlags): Promise<ExitCode> => {
   const cluster = await findCluster(session, name);
-  const { dead, hostKeys, nodesWillChange, acceptOddNodeRisk, adjustSbd, oldHostIsOff } = flags;
+  const { dead, hostKeys, nodesWillChange, acceptOddNodeRisk, adjustSbd, oldHostIsOff, takeBack } = flags;
   const options = {
     deadNodes: dead,
     otherNodes: await namedNodes(session, cluster, flags),
@@ -223,6 +224,7 @@ const reconcile = async (session: Session, name: string, flags: ReconcileFlags):
     acceptOddNodeRisk,
     adjustSbd,
     oldHostIsOff,
+    takeBack,
   };
   return runJob(session, fullName(cluster), { kind: 'reconcile', clusterId: cluster.id, options }, flags);
 };
@@ -238,5 +240,6 @@ const addReconcile = (program: Command): void => {
     .option('--accept-odd-node-risk', 'you have read the warnings about an odd number of nodes')
     .option('--adjust-sbd', "raise sbd's timeouts if they are too short for a device")
     .option('--old-host-is-off', 'the former host of the arbiter is off, and stays off')
+    .option('--take-back', 'take the cluster back from the qnetd of another provider or tool')
     .action(action(reconcile));
 };

@@ -86,6 +86,9 @@ export const runJob = async (session: Session, name: string, asked: NewJob, flag
   const { umpire, terminal } = session;
   const request = { ...asked, options: { ...asked.options, ...flags.option } } as NewJob;
   const plan = await planInWindow(session, () => umpire.jobs.plan(request), flags);
+  const answer = flags.plan ? null : await askQuestions(session, name, plan);
+  if (answer && 'jobs' in answer) return runInstead(session, name, request, answer, flags);
+  if (answer) return runJob(session, name, asked, { ...flags, option: { ...flags.option, ...answer.options } });
   if (flags.plan || (!plan.allowed && terminal.format === 'json')) return showPlan(session, name, plan);
   terminal.say(planSummary(name, plan));
   if (!plan.allowed) return EXIT.no;
@@ -95,8 +98,6 @@ export const runJob = async (session: Session, name: string, asked: NewJob, flag
   }
   const keyStays = plan.findings.find(({ code }) => code === 'key_not_removed');
   if (keyStays) terminal.say(`${keyStays.message} To remove it too: ${keyStays.action?.command ?? ''}`);
-  const alternative = await askQuestions(session, plan);
-  if (alternative) return runInstead(session, name, request, alternative, flags);
   if (request.kind !== 'verify') await confirmPlan(session, 'Continue?', plan);
   return awaitJob(session, await umpire.jobs.start({ ...request, confirmed: plan.outline }), flags);
 };

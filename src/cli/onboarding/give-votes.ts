@@ -64,8 +64,7 @@ export class GiveVotes {
     const ready = await this.prepare(await this.votersOf(all), mayPrepare);
     const { planned } = await planInWindow(session, () => this.planAll(ready), flags);
     for (const { cluster, plan } of planned) session.terminal.say(planSummary(fullName(cluster), plan));
-    const allowed: Planned[] = [];
-    for (const one of planned) if (one.plan.allowed && (await this.accepts(one, planned.length))) allowed.push(one);
+    const allowed = planned.filter(({ plan }) => plan.allowed);
     const refused = planned.filter((one) => !allowed.includes(one)).map(({ plan }) => plan);
     if (refused.length > 0) this.failures.push(EXIT.no);
     if (allowed.length === 0) return { exitCode: worstOf(this.failures), results: planned.map(({ plan }) => plan) };
@@ -92,14 +91,13 @@ export class GiveVotes {
     return { exitCode: worstOf(this.failures), results: [...jobs, ...refused] };
   }
 
-  /** Among several clusters, a no to a question about one leaves only that one out. */
-  private async accepts({ plan }: Planned, clusters: number): Promise<boolean> {
-    try {
-      return (await askQuestions(this.session, plan)) === null;
-    } catch (thrown) {
-      if (clusters > 1 && thrown instanceof Stop && thrown.code === 'declined') return false;
+  /** Plans again after a yes to the plan's questions. A no leaves only this cluster out. */
+  private async afterQuestions(one: Planned): Promise<Planned> {
+    const answer = await askQuestions(this.session, fullName(one.cluster), one.plan).catch((thrown: unknown) => {
+      if (thrown instanceof Stop && thrown.code === 'declined') return null;
       throw thrown;
-    }
+    });
+    return answer && 'options' in answer ? this.plan(one.cluster, answer.options) : one;
   }
 
   /** Begins no onboarding. */
@@ -170,24 +168,22 @@ export class GiveVotes {
     return umpire.jobs.get(jobId);
   }
 
-  private requestFor({ id: clusterId }: Cluster): NewOnboarding {
+  private requestFor({ id: clusterId }: Cluster, answers: object = {}): NewOnboarding {
     const { acceptOddNodeRisk, adjustSbd, restricted, option } = this.flags;
-    return { clusterId, restricted, options: { acceptOddNodeRisk, adjustSbd, ...option } };
+    return { clusterId, restricted, options: { acceptOddNodeRisk, adjustSbd, ...option, ...answers } };
   }
 
   /** With the findings of those plans that a window would clear. One that is refused anyway must not hold up the others. */
   private async planAll(voters: readonly Voter[]) {
-    const planned = await aFewAtOnce(
-      voters.flatMap(({ clusters }) => clusters),
-      (cluster) => this.plan(cluster),
-      IN_BULK.plans,
-    );
+    const clusters = voters.flatMap((voter) => voter.clusters);
+    const first = await aFewAtOnce(clusters, (cluster) => this.plan(cluster), IN_BULK.plans);
+    const planned = await Array.fromAsync(first, (one) => this.afterQuestions(one));
     return { planned, findings: planned.flatMap(({ plan }) => (neededWindow(plan.findings) ? plan.findings : [])) };
   }
 
-  private async plan(cluster: Cluster): Promise<Planned> {
+  private async plan(cluster: Cluster, answers?: object): Promise<Planned> {
     const { onboardings } = this.session.umpire;
-    const begun = await onboardings.create(this.requestFor(cluster));
+    const begun = await onboardings.create(this.requestFor(cluster, answers));
     const onboarding = await this.access.to(cluster.nodes, () => onboardings.continue(begun, { startQnetd: false }));
     return { cluster, onboarding, plan: await this.planIn(onboarding, cluster) };
   }

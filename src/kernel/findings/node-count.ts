@@ -51,7 +51,7 @@ export const NODE_COUNT = {
     message: (subject: string, { nodeCount }: { nodeCount: number; isOnboarded: boolean; hasDevice: boolean }) =>
       `With ${nodeCount} nodes, the device of "${subject}" needs the algorithm lms, which Proxmox discourages. An odd number of nodes usually does better without a device.`,
     remedy:
-      'With `lms`, the loss of one node stops the whole cluster while the arbiter is away. Accept that, add a node, or remove the vote.',
+      'With `lms`, the loss of one node stops the whole cluster while the arbiter is away. Accept that, add a node, or remove the vote. A campaign passes over such a cluster: reconcile it by itself.',
     see: ['how-to/nodes.md#a-third-node'],
   },
   qdevice_single_point_of_failure: {

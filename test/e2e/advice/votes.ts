@@ -29,6 +29,7 @@ import {
   offboard,
   planOf,
   reconcile,
+  succeeds,
   theVote,
   untilNo,
 } from './requests.ts';
@@ -182,7 +183,7 @@ export const VOTES: readonly Chapter[] = [
       restartDevices,
     ),
     advice: { views_disagree: /whether the node uses another arbiter/ },
-    follow: inTurn(reconcile, otherQnetd.follow),
+    follow: inTurn(succeeds(clusterJob('reconcile', { takeBack: true })), otherQnetd.follow),
   },
   {
     name: 'the service comes back without a network',

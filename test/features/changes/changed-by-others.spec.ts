@@ -65,12 +65,18 @@ describe('a cluster at another qnetd', () => {
     if (!isListed) for (const node of [first, second]) node.instance = '5999';
   };
 
-  it('is taken back only after a question, and never by a campaign', async () => {
+  it('is taken back only with its own option, and never by a campaign (invariant 53)', async () => {
     dial('192.0.2.9', false);
     expect(await planOf()).toMatchObject({
-      allowed: true,
-      questions: [{ code: 'takes_cluster_back' }],
+      allowed: false,
+      questions: [{ code: 'takes_cluster_back', options: { takeBack: true } }],
     });
+    for (const options of [{}, { acceptOddNodeRisk: true }])
+      await app.admin
+        .post('/v1/jobs')
+        .send({ ...request(), options })
+        .expect(409);
+    expect(await planOf({ takeBack: true })).toMatchObject({ allowed: true, questions: [] });
     const campaign = { kind: 'move', reason: 'a test', selector: { everything: true } };
     const id = await created(app.admin, '/v1/campaigns', campaign, 202);
     const members = async (): Promise<unknown> => {
@@ -85,6 +91,6 @@ describe('a cluster at another qnetd', () => {
 
   it('is not one that reaches its own qnetd by an earlier address', async () => {
     dial('earlier.example', true);
-    expect(await planOf({ takeBack: false })).toMatchObject({ allowed: true, questions: [] });
+    expect(await planOf()).toMatchObject({ allowed: true, questions: [] });
   });
 });

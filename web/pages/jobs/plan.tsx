@@ -105,12 +105,13 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
     Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))),
   );
   const [accepted, accept] = useState<readonly string[]>([]);
-  const [answered, answer] = useState<readonly string[]>([]);
+  const [answered, setAnswered] = useState<Plan['questions']>([]);
   const [round, setRound] = useState(0);
   const [removesKey, setRemovesKey] = useState(false);
   const leaving = removesKey ? { removeKey: true } : {};
   const risk = accepted.length === ODD_RISKS.length ? { acceptOddNodeRisk: true } : {};
-  const request = { ...bare, options: { ...bare.options, ...options, ...risk, ...leaving } } as NewJob;
+  const answers = Object.fromEntries(answered.flatMap((question) => Object.entries(question.options)));
+  const request = { ...bare, options: { ...bare.options, ...options, ...risk, ...answers, ...leaving } } as NewJob;
   const { plan, error, isCurrent } = usePlan(planner, request, round);
   const [outdated, setOutdated] = useState<UmpireError>();
   const start = async (confirmed: Plan['outline']): Promise<void> => {
@@ -124,7 +125,10 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
   };
   const mustAccept = accepted.length > 0 || plan?.findings.some(({ code }) => code === 'odd_node_risk_not_accepted');
   const risks = plan?.findings.filter(({ code }) => mustAccept && ODD_RISKS.includes(code)) ?? [];
-  const questions = plan?.findings.filter(({ code }) => plan.questions.some((one) => one.code === code)) ?? [];
+  // A plan lists only its open questions.
+  const asked = [...answered, ...(plan?.questions ?? [])];
+  const questions = plan?.findings.filter(({ code }) => asked.some((one) => one.code === code)) ?? [];
+  const answer = (codes: readonly string[]): void => setAnswered(asked.filter(({ code }) => codes.includes(code)));
   const shownApart = [...risks, ...questions];
   const findings =
     plan?.findings.filter((one) => !shownApart.includes(one) && one.code !== 'odd_node_risk_not_accepted') ?? [];
@@ -145,7 +149,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
           <Failure error={error ?? outdated} />
           {questions.length > 0 && (
             <Section title={t('This job needs your decision. Accept it to continue.')} tone="risk">
-              <Consents of={questions} given={answered} onChange={answer} />
+              <Consents of={questions} given={answered.map(({ code }) => code)} onChange={answer} />
             </Section>
           )}
           {findings.length > 0 && (
@@ -173,7 +177,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
             </div>
           )}
           <Steps steps={plan?.steps ?? []} nodes={nodes} />
-          {isCurrent && plan?.allowed && steps > 0 && questions.every(({ code }) => answered.includes(code)) ? (
+          {isCurrent && plan?.allowed && steps > 0 ? (
             <Form
               fields={[DANGEROUS.includes(bare.kind) && typedConfirmation(name)]}
               button={`${JOB_KINDS[bare.kind]}: ${name}`}
@@ -186,7 +190,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
           )}
         </div>
         <div>
-          {plan && (plan.allowed || risks.length > 0) && <Effects of={plan} order="first" />}
+          {plan && (plan.allowed || shownApart.length > 0) && <Effects of={plan} order="first" />}
           {fields.length > 0 && (
             <details class="sheet section">
               <summary>{t('Options')}</summary>

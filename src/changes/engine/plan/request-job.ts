@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { isAllowed, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { isOnlyTest } from '../../rules/jobs/proof.ts';
+import { requireAnswers } from '../../rules/jobs/questions.ts';
 import { MINUTE_MS, type Clock } from '../../../kernel/time.ts';
 import { HostSession, type InstallationId } from '../../../inventory/hosts/host-session.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';
@@ -169,7 +170,7 @@ export class RequestJob {
     const request = requestOf(draft, caller, connections, await this.installation.id());
     const { kind, target } = draft;
     const isReached = (hostId: string): boolean => connections.hosts.has(hostId);
-    let plan = await planWithProof(kind, request);
+    let plan = requireAnswers(await planWithProof(kind, request), draft.asked.options);
     if (target.cluster) {
       const reachedIds = target.cluster.nodes.map(({ id }) => id).filter(isReached);
       plan = await this.leftovers.cancelTimersFirst(plan, kind.name, target.cluster.id, reachedIds);

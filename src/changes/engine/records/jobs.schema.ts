@@ -7,7 +7,7 @@ import { kind } from './job-requests.schema.ts';
 import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
 import { actionsOf, JOB_ACTIONS } from '../../rules/jobs/actions.ts';
 import { type Plan, isAllowed } from '../../rules/jobs/plan.ts';
-import { questionsIn } from '../../rules/jobs/questions.ts';
+import { openQuestionsIn } from '../../rules/jobs/questions.ts';
 import { iso, isoOrNull } from '../../../kernel/time.ts';
 import {
   findingSchema,
@@ -64,6 +64,7 @@ const changes = z
 const question = resource('PlanQuestion', {
   code: z.string().describe('That of the finding that has the reasons.'),
   text: z.string(),
+  options: z.record(z.string(), z.unknown()).default({}).describe('To say yes, add these to the options of the job.'),
   alternative: z
     .object({
       text: z.string(),
@@ -84,7 +85,7 @@ export const planSchema = resource('Plan', {
   questions: z
     .array(question)
     .default([])
-    .describe('What a person should be asked apart from the plan as a whole. Starting the job answers them with yes.'),
+    .describe('What a person must decide first. The plan is refused until the request has the `options` of each.'),
   outline,
 });
 
@@ -153,7 +154,7 @@ export const presentPlan = (plan: Plan) => ({
   steps: plan.steps.map((step) => ({ ...step, ...wordsFor(step.name), lasting: step.lasting === true })),
   changes: configChangesIn(plan.steps),
   allowed: isAllowed(plan),
-  questions: isAllowed(plan) ? questionsIn(plan.findings) : [],
+  questions: openQuestionsIn(plan.findings),
   outline: outlineOf(plan),
 });
 

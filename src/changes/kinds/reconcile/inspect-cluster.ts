@@ -11,7 +11,7 @@ import { portsOf, voteAddressOf, votePortOf } from '../../../inventory/arbiters/
 import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
-import { fail, succeed, error, warning, type Finding, type Result } from '../../../kernel/finding.ts';
+import { fail, succeed, warning, type Finding, type Result } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
@@ -42,18 +42,14 @@ export interface Inspection {
 }
 
 /** For an onboarded cluster that no qnetd of this service lists. Somebody else may be meant to give its vote now. */
-const takeBackFindings = (
-  { target, options }: PlanRequest<ReconcileOptions>,
-  members: readonly ReachedNode[],
-): Finding[] => {
+const takeBackFindings = ({ target }: PlanRequest<unknown>, members: readonly ReachedNode[]): Finding[] => {
   const { name, dependencies } = clusterOf(target);
   const other = otherVoteOf(
     { host: voteAddressOf(target.arbiter), ports: portsOf(target.instance) },
     members.flatMap(({ facts: { device } }) => (device.kind === 'known' ? device.value.net : [])),
   );
   const isFormerHost = dependencies.some(({ address }) => address === other?.host);
-  const finding = options.takeBack ? warning : error;
-  return other && !isFormerHost ? [finding('takes_cluster_back', name, { ...other })] : [];
+  return other && !isFormerHost ? [warning('takes_cluster_back', name, { ...other })] : [];
 };
 
 /** Gathers everything on which a reconciliation is decided. */

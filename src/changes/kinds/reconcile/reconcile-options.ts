@@ -53,8 +53,8 @@ export const reconcileOptions = z.strictObject({
     ),
   takeBack: z
     .boolean()
-    .default(true)
-    .describe('With false, the job is refused if the cluster uses the qnetd of another provider or tool.'),
+    .default(false)
+    .describe('Takes the cluster back if it uses the qnetd of another provider or tool.'),
   acceptOddNodeRisk,
   restoreAfterSeconds,
   ...watchdogOptions,

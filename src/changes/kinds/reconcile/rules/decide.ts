@@ -65,7 +65,7 @@ const deviceIn = ({ nodes, quorum: { device } }: ConfView): Device | null =>
     votes: device.votes ?? nodes.length - 1,
   };
 
-/** A cluster that already has a device has accepted one, so lms is not refused. But a person is asked about it (`questions.ts`). */
+/** A cluster that already has a device has accepted one, so only the switch to lms is a question (`questions.ts`). */
 const adviceOn = (
   { nodes, config, cluster, acceptOddNodeRisk }: ReconcilingSituation,
   device: Device,
@@ -78,7 +78,7 @@ const adviceOn = (
   }
   if (present?.algorithm === device.algorithm) return NO_FINDINGS;
   const advice = adviceFor({ nodeCount, acceptOddNodeRisk: true });
-  if (device.algorithm !== 'lms' || acceptOddNodeRisk) return advice;
+  if (device.algorithm !== 'lms') return advice;
   const params = { nodeCount, isOnboarded: cluster.onboarded, hasDevice: present !== null };
   return [...advice, warning('switches_to_lms', cluster.name, params)];
 };

@@ -7,7 +7,7 @@ import type { DeviceWork } from '../../../../../src/changes/steps/device/rules/d
 import type { ReconcilingSituation } from '../../../../../src/changes/kinds/reconcile/rules/membership.ts';
 import { configOf } from '../../../../../src/changes/rules/gates/node-config.ts';
 import { seenNodes, type SeenNode } from '../../../../../src/changes/rules/gates/situation.ts';
-import { questionsIn } from '../../../../../src/changes/rules/jobs/questions.ts';
+import { openQuestionsIn, requireAnswers } from '../../../../../src/changes/rules/jobs/questions.ts';
 import type { QdeviceNet } from '../../../../../src/corosync/tools/qdevice-tool-net.ts';
 import type { QdeviceStatus } from '../../../../../src/corosync/tools/qdevice-tool.ts';
 
@@ -105,7 +105,12 @@ describe('what a cluster lacks', () => {
 
   it('asks before it switches to lms, unless that risk was accepted', () => {
     const questions = (base: OffboardingSituation, acceptOddNodeRisk = false) =>
-      questionsIn(decideReconciliation(situation(base, { acceptOddNodeRisk })).findings);
+      openQuestionsIn(
+        requireAnswers(
+          { ...decideReconciliation(situation(base, { acceptOddNodeRisk })), steps: [] },
+          { acceptOddNodeRisk },
+        ).findings,
+      );
     const shrunk = onboarded({ nodeCount: 4, dead: [1] });
     expect(questions(shrunk)).toMatchObject([
       {
