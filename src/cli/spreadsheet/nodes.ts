@@ -3,6 +3,7 @@ import { loginIn, partsIn, type HostLogin } from '../hosts/login.ts';
 import { columnOption, type SheetColumn } from './columns.ts';
 import { namesOtherThing, nodeNumberOf } from './headings.ts';
 import type { Remark } from './remarks.ts';
+import { hasIpAddress, type Cell } from './table.ts';
 
 /** How well a text says where a node is. Where two speak of the same node, the lower one is only a label. */
 const RANK = { nothing: 0, bareName: 1, fullName: 2, address: 3 } as const;
@@ -13,6 +14,8 @@ const IP_ADDRESS = /(?<![\w.-])\d+([.,]\d+){2}|^[\d., ]{7,}$|^[\d.,]+e\+?\d+$|::
 const SSH_LOGIN = /^ssh:|\S@\S|^[^\s:]+:(?!8006)\d+$/i;
 /** "192.0.2.x" or "192.0.2.11-20". DNS would allow such a name, but nobody has one. */
 const ALMOST_IP_ADDRESS = /^(\d+\.){3}(?!\d+$)([^.]*|[\d.-]*)$/;
+/** "pve1, pve2" is a list of nodes, but "not known yet" is a remark. */
+const NUMBERED_NAME = /^[a-z][a-z\d-]*\d$/i;
 const RANGE = /(?<![\w.-])((?:\d+\.){3})(\d+) ?[-–] ?(?:\1|\.)?(\d+)(?![\w.-])/g;
 
 const rankOf = (text: string): number => {
@@ -53,7 +56,7 @@ const nodesInCell = (cell: string, remark: Remark): HostLogin[] => {
     .split(/[,;|\n]|\s[/&+]\s/)
     .map(wordsIn);
   const hasMoreThanNames = highestRank(entries.flat()) > RANK.bareName;
-  return entries.flatMap((words) => {
+  const nodes = entries.flatMap((words) => {
     const needed = Math.max(highestRank(words), hasMoreThanNames ? RANK.fullName : RANK.bareName);
     const labels = words.filter((word) => rankOf(word) < needed);
     const other = labels.find(namesOtherThing);
@@ -62,6 +65,9 @@ const nodesInCell = (cell: string, remark: Remark): HostLogin[] => {
     if (labels.length > 0) remark('a name beside an address is only a label.');
     return words.filter((word) => !labels.includes(word)).map(loginOf);
   });
+  if (!hasMoreThanNames && nodes.length > 1 && !nodes.every(({ address }) => NUMBERED_NAME.test(address)))
+    throw wrongUsage(`"${cell}" has several words, and none is an address. Write the address of one node.`);
+  return nodes;
 };
 
 /** Cells that are about the same node: "Hostname" and "IP", but not "Node 1" and "Node 2", or "IP" and a second "IP". */
@@ -121,6 +127,30 @@ export const nodesIn = (shown: readonly AddressCell[], remark: Remark): HostLogi
   const nodes = used.flatMap(({ text }) => nodesInCell(text, remark));
   if (nodes.length === 0) throw wrongUsage('It has no address of a node.');
   return [...new Map(nodes.map((node) => [`${node.address} ${node.sshPort}`, node])).values()];
+};
+
+/**
+ * A name such as "pve1" may lead to any host of that name, also to the provider's own. So it counts only if nothing else in its row can say
+ * where the node is. Which column does is for the user to say, because a gateway or an iLO has an address too.
+ */
+export const requireNoBetterAddress = (
+  nodes: readonly HostLogin[],
+  cells: readonly Cell[],
+  columns: readonly SheetColumn[],
+): void => {
+  const name = nodes.find(({ address }) => !/[.:]/.test(address))?.address;
+  const used = columns.filter(({ field }) => field === 'address');
+  if (name === undefined || used.every(({ isChosen }) => isChosen)) return;
+  const saysMore = (cell: Cell | undefined): boolean =>
+    cell !== undefined &&
+    (hasIpAddress({ cells: [cell] }) || cell.text.toLowerCase().startsWith(`${name.toLowerCase()}.`));
+  const ignored = columns.filter(({ field, isChosen }, at) => !field && !isChosen && saysMore(cells[at]));
+  if (ignored.length === 0) return;
+  const choices = ignored.map((column) => (column.heading ? columnOption('address', column) : 'a heading above it'));
+  const asNames = used.map((column) => columnOption('address', column)).join(' ');
+  throw wrongUsage(
+    `"${name}" is only a name, and another column has an address. Choose that with ${choices.join(' or ')}, or use the names with ${asNames}.`,
+  );
 };
 
 /** A cell in a column of addresses. Its text is empty if it has no value. */

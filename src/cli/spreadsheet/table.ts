@@ -46,6 +46,7 @@ export const textsOf = ({ cells }: SheetRow): string[] => cells.map(({ text }) =
 
 const IP_ADDRESS = /\b\d{1,3}(\.\d{1,3}){3}\b|\b[\da-f]{4}(:[\da-f]{1,4}){0,6}::|\b([\da-f]{1,4}:){7}[\da-f]/i;
 
-export const hasIpAddress = ({ cells }: SheetRow): boolean => cells.some(({ text }) => IP_ADDRESS.test(text));
+export const hasIpAddress = ({ cells }: Pick<SheetRow, 'cells'>): boolean =>
+  cells.some(({ text }) => IP_ADDRESS.test(text));
 
 export const isFilled = ({ cells }: SheetRow): boolean => cells.some(({ text }) => text !== '');

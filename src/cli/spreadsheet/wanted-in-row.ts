@@ -10,7 +10,7 @@ import { userName } from '../../kernel/names.ts';
 import { columnOption, type SheetColumn } from './columns.ts';
 import type { Field } from './headings.ts';
 import { SPREADSHEET_ERROR } from './left-out.ts';
-import { nodesIn } from './nodes.ts';
+import { nodesIn, requireNoBetterAddress } from './nodes.ts';
 import type { Sheet } from './read-sheet.ts';
 import type { Remark } from './remarks.ts';
 import type { Cell, SheetRow } from './table.ts';
@@ -143,6 +143,8 @@ export const wantedInRow = ({ line, cells }: SheetRow, sheet: Sheet, defaults: D
     ...node,
     sshPort: node.sshPort === 22 ? sshPort : node.sshPort,
   });
+  const nodes = nodesOf(all('address'), defaults, remark);
+  requireNoBetterAddress(nodes, cells, columns);
   const reference = one('reference');
   const via = one('via') ?? defaults.via;
   return {
@@ -153,7 +155,7 @@ export const wantedInRow = ({ line, cells }: SheetRow, sheet: Sheet, defaults: D
     credential: one('credential') ?? defaults.credential,
     via: NO_JUMP_HOST.test(via ?? '') ? undefined : via,
     name: one('name'),
-    nodes: nodesOf(all('address'), defaults, remark).map(withLogin),
+    nodes: nodes.map(withLogin),
     hostKeys: all('hostKey').flatMap(hostKeysIn),
     summaryTo: all('summaryTo').flatMap(mailAddressesIn),
   };
