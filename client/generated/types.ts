@@ -3070,6 +3070,10 @@ export type Job = {
      */
     finding: Finding | null;
     /**
+     * After the undo, a node was not seen with the vote that it had before. `finding` names it.
+     */
+    isVoteMissing?: boolean;
+    /**
      * The findings of the plan.
      */
     findings: Array<Finding>;
@@ -3164,6 +3168,10 @@ export type JobSummary = {
      * Why the job did not end done. For a frozen job it says what to do.
      */
     finding: Finding | null;
+    /**
+     * After the undo, a node was not seen with the vote that it had before. `finding` names it.
+     */
+    isVoteMissing?: boolean;
     /**
      * The findings of the plan.
      */

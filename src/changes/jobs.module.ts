@@ -54,6 +54,7 @@ import { CheckArbiterPort } from './steps/port/check-arbiter-port.ts';
 import { DecideAdmitted } from './steps/port/decide-admitted.ts';
 import { LeaveFirewall } from './steps/port/leave-firewall.ts';
 import { FirewallRules } from './steps/port/firewall-rules.ts';
+import { MissingVotes } from './engine/run/missing-votes.ts';
 import { ConnectedClients } from './steps/qnetd/connected-clients.ts';
 import { InstanceContents } from './steps/qnetd/instance-contents.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
@@ -104,6 +105,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     SubmitJob,
     JobControl,
     JobLeftovers,
+    MissingVotes,
     JobRecords,
     JobStream,
     JobArchivesStore,

@@ -1,7 +1,9 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
+import { User } from '../cli/user.ts';
 import { hasVote, untilVoted } from './arbiter-life.ts';
 import type { JobView } from './client.ts';
+import { TOKEN } from './service.ts';
 import { StepPauses } from './step-pauses.ts';
 import { describeWorld, stepsOf } from './world.ts';
 
@@ -65,7 +67,7 @@ describeWorld('A firewall that lets only the open connection through (invariant 
   it('undoes the rotation before the restart, if it is switched on after the plan', THOROUGH, async () => {
     const before = await connections();
     const job = await runWith(rotation(), 'replace-server-certificate', () => second().run(CLOSE));
-    expect(job).toMatchObject({ state: 'undone', finding: closedFor(second()) });
+    expect(job).toMatchObject({ state: 'undone', isVoteMissing: false, finding: closedFor(second()) });
     expect(await connections()).toBe(before);
     expect(await hasVote(second())).toBe(true);
   });
@@ -77,6 +79,24 @@ describeWorld('A firewall that lets only the open connection through (invariant 
     const job = await world().client.run({ kind: 'rotate', clusterId, options: { proof: 'restart' } });
     expect(job).toMatchObject({ state: 'undone', finding: closedFor(first) });
     expect(await connections()).toBe(before);
+  });
+
+  it('does not let a job say that it has restored a vote that is missing', THOROUGH, async () => {
+    const { client } = world();
+    using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN });
+    await onNodes(OPEN);
+    await expect.poll(async () => (await client.vote(clusterId)).state, PATIENTLY).toBe('ok');
+    const job = await runWith(rotation(), 'note-clients', async () => {
+      await second().run(`${CLOSE}; systemctl restart corosync-qdevice`);
+      const [running] = (await client.get<{ items: JobView[] }>('/v1/jobs?state=running')).items;
+      await client.post(`/v1/jobs/${running?.id}/cancel`);
+    });
+    expect(job).toMatchObject({ state: 'cancelled', isVoteMissing: true, finding: { code: 'vote_not_restored' } });
+    const { out } = await user.run('watch', job.id);
+    expect(out).toMatch(/the vote is missing on .*(duo-2|10\.77\.1\.2)/);
+    expect(out).not.toContain('everything was restored');
+    await onNodes(OPEN);
+    await untilVoted(nodes());
   });
 
   it('allows the rotation once the port is open', THOROUGH, async () => {

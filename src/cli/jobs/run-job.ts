@@ -174,12 +174,13 @@ const isGivenUp = ({ finding }: JobSummary): boolean =>
 export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string => {
   const name = quoted(pathOf(targetOf(job)));
   const theJob = `The ${jobName(job)} job`;
+  const aftermath = job.isVoteMissing ? 'and the vote is not confirmed after the undo' : 'and everything was restored';
   const words = {
     queued: `${theJob} has started. Follow it with "umpire watch ${name}"`,
     running: `${theJob} is running. Follow it with "umpire watch ${name}"`,
     done: resultOf(job),
-    undone: `${theJob} failed, and everything was restored`,
-    cancelled: `${theJob} ${isGivenUp(job) ? 'was given up' : 'was stopped, and everything was restored'}`,
+    undone: `${theJob} failed, ${aftermath}`,
+    cancelled: `${theJob} ${isGivenUp(job) ? 'was given up' : `was stopped, ${aftermath}`}`,
     frozen: `${theJob} is frozen`,
   }[job.state];
   const warnings = (job.steps ?? []).flatMap(({ finding }) => (job.state === 'done' && finding ? [finding] : []));

@@ -165,6 +165,21 @@ export const STEPS = {
     remedy:
       'A script ended with an unexpected exit code. Read its output with `umpire log`, fix the cause, and try again.',
   },
+  vote_not_restored: {
+    message: (
+      _subject: string,
+      { withoutVote, notRead, moreNodes }: Record<'withoutVote' | 'notRead', readonly string[]> & { moreNodes: number },
+    ) =>
+      [
+        withoutVote.length > 0 && `After the undo, the vote is missing on ${withoutVote.join(', ')}.`,
+        notRead.length > 0 && `After the undo, the vote could not be checked on ${notRead.join(', ')}.`,
+        moreNodes > 0 && `The same applies to ${moreNodes} more.`,
+        '"umpire status" says what to do.',
+      ]
+        .filter(Boolean)
+        .join(' '),
+    remedy: 'The steps were undone, but a node that had the vote before lacks it now. Follow `umpire status`.',
+  },
   step_crashed: {
     message: (_subject: string, { step }: { step: string }) =>
       `The step "${step}" failed because of an internal error. See Umpire’s log for details.`,

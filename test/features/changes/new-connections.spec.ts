@@ -109,3 +109,28 @@ it('restarts no device that could not connect again (invariant 52)', async () =>
   expect(await app.ended(await app.rotate({ proof: 'restart' }))).toMatchObject({ state: 'undone', finding: CLOSED });
   expect(app.hosts.cluster.node(SECOND).restarts).toBe(0);
 });
+
+describe('a job that was undone', () => {
+  const failAfter = (harm: () => unknown) => {
+    app.hosts.before('build-database.sh', () => {
+      harm();
+      return refusing('fenced');
+    });
+    return rotate();
+  };
+
+  it('has restored everything if the nodes have their votes', async () => {
+    expect(await failAfter(() => null)).toMatchObject({ state: 'undone', isVoteMissing: false });
+  });
+
+  it('names a node whose vote is missing, beside its reason (invariant 52)', { timeout: 120_000 }, async () => {
+    const message = expect.stringContaining('the vote is missing on');
+    const job = await failAfter(() => (app.hosts.cluster.node(SECOND).runsDevice = false));
+    expect(job).toMatchObject({ state: 'undone', isVoteMissing: true, finding: { code: 'fenced', message } });
+  });
+
+  it('does not vouch for a node that it cannot read', async () => {
+    const job = await failAfter(() => loseSecond('look-gates.sh'));
+    expect(job).toMatchObject({ isVoteMissing: true, finding: { params: { notRead: [expect.any(String)] } } });
+  });
+});

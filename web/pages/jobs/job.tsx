@@ -19,7 +19,7 @@ import { Transcript } from './transcript.tsx';
 
 const isOpen = (job: Job | undefined): boolean => job?.state === 'queued' || job?.state === 'running';
 
-const titleOfJob = ({ state, finding, steps, kind, quorum, clusterName: name }: Job): string => {
+const titleOfJob = ({ state, finding, isVoteMissing, steps, kind, quorum, clusterName: name }: Job): string => {
   const rows = rowsOf(steps);
   const at = rows.findIndex((row) => row.some(isUnderWay));
   if (state === 'running' && steps.some((step) => step.state.startsWith('undo'))) return t('restoring everything');
@@ -27,6 +27,7 @@ const titleOfJob = ({ state, finding, steps, kind, quorum, clusterName: name }: 
     return t('step {at} of {n}, {title}', { at: at + 1, n: rows.length, title: say(rows[at]?.[0]?.title ?? '') });
   if (finding?.code === 'job_abandoned' || finding?.code === 'job_from_backup')
     return t('given up, nothing was undone');
+  if (isVoteMissing) return t('the vote is not confirmed after the undo');
   const failed = steps.find(hasFailed);
   if (state === 'undone' && failed)
     return t('“{title}” did not work, and everything was restored', { title: say(failed.title) });

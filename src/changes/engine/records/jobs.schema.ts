@@ -5,6 +5,7 @@ import { wordsFor } from '../step.ts';
 import { outlineOf } from '../plan/plan-outline.ts';
 import { kind } from './job-requests.schema.ts';
 import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
+import { namesMissingVotes } from '../../rules/jobs/after-undo.ts';
 import { actionsOf, JOB_ACTIONS } from '../../rules/jobs/actions.ts';
 import { type Plan, isAllowed } from '../../rules/jobs/plan.ts';
 import { openQuestionsIn } from '../../rules/jobs/questions.ts';
@@ -107,6 +108,10 @@ export const jobSchema = resource('Job', {
   options: z.record(z.string(), z.unknown()),
   state,
   finding: findingSchema.nullable().describe('Why the job did not end done. For a frozen job it says what to do.'),
+  isVoteMissing: z
+    .boolean()
+    .optional()
+    .describe('After the undo, a node was not seen with the vote that it had before. `finding` names it.'),
   findings: z.array(findingSchema).describe('The findings of the plan.'),
   quorum: planSchema.shape.quorum,
   cancelRequested: z.boolean(),
@@ -180,6 +185,7 @@ export const presentJobHead = ({ id, kind: name, customerId, clusterId, arbiterI
   options,
   state: job.state,
   finding: job.finding,
+  isVoteMissing: namesMissingVotes(job.finding),
   findings: job.plan.findings,
   quorum: job.plan.quorum,
   cancelRequested: job.cancelRequested,

@@ -2,6 +2,7 @@ import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { nextMove, type NextAction } from '../../rules/jobs/progress.ts';
 import { waitsForHosts } from '../../rules/jobs/resumption.ts';
 import { ServiceFrozen } from '../../freeze/service-frozen.ts';
+import type { Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { CONFIG, type Config } from '../../../platform/config/config.ts';
 import { WorkQueue, type WorkContext, type WorkOutcome } from '../../../platform/queue/queue.ts';
@@ -9,6 +10,7 @@ import { stoppedByFreeze, stuck, targetGone, waitingForPermit } from '../../rule
 import { CutOff } from '../hosts/interruption.ts';
 import { JobPermits, PermitMissing } from '../hosts/job-permits.ts';
 import { JobLeftovers } from './job-leftovers.ts';
+import { MissingVotes } from './missing-votes.ts';
 import { JobEnds } from '../records/job-ends.ts';
 import { absentNodesOf, type JobTarget } from '../job-kind.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';
@@ -57,6 +59,7 @@ export class RunJob implements OnModuleInit {
     private readonly leftovers: JobLeftovers,
     private readonly proofs: ProofsStore,
     private readonly permits: JobPermits,
+    private readonly missingVotes: MissingVotes,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -139,7 +142,7 @@ export class RunJob implements OnModuleInit {
           const stage = move.positions.map((position) => journal.step(position));
           await this.permits.requireFor(stage, journal.steps, journal.job, target);
         }
-        await this.make(move, journal, runner);
+        await this.make(move, journal, runner, () => this.missingVotes.afterUndo(journal.job, target, sessions));
       } catch (thrown) {
         if (!(thrown instanceof PermitMissing)) throw thrown;
         await this.waitForPermit(thrown, journal, runner);
@@ -154,7 +157,13 @@ export class RunJob implements OnModuleInit {
     await journal.turn({ kind: 'halted' }, waitingForPermit(journal.status, wait, this.config.resumesJobs));
   }
 
-  private async make(move: NextAction, journal: Journal, runner: StepRunner): Promise<void> {
+  private async make(
+    move: NextAction,
+    journal: Journal,
+    runner: StepRunner,
+    checkUndo: () => Promise<Finding | null>,
+  ): Promise<void> {
+    const hasBegun = journal.steps.some(({ state }) => state !== 'pending');
     switch (move.kind) {
       case 'do':
         return runner.doAll(move.positions);
@@ -170,7 +179,7 @@ export class RunJob implements OnModuleInit {
             this.proofs.recordJob(tx, journal.status, move.as),
           );
         }
-        await journal.turn({ kind: 'ended' }, null, async (tx) => {
+        await journal.turn({ kind: 'ended' }, move.as !== 'done' && hasBegun ? await checkUndo() : null, async (tx) => {
           if (move.as === 'done') await this.leftovers.supersedeCertificates(tx, journal.job);
           await this.proofs.recordJob(tx, journal.status, move.as);
           await this.context.release(tx, journal.job);

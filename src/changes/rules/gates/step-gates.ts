@@ -31,6 +31,10 @@ export const nodeGlance = (sections: Sections, subject: string): NodeGlance => (
   signs: signsOf(sections, { quorum: 'corosync' }),
 });
 
+/** Whether corosync on the node counts the vote of the device. */
+export const hasVote = ({ found }: Pick<GlancedNode, 'found'>): boolean =>
+  'facts' in found && found.facts.quorum.kind === 'known' && (found.facts.quorum.value.device?.votes ?? 0) > 0;
+
 interface Glanced {
   readonly id: string;
   readonly address: string;

@@ -2,7 +2,7 @@ import { error, type Finding } from '../../../../kernel/finding.ts';
 import type { QuorumStatus } from '../../../../corosync/tools/quorumtool.ts';
 import { ownVotes } from '../../../../votes/rules/opinion.ts';
 import { alreadyLost, byVotes, notKnown, type RestartImpact } from '../../../../votes/rules/restart-impact.ts';
-import { stepFindings, type GlancedNode } from '../../../rules/gates/step-gates.ts';
+import { hasVote, stepFindings, type GlancedNode } from '../../../rules/gates/step-gates.ts';
 
 /** A cluster that is connected to qnetd, with the current state of its nodes. */
 export interface ConnectedCluster {
@@ -53,6 +53,3 @@ const MAX_HANDED_NODES = 16;
 export const allowsHandOver = (connected: readonly ConnectedCluster[]): boolean =>
   connected.flatMap(({ nodes }) => nodes ?? []).length <= MAX_HANDED_NODES &&
   connected.every(({ nodes }) => nodes !== null && stepFindings(nodes).length === 0 && nodes.every(hasVote));
-
-const hasVote = ({ found }: GlancedNode): boolean =>
-  'facts' in found && found.facts.quorum.kind === 'known' && (found.facts.quorum.value.device?.votes ?? 0) > 0;
