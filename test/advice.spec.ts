@@ -52,7 +52,7 @@ const IN_SUITES = Object.entries({
   'leaving-firewall.spec.ts': 'firewall_not_moved firewall_not_updated',
   'life/events.ts': 'rename_pending',
   'named-arbiter.spec.ts': 'arbiter_address_loopback',
-  'new-connections.spec.ts': 'vote_not_restored',
+  'new-connections.spec.ts': 'vote_not_restored can_reconnect',
   'next-start.spec.ts': 'state_not_writable',
   'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',
   'packages.spec.ts': 'packages_would_change',

@@ -11,6 +11,8 @@ import { instanceProbe } from './rules/instance-probe.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
 import { nodeProbe } from './rules/node-probe.ts';
 import { withoutRefusedJobs } from './rules/pending-file.ts';
+import { CAN_RECONNECT, type NewConnection } from './rules/reconnect-check.ts';
+import { tryNewConnection } from './try-new-connection.ts';
 import { TUNNEL_KEYS_ONLY } from './rules/tunnel-check.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import { DatabaseDirectory, TrustFlags } from '../corosync/qnetd/nss.ts';
@@ -90,8 +92,15 @@ export class CheckCluster {
       if (methods === undefined) return [];
       return runChecks([TUNNEL_KEYS_ONLY], subject, 'seen' in probed ? { seen: { node: subject, methods } } : probed);
     });
+    const ofConnections = await Promise.all(
+      nodes.map(async ({ node, probed }) => {
+        const tried = 'seen' in probed ? await this.newConnection(served.cluster, node, probed.seen, to(node)) : probed;
+        return runChecks([CAN_RECONNECT], subjectOf(node, served.cluster.nodes), tried);
+      }),
+    );
     return [
       ...withoutRefusedJobs(ofNodes, probes),
+      ...ofConnections.flat(),
       ...ofTunnels,
       ...(await this.checkRestriction(served.cluster, to)),
       ...runChecks(CLUSTER_CHECKS, served.cluster.name, { seen: { versions: new Map(versions), unreachable } }),
@@ -137,6 +146,18 @@ export class CheckCluster {
         repair: clusterJob('reconcile', cluster.id),
       },
     };
+  }
+
+  private async newConnection(
+    cluster: ClusterWithNodes,
+    { address: subject, name }: Node,
+    { instance: { host: address, port }, database }: NodeSeen,
+    session: HostSession,
+  ): Promise<Probed<NewConnection>> {
+    const unsigned = await this.checkPermits.signature([cluster], [SCRIPTS.tryCertificate]);
+    if (unsigned) return { unreachable: unsigned };
+    const dial = { subject, name, address, port, clusterName: cluster.name };
+    return tryNewConnection(session, dial, Boolean(database.certificates?.length), this.clock);
   }
 
   /** Whether the nodes of a restricted cluster still are. */

@@ -1,5 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
+import type { Conformance } from '../../client/umpire.ts';
 import { User } from '../cli/user.ts';
 import { hasVote, untilVoted } from './arbiter-life.ts';
 import type { JobView } from './client.ts';
@@ -57,6 +58,23 @@ describeWorld('A firewall that lets only the open connection through (invariant 
     done(await inventory.onboard(clusterId));
   }, 240_000);
 
+  it('fails a check, which disturbs no vote and is met once the port is open', THOROUGH, async () => {
+    const check = async () =>
+      (await world().client.checked<Conformance>('clusters', clusterId)).checks.filter(
+        ({ code }) => code === 'can_reconnect',
+      );
+    const before = await connections();
+    await second().run(CLOSE);
+    const mend = expect.stringMatching(/port 5403.*Open it for the nodes/) as unknown;
+    await expect.poll(check, PATIENTLY).toMatchObject([{ result: 'met' }, { result: 'failed', mend }]);
+    await second().run(
+      `nft insert rule inet site leaving ip daddr ${world().lab.arbiter.address} tcp dport 5403 accept`,
+    );
+    expect(await check()).toMatchObject([{ result: 'met' }, { result: 'met' }]);
+    expect(await connections()).toBe(before);
+    await second().run(OPEN);
+  });
+
   it('refuses the rotation of qnetd, and names the nodes and the port', THOROUGH, async () => {
     await onNodes(CLOSE);
     const planned = await plan();
@@ -99,8 +117,9 @@ describeWorld('A firewall that lets only the open connection through (invariant 
     await untilVoted(nodes());
   });
 
-  it('allows the rotation once the port is open', THOROUGH, async () => {
+  it('allows the rotation once the port is open, also to replace a deleted certificate', THOROUGH, async () => {
     await onNodes(OPEN);
+    await world().lab.arbiter.run("certutil -D -n 'QNetd Cert' -d sql:/etc/corosync/qnetd/nssdb");
     done(await world().client.run(rotation()));
     await untilVoted(nodes());
   });

@@ -30,11 +30,14 @@ export const readTrial = (printed: string): Trial => {
 export const couldNotConnect = (trial: Trial): boolean =>
   trial.verdict === 'unclear' && trial.why.startsWith('failed no connection to ');
 
-/** Nothing has answered, or something other than a qnetd, or one with another CA. */
-const NOT_OUR_QNETD = /^failed (?:no connection to |no answer within |qnetd did not answer )|SEC_ERROR_UNKNOWN_ISSUER/;
+/** Whether nothing has answered, or something other than a qnetd. Matches the text of the script. */
+export const gotNoAnswer = (trial: Trial): boolean =>
+  trial.verdict === 'unclear' &&
+  /^failed (?:no connection to |no answer within |qnetd did not answer )/.test(trial.why);
 
-/** Whether the address and the port did not lead to the node's qnetd. Matches the text of the script. */
-export const missedQnetd = (trial: Trial): boolean => trial.verdict === 'unclear' && NOT_OUR_QNETD.test(trial.why);
+/** Whether the address and the port did not lead to the node's qnetd, or to one with another CA. */
+export const missedQnetd = (trial: Trial): boolean =>
+  gotNoAnswer(trial) || (trial.verdict === 'unclear' && trial.why.includes('SEC_ERROR_UNKNOWN_ISSUER'));
 
 const unclear = (printed: string): Trial => ({
   verdict: 'unclear',

@@ -220,6 +220,10 @@ export const CONFORMANCE = {
     title: 'The arbiter is neither a node nor a guest of the cluster',
     remedy: 'The arbiter would fail together with the node. Use another machine.',
   },
+  can_reconnect: {
+    title: 'A new connection from the node reaches qnetd',
+    remedy: 'The next reboot would take the vote away. Open the port of qnetd in every firewall on the way.',
+  },
   router_apart: {
     title: 'The router on the way to the arbiter is not a guest of the cluster',
     remedy: 'The vote would fail together with the node of that guest. Route it through a device outside the cluster.',

@@ -43,7 +43,8 @@ export const tryCertificate = async (work: TrialWork, isWanted: Trial['verdict']
   }
 };
 
-const tryOnce = async ({ host, input }: TrialWork): Promise<Trial> => {
+/** @throws SshFailure, HostRefusal */
+export const tryOnce = async ({ host, input }: TrialWork): Promise<Trial> => {
   const { database = DatabaseDirectory.qdevice, address, port, clusterName } = input;
   const args = [database, address, String(port), clusterName];
   return readTrial(await host().wait(SCRIPTS.tryCertificate, args, TRIAL_MS));

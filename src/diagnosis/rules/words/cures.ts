@@ -167,6 +167,11 @@ export const CURES: Readonly<Record<CheckCode, Cure>> = {
     de: 'Ziehen Sie den Cluster zu einem Arbiter auf einer anderen Maschine um.',
     fr: 'Déplacez le cluster vers un arbitre sur une autre machine.',
   },
+  can_reconnect: {
+    en: 'Open the port of qnetd in every firewall on the way, and restart nothing until then.',
+    de: 'Öffnen Sie den Port von qnetd in jeder Firewall auf dem Weg, und starten Sie bis dahin nichts neu.',
+    fr: 'Ouvrez le port de qnetd dans chaque pare-feu sur le chemin, et ne redémarrez rien d’ici là.',
+  },
   router_apart: {
     en: 'Route the vote through a device outside the cluster.',
     de: 'Leiten Sie die Stimme über ein Gerät außerhalb des Clusters.',

@@ -4,6 +4,7 @@ import { CHANGE_KINDS } from '../../../../src/reports/rules/kinds/changes.ts';
 import { ARBITER_CHECKS } from '../../../../src/conformance/rules/arbiter-checks.ts';
 import { INSTANCE_CHECKS } from '../../../../src/conformance/rules/instance-checks.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS } from '../../../../src/conformance/rules/node-checks.ts';
+import { CAN_RECONNECT } from '../../../../src/conformance/rules/reconnect-check.ts';
 import { TUNNEL_KEYS_ONLY } from '../../../../src/conformance/rules/tunnel-check.ts';
 import { RESTRICTION_CHECKS } from '../../../../src/conformance/rules/restriction-checks.ts';
 import { HOUR_MS } from '../../../../src/kernel/time.ts';
@@ -139,6 +140,7 @@ describe('a conformance report', () => {
       OLD_HOST_CHECK,
       REVOCATION_CHECK,
       ...NODE_CHECKS,
+      CAN_RECONNECT,
       ...RESTRICTION_CHECKS,
       ...CLUSTER_CHECKS,
       TUNNEL_KEYS_ONLY,
