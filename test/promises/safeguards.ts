@@ -179,6 +179,7 @@ export const SAFEGUARDS: readonly SafetyPromise[] = [
       ['unit/votes/rules/unwritable-node.spec.ts', 'a node whose corosync cannot store its state (invariant 52)'],
       ['unit/corosync/scripts/state-directory.spec.ts', 'the state directory of corosync (invariant 52)'],
       ['unit/corosync/scripts/start-needs.spec.ts', '(invariant 52)'],
+      ['features/changes/new-connections.spec.ts', 'is refused, with the node and the port'],
       ['e2e/next-start.spec.ts', 'does not count on a node whose disk is read-only'],
       ['e2e/next-start.spec.ts', 'finds a qnetd that could not open its database again'],
     ],
