@@ -10,10 +10,10 @@ corosync_has_lasted || has_all_members || section versionExit version_exit
 section device timeout -s KILL 3 corosync-qdevice-tool -sv
 device_code=$code
 is_connected=false
+# shellcheck disable=SC2154
 ! grep -q '^State:.*Connected$' "$out" || is_connected=true
 # A device that does not run (3) may have been removed from the configuration. One that does not answer (137) may be pausing after a
 # failed attempt to connect, for up to 4.5 s. These questions are skipped on healthy nodes.
-# shellcheck disable=SC2154
 case $code in
 3) section deviceModel timeout -s KILL 1 corosync-cmapctl -g quorum.device.model ;;
 0) $is_connected || explain_disconnection ;;

@@ -56,7 +56,7 @@ describe('a restart of qnetd (invariant 52)', () => {
   it('does not happen without a hand-over either', async () => {
     app.hosts.before('prepare-device.sh', () => {
       trialSays(DROPPED);
-      return refusing('votes_missing');
+      return refusing('run_not_written');
     });
     expect(await rotate()).toMatchObject({ state: 'undone', finding: CLOSED });
     expect(app.hosts.cluster.qnetd.restarts).toBe(0);
