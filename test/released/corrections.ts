@@ -73,6 +73,11 @@ const CORRECTIONS: readonly Correction[] = [
       'A release with other routine scripts needs a signature, and one with another gate an update, as documented.',
   },
   {
+    releases: ['v1.2.0'],
+    difference: /^GET \/v1\/restrictions: body\.routine\.unsigned had 7 entries and has 8$/,
+    reason: 'Its data was signed for older scripts already, and one more script has changed since.',
+  },
+  {
     releases: 'all',
     difference: /^GET \/v1\/webhooks\S*: body\S*\.url was "(https?:[^"]+?\/)[^"]+"? and is "\1…"$/,
     reason: 'The path of a URL is often the credential. data.spec.ts compares the whole URL with `urlDigest`.',
