@@ -11,8 +11,8 @@ import { Inventory } from '../e2e/inventory.ts';
 import type { LabHost } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
 import { eachOf, until } from '../lab/waiting.ts';
-import { done, inLab, optionsOf, PATIENTLY, record, secondsSince } from './shared/bench.ts';
-import { MeasuredService } from './shared/measured-service.ts';
+import { done, inLab, optionsOf, PATIENTLY, record, secondsSince } from './harness/bench.ts';
+import { MeasuredService } from './harness/measured-service.ts';
 
 /*
  * How long it takes until all clusters have their vote back after their arbiter has lost power for good. Compared with a plain reboot of

@@ -1,10 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Replacement, TestsView } from '../e2e/arbiter-life.ts';
 import { until } from '../lab/waiting.ts';
-import { done, median, optionsOf, PATIENTLY, record, secondsSince, temporaryDirectory } from './shared/bench.ts';
-import costs from './shared/costs.json' with { type: 'json' };
-import { ReachableFleet } from './shared/reachable-fleet.ts';
-import { register, startForJobs } from './shared/register.ts';
+import { done, median, optionsOf, PATIENTLY, record, secondsSince, temporaryDirectory } from './harness/bench.ts';
+import costs from './harness/costs.json' with { type: 'json' };
+import { ReachableFleet } from './harness/reachable-fleet.ts';
+import { register, startForJobs } from './harness/register.ts';
 
 /*
  * A failover to a standby at another address, with more clusters than the lab holds. The service runs its real jobs over SSH, against

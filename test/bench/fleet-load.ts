@@ -4,9 +4,9 @@ import { Worker } from 'node:worker_threads';
 import { MINUTE_MS, SECOND_MS } from '../../src/kernel/time.ts';
 import { Agents } from './fleet-load/agents.ts';
 import type { ListsOrder, ListTimes } from './fleet-load/lists.ts';
-import { optionsOf, record, shown, temporaryDirectory } from './shared/bench.ts';
-import { MeasuredService, stayOnLastCore } from './shared/measured-service.ts';
-import { seedFleet } from './shared/seed.ts';
+import { optionsOf, record, shown, temporaryDirectory } from './harness/bench.ts';
+import { MeasuredService, stayOnLastCore } from './harness/measured-service.ts';
+import { seedFleet } from './harness/seed.ts';
 
 /*
  * The service under the reports and readings of a whole fleet, while people and Prometheus ask for lists. Each node reports every 60 s over

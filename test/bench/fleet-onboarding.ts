@@ -1,9 +1,9 @@
 import { aFewAtOnce, IN_BULK } from '../../src/cli/onboarding/a-few-at-once.ts';
 import type { Finding } from '../e2e/client.ts';
-import { optionsOf, record, secondsSince, temporaryDirectory } from './shared/bench.ts';
-import costs from './shared/costs.json' with { type: 'json' };
-import { ReachableFleet } from './shared/reachable-fleet.ts';
-import { register, startForJobs } from './shared/register.ts';
+import { optionsOf, record, secondsSince, temporaryDirectory } from './harness/bench.ts';
+import costs from './harness/costs.json' with { type: 'json' };
+import { ReachableFleet } from './harness/reachable-fleet.ts';
+import { register, startForJobs } from './harness/register.ts';
 
 /*
  * The onboarding of many customers with one cluster each, on an arbiter without qnetd. It starts the qnetds, plans and approves through the

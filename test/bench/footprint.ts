@@ -9,9 +9,9 @@ import { timesPerDay } from './footprint/calendar.ts';
 import { openPages } from './footprint/pages.ts';
 import { NIGHTLY, readSample, subjectsIn, type Sample, type Subject } from './footprint/sample.ts';
 import type { Statement } from './footprint/timed-service.ts';
-import { optionsOf, PATIENTLY, record, RESULTS, shown, sum, temporaryDirectory } from './shared/bench.ts';
-import { MB, MeasuredService } from './shared/measured-service.ts';
-import { seedFleet } from './shared/seed.ts';
+import { optionsOf, PATIENTLY, record, RESULTS, shown, sum, temporaryDirectory } from './harness/bench.ts';
+import { MB, MeasuredService } from './harness/measured-service.ts';
+import { seedFleet } from './harness/seed.ts';
 
 /*
  * What a healthy fleet costs, when it is new and after years. The service has its default settings, each customer has its own qnetd, and

@@ -10,8 +10,8 @@ import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
 import { openDatabase } from '../../src/platform/database/open-database.ts';
 import { ClusterEventsStore } from '../../src/votes/store/events/cluster-events.store.ts';
 import { Site } from '../unit/guests/site.ts';
-import { optionsOf, record, temporaryDirectory } from './shared/bench.ts';
-import { figureOf, MB, processorMsIn } from './shared/measured-service.ts';
+import { optionsOf, record, temporaryDirectory } from './harness/bench.ts';
+import { figureOf, MB, processorMsIn } from './harness/measured-service.ts';
 
 /*
  * What it costs to read the guests. The real script runs on plain files, so the time of pmxcfs is not included. The service's part is

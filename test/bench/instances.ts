@@ -4,8 +4,8 @@ import { Inventory } from '../e2e/inventory.ts';
 import type { LabHost } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
 import { eachOf } from '../lab/waiting.ts';
-import { done, inLab, optionsOf, record, shown, sum } from './shared/bench.ts';
-import { MeasuredService, processorMsIn } from './shared/measured-service.ts';
+import { done, inLab, optionsOf, record, shown, sum } from './harness/bench.ts';
+import { MeasuredService, processorMsIn } from './harness/measured-service.ts';
 
 /*
  * What the qnetds of many customers cost a separate arbiter while Umpire watches them. The first customers have one cluster each. After

@@ -5,7 +5,7 @@ import type { Lab, LabCluster } from '../lab/lab.ts';
 import type { Interval } from '../lab/record.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import { until } from '../lab/waiting.ts';
-import { inLab, optionsOf, record, secondsOf, secondsSince, sum } from './shared/bench.ts';
+import { inLab, optionsOf, record, secondsOf, secondsSince, sum } from './harness/bench.ts';
 
 /*
  * Which delay and loss the vote of a two-node cluster endures on its line to the arbiter. With corosync's default timers, it measures

@@ -8,8 +8,8 @@ import { NameServer } from '../lab/name-server.ts';
 import { unpackOn } from '../lab/packages.ts';
 import { PROJECT } from '../machine/build.ts';
 import { Signer } from '../unit/corosync/gate/signer.ts';
-import { done, inLab, optionsOf, record } from './shared/bench.ts';
-import { MeasuredService } from './shared/measured-service.ts';
+import { done, inLab, optionsOf, record } from './harness/bench.ts';
+import { MeasuredService } from './harness/measured-service.ts';
 
 /*
  * What a healthy node pays each day, with and without a gate, and how much memory a qnetd needs. The arbiter has a DNS name. Processor

@@ -3,8 +3,8 @@ import { Inventory } from '../e2e/inventory.ts';
 import type { Lab } from '../lab/lab.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import { eachOf } from '../lab/waiting.ts';
-import { done, inLab, median, optionsOf, record, secondsOf, shown } from './shared/bench.ts';
-import { MeasuredService } from './shared/measured-service.ts';
+import { done, inLab, median, optionsOf, record, secondsOf, shown } from './harness/bench.ts';
+import { MeasuredService } from './harness/measured-service.ts';
 
 /*
  * Onboarding against the stock flow over multiplexed ssh, on the same hosts in the same run: one two-node cluster, some rounds of each,

@@ -1,9 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { MINUTE_MS, SECOND_MS } from '../../src/kernel/time.ts';
 import { until } from '../lab/waiting.ts';
-import { optionsOf, record, secondsSince, temporaryDirectory } from './shared/bench.ts';
-import { MeasuredService, stayOnLastCore } from './shared/measured-service.ts';
-import { seedFleet } from './shared/seed.ts';
+import { optionsOf, record, secondsSince, temporaryDirectory } from './harness/bench.ts';
+import { MeasuredService, stayOnLastCore } from './harness/measured-service.ts';
+import { seedFleet } from './harness/seed.ts';
 
 /*
  * One dead arbiter, from a healthy fleet until it is healthy again. The service has its default settings and one core. Each customer has

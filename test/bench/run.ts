@@ -29,7 +29,7 @@ const fileOf = (name: string): string => join(import.meta.dirname, `${name}.ts`)
 
 const [name, ...args] = process.argv.slice(2);
 if (name !== undefined && benches.includes(name)) {
-  const argv = ['--import', join(import.meta.dirname, 'shared/from-build.ts'), fileOf(name), ...args];
+  const argv = ['--import', join(import.meta.dirname, 'harness/from-build.ts'), fileOf(name), ...args];
   process.exitCode = (await buildWhenStale()) || (spawnSync(process.execPath, argv, { stdio: 'inherit' }).status ?? 1);
 } else {
   if (name !== undefined) process.stderr.write(`no benchmark ${name}\n`);

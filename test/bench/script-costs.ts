@@ -5,14 +5,14 @@ import { Inventory } from '../e2e/inventory.ts';
 import type { LabHost } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
 import { until } from '../lab/waiting.ts';
-import { done, inLab, optionsOf, PATIENTLY, record } from './shared/bench.ts';
-import { MeasuredService } from './shared/measured-service.ts';
-import type { Costs } from './shared/slow-hosts.ts';
+import { done, inLab, optionsOf, PATIENTLY, record } from './harness/bench.ts';
+import { MeasuredService } from './harness/measured-service.ts';
+import type { Costs } from './harness/slow-hosts.ts';
 
 /*
  * How long each script takes on real hosts, which `fleet-onboarding` and `fleet-failover` need. One cluster is onboarded several times,
  * each time for a new customer, and then follows its arbiter through a rebuild and several promotions. The shortest run of each script
- * counts, because the lab's hosts share their cores. Copy the figures to `shared/costs.json`.
+ * counts, because the lab's hosts share their cores. Copy the figures to `harness/costs.json`.
  */
 const { rounds } = optionsOf({ rounds: 5 });
 

@@ -8,7 +8,7 @@ import type { LabHost } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
 import { NAME_SERVER_PACKAGES, NameServer } from '../lab/name-server.ts';
 import { unpackOn } from '../lab/packages.ts';
-import { inLab, optionsOf, record, secondsSince } from './shared/bench.ts';
+import { inLab, optionsOf, record, secondsSince } from './harness/bench.ts';
 
 /*
  * How long `umpire take-over` needs until the qnetds of 300 customers accept nodes, and until real nodes have their vote. `--sites` of

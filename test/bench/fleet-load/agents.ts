@@ -6,8 +6,8 @@ import { randomTokenSecret, randomUUIDv7 } from '../../../src/platform/crypto/ra
 import { hashToken } from '../../../src/platform/crypto/token-hash.ts';
 import type { SimulatedFleet } from '../../fleet/fleet.ts';
 import type { Sections } from '../../fleet/host.ts';
-import { openStored } from '../shared/measured-service.ts';
-import { inserterOf, type Row } from '../shared/seed.ts';
+import { openStored } from '../harness/measured-service.ts';
+import { inserterOf, type Row } from '../harness/seed.ts';
 
 const TICK_MS = 25;
 const CONNECTIONS = 128;

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parentPort } from 'node:worker_threads';
 import { Client } from '../../e2e/client.ts';
-import { median, shown } from '../shared/bench.ts';
+import { median, shown } from '../harness/bench.ts';
 
 /* A thread with the load from people and Prometheus: five lists a second in turn, and a scrape every 15 s. A failed request ends it. */
 

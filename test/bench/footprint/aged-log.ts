@@ -6,7 +6,7 @@ import { sha256Bytes } from '../../../src/platform/crypto/digest.ts';
 import { generateEd25519, signEd25519 } from '../../../src/platform/crypto/ed25519.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { seal, type Keyring } from '../../../src/platform/crypto/sealing.ts';
-import type { Insert, Row } from '../shared/seed.ts';
+import type { Insert, Row } from '../harness/seed.ts';
 
 const TILE_WIDTH = 256;
 const KEY_PLACE = { table: 'audit_log_key', column: 'sealed_private_key', id: 'this' };

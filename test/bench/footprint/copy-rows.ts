@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { Row, Value } from '../shared/seed.ts';
+import type { Row, Value } from '../harness/seed.ts';
 import type { Episode, Sample, Subject } from './sample.ts';
 
 const UUID_V7 = /[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}/g;

@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { until } from '../../lab/waiting.ts';
-import { figureOf, type MeasuredService } from '../shared/measured-service.ts';
-import type { Row } from '../shared/seed.ts';
+import { figureOf, type MeasuredService } from '../harness/measured-service.ts';
+import type { Row } from '../harness/seed.ts';
 import { HISTORY_TABLES, type Episode } from './sample.ts';
 
 /** Readings and notices follow within this time. */

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { deserialize, serialize } from 'node:v8';
 import type Sqlite from 'better-sqlite3';
-import type { Row, Value } from '../shared/seed.ts';
+import type { Row, Value } from '../harness/seed.ts';
 
 /** Proofs run every night, as by default, but half a day from now. */
 export const NIGHTLY = { UMPIRE_ARBITER_TESTS_CRON: `17 ${(new Date().getHours() + 12) % 24} * * *` };
