@@ -45,11 +45,11 @@ const bootVerdict = (obstacles: readonly BootObstacle[] | null, daemon: Daemon):
   const { unit } = daemon;
   if (obstacles === null) return unknown({ unit, why: 'the state of the unit could not be read' });
   if (obstacles.length === 0) return met({ unit });
-  // A cure may be a script, which stands alone. The other obstacles are named at the next check.
-  const cure = obstacles.map((obstacle) => daemon.cures[obstacle]).find(Boolean);
-  const mend = cure ?? obstacles.map((obstacle) => adviceOn(obstacle, daemon)).join(' ');
+  // The fix for a file may be a script, so it cannot be joined with other advice. The next check names the other obstacles.
+  const fileFix = obstacles.map((obstacle) => daemon.cures[obstacle]).find(Boolean);
+  const advice = fileFix ?? obstacles.map((obstacle) => adviceOn(obstacle, daemon)).join(' ');
   const isRepairable = obstacles.every((obstacle) => obstacle === 'disabled' || obstacle === 'masked');
-  return failed(isRepairable ? { mend, action: daemon.repair } : mend, { unit, obstacles });
+  return failed(isRepairable ? { mend: advice, action: daemon.repair } : advice, { unit, obstacles });
 };
 
 interface Probed {

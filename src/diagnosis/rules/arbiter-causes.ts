@@ -64,7 +64,7 @@ export const ofArbiter = (
   ...rest,
 });
 
-/** Starting it would fail again, so it is set up anew. One job prepares one qnetd, so they are offered in turn. */
+/** A restart would fail too, so the advice is to prepare the qnetd again. A job handles one qnetd, so only the first is offered. */
 const failingQnetds = (arbiter: KnownArbiter, failures: readonly QnetdFailure[]): Cause[] => {
   const failing = failures.filter(({ failure }) => failure);
   const [first] = failing;
