@@ -79,6 +79,7 @@ const IN_SUITES = Object.entries({
   'run-alone.spec.ts': 'node_runs_alone peer_got_vote votes_set_by_hand',
   'safeguards.spec.ts': 'change_in_progress other_umpire',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
+  'sbd-disk.spec.ts': 'sbd_would_need_its_disk sbd_survives_disk_outage',
   'second-server.spec.ts': 'standby_not_installed standby_has_data duplicate_address',
   'take-over-faults.spec.ts': 'standby_too_old standby_copy_ready',
   '../features/standby/copy.spec.ts':

@@ -6,7 +6,6 @@ import { Nickname } from '../../corosync/qnetd/nss.ts';
 import { describeGuestArbiter } from '../../kernel/findings/qnetd-obstacles.ts';
 import { deviceFor } from '../../votes/rules/arithmetic.ts';
 import { plainAddress } from '../../votes/rules/addresses.ts';
-import { sbdTimeouts } from '../../corosync/sbd/outlasts-device.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { DEVICE_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeignCa, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
@@ -16,6 +15,7 @@ import { byRunning, commands } from './fixes.ts';
 import type { InstanceProbe } from './instance-probe.ts';
 import type { NodeProbe } from './node-probe.ts';
 import { ROUTER_APART } from './router-check.ts';
+import { SBD_CHECKS } from './sbd-checks.ts';
 import { SUPPORT_CHECKS } from './support-checks.ts';
 
 /** The input of the checks of a node. */
@@ -130,17 +130,6 @@ const isNotTheArbiter = ({ address, isRouted, probe, arbiter, instance }: NodeSe
   );
 };
 
-const sbdOutlasts = ({ address, probe: { config, sbd } }: NodeSeen): CheckVerdict => {
-  if (sbd === null) return met({ sbd: 'does not depend on the device' });
-  if (config === null) return unknown(NO_CONFIG);
-  const { watchdog, sync, outlasts, setting } = sbdTimeouts(sbd, config.quorum.device);
-  return metIf(
-    outlasts,
-    `The watchdog timeout of sbd on ${address} is ${watchdog} s, shorter than the device's sync_timeout of ${sync} s. Set ${setting} in /etc/default/sbd before sbd is started again. If sbd has already reset the nodes, off-board the cluster first.`,
-    { watchdogSeconds: watchdog, syncSeconds: sync },
-  );
-};
-
 /** The checks of each node of an onboarded cluster. */
 export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
   {
@@ -196,11 +185,7 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
     check: isNotTheArbiter,
   },
   ROUTER_APART,
-  {
-    code: 'sbd_outlasts_device',
-    // Otherwise sbd does not trust a quorum that includes the device, and resets the node.
-    check: sbdOutlasts,
-  },
+  ...SBD_CHECKS,
 ];
 
 /** The versions of qdevice by the address of the node; null if unknown. */

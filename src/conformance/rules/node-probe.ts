@@ -8,7 +8,7 @@ import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { runningDeviceOf, runningNodesOf } from '../../corosync/facts/running-nodes.ts';
 import { answer, base64Answer, listing, type Sections } from '../../corosync/facts/sections.ts';
 import { supportState, type SupportState } from '../../corosync/facts/support-state.ts';
-import { sbdFacts, type SbdFacts } from '../../corosync/sbd/sbd-facts.ts';
+import { sbdDisk, sbdFacts, type SbdDisk, type SbdFacts } from '../../corosync/sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { bootObstaclesOf, type BootObstacle } from './boot-check.ts';
 
@@ -36,6 +36,7 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly support: SupportState | null;
   /** null if no sbd can reset the node when it loses quorum. */
   readonly sbd: SbdFacts | null;
+  readonly sbdDisk: SbdDisk | null;
 }
 
 export const nodeProbe = (sections: Sections, askedAt: Instant, clockMarginMs = 0): NodeProbe => {
@@ -61,6 +62,7 @@ export const nodeProbe = (sections: Sections, askedAt: Instant, clockMarginMs = 
     bootObstacles: bootObstaclesOf(sections),
     support: supportState(sections),
     sbd: sbdFacts(sections),
+    sbdDisk: sbdDisk(sections),
   };
 };
 

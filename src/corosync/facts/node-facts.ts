@@ -3,7 +3,7 @@ import { qdeviceTool, type QdeviceStatus } from '../tools/qdevice-tool.ts';
 import { quorumtool, type QuorumStatus } from '../tools/quorumtool.ts';
 import type { ToolReading } from '../tools/tool.ts';
 import { versionExitIn, type VersionExit } from '../tools/version-exit.ts';
-import { sbdFacts, sbdSetup, type SbdFacts, type SbdSetup } from '../sbd/sbd-facts.ts';
+import { sbdDisk, sbdFacts, sbdSetup, type SbdDisk, type SbdFacts, type SbdSetup } from '../sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { DeviceWait } from '../../kernel/findings/device-wait.ts';
 import { parseJson } from '../../kernel/json.ts';
@@ -47,6 +47,7 @@ export interface NodeFacts extends HostFacts {
   readonly support: SupportState | null;
   /** null if no sbd can reset the node when it loses quorum. */
   readonly sbd: SbdFacts | null;
+  readonly sbdDisk: SbdDisk | null;
   readonly sbdSetup: SbdSetup | null;
   readonly ha: HaState | null;
   /** Proxmox VE's master copy of corosync.conf; null if the node does not run Proxmox VE. */
@@ -71,6 +72,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   canTry: section(sections, 'means').exitCode === 0,
   support: supportState(sections),
   sbd: sbdFacts(sections),
+  sbdDisk: sbdDisk(sections),
   sbdSetup: sbdSetup(sections),
   ha: haState(sections),
   pve: sections.has('pveConfig')

@@ -1,7 +1,7 @@
 import { listing, section, type Sections } from '../facts/sections.ts';
 import { environmentFile } from './environment-file.ts';
 import type { Properties } from './fencing-timeouts.ts';
-import { usesDisk, watchdogTimeout } from './watchdog-timeout.ts';
+import { fallsBackOnQuorum, usesDisk, watchdogTimeout } from './watchdog-timeout.ts';
 
 /** An sbd that resets its node when it no longer trusts the cluster's quorum. */
 export interface SbdFacts {
@@ -11,19 +11,28 @@ export interface SbdFacts {
 }
 
 /**
- * Parses the output of `src/corosync/scripts/sbd-state.sh`. An sbd that is enabled but does not run counts as well, because it starts with
- * corosync, at the latest when the node boots.
- * @returns null if there is no sbd, or if it does not depend on quorum
+ * Parses the output of `src/corosync/scripts/sbd-state.sh`.
+ * @returns null if there is no sbd, or if a disk keeps its node running without quorum
  */
 export const sbdFacts = (sections: Sections): SbdFacts | null => {
   const values = valuesOf(sections);
-  // If systemd does not report a state, an installed sbd may be running.
-  const runs = values.size > 0 && !STOPPED.includes(values.get('ActiveState') ?? '');
-  if (!runs && values.get('UnitFileState') !== 'enabled') return null;
-  const watchdogSeconds = watchdogTimeout(environmentFile(textOf(values.get('Settings') ?? '')));
+  const watchdogSeconds = isInUse(values) ? watchdogTimeout(settingsOf(values)) : null;
   if (watchdogSeconds === null) return null;
-  const isChangedSinceStart = runs && Number(values.get('Changed')) > Number(values.get('Started'));
+  const isChangedSinceStart = runs(values) && Number(values.get('Changed')) > Number(values.get('Started'));
   return { watchdogSeconds, isChangedSinceStart };
+};
+
+/** An sbd that needs the cluster's quorum while its disk is away. */
+export interface SbdDisk {
+  /** From the header of the disk; null if sbd watches none now. */
+  readonly watchdogSeconds: number | null;
+}
+
+export const sbdDisk = (sections: Sections): SbdDisk | null => {
+  const values = valuesOf(sections);
+  if (!isInUse(values) || !fallsBackOnQuorum(settingsOf(values))) return null;
+  const seconds = values.get('DiskTimeout') ?? '';
+  return { watchdogSeconds: /^\d{1,9}$/.test(seconds) ? Number(seconds) : null };
 };
 
 /** What must be known to change the timeout of an sbd. */
@@ -67,7 +76,17 @@ export const sbdSetup = (sections: Sections): SbdSetup | null => {
   };
 };
 
-const valuesOf = (sections: Sections): ReadonlyMap<string, string> => {
+type Values = ReadonlyMap<string, string>;
+
+/** If systemd does not report a state, an installed sbd may be running. */
+const runs = (values: Values): boolean => values.size > 0 && !STOPPED.includes(values.get('ActiveState') ?? '');
+
+/** An enabled sbd starts with corosync, at the latest when the node boots. */
+const isInUse = (values: Values): boolean => runs(values) || values.get('UnitFileState') === 'enabled';
+
+const settingsOf = (values: Values): Values => environmentFile(textOf(values.get('Settings') ?? ''));
+
+const valuesOf = (sections: Sections): Values => {
   const { stdout } = section(sections, 'sbd');
   const lines = stdout.split('\n', MAX_LINES).map((line) => /^(\w+)=(.*)$/.exec(line));
   return new Map(lines.flatMap((line) => (line?.[1] ? [[line[1], line[2] ?? ''] as const] : [])));

@@ -45,6 +45,12 @@ export const usesDisk = (settings: ReadonlyMap<string, string>): boolean =>
   (settings.get('SBD_DEVICE') ?? '').trim() !== '' ||
   optionsOf(settings.get('SBD_OPTS') ?? '').some(([letter]) => letter === 'd');
 
+/** Whether sbd has a disk, and asks the cluster while that is away. `-P` and `-c` can override SBD_PACEMAKER. */
+export const fallsBackOnQuorum = (settings: ReadonlyMap<string, string>): boolean =>
+  usesDisk(settings) &&
+  (!/^(?:no?|false|off|0)$/i.test(settings.get('SBD_PACEMAKER') ?? '') ||
+    optionsOf(settings.get('SBD_OPTS') ?? '').some(([letter]) => letter === 'P' || letter === 'c'));
+
 /**
  * The watchdog timeout with which sbd follows the cluster's quorum, in seconds.
  * @param settings what /etc/default/sbd sets

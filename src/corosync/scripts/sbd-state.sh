@@ -12,6 +12,9 @@ sbd_state() {
     echo "Changed=$(stat -c %Z /etc/default/sbd)"
     echo "Settings=$(base64 -w0 /etc/default/sbd)"
   fi
+  # With a disk, the timeout in its header counts. sbd shows a slot in its title only while that header is the one that it started with.
+  disk=$(pgrep -a -u 0 -f '^sbd: watcher: .* - slot: ' | awk 'NR == 1 { print $4 }')
+  [ -z "$disk" ] || timeout -s KILL 3 sbd -d "$disk" dump | sed -n 's/^Timeout (watchdog) *: /DiskTimeout=/p'
 }
 
 # What a restart of sbd depends on. Fails if Pacemaker does not answer.

@@ -234,6 +234,11 @@ export const CONFORMANCE = {
     remedy:
       'Run `umpire reconcile --adjust-sbd`. If sbd has already reset the nodes and Pacemaker does not start, off-board the cluster, then run `systemctl reset-failed; systemctl start pacemaker` on each node.',
   },
+  sbd_survives_disk_outage: {
+    title: 'sbd keeps the node running while its disk is away',
+    remedy: 'Raise the timeouts on the disk of sbd, as the finding says.',
+    see: ['how-to/watchdogs.md#sbd-with-a-disk'],
+  },
 } satisfies Declarations;
 
 export type CheckCode = keyof typeof CONFORMANCE;

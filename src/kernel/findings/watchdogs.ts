@@ -53,6 +53,11 @@ export const WATCHDOGS = {
     remedy:
       'sbd started before its settings were last changed. Repeat this with `--adjust-sbd`, which restarts it safely.',
   },
+  sbd_would_need_its_disk: {
+    message: (_subject: string, { detail }: Detail) => detail,
+    remedy: 'Follow the message, then repeat this. Umpire does not write to the disk of sbd.',
+    see: ['how-to/watchdogs.md#sbd-with-a-disk'],
+  },
   sbd_not_adjustable: {
     message: (_subject: string, { seconds, detail }: Detail & { seconds: number }) =>
       `The watchdog timeout of sbd cannot be raised to ${seconds} s: ${detail}. Fix this, or set the timeout by hand.`,

@@ -51,6 +51,7 @@ export const FAILURES: Worlds = {
     minutes: 7,
   },
   sbd: { clusters: ['duo:2:sbd'], arbiter: 'fresh', minutes: 2, isQuick: true },
+  'sbd-disk': { clusters: ['duo:2:sbd'], arbiter: 'fresh', minutes: 4 },
   'proxmox-states': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 5, isQuick: true },
   ha: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 6, isQuick: true },
   guests: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 3, isQuick: true },

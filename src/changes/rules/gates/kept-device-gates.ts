@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
+import { diskOutageRisk } from '../../../corosync/sbd/disk-outage.ts';
 import { sbdTimeouts } from '../../../corosync/sbd/outlasts-device.ts';
 import type { ConfigGate, ReadConfig } from './config-gates.ts';
 import { NO_FINDINGS, withoutNulls } from './gate.ts';
@@ -11,7 +12,18 @@ export const KEPT_DEVICE_GATES: readonly ConfigGate[] = [
     check: (config, { nodes, adjustSbd }) =>
       adjustSbd ? NO_FINDINGS : withoutNulls(seenNodes(nodes).map((node) => sbdFinding(node, config))),
   },
+  {
+    // A device that is there already stays, and fails a check: refusing its renewals would only add a second risk.
+    because: 'a new device must not make sbd reset every node at an outage of its disk',
+    check: ({ view }, { nodes }) =>
+      view.quorum.device ? NO_FINDINGS : withoutNulls(seenNodes(nodes).map(sbdDiskFinding)),
+  },
 ];
+
+const sbdDiskFinding = ({ address, facts: { sbdDisk } }: SeenNode): Finding | null => {
+  const detail = sbdDisk && diskOutageRisk(address, sbdDisk, null);
+  return detail ? error('sbd_would_need_its_disk', address, { detail }) : null;
+};
 
 const sbdFinding = ({ address, facts: { sbd } }: SeenNode, { view }: ReadConfig): Finding | null => {
   if (sbd === null) return null;

@@ -177,6 +177,11 @@ export const CURES: Readonly<Record<CheckCode, Cure>> = {
     de: 'Leiten Sie die Stimme über ein Gerät außerhalb des Clusters.',
     fr: 'Faites passer la voix par un équipement extérieur au cluster.',
   },
+  sbd_survives_disk_outage: {
+    en: 'Raise the timeouts on the disk of sbd, or a short outage of that disk resets every node.',
+    de: 'Erhöhen Sie die Timeouts auf der Platte von sbd, sonst setzt ein kurzer Ausfall dieser Platte alle Knoten zurück.',
+    fr: 'Augmentez les délais sur le disque de sbd, sinon une brève panne de ce disque réinitialise tous les nœuds.',
+  },
   sbd_outlasts_device: {
     en: 'Raise the watchdog timeout of sbd.',
     de: 'Erhöhen Sie das Watchdog-Timeout von sbd.',

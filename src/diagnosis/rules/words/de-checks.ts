@@ -45,6 +45,7 @@ export const DE_CHECKS = {
   tunnel_keys_only: 'sshd nimmt durch den Tunnel kein Passwort an',
   can_reconnect: 'Eine neue Verbindung vom Knoten erreicht qnetd',
   router_apart: 'Der Router auf dem Weg zum Arbiter ist kein Gast des Clusters',
+  sbd_survives_disk_outage: 'sbd lässt den Knoten laufen, während seine Platte fehlt',
   sbd_outlasts_device: 'Das Watchdog-Timeout von sbd ist nicht kürzer als das sync_timeout des Device',
   qdevice_versions_alike: 'Alle Knoten haben dieselbe Version von corosync-qdevice',
 } as const;

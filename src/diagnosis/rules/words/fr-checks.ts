@@ -46,6 +46,7 @@ export const FR_CHECKS = {
   tunnel_keys_only: 'sshd n’accepte aucun mot de passe par le tunnel',
   can_reconnect: 'Une nouvelle connexion du nœud atteint qnetd',
   router_apart: 'Le routeur sur le chemin de l’arbitre n’est pas un invité du cluster',
+  sbd_survives_disk_outage: 'sbd laisse tourner le nœud pendant l’absence de son disque',
   sbd_outlasts_device: 'Le délai du watchdog de sbd n’est pas plus court que le sync_timeout du dispositif',
   qdevice_versions_alike: 'Tous les nœuds ont la même version de corosync-qdevice',
 } as const;

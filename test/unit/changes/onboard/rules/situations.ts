@@ -74,6 +74,7 @@ const nodeFacts = (id: number, { nodeCount, kind, config }: Required<Wish>): Nod
     database: 'absent',
     canTry: true,
     support: null,
+    sbdDisk: null,
     sbd: null,
     sbdSetup: null,
     ha: null,
