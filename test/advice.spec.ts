@@ -53,7 +53,7 @@ const IN_SUITES = Object.entries({
   'life/events.ts': 'rename_pending',
   'named-arbiter.spec.ts': 'arbiter_address_loopback',
   'new-connections.spec.ts': 'vote_not_restored can_reconnect',
-  'next-start.spec.ts': 'state_not_writable',
+  'next-start.spec.ts': 'state_not_writable corosync_keys_alike',
   'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',
   'packages.spec.ts': 'packages_would_change',
   'proxmox-states.spec.ts': 'pve_cluster_stopped ha_state_unknown',

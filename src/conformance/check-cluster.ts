@@ -7,8 +7,9 @@ import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import { CheckPermits } from '../inventory/permits/check-permits.ts';
 import { clusterJob } from '../kernel/findings/actions.ts';
 import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
+import { CLUSTER_CHECKS } from './rules/cluster-checks.ts';
 import { instanceProbe } from './rules/instance-probe.ts';
-import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
+import { NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
 import { nodeProbe } from './rules/node-probe.ts';
 import { withoutRefusedJobs } from './rules/pending-file.ts';
 import { CAN_RECONNECT, type NewConnection } from './rules/reconnect-check.ts';
@@ -78,11 +79,7 @@ export class CheckCluster {
         probed: await this.node(served, node, arbiter, to(node)),
       })),
     );
-    const versions = nodes.map(({ node, probed }) => {
-      const version = 'seen' in probed ? probed.seen.probe.packages.get('corosync-qdevice') : undefined;
-      return [subjectOf(node, served.cluster.nodes), version ?? null] as const;
-    });
-    const unreachable = nodes.flatMap(({ probed }) => ('unreachable' in probed ? probed.unreachable : []))[0] ?? null;
+    const byName = new Map(nodes.map(({ node, probed }) => [subjectOf(node, served.cluster.nodes), probed]));
     const probes = nodes.flatMap(({ probed }) => ('seen' in probed ? probed.seen.probe : []));
     const ofNodes = nodes.flatMap(({ node, probed }) =>
       runChecks(NODE_CHECKS, subjectOf(node, served.cluster.nodes), probed),
@@ -103,7 +100,7 @@ export class CheckCluster {
       ...ofConnections.flat(),
       ...ofTunnels,
       ...(await this.checkRestriction(served.cluster, to)),
-      ...runChecks(CLUSTER_CHECKS, served.cluster.name, { seen: { versions: new Map(versions), unreachable } }),
+      ...runChecks(CLUSTER_CHECKS, served.cluster.name, { seen: byName }),
     ];
   }
 

@@ -46,6 +46,13 @@ describeWorld('What runs now must also work next time (invariant 52)', OPTIONS, 
     const { checks } = await client.checked<{ checks: CheckView[] }>('arbiters', inventory.arbiterId);
     return checks.filter(({ code, result }) => code === 'qnetd_starts_at_boot' && result !== 'met');
   };
+  const unmet = async (wanted: string): Promise<CheckView[]> =>
+    (await world().client.checked<{ checks: CheckView[] }>('clusters', clusterId)).checks.filter(
+      ({ code, result }) => code === wanted && result !== 'met',
+    );
+  const ofDevice = (): Promise<CheckView[]> => unmet('device_starts_at_boot');
+  const copyKey = async () =>
+    node.run(`umask 077 && echo ${(await peer.run(`base64 -w0 ${KEY}`)).stdout.trim()} | base64 -d >${KEY}`);
 
   beforeAll(async () => {
     const { lab, client, inventory } = world();
@@ -109,15 +116,54 @@ describeWorld('What runs now must also work next time (invariant 52)', OPTIONS, 
   });
 
   it('finds a node whose corosync has lost its key, with a cure after which it starts', THOROUGH, async () => {
-    const ofDevice = async (): Promise<CheckView[]> =>
-      (await world().client.checked<{ checks: CheckView[] }>('clusters', clusterId)).checks.filter(
-        ({ code, result }) => code === 'device_starts_at_boot' && result !== 'met',
-      );
     await node.run(`rm ${KEY}`);
     expect(await ofDevice()).toMatchObject([{ mend: expect.stringContaining(`Copy ${KEY}`) }]);
-    await node.run(`umask 077 && echo ${(await peer.run(`base64 -w0 ${KEY}`)).stdout.trim()} | base64 -d >${KEY}`);
+    await copyKey();
     expect(await ofDevice()).toEqual([]);
     await node.run('systemctl restart corosync corosync-qdevice');
+    await untilWell();
+  });
+
+  it('finds a node with another key, with a cure after which it joins', THOROUGH, async () => {
+    await node.run(`head -c 256 /dev/urandom >${KEY}`);
+    expect(await unmet('corosync_keys_alike')).toMatchObject([{ mend: expect.stringContaining('copy that file') }]);
+    await copyKey();
+    expect(await unmet('corosync_keys_alike')).toEqual([]);
+    await node.run('systemctl restart corosync corosync-qdevice');
+    await untilWell();
+  });
+
+  it('finds a corosync that could not open its log file, with a cure after which it starts', THOROUGH, async () => {
+    const named = 's|^logging {|&\\n  logfile: /var/log/corosync/corosync.log|';
+    for (const one of [node, peer])
+      await one.run(`mkdir -p /var/log/corosync && sed -i '${named}' /etc/corosync/corosync.conf`);
+    await node.run('rm -r /var/log/corosync');
+    expect((await node.run('corosync -t', { allowFailure: true })).stderr).toContain("Can't open logfile");
+    const found = await ofDevice();
+    expect(found).toMatchObject([{ evidence: { obstacles: ['log-denied'] } }]);
+    await node.run(/"(mkdir .*)"/.exec(found[0]?.mend ?? '')?.[1] ?? 'false');
+    expect(await ofDevice()).toEqual([]);
+    await node.run('systemctl restart corosync corosync-qdevice');
+    await untilWell();
+  });
+
+  it('finds a damaged database under a running device, with a cure after which it starts', THOROUGH, async () => {
+    await node.run(
+      `cd /etc/corosync/qdevice/net/nssdb/ && cp -p cert9.db new && yes | head -c 30000 >new && mv new cert9.db`,
+    );
+    const found = await ofDevice();
+    expect(found).toMatchObject([{ evidence: { obstacles: ['database-damaged'] } }]);
+    await runAdvised(world().service, found[0]?.mend ?? '');
+    expect(await ofDevice()).toEqual([]);
+    await node.run('systemctl restart corosync-qdevice');
+    await untilWell();
+  });
+
+  it('does not call a node well whose shared memory is full, and names that cause', THOROUGH, async () => {
+    await node.run('! cat /dev/zero >/dev/shm/filler');
+    const findings = async () => JSON.stringify((await world().client.vote(clusterId)).findings);
+    await expect.poll(findings, PATIENTLY).toContain('df /dev/shm');
+    await node.run('rm /dev/shm/filler');
     await untilWell();
   });
 

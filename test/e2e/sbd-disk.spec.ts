@@ -75,8 +75,7 @@ describeWorld('A Pacemaker cluster whose sbd has a disk (invariants 31, 52)', {}
 
   it('is not onboarded if the header was changed under the running sbd', async () => {
     await onFirst(cure);
-    await vi.waitFor(() => onAll(`${SBD_JOURNAL} | grep -q 'do not match first device'`), PATIENTLY);
-    expect(await objectionsTo('onboard')).toMatchObject(refusedWith('watches no disk'));
+    await expect.poll(() => objectionsTo('onboard'), PATIENTLY).toMatchObject(refusedWith('Restart the cluster'));
   });
 
   it('is onboarded after the advice, and still survives an outage of the disk', { timeout: 300_000 }, async () => {

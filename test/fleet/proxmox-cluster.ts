@@ -147,8 +147,11 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
     const sections = super.sectionsOf(node, script, args);
     if (script === 'gather-node.sh') return { ...sections, ...this.#proxmoxSections(node) };
     if (script !== 'look-conformance-node.sh') return sections;
-    const { packages, cmap, boot, modes } = NODE_SECTIONS;
-    return { ...sections, ...(packages && cmap && boot && modes && { packages, cmap, boot, modes }) };
+    const names = ['packages', 'cmap', 'boot', 'modes', 'keyDigest'];
+    return {
+      ...sections,
+      ...Object.fromEntries(Object.entries(NODE_SECTIONS).filter(([name]) => names.includes(name))),
+    };
   }
 
   #showCertificate({ id, fake: { address, hasCertificates, database } }: SimulatedNode, qnetd: Qnetd | null): void {

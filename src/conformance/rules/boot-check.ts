@@ -7,7 +7,7 @@ import { commands } from './fixes.ts';
 
 const OF_UNITS = ['disabled', 'masked', 'missing', 'requirement-masked', 'condition-failed'] as const;
 /** From `start-needs.sh`. */
-const OF_FILES = ['database-denied', 'database-damaged', 'key-missing'] as const;
+const OF_FILES = ['database-denied', 'database-damaged', 'key-missing', 'log-denied'] as const;
 const OBSTACLES = [...OF_UNITS, ...OF_FILES];
 export type BootObstacle = (typeof OBSTACLES)[number];
 
@@ -16,8 +16,11 @@ const isObstacle = (word: string): word is BootObstacle => OBSTACLES.some((known
 /** The output of `boot_obstacles` and of the daemon's needs; null if it is not understood. */
 export const bootObstaclesOf = (sections: Sections): readonly BootObstacle[] | null => {
   const text = answer(sections, 'boot')?.trim() ?? '';
-  const need = answer(sections, 'needs')?.trim();
-  const words = [...(text === 'ready' ? [] : text.split(' ', OF_UNITS.length)), ...(need ? [need] : [])];
+  // A restricted node runs the script without this section until the new one is signed.
+  const needs = sections.has('needs') ? answer(sections, 'needs') : '';
+  if (needs === null) return null;
+  const ofUnits = text === 'ready' ? [] : text.split(' ', OF_UNITS.length);
+  const words = [...ofUnits, ...needs.split('\n', OF_FILES.length).filter(Boolean)];
   return words.every(isObstacle) ? words : null;
 };
 
@@ -86,16 +89,21 @@ export const QNETD_STARTS_AT_BOOT: Check<QnetdSeen> = {
   },
 };
 
-const DEVICE = {
-  unit: 'corosync-qdevice.service',
-  packageName: 'corosync-qdevice',
-  cures: {
-    'key-missing':
-      'corosync would not start, because its key is missing or too short. Copy /etc/corosync/authkey, or the file that totem.keyfile names, from another node. Do not generate a new one.',
-  },
-};
+const deviceCures = (repair: Action): Daemon['cures'] => ({
+  'key-missing':
+    'corosync would not start, because its key is missing or too short. Copy /etc/corosync/authkey, or the file that totem.keyfile names, from another node. Do not generate a new one.',
+  'log-denied':
+    'corosync would not start, because it cannot open the "logfile" that corosync.conf names. Create its directory, usually with "mkdir -p /var/log/corosync", or make it writable.',
+  'database-damaged': `The device would not start, because its database is damaged. Run "${repair.command}", which builds a new one.`,
+});
 
 export const DEVICE_STARTS_AT_BOOT: Check<{ probe: Probed; repair: Action }> = {
   code: 'device_starts_at_boot',
-  check: ({ probe, repair }) => bootVerdict(probe.bootObstacles, { ...DEVICE, repair }),
+  check: ({ probe, repair }) =>
+    bootVerdict(probe.bootObstacles, {
+      unit: 'corosync-qdevice.service',
+      packageName: 'corosync-qdevice',
+      repair,
+      cures: deviceCures(repair),
+    }),
 };

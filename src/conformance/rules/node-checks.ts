@@ -9,7 +9,7 @@ import { plainAddress } from '../../votes/rules/addresses.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { DEVICE_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeignCa, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
-import { failed, met, metIf, unknown, unreached, type Check, type CheckVerdict } from './check.ts';
+import { failed, metIf, unknown, unreached, type Check, type CheckVerdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
 import { byRunning, commands } from './fixes.ts';
 import type { InstanceProbe } from './instance-probe.ts';
@@ -186,30 +186,4 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
   },
   ROUTER_APART,
   ...SBD_CHECKS,
-];
-
-/** The versions of qdevice by the address of the node; null if unknown. */
-export interface ClusterSeen {
-  readonly versions: ReadonlyMap<string, string | null>;
-  /** The error of the first node that could not be reached; null if all were. */
-  readonly unreachable: Finding | null;
-}
-
-const UPGRADE = 'Upgrade corosync-qdevice on the nodes with older versions, one after another.';
-
-/** The checks of a whole cluster. */
-export const CLUSTER_CHECKS: readonly Check<ClusterSeen>[] = [
-  {
-    code: 'qdevice_versions_alike',
-    // Different versions may behave differently in a failure.
-    check: ({ versions, unreachable }) => {
-      const listed = [...versions].map(([address, version]) => `${address} ${version ?? 'unknown'}`);
-      const different = new Set([...versions.values()].filter((version) => version !== null));
-      if (different.size > 1) return failed(UPGRADE, { versions: listed });
-      if (unreachable) return unreached(unreachable);
-      return [...versions.values()].includes(null) || versions.size === 0
-        ? unknown({ versions: listed, why: 'the version could not be read on every node' })
-        : met({ versions: listed });
-    },
-  },
 ];

@@ -30,6 +30,8 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly isPveClusterStopped: boolean;
   /** Octal mode of the private key's file. */
   readonly keyMode: string | null;
+  /** Stands for corosync's key in comparisons; null if that could not be read. */
+  readonly keyDigest: string | null;
   /** What would keep the device from starting at boot; null if that could not be read. */
   readonly bootObstacles: readonly BootObstacle[] | null;
   /** null if that could not be read. */
@@ -59,6 +61,7 @@ export const nodeProbe = (sections: Sections, askedAt: Instant, clockMarginMs = 
     },
     hasStoredSide: answer(sections, 'side') !== null,
     keyMode: /^([0-7]{3,4}) \S*\/key4\.db$/m.exec(answer(sections, 'modes') ?? '')?.[1] ?? null,
+    keyDigest: answer(sections, 'keyDigest'),
     bootObstacles: bootObstaclesOf(sections),
     support: supportState(sections),
     sbd: sbdFacts(sections),

@@ -26,13 +26,18 @@ export const sbdFacts = (sections: Sections): SbdFacts | null => {
 export interface SbdDisk {
   /** From the header of the disk; null if sbd watches none now. */
   readonly watchdogSeconds: number | null;
+  /** sbd has opened the disk again since it started. It accepts a new header then, but keeps the timeout of the old one. */
+  readonly isReopened: boolean;
 }
 
 export const sbdDisk = (sections: Sections): SbdDisk | null => {
   const values = valuesOf(sections);
   if (!isInUse(values) || !fallsBackOnQuorum(settingsOf(values))) return null;
   const seconds = values.get('DiskTimeout') ?? '';
-  return { watchdogSeconds: /^\d{1,9}$/.test(seconds) ? Number(seconds) : null };
+  return {
+    watchdogSeconds: /^\d{1,9}$/.test(seconds) ? Number(seconds) : null,
+    isReopened: Number(values.get('DiskOpenedAfter')) > START_SECONDS,
+  };
 };
 
 /** What must be known to change the timeout of an sbd. */
@@ -93,6 +98,8 @@ const valuesOf = (sections: Sections): Values => {
 };
 
 const MAX_LINES = 20;
+/** sbd opens its disks at once when it starts. */
+const START_SECONDS = 2;
 const STOPPED = ['inactive', 'failed'];
 /** Many times the file that Debian ships, in base64. */
 const MAX_LENGTH = 100_000;

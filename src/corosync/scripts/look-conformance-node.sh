@@ -13,7 +13,8 @@ section runningVersion corosync-cmapctl totem.config_version totem.cluster_name
 section side test -e /etc/corosync/qdevice/umpire-side
 section modes modes
 section boot boot_obstacles corosync-qdevice.service corosync.service
-section needs corosync_needs
+section needs node_needs "$database"
+section keyDigest key_digest
 section support support_state
 section sbd sbd_state
 if is_proxmox; then

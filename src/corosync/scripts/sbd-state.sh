@@ -12,9 +12,19 @@ sbd_state() {
     echo "Changed=$(stat -c %Z /etc/default/sbd)"
     echo "Settings=$(base64 -w0 /etc/default/sbd)"
   fi
-  # With a disk, the timeout in its header counts. sbd shows a slot in its title only while that header is the one that it started with.
-  disk=$(pgrep -a -u 0 -f '^sbd: watcher: .* - slot: ' | awk 'NR == 1 { print $4 }')
-  [ -z "$disk" ] || timeout -s KILL 3 sbd -d "$disk" dump | sed -n 's/^Timeout (watchdog) *: /DiskTimeout=/p'
+  sbd_disk_state
+}
+
+# With a disk, the timeout in its header counts. The titles of sbd's processes name the disks that it can read.
+sbd_disk_state() {
+  # shellcheck disable=SC2046 # one word a field
+  set -- $(ps -ww -u 0 -o etimes=,args= | awk '
+    $2 == "sbd:" && $3 == "inquisitor" { main = $1 }
+    $2 == "sbd:" && $6 == "slot:" && $1 >= oldest { oldest = $1; disk = $4 }
+    END { if (disk) print disk, main - oldest }')
+  [ $# = 2 ] || return 0
+  echo "DiskOpenedAfter=$2"
+  timeout -s KILL 3 sbd -d "$1" dump | sed -n 's/^Timeout (watchdog) *: /DiskTimeout=/p'
 }
 
 # What a restart of sbd depends on. Fails if Pacemaker does not answer.

@@ -216,6 +216,10 @@ export const CONFORMANCE = {
     remedy:
       'Upgrade the nodes with the older version, one after another, and check with `umpire vote` after each that its device runs again.',
   },
+  corosync_keys_alike: {
+    title: 'All nodes have the same key for corosync',
+    remedy: 'A node with another key cannot join after its next start. Copy the key that is in use to it.',
+  },
   arbiter_apart: {
     title: 'The arbiter is neither a node nor a guest of the cluster',
     remedy: 'The arbiter would fail together with the node. Use another machine.',

@@ -18,8 +18,9 @@ export const TOOLS = {
   ),
   corosync_out_of_reach: {
     message: () =>
-      'corosync-quorumtool cannot reach corosync. Check that corosync runs, and that the SSH user has permission to query it.',
-    remedy: 'Start corosync on the node. If it runs, let the SSH user run `corosync-quorumtool` as root.',
+      'corosync-quorumtool cannot reach corosync. Check that corosync runs, that "df /dev/shm" shows free space, and that the SSH user has permission to query it.',
+    remedy:
+      'Start corosync on the node. If it runs, make room in `/dev/shm`, or let the SSH user run `corosync-quorumtool` as root.',
   },
   qnetd_list_contradicts_status: {
     message: (_subject: string, { connectedClusters, connectedClients, listedClusters, listedClients }: Counts) =>

@@ -73,6 +73,7 @@ export const startConformanceApp = async (start?: Start): Promise<ConformanceApp
       cmap: output(cmap),
       modes: output('660 /db/key4.db\n'),
       boot: output('ready'),
+      keyDigest: output('none'),
     });
   }
   // The arbiter was never prepared here, so any certificate from its CA will do.

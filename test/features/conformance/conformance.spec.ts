@@ -37,7 +37,7 @@ onEachDatabase('conformance', (start) => {
     expect(await app.shown('clusters')).toMatchObject({ checkedAt: null, state: 'unknown', checks: [] });
     const nodes = await app.checkNow('clusters');
     expect(unmetIn(nodes)).toEqual([]);
-    expect(nodes.checks).toHaveLength(37);
+    expect(nodes.checks).toHaveLength(40);
     // Its qnetd has not been checked yet, so its state is unknown.
     expect(nodes).toMatchObject({ state: 'unknown', qnetd: { name: 'north:5403', checkedAt: null } });
     const arbiter = await app.checkNow('arbiters');
@@ -158,7 +158,7 @@ describe('conformance', () => {
     expect(await user.run('conformance', app.clusterId, '--now')).toMatchObject({
       exitCode: 3,
       out: expect.stringMatching(
-        / meets 37 of 37 checks.*\nIts qnetd north:5403 has not been checked yet\. Check its arbiter/,
+        / meets 40 of 40 checks.*\nIts qnetd north:5403 has not been checked yet\. Check its arbiter/,
       ),
     });
     await app.checkNow('arbiters');

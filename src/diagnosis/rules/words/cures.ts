@@ -177,6 +177,11 @@ export const CURES: Readonly<Record<CheckCode, Cure>> = {
     de: 'Leiten Sie die Stimme über ein Gerät außerhalb des Clusters.',
     fr: 'Faites passer la voix par un équipement extérieur au cluster.',
   },
+  corosync_keys_alike: {
+    en: 'Restart nothing. Copy the key that corosync is using to the nodes that have another.',
+    de: 'Starten Sie nichts neu. Kopieren Sie den Schlüssel, den corosync verwendet, auf die Knoten, die einen anderen haben.',
+    fr: 'Ne redémarrez rien. Copiez la clé que corosync utilise sur les nœuds qui en ont une autre.',
+  },
   sbd_survives_disk_outage: {
     en: 'Raise the timeouts on the disk of sbd, or a short outage of that disk resets every node.',
     de: 'Erhöhen Sie die Timeouts auf der Platte von sbd, sonst setzt ein kurzer Ausfall dieser Platte alle Knoten zurück.',

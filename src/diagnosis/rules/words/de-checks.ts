@@ -47,5 +47,6 @@ export const DE_CHECKS = {
   router_apart: 'Der Router auf dem Weg zum Arbiter ist kein Gast des Clusters',
   sbd_survives_disk_outage: 'sbd lässt den Knoten laufen, während seine Platte fehlt',
   sbd_outlasts_device: 'Das Watchdog-Timeout von sbd ist nicht kürzer als das sync_timeout des Device',
+  corosync_keys_alike: 'Alle Knoten haben denselben Schlüssel für corosync',
   qdevice_versions_alike: 'Alle Knoten haben dieselbe Version von corosync-qdevice',
 } as const;

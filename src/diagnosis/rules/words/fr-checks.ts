@@ -48,5 +48,6 @@ export const FR_CHECKS = {
   router_apart: 'Le routeur sur le chemin de l’arbitre n’est pas un invité du cluster',
   sbd_survives_disk_outage: 'sbd laisse tourner le nœud pendant l’absence de son disque',
   sbd_outlasts_device: 'Le délai du watchdog de sbd n’est pas plus court que le sync_timeout du dispositif',
+  corosync_keys_alike: 'Tous les nœuds ont la même clé pour corosync',
   qdevice_versions_alike: 'Tous les nœuds ont la même version de corosync-qdevice',
 } as const;

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { ARBITER_CHECKS } from '../../../../src/conformance/rules/arbiter-checks.ts';
 import { isUnreached, runChecks } from '../../../../src/conformance/rules/check.ts';
 import { INSTANCE_CHECKS } from '../../../../src/conformance/rules/instance-checks.ts';
-import { CLUSTER_CHECKS, NODE_CHECKS } from '../../../../src/conformance/rules/node-checks.ts';
+import { CLUSTER_CHECKS } from '../../../../src/conformance/rules/cluster-checks.ts';
+import { NODE_CHECKS } from '../../../../src/conformance/rules/node-checks.ts';
 import { DAY_MS, plus, SECOND_MS } from '../../../../src/kernel/time.ts';
 import type { ToolOutput } from '../../../../src/kernel/tool-output.ts';
 import { anyError } from '../../any-finding.ts';
@@ -30,6 +31,10 @@ const qnetd = (...options: string[]) => cmdline('/usr/bin/corosync-qnetd', '-f',
 const BLOB = `AAAAC3NzaC1lZDI1NTE5${'A'.repeat(48)}`;
 const keyFile = (comment: string, options = ''): ToolOutput =>
   output(`file root /root/.ssh/authorized_keys\nkey ${options}ssh-ed25519 ${BLOB} ${comment}\nend`);
+
+const sbdWithDisk = (header: string, settings = '') => ({
+  sbd: output(`ActiveState=active\nSettings=${btoa(`SBD_DEVICE=/dev/sdb\n${settings}`)}\n${header}\n`),
+});
 
 describe('a qnetd instance', () => {
   it('meets every check right after its preparation', () => {
@@ -346,6 +351,12 @@ describe('a node', () => {
     ['the router is a guest', ['failed router_apart'], { routers: output('b/lxc/101.conf bc:24:11:00:00:07\nend') }],
     ['the gateway does not answer', ['unknown router_apart'], { routers: FAILS }],
     ['no address is reported', ['unknown arbiter_apart'], { addresses: FAILS }],
+    ['corosync lacks two things', ['failed device_starts_at_boot'], { needs: output('key-missing\nlog-denied') }],
+    ['the needs of the daemons cannot be tried', ['unknown device_starts_at_boot'], { needs: FAILS }],
+    ['the disk of sbd has the default timeout', ['failed sbd_survives_disk_outage'], sbdWithDisk('DiskTimeout=5')],
+    ['the disk of sbd has a long timeout', [], sbdWithDisk('DiskTimeout=35')],
+    ['sbd watches no disk', ['unknown sbd_survives_disk_outage'], sbdWithDisk('')],
+    ['sbd never asks the cluster', [], sbdWithDisk('DiskTimeout=5', 'SBD_PACEMAKER=no')],
     ['sbd has its default timeout', ['failed sbd_outlasts_device'], { sbd: output('ActiveState=active\n') }],
     [
       'corosync reports nothing',
@@ -382,9 +393,17 @@ describe('a node', () => {
 
 describe('a cluster', () => {
   it('needs the same qdevice version on all nodes', () => {
-    expect(unmet(ofCluster({ a: '3.0.3', b: '3.0.3' }))).toEqual([]);
-    expect(unmet(ofCluster({ a: '3.0.3', b: '3.0.1' }))).toEqual(['failed qdevice_versions_alike']);
-    expect(unmet(ofCluster({ a: '3.0.3', b: null }))).toEqual(['unknown qdevice_versions_alike']);
+    const older = { packages: output('corosync-qdevice installed 3.0.1\n') };
+    expect(unmet(ofCluster({}, {}))).toEqual([]);
+    expect(unmet(ofCluster({}, older))).toEqual(['failed qdevice_versions_alike']);
+    expect(unmet(ofCluster({}, { packages: FAILS }))).toEqual(['unknown qdevice_versions_alike']);
+  });
+
+  it('needs the same key for corosync on all nodes, and shows nothing of it (invariant 52)', () => {
+    const checks = ofCluster({ keyDigest: output('abc123') }, { keyDigest: output('def456') });
+    expect(unmet(checks)).toEqual(['failed corosync_keys_alike']);
+    expect(JSON.stringify(checks)).not.toMatch(/abc123|def456/);
+    expect(unmet(ofCluster({}, { keyDigest: FAILS }))).toEqual(['unknown corosync_keys_alike']);
   });
 });
 

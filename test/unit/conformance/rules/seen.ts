@@ -4,7 +4,8 @@ import type { InstalledCertificate } from '../../../../src/conformance/rules/cer
 import { runChecks, type CheckedNow } from '../../../../src/conformance/rules/check.ts';
 import { INSTANCE_CHECKS, type InstanceSeen } from '../../../../src/conformance/rules/instance-checks.ts';
 import { instanceProbe } from '../../../../src/conformance/rules/instance-probe.ts';
-import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from '../../../../src/conformance/rules/node-checks.ts';
+import { CLUSTER_CHECKS } from '../../../../src/conformance/rules/cluster-checks.ts';
+import { NODE_CHECKS, type NodeSeen } from '../../../../src/conformance/rules/node-checks.ts';
 import { nodeProbe } from '../../../../src/conformance/rules/node-probe.ts';
 import { readRuleset, type Ruleset } from '../../../../src/conformance/rules/nft-ruleset.ts';
 import { clusterJob, qnetdJob } from '../../../../src/kernel/findings/actions.ts';
@@ -131,6 +132,7 @@ export const NODE_SECTIONS: Readonly<Record<string, ToolOutput>> = {
   config: output(base64(CONFIG)),
   cmap: output('quorum.device.net.host (str) = 10.77.0.2\nquorum.device.net.tls (str) = required\n'),
   boot: output('ready'),
+  keyDigest: output('none'),
   support: output(`files ${'c'.repeat(64)}\nalone\nsupervisor\n`),
   modes: output('770 /etc/corosync/qdevice/net/nssdb\n660 /etc/corosync/qdevice/net/nssdb/key4.db\n'),
 };
@@ -222,8 +224,8 @@ export const ofInstance = (seen: InstanceSeen): readonly CheckedNow[] =>
   runChecks(INSTANCE_CHECKS, 'north:5403', { seen });
 export const ofArbiter = (seen: ArbiterSeen): readonly CheckedNow[] => runChecks(ARBITER_CHECKS, 'north', { seen });
 export const ofNode = (seen: NodeSeen): readonly CheckedNow[] => runChecks(NODE_CHECKS, '10.77.1.1', { seen });
-export const ofCluster = (versions: Readonly<Record<string, string | null>>): readonly CheckedNow[] =>
-  runChecks(CLUSTER_CHECKS, 'c1', { seen: { versions: new Map(Object.entries(versions)), unreachable: null } });
+export const ofCluster = (...nodes: Readonly<Record<string, ToolOutput>>[]): readonly CheckedNow[] =>
+  runChecks(CLUSTER_CHECKS, 'c1', { seen: new Map(nodes.map((node, at) => [`n${at}`, { seen: nodeSeen(node) }])) });
 
 /** The result of each check by its code. */
 export const results = (checked: readonly CheckedNow[]): Record<string, string> =>

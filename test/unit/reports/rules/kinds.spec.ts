@@ -3,7 +3,8 @@ import { mappingsOf, SOURCES } from '../../../../src/reports/rules/framework-map
 import { CHANGE_KINDS } from '../../../../src/reports/rules/kinds/changes.ts';
 import { ARBITER_CHECKS } from '../../../../src/conformance/rules/arbiter-checks.ts';
 import { INSTANCE_CHECKS } from '../../../../src/conformance/rules/instance-checks.ts';
-import { CLUSTER_CHECKS, NODE_CHECKS } from '../../../../src/conformance/rules/node-checks.ts';
+import { CLUSTER_CHECKS } from '../../../../src/conformance/rules/cluster-checks.ts';
+import { NODE_CHECKS } from '../../../../src/conformance/rules/node-checks.ts';
 import { CAN_RECONNECT } from '../../../../src/conformance/rules/reconnect-check.ts';
 import { TUNNEL_KEYS_ONLY } from '../../../../src/conformance/rules/tunnel-check.ts';
 import { RESTRICTION_CHECKS } from '../../../../src/conformance/rules/restriction-checks.ts';
