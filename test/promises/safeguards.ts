@@ -203,8 +203,8 @@ export const SAFEGUARDS: readonly SafetyPromise[] = [
       {
         what: 'opens the database of qnetd as root',
         file: 'src/corosync/scripts/start-needs.sh',
-        from: `'QNetd Cert' "$@" &&`,
-        to: `'QNetd Cert' &&`,
+        from: `'QNetd Cert' "$@"`,
+        to: `'QNetd Cert'`,
       },
     ],
   },
