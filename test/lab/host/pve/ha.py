@@ -57,6 +57,8 @@ def main(arguments):
             print_status()
         case ["crm-command", "arm-ha"] | ["crm-command", "disarm-ha", "freeze" | "ignore"]:
             change(COMMANDS, lambda queued: f"{queued}{' '.join(arguments[1:])}\n")
+        case ["crm-command", "node-maintenance", "enable" | "disable" as verb, node]:
+            change(COMMANDS, lambda queued: f"{queued}{verb}-node-maintenance {node}\n")
         case ["set", guest, "--state", "started" | "stopped" | "disabled" | "ignored" as state]:
             request_state(guest, state)
         case _:

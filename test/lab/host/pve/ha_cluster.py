@@ -5,7 +5,7 @@ import os
 import socket
 import subprocess
 
-from formats import number
+from formats import guest_config, number
 from guests import config_path
 from ha_files import COMMANDS, STATUS, SUCCESS, lrm_status, resources, write_json
 from ha_placement import select_node
@@ -24,8 +24,9 @@ def order(node, state, **more):
 class Round:
     """One round of `manage` while HA is armed."""
 
-    def __init__(self, services, online, fenced):
-        self._online, self._fenced = online, fenced
+    def __init__(self, services, online, fenced, drained):
+        self._online, self._fenced = [node for node in online if node not in drained], fenced
+        self._draining = [node for node in online if node in drained]
         self._settings = {guest: settings for guest, settings in resources().items() if settings["state"] != "ignored"}
         self._lrm = {}
         self._services = {guest: services.get(guest) or self._new_service(guest) for guest in self._settings}
@@ -33,7 +34,8 @@ class Round:
 
     def next_services(self):
         for guest in sorted(self._services):
-            self._services[guest] = self._next(guest, self._services[guest])
+            service = self._services[guest]
+            self._services[guest] = self._back_home(guest, service) or self._with_home(service, self._next(guest, service))
         return self._services
 
     def _new_service(self, guest):
@@ -48,6 +50,19 @@ class Round:
             self._lrm[node] = lrm_status(node)
         return self._lrm[node]
 
+    def _back_home(self, guest, service):
+        """A running guest returns to the node whose maintenance it has left for, as soon as that is over."""
+        home = service.get("maintenance_node")
+        if home not in self._online or service["node"] not in self._online or not service.get("running"):
+            return None
+        move(guest, service["node"], home)
+        return order(home, "started")
+
+    @staticmethod
+    def _with_home(before, after):
+        home = before.get("maintenance_node")
+        return {**after, "maintenance_node": home} if home not in (None, after["node"]) else after
+
     def _next(self, guest, service):
         node, state = service["node"], service["state"]
         # A dead node's file keeps its last mode. No node is fenced for a frozen guest.
@@ -59,6 +74,8 @@ class Round:
             return service
         if state == "recovery" or node in self._fenced:
             return self._recover(guest, service)
+        if state == "started" and node in self._draining and (migrated := self._drain(guest, service)):
+            return migrated
         if state != self._wanted(guest):
             return order(node, self._wanted(guest))
         result = self._lrm_of(node).get("results", {}).get(service["uid"])
@@ -73,6 +90,15 @@ class Round:
             return service if service["state"] == "recovery" else order(service["node"], "recovery")
         move(guest, service["node"], target)
         return order(target, self._wanted(guest))
+
+    def _drain(self, guest, service):
+        """None if the guest stays: it is locked, or no node may take it."""
+        node = service["node"]
+        target = select_node(guest, self._settings[guest], self._services, self._online)
+        if target is None or "lock" in guest_config(read(config_path(guest, node))):
+            return None
+        move(guest, node, target)
+        return order(target, "started", maintenance_node=node)
 
     def _after_failure(self, guest, service):
         node, settings = service["node"], self._settings[guest]
@@ -91,10 +117,10 @@ def move(guest, node, target):
         os.rename(old, new)
 
 
-def next_services(status, online, fenced):
+def next_services(status, online, fenced, drained):
     services = status.get("service_status", {})
     if "disarm" not in status:
-        return Round(services, online, fenced).next_services()
+        return Round(services, online, fenced, drained).next_services()
     if status["disarm"]["mode"] == "ignore":
         return services
     return {
@@ -124,13 +150,19 @@ def run_cluster_manager(nodes, online, fenced):
     if before == "disarming" and all(lrm_status(node).get("mode") == "disarm" for node in online):
         status["disarm"]["state"] = "disarmed"
     for command in commands:
-        if command == "arm-ha":
-            status.pop("disarm", None)
-        else:
-            status.setdefault("disarm", {"mode": command.split()[1], "state": "disarming"})
+        match command.split():
+            case ["arm-ha"]:
+                status.pop("disarm", None)
+            case ["disarm-ha", mode]:
+                status.setdefault("disarm", {"mode": mode, "state": "disarming"})
+            case ["enable-node-maintenance", node] if node in online:
+                status.setdefault("node_request", {})[node] = {"maintenance": 1}
+            case ["disable-node-maintenance", node]:
+                status.setdefault("node_request", {})[node] = {}
+    drained = [node for node, request in status.get("node_request", {}).items() if request]
     status["master_node"] = NODE
-    status["node_status"] = {node: "online" if node in online else "unknown" for node in nodes}
-    status["service_status"] = next_services(status, online, fenced)
+    status["node_status"] = {node: "online" if node in online else "unknown" for node in nodes} | dict.fromkeys(drained, "maintenance")
+    status["service_status"] = next_services(status, online, fenced, drained)
     if state_of(status) != before:
         running = subprocess.run(["corosync-cmapctl", "-g", "totem.config_version"], capture_output=True, text=True, check=False)
         write(LOG, f"{read(LOG)}{state_of(status)} {running.stdout.rpartition('= ')[2].strip()}\n")

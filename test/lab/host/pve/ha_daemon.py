@@ -6,7 +6,7 @@ import time
 
 from ha_cluster import run_cluster_manager
 from ha_files import FENCE_SECONDS
-from ha_local import LocalManager
+from ha_local import LocalManager, start_at_boot
 from tools import read_json
 
 
@@ -23,6 +23,7 @@ def main():
                 online = sorted(name for name, node in nodes.items() if node["online"])
                 missed_since = {node: missed_since.get(node, now) for node in nodes if node not in online}
                 local.run_round()
+                start_at_boot()
                 if online[:1] == [socket.gethostname()]:
                     run_cluster_manager(nodes, online, [node for node, since in missed_since.items() if now - since > FENCE_SECONDS])
             else:

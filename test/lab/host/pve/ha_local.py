@@ -1,16 +1,19 @@
 """The manager that runs on every node, and starts and stops its guests (PVE::HA::LRM)."""
 
+import glob
+import os
 import socket
 import threading
 import time
 
 import guests
-from formats import number
+from formats import guest_config, number
 from ha_files import ERROR, FENCE_SECONDS, STATUS, SUCCESS, resources, write_json
 from start import start
-from tools import read_json
+from tools import read, read_json
 
 NODE = socket.gethostname()
+HAS_BOOTED = "/run/lab-guests-booted"
 
 
 class Watchdog:
@@ -50,9 +53,19 @@ class LocalManager:
         for uid, guest in started.items():
             if uid not in self._results:
                 self._results[uid] = {"sid": guest, "state": "started", "exit_code": keep_running(guest)}
-        for guest, service in own.items():
-            if service["state"] == "stopped":
+        for guest, service in services.items():
+            if service["state"] == "stopped" or service["node"] != NODE:
                 guests.stop(guest)
+
+
+def start_at_boot():
+    """Once in each boot, for the guests outside HA (`pve-guests.service`)."""
+    if os.path.exists(HAS_BOOTED):
+        return
+    open(HAS_BOOTED, "x", encoding="utf-8").close()
+    for guest, node in guests.guests_among(glob.glob("nodes/*/*/*.conf", root_dir="/etc/pve")).items():
+        if node == NODE and guest not in resources() and guest_config(read(guests.config_path(guest, node))).get("onboot") == "1":
+            keep_running(guest)
 
 
 def keep_running(guest):
