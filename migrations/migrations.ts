@@ -90,6 +90,7 @@ import { NoRejections1764000121000 } from './1764000121000-no-rejections.ts';
 import { RequiredFields1764000122000 } from './1764000122000-required-fields.ts';
 import { SightedIncidents1764000122100 } from './1764000122100-sighted-incidents.ts';
 import { ScheduledTests1764000122200 } from './1764000122200-scheduled-tests.ts';
+import { WaitingGuests1764000122300 } from './1764000122300-waiting-guests.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -185,4 +186,5 @@ export const MIGRATIONS = [
   RequiredFields1764000122000,
   SightedIncidents1764000122100,
   ScheduledTests1764000122200,
+  WaitingGuests1764000122300,
 ];

@@ -1888,6 +1888,10 @@ export type GuestRecovery = {
      */
     hasHaGivenUp: boolean;
     /**
+     * It waits for its own node: its HA state is `freeze`, or it is outside HA and has `onboot`.
+     */
+    waitsForNode: boolean;
+    /**
      * Why it was not expected to restart by itself.
      */
     reason: {
@@ -4941,7 +4945,7 @@ export type Incident = {
      */
     hadNoReceiver: boolean;
     /**
-     * When the first message is due if the problem lasts. null if it was sent, or the problem is over.
+     * When the first message is due if the problem lasts. null if it was sent, the problem is over, or a maintenance window covers it.
      */
     notifyAt: string | null;
     ticket: {

@@ -13,6 +13,7 @@ import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import { hostFailure } from '../inventory/hosts/host-session.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
+import { FollowHaMaintenance } from '../votes/evaluate/follow-ha-maintenance.ts';
 import { ReadingSessions } from '../votes/read/reading-sessions.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
 import { nodeSource } from '../votes/store/source.ts';
@@ -31,6 +32,7 @@ import {
   type Reading,
   type State,
 } from './rules/next-state.ts';
+import { hasLostGuests } from './rules/recovery.ts';
 
 /** Clusters that are read together share a commit, and are due together again. */
 const BATCH = 25;
@@ -54,6 +56,8 @@ interface Change {
   readonly state: State;
   readonly evidence: GuestEvidence | null;
   readonly events: readonly ClusterEvent[];
+  /** The absences of nodes that have cost guests, whether or not they have changed. */
+  readonly losses: readonly ClusterEvent[];
 }
 
 const differ = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
@@ -66,6 +70,7 @@ export class StoreReadings {
     private readonly database: Database,
     private readonly guests: GuestsStore,
     private readonly events: ClusterEventsStore,
+    @Inject(FollowHaMaintenance) private readonly haMaintenance: Pick<FollowHaMaintenance, 'endFor'>,
   ) {}
 
   /** They share one commit. The predictions are made before it, so that a large cluster holds up no other writer. */
@@ -79,6 +84,9 @@ export class StoreReadings {
     await this.database.write(async (tx) => {
       for (const change of changes) await this.store(tx, change);
     });
+    // In a commit of its own, because the evaluation of votes locks a vote state before its events.
+    const losses = changes.flatMap((change) => change.losses);
+    if (losses.length > 0) await this.database.write((tx) => this.haMaintenance.endFor(tx, losses));
   }
 
   private async changeBy({ cluster, reading }: ClusterReading): Promise<Change> {
@@ -89,7 +97,8 @@ export class StoreReadings {
     const known = await this.events.since(session, cluster.id, eventsNeededSince(start));
     const { state, evidence, events } = nextState(start, stored, reading, known);
     const changed = events.filter(({ guests }, index) => differ(guests, known[index]?.guests));
-    return { cluster, before, state, evidence: differ(evidence, stored) ? evidence : null, events: changed };
+    const losses = events.filter((event) => hasLostGuests(event, state.notNeeded));
+    return { cluster, before, state, evidence: differ(evidence, stored) ? evidence : null, events: changed, losses };
   }
 
   /** Meanwhile, somebody may have marked a guest, or asked for a later reading. The cluster then is still due, or no longer. */
@@ -124,7 +133,8 @@ export class ReadGuests {
     if (this.watchers.owns(cluster.arbiterId)) await this.sessions.release(cluster.nodes);
     else await this.sessions.close(cluster.nodes);
     const { views } = await this.votes.run(cluster);
-    return { at, results, failures: singleFailures(views, 'healthy', cluster.nodes) };
+    const drained = views.nodes.flatMap((view) => ('quorum' in view && view.details?.haMaintenance) || []);
+    return { at, results, failures: singleFailures(views, 'healthy', cluster.nodes), drained };
   }
 
   /** A node that did not answer for its vote is not waited for. */

@@ -64,7 +64,9 @@ export const incidentSchema = resource('Incident', {
   hadNoReceiver: z.boolean().describe('Its first message was due, but nobody had subscribed to it.'),
   notifyAt: time
     .nullable()
-    .describe('When the first message is due if the problem lasts. null if it was sent, or the problem is over.'),
+    .describe(
+      'When the first message is due if the problem lasts. null if it was sent, the problem is over, or a maintenance window covers it.',
+    ),
   ticket,
   takenBy,
   takenAt,

@@ -125,6 +125,7 @@ import { CheckNodes } from './watch/check-nodes.ts';
     PruneHistory,
     ProcessReadings,
     StoreStates,
+    FollowHaMaintenance,
     NewestViews,
     EvaluateVotes,
     PortFirewalls,

@@ -56,11 +56,11 @@ const inService = async (clusters: number, guests: number) => {
   using directory = temporaryDirectory();
   const dataDirectory = directory.path;
   const database = await openDatabase({ url: null, dataDirectory, entities: ENTITIES, migrations: MIGRATIONS });
-  const store = new StoreReadings(database, new GuestsStore(), new ClusterEventsStore());
+  const store = new StoreReadings(database, new GuestsStore(), new ClusterEventsStore(), { endFor: async () => {} });
   const owners = Array.from({ length: clusters }, () => ({ id: randomUUIDv7(), customerId: randomUUIDv7() }));
   const round = async (number: number): Promise<void> => {
     const at = plus(site.at, number * EVERY_MS);
-    const reading = () => ({ at, results: printed.map((text) => reportIn(text, at)), failures: FAILURES });
+    const reading = () => ({ at, results: printed.map((text) => reportIn(text, at)), failures: FAILURES, drained: [] });
     for (let from = 0; from < clusters; from += BATCH)
       await store.run(owners.slice(from, from + BATCH).map((cluster) => ({ cluster, reading: reading() })));
   };

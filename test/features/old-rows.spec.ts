@@ -8,7 +8,7 @@ import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts'
 type Row = Readonly<Record<string, unknown>>;
 
 const FIRST = MIGRATIONS.indexOf(RequiredFields1764000122000);
-const CONVERSIONS = MIGRATIONS.slice(FIRST, FIRST + 3);
+const CONVERSIONS = MIGRATIONS.slice(FIRST, FIRST + 4);
 const BLANKS: Row = { boolean: false, bigint: 0, text: '{}' };
 const DEVICE = { causes: [{ code: 'device_stopped', culprits: ['duo-2'] }] };
 const QNETD = { causes: [{ code: 'qnetd_hung', culprits: ['north'], units: ['a.service'] }] };
@@ -107,6 +107,7 @@ const guarantees = (newDatabase: () => DataSourceOptions): void => {
     await insert('conformance_results', { checks: [{}, { unjudged: 2 }] });
     await insert('notices', { id: 'a', event: 'incident.opened' }, { id: 'b', event: 'alert.opened' });
     await insert('idempotent_answers', { token_id: 'a' }, { token_id: 'b', made_id: 'm' });
+    await insert('cluster_events', { id: 'a', guests: [{ id: 100 }] }, { id: 'b', cluster_id: 'b' });
     await upgrade();
 
     expect(await select('former_hosts FROM qnetd_instances')).toEqual([
@@ -121,6 +122,10 @@ const guarantees = (newDatabase: () => DataSourceOptions): void => {
     ]);
     expect(await select('data FROM notices ORDER BY id')).toEqual([[{ clearedAt: null }], [{}]]);
     expect(await select('made_id FROM idempotent_answers')).toEqual([['m']]);
+    expect(await select('guests FROM cluster_events ORDER BY id')).toEqual([
+      [[{ id: 100, waitsForNode: false }]],
+      [null],
+    ]);
   });
 
   it('of incidents get sightings and topics, and no alert is resolved (invariant 48)', async () => {

@@ -85,7 +85,7 @@ export const GuestWarnings = ({ of: { warnings, problem } }: { of: Guests }) => 
 );
 
 const Recovery = ({ of: guest }: { of: GuestRecovery }) => {
-  const { state, node, restartedAt, copyAt, reason, hasHaGivenUp, action } = guest;
+  const { state, node, restartedAt, copyAt, reason, hasHaGivenUp, waitsForNode, action } = guest;
   const isDown = state === 'down';
   return (
     <>
@@ -100,6 +100,7 @@ const Recovery = ({ of: guest }: { of: GuestRecovery }) => {
           {t('As predicted:')} <Said text={reason.why} code={`guest:${reason.code}`} />
         </small>
       )}
+      {waitsForNode && <small>{t('It waits for its own node.')}</small>}
       {hasHaGivenUp && (
         <small>
           <a href="/manual/how-to/guests#after-a-failure">{t('HA has given up')}</a>

@@ -71,10 +71,11 @@ export const guestsDownText = (cluster: FleetSummary['guestsDown'][number]): str
   return `Down in ${path} since a node failed: ${cluster.guests.join(', ')}. To see why: umpire guests ${quoted(path)}`;
 };
 
-const causeOf = ({ reason, isUnderHa, hasHaGivenUp }: GuestRecovery): string[] => [
+const causeOf = ({ reason, isUnderHa, hasHaGivenUp, waitsForNode }: GuestRecovery): string[] => [
   ...(reason ? [`As predicted: ${reason.why}`] : []),
   ...(hasHaGivenUp ? ['HA has given up. See /manual/how-to/guests#after-a-failure'] : []),
-  ...(reason || hasHaGivenUp ? [] : [isUnderHa ? 'HA should restart it.' : 'It is not under HA.']),
+  ...(waitsForNode ? ['It waits for its own node.'] : []),
+  ...(reason || hasHaGivenUp || waitsForNode ? [] : [isUnderHa ? 'HA should restart it.' : 'It is not under HA.']),
 ];
 
 const recoveryText = (guest: GuestRecovery): string => {

@@ -154,7 +154,7 @@ function print_guest(file,  parts, total, i, fact, memory, cpu, machine, name, h
   if (is_on(take("template"))) return
   split(file, parts, "/"); guest = parts[4] + 0; type = parts[3] == "lxc" ? "ct" : "vm"
   memory = take("memory"); cpu = take("cpu"); machine = take("machine"); name = take("name") take("hostname")
-  fact = "guest " guest pair("type", type) pair("node", parts[2]) pair("name", name) ("lock" in setting ? " locked=1" : "")
+  fact = "guest " guest pair("type", type) pair("node", parts[2]) pair("name", name) ("lock" in setting ? " locked=1" : "") (is_on(take("onboot")) ? " onboot=1" : "")
   fact = fact pair("memory", option(memory, "") option(memory, "current")) pair("sockets", take("sockets")) pair("smp", take("smp")) pair("cores", take("cores"))
   fact = fact pair("cpu", option(cpu, "") option(cpu, "cputype")) (cpu ~ /flags=[^,]*[+]|phys-bits=[0-9]/ ? " flags=1" : "")
   fact = fact (match(machine, /-[0-9]+\.[0-9]+/) ? pair("qemu", substr(machine, RSTART + 1, RLENGTH - 1)) : "") (machine ~ /[+]pve[1-9]/ ? " revised=1" : "")

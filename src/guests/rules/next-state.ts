@@ -119,6 +119,8 @@ export interface Reading {
   readonly results: readonly (NodeReport | ReadingProblem)[];
   /** The loss of each node of the healthy cluster. */
   readonly failures: readonly DecidedFailure[];
+  /** The nodes for which somebody has requested HA's maintenance mode. */
+  readonly drained: readonly string[];
 }
 
 /** Evaluates the evidence. The mark of a guest that was deleted must not pass to the next one with its id. */
@@ -144,7 +146,7 @@ const afterFailures = (state: State, before: Knowledge, reading: Reading, events
   const reports = reading.results.filter((result) => typeof result !== 'string');
   const setup = reports.find(({ isQuorate }) => isQuorate)?.setup;
   if (!setup) return null;
-  const aftermath = { setup, reports };
+  const aftermath = { at: reading.at, setup, reports, drained: reading.drained, events };
   const isFollowed = ({ kind, nodeName, guests, to }: ClusterEvent): boolean =>
     kind === 'node_down' && nodeName !== null && (Boolean(guests) || to === null || to > before.readAt);
   const followed = events.map((one) =>
@@ -152,7 +154,7 @@ const afterFailures = (state: State, before: Knowledge, reading: Reading, events
   );
   // The return of the node must not restart the wait for a guest that HA has left down all along.
   const earlier = new Map(state.down.map((guest) => [guest.guestId, guest]));
-  const down = downGuestsIn(followed, aftermath, reading.at)
+  const down = downGuestsIn({ ...aftermath, events: followed })
     .filter(({ guestId }) => !state.notNeeded.includes(guestId))
     .map((guest) => ({ ...guest, since: earlier.get(guest.guestId)?.since ?? guest.since }));
   const isAwaited = ({ guests, to }: ClusterEvent): boolean =>

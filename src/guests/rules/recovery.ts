@@ -1,7 +1,8 @@
 import { instant, MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { withoutActions, type GuestRecovery } from '../../votes/rules/events/guest-recovery.ts';
-import { isInUse, shouldHaRun, titleOf, type Guest, type NodeReport, type Setup } from './evidence/evidence.ts';
+import { guestsLeftOn, isOrderly, startOf, type Aftermath } from './aftermath.ts';
+import { shouldHaRun, titleOf, type Guest, type NodeReport } from './evidence/evidence.ts';
 import type { Knowledge } from './prediction/loss.ts';
 import { actionOf, predict, type Prediction } from './prediction/predict.ts';
 import { isRestart, REASONS, type GuestReason } from './prediction/reasons.ts';
@@ -14,13 +15,6 @@ export interface DownGuest {
   /** Since when HA could have started it. */
   readonly since: Instant;
   readonly hasHaGivenUp?: boolean;
-}
-
-/** What the nodes that answer say after a failure. */
-export interface Aftermath {
-  /** That of a node with quorum. */
-  readonly setup: Setup;
-  readonly reports: readonly NodeReport[];
 }
 
 /** The start of a guest is known only this exactly. */
@@ -44,22 +38,22 @@ const asDown = (guest: Guest, prediction: Prediction | undefined): GuestRecovery
     restartedAt: null,
     copyAt: prediction?.copyAt ?? null,
     hasHaGivenUp: false,
+    waitsForNode: false,
     reason: reason ? { code: reason.code, why: REASONS[reason.code].why } : null,
     action: prediction ? actionOf({ ...prediction, guest }) : null,
   };
 };
 
-/** What was known before the failure may be minutes old. The present set-up adds the guests that have come to the node since. */
-const guestsOn = (node: string, before: Knowledge, now: Setup): GuestRecovery[] => {
+const guestsOn = (event: ClusterEvent, before: Knowledge, aftermath: Aftermath): GuestRecovery[] => {
+  const node = event.nodeName ?? '';
   const others = before.nodes.map(({ name }) => name).filter((name) => name !== node);
-  const expected = predict(before, { down: [node], quorate: others }, before.readAt);
+  // `withMaintenance` adds that mode as it is now.
+  const nodes = before.nodes.map((one) => ({ ...one, isInHaMaintenance: false }));
+  const expected = predict({ ...before, nodes }, { down: [node], quorate: others }, before.readAt);
   const predictions = new Map(expected.map((prediction) => [prediction.guest.id, prediction]));
-  const known = before.setup.guests.filter((guest) => guest.node === node && isInUse(guest));
-  const late = now.guests.filter((guest) => guest.node === node && (guest.isRunning || shouldHaRun(guest)));
-  const locked = new Set(now.guests.filter(({ isLocked }) => isLocked).map(({ id }) => id));
-  return [...new Map([...known, ...late].map((guest) => [guest.id, guest])).values()]
-    .toSorted((a, b) => a.id - b.id)
-    .map((guest) => asDown({ ...guest, isLocked: locked.has(guest.id) }, predictions.get(guest.id)));
+  return guestsLeftOn(event, before.setup, aftermath).map((guest) =>
+    asDown({ ...guest, node }, predictions.get(guest.id)),
+  );
 };
 
 const asStartedAt = (guest: GuestRecovery, startedAt: Instant, event: ClusterEvent): GuestRecovery =>
@@ -67,13 +61,8 @@ const asStartedAt = (guest: GuestRecovery, startedAt: Instant, event: ClusterEve
     ? { ...guest, startedAt, state: 'restarted', restartedAt: startedAt }
     : { ...guest, startedAt, state: 'kept_running', restartedAt: null };
 
-/** Each node is believed only about the guests that run on itself. */
 const asSeenNow = (guest: GuestRecovery, event: ClusterEvent, reports: readonly NodeReport[]): GuestRecovery => {
-  const starts = reports.flatMap(({ node, startedAt }) => {
-    const at = startedAt.get(guest.id);
-    return at === undefined ? [] : [{ node: node.name, at }];
-  });
-  const [start] = starts.toSorted((a, b) => b.at - a.at);
+  const start = startOf(guest.id, reports);
   return start
     ? asStartedAt({ ...guest, node: start.node, action: null }, start.at, event)
     : { ...guest, state: 'down', node: null };
@@ -84,16 +73,52 @@ const followed = (guest: GuestRecovery, event: ClusterEvent, reports: readonly N
   if (guest.state === 'restarted' || (guest.state === 'kept_running' && guest.node !== event.nodeName))
     return guest.startedAt ? asStartedAt(guest, guest.startedAt, event) : guest;
   const next = asSeenNow(guest, event, reports);
-  return guest.state === 'kept_running' && next.state === 'down' && event.to !== null ? guest : next;
+  if (guest.state !== 'kept_running' || event.to === null) return next;
+  // Since its node is back, it may have been stopped or migrated.
+  return next.state === 'down' || (next.node !== guest.node && (next.startedAt ?? 0) > event.to) ? guest : next;
+};
+
+const IN_MAINTENANCE = { code: 'node_in_maintenance', why: REASONS.node_in_maintenance.why };
+
+/** That mode may have begun after the last complete reading, and people end it when they hear of the failure. */
+const withMaintenance = (guest: GuestRecovery, reports: readonly NodeReport[]): GuestRecovery => {
+  const hasOwnReason = guest.reason !== null && guest.reason.code !== IN_MAINTENANCE.code;
+  if (guest.state !== 'down' || !guest.isUnderHa || hasOwnReason) return guest;
+  const hasNoTarget = reports.every(({ isQuorate, node }) => !isQuorate || node.isInHaMaintenance);
+  return { ...guest, reason: hasNoTarget ? IN_MAINTENANCE : null };
+};
+
+/** A node starts its guests one after the other, each with its own delay. */
+const BOOT_STARTS_MS = 10 * MINUTE_MS;
+
+/** HA thaws a guest only when its own node is active again (`manage` in PVE::HA::Manager). */
+const waitsForNode = ({ node, ha, startsAtBoot }: Guest, { nodeName, to }: ClusterEvent, now: Instant): boolean => {
+  if (node !== nodeName) return false;
+  return ha ? ha.state === 'freeze' : startsAtBoot === true && now - (to ?? now) < BOOT_STARTS_MS;
 };
 
 /** What has become of the guests of a node that is or was down. */
-export const recoveryOf = (event: ClusterEvent, before: Knowledge, { setup, reports }: Aftermath): GuestRecovery[] => {
+export const recoveryOf = (event: ClusterEvent, before: Knowledge, aftermath: Aftermath): GuestRecovery[] => {
+  const { at, setup, reports } = aftermath;
+  const waiting = new Set(setup.guests.filter((guest) => waitsForNode(guest, event, at)).map(({ id }) => id));
   const failed = new Set(setup.guests.filter(({ ha }) => ha?.state === 'error').map(({ id }) => id));
-  return (event.guests ?? guestsOn(event.nodeName ?? '', before, setup))
-    .map((guest) => followed(guest, event, reports))
-    .map((guest) => ({ ...guest, hasHaGivenUp: guest.state === 'down' && failed.has(guest.id) }));
+  return (event.guests ?? guestsOn(event, before, aftermath))
+    .map((guest) => withMaintenance(followed(guest, event, reports), reports))
+    .map((guest) => ({
+      ...guest,
+      hasHaGivenUp: guest.state === 'down' && failed.has(guest.id),
+      waitsForNode: guest.state === 'down' && waiting.has(guest.id),
+    }));
 };
+
+/** Whoever shuts a node down also means to stop its guests outside HA. One in HA's state `error` did not run before either. */
+export const hasLostGuests = (event: ClusterEvent, notNeeded: readonly number[]): boolean =>
+  (event.guests ?? []).some(
+    ({ id, state, isUnderHa, reason }) =>
+      state !== 'kept_running' &&
+      !notNeeded.includes(id) &&
+      (isUnderHa ? reason?.code !== 'ha_error' : !isOrderly(event)),
+  );
 
 /**
  * The guests that these events have stopped. Of one that has seen several failures, the last one counts.
@@ -122,11 +147,9 @@ const isLeftDown = (guest: Guest, { setup, reports }: Aftermath): boolean => {
   return shouldHaRun(guest) && !setup.isHaDisarmed && guest.ha?.state !== 'freeze' && !mayRun;
 };
 
-/**
- * The guests that HA is still asked to run, and has failed to.
- * @param events oldest first, with those of other kinds: HA cannot start anything before the cluster has its quorum again
- */
-export const downGuestsIn = (events: readonly ClusterEvent[], aftermath: Aftermath, now: Instant): DownGuest[] => {
+/** The guests that HA is still asked to run, and has failed to. HA cannot start anything before the cluster has its quorum again. */
+export const downGuestsIn = (aftermath: Aftermath): DownGuest[] => {
+  const { events, at: now } = aftermath;
   const leftDown = new Set(aftermath.setup.guests.filter((one) => isLeftDown(one, aftermath)).map(({ id }) => id));
   const stops = events.filter(({ kind }) => kind === 'no_quorum' || kind === 'unchecked').map(({ to }) => to ?? now);
   const down = events.flatMap(({ guests, nodeName, from, fromLatest, to }) => {

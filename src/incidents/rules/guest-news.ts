@@ -7,7 +7,7 @@ type Group = keyof NoticeWords['guests'];
 /** For a message: the number of guests in each group, and the first of their names. */
 export type GuestNews = Partial<Record<Group, { readonly count: number; readonly first: readonly string[] }>>;
 
-const GROUPS: readonly Group[] = ['down', 'awaited', 'restarted'];
+const GROUPS: readonly Group[] = ['down', 'withNode', 'awaited', 'restarted'];
 /** A chat or a phone shows no more, and the page has the rest. */
 const MOST_LISTED = 10;
 
@@ -15,8 +15,9 @@ const MOST_LISTED = 10;
 export const mayBeAboutNodes = (key: string): boolean =>
   /^(?:cluster|quorum|site|outage|guest_down:cluster):[^:]+$/.test(key);
 
-const groupOf = ({ state, isUnderHa, reason, hasHaGivenUp }: GuestRecovery): Group => {
+const groupOf = ({ state, isUnderHa, reason, hasHaGivenUp, waitsForNode }: GuestRecovery): Group => {
   if (state !== 'down') return 'restarted';
+  if (waitsForNode) return 'withNode';
   return isUnderHa && reason === null && !hasHaGivenUp ? 'awaited' : 'down';
 };
 

@@ -27,7 +27,7 @@ export interface Break {
 
 /** What is stored about an incident that has sent no message. */
 export interface Waiting {
-  /** The oldest of each topic among its sightings. None while its cause is over. */
+  /** The oldest of each topic among its sightings. None while its cause is over, or announced by a maintenance window. */
   readonly timers: readonly Timer[];
   /** Of its earlier assessments, the one that lasted longest. It says what happened better than the last one, of a host that boots. */
   readonly longest: { readonly assessment: Assessment; readonly ms: number } | null;

@@ -20,7 +20,7 @@ export interface NoticeWords {
   more(clusters: number): string;
   readonly wouldStop: string;
   readonly hasQuorumAgain: string;
-  readonly guests: Readonly<Record<'restarted' | 'awaited' | 'down', string>>;
+  readonly guests: Readonly<Record<'restarted' | 'awaited' | 'withNode' | 'down', string>>;
 }
 
 export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
@@ -52,6 +52,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     guests: {
       restarted: 'Running again',
       awaited: 'Not running yet, but HA should restart them',
+      withNode: 'Not running yet, and waiting for their own node',
       down: 'Not running, and not expected to restart',
     },
   },
@@ -86,6 +87,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     guests: {
       restarted: 'Laufen wieder',
       awaited: 'Laufen noch nicht, HA sollte sie aber neu starten',
+      withNode: 'Laufen noch nicht und warten auf ihren eigenen Knoten',
       down: 'Laufen nicht und starten wohl nicht von selbst',
     },
   },
@@ -122,6 +124,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     guests: {
       restarted: 'Tournent de nouveau',
       awaited: 'Ne tournent pas encore, mais la HA devrait les redémarrer',
+      withNode: 'Ne tournent pas encore et attendent leur propre nœud',
       down: 'Ne tournent pas et ne devraient pas redémarrer seuls',
     },
   },

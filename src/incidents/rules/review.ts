@@ -16,8 +16,11 @@ const longestOf = ({ assessment, changedAt, clearedAt, waiting }: Reviewed, now:
   return clearedAt === null && ms >= (earlier?.ms ?? 0) ? { assessment, ms } : earlier;
 };
 
-const waitingOf = (before: Reviewed, after: Reviewed, sightings: readonly Sighting[], now: Instant): Waiting => {
-  const newestFirst = sightings.flatMap(runningTimers).toSorted((a, b) => b.since - a.since);
+const waitingOf = (before: Reviewed, after: Reviewed, sightings: readonly Sighting[], facts: Facts): Waiting => {
+  const { now } = facts;
+  const newestFirst = sightings
+    .flatMap((one) => runningTimers(one).filter((timer) => !isAnnounced(timer, one, facts)))
+    .toSorted((a, b) => b.since - a.since);
   const hasEnded = after.clearedAt !== null;
   return {
     timers: [...new Map(newestFirst.map((timer) => [topicOf(timer), timer])).values()],
@@ -153,7 +156,11 @@ export const reviewIncident = <T extends IncidentState>(
   if (before.notified === null && next && news.length > 0)
     return { incident: { ...incident, notified: next, waiting: null }, notice: 'open', reported };
   if (before.notified === null)
-    return { incident: { ...incident, waiting: waitingOf(before, incident, sightings, now) }, notice: null, reported };
+    return {
+      incident: { ...incident, waiting: waitingOf(before, incident, sightings, facts) },
+      notice: null,
+      reported,
+    };
   const isSettled = all.every(isStillKnown) && sightings.flatMap(runningTimers).length === all.length;
   if (next && isUpdateDue(incident, next, news, isSettled, now))
     return { incident: { ...incident, notified: next, updateSentAt: now }, notice: 'update', reported };

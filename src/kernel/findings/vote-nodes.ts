@@ -31,6 +31,8 @@ interface Absence {
   readonly reason?: AbsenceReason;
   /** Its corosync has only just started. */
   readonly isStarting?: boolean;
+  /** A remaining node, if all of them are in HA's maintenance mode. */
+  readonly drained?: string;
   /** It is no longer in corosync.conf. */
   readonly hasLeft?: boolean;
   /** The members that have stopped waiting for it after their boot. */

@@ -2,16 +2,18 @@ import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { HaWindowsStore, MaintenanceStore } from '../../inventory/maintenance/maintenance.store.ts';
 import type { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
-import type { MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
+import { countsFor, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
-import { iso, type Instant } from '../../kernel/time.ts';
+import { instant, iso, type Instant } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import type { Transaction } from '../../platform/database/database.ts';
+import type { ClusterEvent } from '../rules/events/event.ts';
 import { evidenceIn } from '../rules/evidence.ts';
 import { announcedSince, firstWindow, followWindow, isInHaMaintenance, restOf } from '../rules/ha-maintenance.ts';
 import type { Observed } from '../rules/ha-maintenance.ts';
 import { withoutPushes } from '../rules/pushes.ts';
 import type { VoteStateRow } from '../store/vote.entity.ts';
+import { VotesStore } from '../store/votes.store.ts';
 import type { Evaluation } from './evaluate-votes.ts';
 
 export interface Evaluated {
@@ -33,6 +35,7 @@ export class FollowHaMaintenance {
   constructor(
     private readonly windows: MaintenanceStore,
     private readonly haWindows: HaWindowsStore,
+    private readonly votes: VotesStore,
     private readonly audit: AuditStore,
   ) {}
 
@@ -47,6 +50,25 @@ export class FollowHaMaintenance {
   async forget(tx: Transaction, clusterIds: readonly string[], now: Instant): Promise<void> {
     for (const window of await this.haWindows.requested(tx))
       if (clusterIds.includes(window.clusterId ?? '')) await this.follow(tx, window, GONE, now);
+  }
+
+  /**
+   * A node that has left with guests was not drained yet. Its window ends where its absence began, and no other follows.
+   * @param losses the absences of such nodes
+   */
+  async endFor(tx: Transaction, losses: readonly ClusterEvent[]): Promise<void> {
+    const byCluster = Map.groupBy(losses, ({ clusterId }) => clusterId);
+    for (const window of await this.haWindows.requested(tx)) {
+      const loss = byCluster
+        .get(window.clusterId ?? '')
+        ?.find(({ nodeName, from, fromLatest }) => nodeName === window.haNode && countsFor(window, fromLatest ?? from));
+      if (!loss || window.haRequest === 'dismissed') continue;
+      const to = instant(Math.min(window.to, Math.max(window.from, loss.from)));
+      // Alerts that a window suppresses are otherwise checked only once a minute.
+      await this.votes.evaluateAlertsAt(tx, loss.clusterId, to);
+      const isChanged = await this.haWindows.change(tx, window, { to, haRequest: 'dismissed' });
+      if (isChanged && to < window.to) await this.recordEnd(tx, window);
+    }
   }
 
   private async ofCluster(
@@ -78,11 +100,14 @@ export class FollowHaMaintenance {
     if (to === window.to && haRequest === window.haRequest) return;
     // A person has ended it meanwhile.
     if (!(await this.haWindows.change(tx, window, { to, haRequest }))) return;
+    if (to <= now && to < window.to) await this.recordEnd(tx, window);
+    if (next) await this.open(tx, window, next);
+  }
+
+  private async recordEnd(tx: Transaction, window: MaintenanceWindowRow): Promise<void> {
     const { id: windowId, customerId, clusterId, arbiterId, reason } = window;
     const data = { windowId, clusterId, arbiterId, reason };
-    if (to <= now && to < window.to)
-      await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'maintenance.ended', data });
-    if (next) await this.open(tx, window, next);
+    await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'maintenance.ended', data });
   }
 
   private async open(

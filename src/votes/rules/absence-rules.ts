@@ -2,6 +2,7 @@ import type { AbsenceReason } from '../../kernel/findings/vote-nodes.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { SKEW_MS } from './cadence.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
+import { isQuorate } from './ha-rules.ts';
 import { effectiveVote, opinionOf } from './opinion.ts';
 import { isEarlierRing, isSameRing, joiningMembers } from './rings.ts';
 import { about, clientsOf, ownCluster, type NodeRule } from './rule.ts';
@@ -42,6 +43,13 @@ const outdatedMembers = ({ nodes }: Evidence, { members }: QuorumStatus): string
     .filter(({ mayBeOutdated, nodeId }) => mayBeOutdated && members.some((member) => member.nodeId === nodeId))
     .map(({ name }) => name);
 
+/** HA recovers guests only on a node that is not in its maintenance mode. @returns the node that must leave that mode, if all members are in it */
+const drainedSurvivor = (evidence: Evidence, reference: QuorumStatus): string | undefined => {
+  const members = evidence.nodes.filter(({ nodeId }) => reference.members.some((member) => member.nodeId === nodeId));
+  const drained = members.filter(isQuorate).flatMap(({ haMaintenance = [] }) => haMaintenance);
+  return members.every(({ name }) => drained.includes(name)) ? members[0]?.name : undefined;
+};
+
 /** If no node can be read, qnetd still knows the members of the partition that has its vote. */
 const isMemberAtArbiter: NodeRule = (evidence, node) => {
   const clients = ownCluster(evidence)?.clients.toSorted((a, b) => a.nodeId - b.nodeId);
@@ -72,6 +80,7 @@ export const isOnline: NodeRule = (evidence, node) => {
   const hasOlderRing = isEarlierRing(valueOf(node.quorum)?.ringId ?? reference.ringId, reference.ringId);
   const isViewOlder = hasOlderRing && (node.unchanged?.to ?? Infinity) + SKEW_MS < (witness?.unchanged?.from ?? 0);
   const outdated = outdatedMembers(evidence, reference);
+  const drained = drainedSurvivor(evidence, reference);
   return voteError('node_offline', about(node), {
     seenBy: reference.nodeId,
     members: reference.members.map((member) => member.nodeId).toSorted((a, b) => a - b),
@@ -80,6 +89,7 @@ export const isOnline: NodeRule = (evidence, node) => {
     ...(isStarting && { isStarting }),
     ...(reason === 'shut_down' && isViewOlder && { isViewOlder }),
     ...(hasLeft(evidence, node, reference) && { hasLeft: true }),
+    ...(drained && { drained }),
     ...(outdated.length > 0 && { mayBeNewerThan: outdated }),
   });
 };

@@ -118,6 +118,11 @@ export class VotesStore {
     await eachRow(tx, PUT_STATE, values);
   }
 
+  /** Makes the alerts of a cluster due, although its state has not changed. */
+  async evaluateAlertsAt(tx: Transaction, clusterId: string, at: Instant): Promise<void> {
+    await changeRows(tx, 'UPDATE vote_states SET evaluate_at = ? WHERE cluster_id = ?', [at, clusterId]);
+  }
+
   /** Like `clampFutureReadings`, so that old transitions do not sort after new ones. */
   async clampFutureTransitions(
     tx: Transaction,

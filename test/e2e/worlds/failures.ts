@@ -55,6 +55,7 @@ export const FAILURES: Worlds = {
   'proxmox-states': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 5, isQuick: true },
   ha: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 6, isQuick: true },
   guests: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 3, isQuick: true },
+  drained: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 4 },
   'proxmox-leftovers': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 4 },
   'debian-13': { clusters: ['old:2', 'new:2:pve:trixie'], arbiter: 'fresh:trixie', minutes: 2 },
 };

@@ -97,7 +97,7 @@ const putGuest = async (tx: Transaction, { clock }: TestApp, { low, clusterId, c
     `format 2\nnode ${low}-1 quorate=1 time=1\nguest 100 node=${low}-1 name=${low}-mail\ntested -\nend`,
     at,
   );
-  const { state, evidence } = nextState(firstState(at), null, { at, results: [report], failures: [] }, []);
+  const { state, evidence } = nextState(firstState(at), null, { at, results: [report], failures: [], drained: [] }, []);
   await insertRows(tx, GuestState, { ...state, clusterId, customerId, evaluateAt: null });
   if (evidence) await insertRows(tx, GuestEvidenceRow, { clusterId, customerId, evidence });
 };

@@ -9,6 +9,7 @@ import { Site } from '../../unit/guests/site.ts';
 import type { TestOptions } from '../app.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import type { Start } from '../each-database.ts';
+import { told } from '../fake-cluster.ts';
 
 export const SHARED = 'scsi0: nas:100/vm-100-disk-0.raw';
 export const LOCAL = 'scsi0: local-lvm:vm-100-disk-0';
@@ -27,6 +28,8 @@ export interface GuestsApp extends JobsApp {
   pass(minutes: number): Promise<void>;
   /** Switches the first node off or on. */
   power(isOn: boolean): void;
+  /** Puts these nodes into HA's maintenance mode, and no other. The test moves the guests. */
+  drain(...names: string[]): void;
   guests(query?: string): Promise<Guests>;
   openAlerts(): Promise<Alert[]>;
   incidents(): Promise<Incident[]>;
@@ -50,7 +53,11 @@ export const startGuestsApp = async (start?: Start, options: TestOptions = {}): 
     const node = nodes.find((one) => one.address === address)?.name ?? '';
     hosts.printed.set(address, { guestFacts: site.printedOn(node) });
   });
-  hosts.before('look-node.sh', ({ address }) => void hosts.printed.delete(address));
+  let drained: string[] = [];
+  hosts.before('look-node.sh', ({ address }) => {
+    const haPause = told(drained.map((name) => `maintenance ${name}\n`).join(''));
+    hosts.printed.set(address, drained.length > 0 ? { haPause } : {});
+  });
 
   const messages: Notice[] = [];
   const outbox = app.umpire.app.get(EnqueueNotice, { strict: false });
@@ -74,6 +81,11 @@ export const startGuestsApp = async (start?: Start, options: TestOptions = {}): 
       await app.tick('expire-views', 'read-guests', 'evaluate-alerts', 'update-incidents');
     },
     power: (isOn) => void (isOn ? hosts.cluster.down.delete(1) : hosts.cluster.down.add(1)),
+    drain: (...own) => {
+      drained = own;
+      const states = names.map((name) => [name, own.includes(name) ? 'maintenance' : 'online']);
+      site.manager = { node_status: Object.fromEntries(states) };
+    },
     guests: async (query = '') => (await admin.get(`/v1/clusters/${clusterId}/guests?${query}`).expect(200)).body,
     openAlerts: () => list('alerts?state=open'),
     incidents: () => list('incidents'),

@@ -267,7 +267,8 @@ describe('after a failure', () => {
     const before = site.read();
     change();
     const reports = [site.reportOf('pve2')];
-    return recoveryOf({ ...FAILURE, from: site.at } as ClusterEvent, before, { setup: reports[0]!.setup, reports })[0];
+    const aftermath = { at: site.at, setup: reports[0]!.setup, reports, drained: [], events: [] };
+    return recoveryOf({ ...FAILURE, from: site.at } as ClusterEvent, before, aftermath)[0];
   };
 
   it('the command removes the lock of a backup that had begun since the last reading', () => {

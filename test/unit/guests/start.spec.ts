@@ -258,7 +258,7 @@ describe('a guest that is not under HA', () => {
   it('has its command only while its node is down, also if Umpire could not see that for a moment', () => {
     site.guest(100, SHARED, { ha: null });
     const before = site.read();
-    const aftermath = { setup: before.setup, reports: [site.reportOf('pve2')] };
+    const aftermath = { at: site.at, setup: before.setup, reports: [site.reportOf('pve2')], drained: [], events: [] };
     const open = { kind: 'node_down', nodeName: 'pve1', from: site.at, to: null, guests: null } as ClusterEvent;
     const read = (event: ClusterEvent): ClusterEvent => ({ ...event, guests: recoveryOf(event, before, aftermath) });
     const ended = read({ ...read(open), to: site.at });

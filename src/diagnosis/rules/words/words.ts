@@ -13,6 +13,8 @@ export interface Words {
   readonly blockers: Readonly<Record<Blocker, string>>;
   /** Follows a `next` whose command needs a window. */
   needsWindow(command: string): string;
+  /** Follows a `next` about an absent node, if the remaining one is in HA's maintenance mode. */
+  endMaintenance(node: string): string;
   /** What a customer can do about a fault of the arbiter. */
   readonly leaveToProvider: string;
   upTo(span: string): string;

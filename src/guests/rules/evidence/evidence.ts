@@ -65,6 +65,8 @@ export interface Guest {
   /** That version has a revision by Proxmox, such as `+pve1`. */
   readonly hasRevision?: boolean;
   readonly isLocked?: boolean;
+  /** `onboot`, which only counts outside HA. */
+  readonly startsAtBoot?: boolean;
   readonly needs: readonly Need[];
   /** A checksum of the names of its disks and devices. */
   readonly hardware?: number | null;

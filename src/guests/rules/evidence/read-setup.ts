@@ -73,6 +73,7 @@ const guestsIn = (facts: Facts): Guest[] => {
       qemu: fact.text('qemu'),
       hasRevision: fact.isOn('revised'),
       isLocked: fact.isOn('locked'),
+      startsAtBoot: fact.isOn('onboot'),
       needs: (needs.get(fact.id) ?? []).map(needOf),
       hardware: fact.number('hardware'),
       ha: resourceOf(resources.get(fact.id), type, services.get(fact.id)),

@@ -19,6 +19,8 @@ export interface GuestRecovery {
   readonly copyAt: Instant | null;
   /** HA has put it into the state `error`, which only a person ends. */
   readonly hasHaGivenUp: boolean;
+  /** HA has frozen it, or it is outside HA and has `onboot`. */
+  readonly waitsForNode: boolean;
   /** Why it was not expected to restart by itself. */
   readonly reason: { readonly code: string; readonly why: string } | null;
   /** Starts it by hand, for as long as its node is down. */

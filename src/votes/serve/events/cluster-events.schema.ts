@@ -40,6 +40,9 @@ export const guestRecoverySchema = resource('GuestRecovery', {
   restartedAt: time.nullable(),
   copyAt: time.nullable().describe('On another node, it starts with data from this time, or a little later.'),
   hasHaGivenUp: z.boolean().describe('Its HA state is `error`. HA tries again only after it has been disabled.'),
+  waitsForNode: z
+    .boolean()
+    .describe('It waits for its own node: its HA state is `freeze`, or it is outside HA and has `onboot`.'),
   reason: z
     .object({ code: z.string(), why: z.string() })
     .nullable()

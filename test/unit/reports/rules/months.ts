@@ -50,6 +50,7 @@ export const recovered = (id: number, own: Partial<GuestRecovery>): GuestRecover
   restartedAt: null,
   copyAt: null,
   hasHaGivenUp: false,
+  waitsForNode: false,
   reason: null,
   action: null,
   ...own,
