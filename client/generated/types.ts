@@ -4533,7 +4533,7 @@ export type Diagnosis = {
     /**
      * A finer reason for the cause, if Umpire knows one.
      */
-    reason: 'device_not_installed' | 'lone_node_silent' | 'may_be_outdated' | 'named_by_finding' | 'packages_changing' | 'power_failed' | 'qnetd_fails' | 'qnetd_unreached' | 'redirect_missing' | 'renumbered' | 'waits_for_arbiter' | 'waits_for_lone_node' | 'waits_for_nodes' | 'windows_forbidden' | null;
+    reason: 'device_not_installed' | 'lone_node_silent' | 'may_be_outdated' | 'named_by_finding' | 'packages_changing' | 'password_expired' | 'power_failed' | 'qnetd_fails' | 'qnetd_unreached' | 'redirect_missing' | 'renumbered' | 'waits_for_arbiter' | 'waits_for_lone_node' | 'waits_for_nodes' | 'windows_forbidden' | null;
     /**
      * The names of the hosts at fault; empty if no single host is.
      */

@@ -55,6 +55,9 @@ const refusedLogins = (facts: ClusterFacts, nodes: readonly KnownNode[], key: st
   return ofNodes(facts, code, nodes, { key, action });
 };
 
+const expiredPasswords = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] =>
+  ofNodes(facts, 'password_expired', nodes, { key, detail: nodes[0]?.login?.user ?? 'root' });
+
 const closedGates = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {
   const missing = unreachableBecause(facts, (code) => code === 'gate_missing');
   const refusing = without(nodes, missing);
@@ -105,6 +108,7 @@ export const unseenHosts: CauseRule = (facts) => {
     renumbered,
   );
   const refusing = unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
+  const expired = unreachableBecause(facts, (code) => code === 'ssh_password_expired');
   const gated = unreachableBecause(facts, isGateFailure);
   const explained = [
     ...routed,
@@ -112,6 +116,7 @@ export const unseenHosts: CauseRule = (facts) => {
     ...clonedNodes(facts),
     ...changed,
     ...refusing,
+    ...expired,
     ...renumbered,
     ...missedNodes(facts),
   ];
@@ -133,6 +138,7 @@ export const unseenHosts: CauseRule = (facts) => {
     ...missingTunnels(facts, uncalled, isSilent(facts) ? KEYS.site(facts.customer.id) : key),
     ...ofNodes(facts, 'host_key_changed', changed, { key, action: confirm }),
     ...refusedLogins(facts, refusing, key),
+    ...expiredPasswords(facts, expired, key),
     ...closedGates(facts, gated, key),
     ...tunnelsWithoutSshd(facts, calling, key),
     ...ofNodes(facts, 'ssh_refused', stopped, { key, action: onHosts(namesOf(stopped), 'systemctl start ssh') }),

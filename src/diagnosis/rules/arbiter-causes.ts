@@ -101,6 +101,8 @@ export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFai
     ];
   if (unitsWith('ssh_authentication_failed'))
     return [ofArbiter(arbiter, 'login_refused', { action: login && onHosts([name], authorizeKey(login)) })];
+  if (unitsWith('ssh_password_expired'))
+    return [ofArbiter(arbiter, 'password_expired', { refines: 'arbiter_unreadable', detail: login?.user ?? 'root' })];
   const stopped = unitsWith('qnetd_down');
   const hung = unitsWith('qnetd_hung');
   // A stopped one may have been disabled too.

@@ -9,6 +9,7 @@ import type { ServerKey } from '../../platform/tunnel/server-key.ts';
 
 const ABOUT = loadScript(new URL('./scripts/about.sh', import.meta.url));
 const ENROL = loadScript(new URL('./scripts/enrol.sh', import.meta.url));
+const LOGIN_RULES = loadScript(new URL('./scripts/login-rules.sh', import.meta.url));
 const CONNECT = loadScript(new URL('./scripts/connect.sh', import.meta.url));
 const PROXY = loadScript(new URL('./scripts/proxy.sh', import.meta.url));
 
@@ -102,6 +103,6 @@ export const enrolmentScript = ({ server, publicKeys, processName, isReusable }:
     connect: CONNECT.text,
     removal: REMOVE_TUNNEL.text,
   };
-  const parts = [ABOUT.text, '{\n', assignments(values), SSHD_SETTINGS.text, ENROL.text, '}'];
+  const parts = [ABOUT.text, '{\n', assignments(values), SSHD_SETTINGS.text, LOGIN_RULES.text, ENROL.text, '}'];
   return parts.join('').replaceAll(/^ *# shellcheck .*\n/gm, '');
 };

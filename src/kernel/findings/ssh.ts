@@ -81,7 +81,7 @@ export const SSH = {
     message: () =>
       'The host refused the login. If the user name is right, add the public key to the user’s authorized_keys, and check that sshd allows this user to log in. On Proxmox VE, first check that pve-cluster runs: without it, /etc/pve is empty and none of root’s keys work. To start it, run "systemctl start pve-cluster" on the console.',
     remedy:
-      "Add Umpire's public key to that user's `authorized_keys`, and check that sshd allows the login. On Proxmox VE, root's keys also fail while `pve-cluster` is stopped: run `systemctl start pve-cluster` on the console.",
+      "Add Umpire's public key to that user's `authorized_keys`, and check that sshd allows the login (`AllowUsers`, `AllowGroups`, `DenyUsers`, `DenyGroups`). Logins through a tunnel come from 127.0.0.1. On Proxmox VE, root's keys also fail while `pve-cluster` is stopped: run `systemctl start pve-cluster` on the console.",
   },
   ssh_connect_timeout: {
     message: (_subject: string, burst: Burst = {}) =>
@@ -132,7 +132,7 @@ export const SSH = {
   ssh_connection_lost: {
     message: () => 'The connection was lost. It is unknown whether the command finished.',
     remedy:
-      'The connection broke during a command. The job tries once more, then undoes itself. If it persists, log in yourself, and see the log of sshd.',
+      'The connection broke during a command. The job tries once more, then undoes itself. If it persists, log in yourself, and see the log of sshd. `/etc/hosts.deny` and an expired account end every connection at once.',
   },
   ssh_command_refused: {
     message: (_subject: string, { reason = '', exitCode }: Said & { exitCode?: number } = {}) =>
@@ -141,6 +141,12 @@ export const SSH = {
         : `The login succeeded, but something else ran instead of the command, and ended with ${exitCode}. Check the user's shell and its start-up files, command= in authorized_keys, and ForceCommand in sshd_config.${quote(reason)}`,
     remedy:
       "The login worked, but the command was not started. Check `ForceCommand` and `MaxSessions`, `command=` in `authorized_keys`, and the user's shell with its start-up files.",
+  },
+  ssh_password_expired: {
+    message: (_subject: string, { user = 'root' }: { user?: string } = {}) =>
+      `The password of ${user} has expired, so sshd runs no command, although it accepts the key. Set a new one there with passwd. To end the expiry instead, run "chage -d $(date +%F) -M -1 ${user}".`,
+    remedy:
+      'An expired password also stops logins with a key. Set a new one on the host with `passwd`, or end the expiry with `chage`.',
   },
   ssh_command_timeout: {
     message: () => 'The command timed out and was stopped. It is unknown how far it got.',

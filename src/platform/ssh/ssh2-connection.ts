@@ -163,8 +163,7 @@ export class Ssh2Connection implements SshConnection {
   /** The command's exit code; every rejection is an SshFailure. */
   async #carryOut(order: Order, output: CapturedOutput): Promise<number> {
     const { host } = this;
-    const sudo = order.asRoot && this.#user !== 'root';
-    const line = commandLine(order.command, { timeoutMs: order.limits.timeoutMs, sudo });
+    const line = commandLine(order.command, { timeoutMs: order.limits.timeoutMs, sudo: needsSudo(this.#user, order) });
     const endings = {
       timedOut: () => new SshFailure('ssh_command_timeout', host, { timeoutMs: order.limits.timeoutMs }),
       aborted: () => new SshFailure('ssh_aborted', host),
@@ -179,7 +178,7 @@ export class Ssh2Connection implements SshConnection {
       if (!this.#isOpen) throw new SshFailure('ssh_connection_lost', host);
       // The host stops the command at the deadline too. After a stall, its exit code can be read before our timer fires.
       if (exitCode !== 0 && performance.now() >= deadline) throw endings.timedOut();
-      const refusal = refusalOf(host, order, sudo, { exitCode, stdout: output.stdout, stderr: output.stderr });
+      const refusal = refusalOf(host, this.#user, order, { exitCode, stdout: output.stdout, stderr: output.stderr });
       if (refusal) throw refusal;
       return exitCode;
     } catch (cause) {
@@ -225,12 +224,19 @@ export class Ssh2Connection implements SshConnection {
 
 const isScript = ({ scriptSha256 }: Order): boolean => scriptSha256 !== undefined;
 
+const needsSudo = (user: UserName, { asRoot }: Order): boolean => asRoot && user !== 'root';
+
+/** sshd accepts the key, but then runs nothing for as long as that login lasts. */
+const PASSWORD_EXPIRED = /^Password change required but no TTY available/m;
+
 const lastLine = (text: string): string => text.trim().split('\n').at(-1) ?? '';
 
 /** Why nothing was run, in the words of sudo, the gate or the host; null if it was run. */
-const refusalOf = (host: HostAddress, order: Order, sudo: boolean, output: ToolOutput): SshFailure | null => {
+const refusalOf = (host: HostAddress, user: UserName, order: Order, output: ToolOutput): SshFailure | null => {
   const { exitCode, stdout, stderr } = output;
   if (isScript(order) && hasBegun(stdout)) return null;
+  if (exitCode !== 0 && PASSWORD_EXPIRED.test(stderr)) return new SshFailure('ssh_password_expired', host, { user });
+  const sudo = needsSudo(user, order);
   const bySudo = sudo ? refusalBySudo(exitCode, stderr) : null;
   if (bySudo !== null) return new SshFailure('sudo_refused', host, { reason: excerpt(bySudo) });
   if (!isScript(order)) return null;

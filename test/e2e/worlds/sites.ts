@@ -3,6 +3,7 @@ import { pairs, type Worlds } from './world-plan.ts';
 export const SITES: Worlds = {
   sites: { clusters: ['acme:2:pve:nat', 'bank:2:bastion'], arbiter: 'fresh', minutes: 5, isQuick: true },
   'site-upkeep': { clusters: ['acme:3:pve:nat'], arbiter: 'bare', minutes: 5, isQuick: true },
+  'login-rules': { clusters: ['acme:2:nat'], arbiter: 'fresh', minutes: 3 },
   'waiting-sites': { clusters: ['acme:3:pve:nat'], arbiter: 'fresh', minutes: 5 },
   'captured-server': { clusters: ['duo:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 5, isQuick: true },
   restrict: { clusters: ['duo:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 6 },

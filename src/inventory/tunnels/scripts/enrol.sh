@@ -25,20 +25,18 @@ not_set_up() { fail 'The tunnel could not be set up. Remove the cause, and run t
 
 sshd_setting() { printf '%s\n' "$sshd_settings" | sed -n "s/^$1 //p"; }
 
+# Argument: the address that a login of root comes from.
+read_sshd_settings() {
+  sshd_settings=$(print_sshd_settings -C "user=root,host=localhost,addr=$1") || fail 'The settings of sshd cannot be read. Is it running?'
+}
+
 # The tunnel ends at sshd's loopback address, or at its first address if it does not listen there.
 find_sshd() {
-  sshd_settings=$(print_sshd_settings -C user=root,host=localhost,addr=127.0.0.1) || fail 'The settings of sshd cannot be read. Is it running?'
+  read_sshd_settings 127.0.0.1
   listening=$(sshd_setting listenaddress | sed 's/^0\.0\.0\.0:/127.0.0.1:/; s/^\[::\]:/[::1]:/')
   sshd_at=$(printf '%s\n%s\n' "$(printf '%s\n' "$listening" | grep '^127\.0\.0\.1:')" "$listening" | grep -m 1 .)
   sshd_address=$(printf '%s\n' "${sshd_at%:*}" | tr -d '[]')
   sshd_setting hostkey | grep -qxF "$host_key" || fail "sshd does not use $host_key. Add it as a HostKey, and run the command again."
-  case $(sshd_setting permitrootlogin) in
-  no | forced-commands-only)
-    fail 'sshd does not let root log in. Add these lines to the end of its configuration, reload it, and run the command again:
-  Match Address 127.0.0.1
-    PermitRootLogin prohibit-password'
-    ;;
-  esac
 }
 
 # Umpire may know this host by a key of another type than the one with which it calls.
@@ -171,6 +169,8 @@ write_client "$work" "$token" || not_set_up
 # This comes first, so that a host that Umpire refuses gets no advice to change its sshd.
 ask check >/dev/null || exit
 find_sshd
+check_login_rules
+begun=$(date +%s)
 
 # An earlier version may have left a part of it.
 former_id=$(grep -sxm 1 '[0-9a-f-]\{36\}' "$etc/id") || former_id=none
@@ -191,7 +191,10 @@ authorize "$(printf '%s\n' "$answer" | sed -n 2p)"
 } || not_set_up
 
 echo "Waiting for the tunnel to $server ..."
-ask wait >/dev/null || fail "See why with: journalctl -u $unit -u ssh" $try_again
+ask wait >/dev/null || {
+  check_pam_access "$begun"
+  fail "See why with: journalctl -u $unit -u ssh" $try_again
+}
 printf '%s\n' "$answer" | sed '1,2d; /^umpire ssh-/d; $d'
 if [ $is_restricted = no ]; then
   echo "Umpire at $server can now log in to it as root. To stop that: systemctl disable --now $unit"

@@ -41,6 +41,12 @@ describe('a script on a real sshd', () => {
     expect(code).toBe('ssh_command_refused');
     expect(failure.finding.message).toContain(`The host said: ${said}`);
   });
+
+  it('is refused for an expired password, if the host says what sshd does then', async () => {
+    const line = 'echo Password change required but no TTY available. >&2; exit 1';
+    const { code, failure } = await failing(runWith(`ForceCommand ${line}`));
+    expect([code, failure.finding.message]).toEqual(['ssh_password_expired', expect.stringContaining('chage')]);
+  });
 });
 
 describe('an sshd with few algorithms', () => {

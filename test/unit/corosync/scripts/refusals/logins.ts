@@ -58,7 +58,7 @@ const SSHD = {
   permitrootlogin: 'without-password',
   authorizedkeysfile: '.ssh/authorized_keys .ssh/authorized_keys2',
 };
-const sshd = (settings: Partial<typeof SSHD> = {}): Step =>
+const sshd = (settings: Readonly<Record<string, string>> = {}): Step =>
   prints(
     'sshd',
     '-T *',
@@ -163,6 +163,23 @@ export const LOGIN_TABLES: readonly Table[] = [
       ['sshd does not print its settings', ends(1, 'cannot be read'), fails('sshd')],
       ['sshd has no Ed25519 key', ends(1, 'as a HostKey'), sshd({ hostkey: '/etc/ssh/ssh_host_rsa_key' })],
       ['sshd does not let root log in', ends(1, 'PermitRootLogin'), sshd({ permitrootlogin: 'no' })],
+      ['sshd accepts no keys', ends(1, 'PubkeyAuthentication yes'), sshd({ pubkeyauthentication: 'no' })],
+      ['a key is not enough', ends(1, 'Methods publickey'), sshd({ authenticationmethods: 'publickey,password' })],
+      ['root is not an allowed user', ends(1, 'AllowUsers ops root'), sshd({ allowusers: 'ops' })],
+      ['a group of root is denied', ends(1, 'DenyGroups nobody'), sshd({ denygroups: 'root', maxsessions: '77' })],
+      [
+        'hosts.deny covers the tunnel',
+        ends(1, 'sshd: 127.0.0.1'),
+        all(file('/etc/hosts.deny', 'ALL: ALL\n'), prints('ssh', '-nF none *', 'Connection reset by peer')),
+      ],
+      ['the account has expired', ends(1, 'chage -E'), prints('getent', 'shadow root', 'root:*:1:0::::2:')],
+      [
+        'the password has expired',
+        ends(1, '-M -1 root'),
+        all(sshd({ usepam: 'yes' }), prints('getent', 'shadow root', 'root:*:1:0:365:7:::')),
+      ],
+      ['the account is locked', ends(1, "usermod -p '*'"), prints('getent', 'shadow root', 'root:!$y$j:1:0:::::')],
+      ['root has no shell', ends(1, 'usermod -s'), prints('getent', 'passwd root', 'root:x:0:0::/root:/bin/false')],
       ['the service rejects the line', ends(1, ''), fails('ssh', '* check')],
       ['the service rejects the host', ends(1, ''), fails('ssh', '* enrol *')],
       [
@@ -182,6 +199,15 @@ export const LOGIN_TABLES: readonly Table[] = [
         ends(1, 'could not be set up'),
         fails('systemctl', 'enable *'),
         { after: TUNNEL_FILES },
+      ],
+      [
+        'pam_access rejects the login',
+        ends(1, '+:root:127.0.0.1'),
+        all(
+          fails('ssh', '* wait'),
+          prints('journalctl', '*', "pam_access(sshd:account): access denied for user `root' from `127.0.0.1'"),
+        ),
+        { after: [...TUNNEL_FILES, ...START_TUNNEL] },
       ],
       [
         'the tunnel does not come up',
