@@ -96,7 +96,7 @@ export class CheckCluster {
       }),
     );
     return [
-      ...withoutRefusedJobs(ofNodes, probes),
+      ...withoutRefusedJobs(ofNodes, probes, clusterJob('reconcile', served.cluster.id)),
       ...ofConnections.flat(),
       ...ofTunnels,
       ...(await this.checkRestriction(served.cluster, to)),

@@ -121,7 +121,7 @@ describeWorld('A site that somebody else changes', OPTIONS, (world) => {
 
       const { host } = cluster.last;
       await host.writeFile(CONF, (templates.get('duo') ?? '').replace('  version: 2\n', '  token: 5000\n$&'));
-      expect(codesOf(await operator.refusal('reconcile'))).toContain('configs_differ');
+      expect(codesOf(await operator.refusal('reconcile'))).toContain('config_not_running');
       expect(await conformanceOf(cluster)).not.toContain('Run "umpire reconcile');
       await host.writeFile(CONF, templates.get('duo') ?? '');
       await repairFile(operator);

@@ -1,6 +1,6 @@
 import { isUnreached } from '../../conformance/rules/check.ts';
 import { isNoLongerCheckable, type StoredCheck } from '../../conformance/rules/judge.ts';
-import { CORRECT_FIRST } from '../../conformance/rules/pending-file.ts';
+import { fileObstacleOf } from '../../conformance/rules/pending-file.ts';
 import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { earliestOf, iso, type Instant } from '../../kernel/time.ts';
@@ -36,8 +36,8 @@ const counted = (checks: readonly StoredCheck[], what: string): readonly string[
 
 /** Says why the usual fix would not work, if it would not. */
 const paramsOf = (check: StoredCheck): Finding['params'] => {
-  if (check.result === 'unknown') return { obstacle: 'unknown' };
-  return check.mend === CORRECT_FIRST ? { obstacle: 'file' } : {};
+  const obstacle = check.result === 'unknown' ? 'unknown' : fileObstacleOf(check);
+  return obstacle ? { obstacle } : {};
 };
 
 /** A check is stored with its title and its fix, and an older version may have stored it. So its finding is made from those. */

@@ -5,7 +5,7 @@ import { guestsOf, routerGuestsOf, type Guest } from '../../corosync/facts/guest
 import { hostFacts, type HostFacts } from '../../corosync/facts/host-facts.ts';
 import { runningNameOf, runningVersionOf } from '../../corosync/facts/node-facts.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
-import { runningDeviceOf, runningNodesOf } from '../../corosync/facts/running-nodes.ts';
+import { runningDeviceOf, runningNodesOf, runningSettingsOf } from '../../corosync/facts/running-nodes.ts';
 import { answer, base64Answer, listing, type Sections } from '../../corosync/facts/sections.ts';
 import { supportState, type SupportState } from '../../corosync/facts/support-state.ts';
 import { sbdDisk, sbdFacts, type SbdDisk, type SbdFacts } from '../../corosync/sbd/sbd-facts.ts';
@@ -58,6 +58,7 @@ export const nodeProbe = (sections: Sections, askedAt: Instant, clockMarginMs = 
       runningName: runningNameOf(answer(sections, 'runningVersion')),
       runningNodes: runningNodesOf(listing(sections, 'cmap')),
       runningDevice: running,
+      runningSettings: runningSettingsOf(answer(sections, 'cmap')),
     },
     hasStoredSide: answer(sections, 'side') !== null,
     keyMode: /^([0-7]{3,4}) \S*\/key4\.db$/m.exec(answer(sections, 'modes') ?? '')?.[1] ?? null,

@@ -1,4 +1,5 @@
 import type { RunningNode } from '../conf/read-nodes.ts';
+import type { RunningSettings } from '../conf/running-settings.ts';
 
 /** Reads the output of `corosync-cmapctl nodelist.`. Since corosync 3.1.5, it includes ids that the file does not give. */
 export const runningNodesOf = (text: string): readonly RunningNode[] => {
@@ -22,4 +23,11 @@ export const runningDeviceOf = (text: string | null): ReadonlyMap<string, string
     return key === undefined || value === undefined ? [] : [[key, value] as const];
   });
   return pairs.length === 0 ? null : new Map(pairs);
+};
+
+/** @returns null without `totem`, which the script of an earlier release does not ask for */
+export const runningSettingsOf = (text: string | null): RunningSettings | null => {
+  const lines = (text ?? '').matchAll(/^(\S+) \(\w+\) = ?(.*)$/gm);
+  const settings = new Map(Array.from(lines, ([, key = '', value = '']) => [key, value]));
+  return settings.has('totem.cluster_name') ? settings : null;
 };

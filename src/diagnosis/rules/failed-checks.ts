@@ -8,9 +8,13 @@ import { CURES, OTHER_CURES } from './words/cures.ts';
 /** They are part of a headline. The findings have the rest. */
 const MOST_NAMED = 3;
 
+/** See `fileObstacleOf`. */
+const FILE_OBSTACLES = ['replaced', 'altered', 'file'] as const;
+
 interface Phrases {
   readonly failed: (count: number) => string;
   readonly uncheckable: string;
+  readonly replaced: string;
   readonly quoted: (title: string) => string;
   readonly more: (count: number) => string;
 }
@@ -19,18 +23,21 @@ const PHRASES: Readonly<Record<Language, Phrases>> = {
   en: {
     failed: (count) => (count > 1 ? 'Failed checks:' : 'Failed check:'),
     uncheckable: 'Can no longer be checked:',
+    replaced: 'Its corosync.conf has been replaced by a file without the running quorum device.',
     quoted: (title) => `“${title}”`,
     more: (count) => `${count} more`,
   },
   de: {
     failed: (count) => (count > 1 ? 'Fehlgeschlagene Prüfungen:' : 'Fehlgeschlagene Prüfung:'),
     uncheckable: 'Nicht mehr prüfbar:',
+    replaced: 'Seine corosync.conf wurde durch eine Datei ohne das laufende Quorum-Device ersetzt.',
     quoted: (title) => `„${title}“`,
     more: (count) => (count > 1 ? `${count} weitere` : 'eine weitere'),
   },
   fr: {
     failed: (count) => (count > 1 ? 'Contrôles en échec :' : 'Contrôle en échec :'),
     uncheckable: 'Ne peut plus être contrôlé :',
+    replaced: 'Son corosync.conf a été remplacé par un fichier sans le dispositif de quorum en service.',
     quoted: (title) => `« ${title} »`,
     more: (count) => (count > 1 ? `${count} autres` : 'un autre'),
   },
@@ -65,6 +72,7 @@ export const withChecks = (opening: string, { detail }: Values, language: Langua
     ...listed(phrases.uncheckable, uncheckable, language),
   ];
   const usual = failed[0] ? CURES[failed[0]] : OTHER_CURES[uncheckable.length > 0 ? 'uncheckable' : 'unnamed'];
-  const cure = checks.some(({ obstacle }) => obstacle === 'file') ? OTHER_CURES.file : usual;
-  return { what: [opening, ...lists].join(' '), next: cure[language] };
+  const file = FILE_OBSTACLES.find((one) => checks.some(({ obstacle }) => obstacle === one));
+  const happened = file && file !== 'file' ? [phrases.replaced] : [];
+  return { what: [opening, ...happened, ...lists].join(' '), next: (file ? OTHER_CURES[file] : usual)[language] };
 };

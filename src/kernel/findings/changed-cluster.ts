@@ -68,7 +68,7 @@ export const CHANGED_CLUSTER = {
     message: (_subject: string, { nodes }: { nodes: readonly string[] }) =>
       `corosync.conf on ${nodes.join(', ')} has been replaced by a file without the device that corosync runs. This job only writes the device and the version back, and reloads nothing. If a tool such as Ansible did that, correct its template, or it will happen again.`,
     remedy:
-      'Make the tool leave `corosync.conf` alone, or give its template the device and the version of the repaired file. Whatever else the tool has changed takes effect at the next reload.',
+      'Make the tool leave `corosync.conf` alone, or give its template the device and the version of the repaired file.',
     see: ['how-to/nodes.md#a-tool-manages-corosyncconf'],
   },
   takes_cluster_back: {

@@ -33,7 +33,24 @@ export const membershipNotTested = messageByReason({
     `${subject} cannot test whether it is in one cluster with the other nodes (${detail}). It needs the package perl-base, and root must be allowed to open raw sockets.`,
 });
 
+export const DEVICE_NOT_IN_FILE =
+  'corosync.conf has been replaced by a file without the device that corosync runs. Do not reload or restart corosync: the vote would be lost.';
+
+const MOST_KEYS = 8;
+
+/** For a file into which Umpire does not write the device back. */
+export const describeDifferences = (keys: readonly string[]): string => {
+  const named = [...keys.slice(0, MOST_KEYS), ...(keys.length > MOST_KEYS ? ['more'] : [])].join(', ');
+  const cure =
+    keys.length > 0
+      ? `It also differs from what runs in: ${named}. corosync-cmapctl shows the running values. Write them into the file`
+      : 'The copies of the file also differ in comments or layout. Make them the same';
+  return `${DEVICE_NOT_IN_FILE} ${cure}, then reconcile the cluster.`;
+};
+
 export const configNotRunning = messageByReason({
+  device: `${DEVICE_NOT_IN_FILE} Reconcile the cluster first, with no other change.`,
+  replaced: (_subject, { differences }: { differences: readonly string[] }) => describeDifferences(differences),
   version: (_subject, { running, configured }: { running: string; configured: string }) =>
     `corosync runs version ${running} of its configuration, but the file has version ${configured}: reload or repair it first.`,
   name: 'corosync still runs under another cluster name than the file has, and a device would use that name. Restart corosync on one node at a time.',

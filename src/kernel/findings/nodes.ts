@@ -104,7 +104,7 @@ export const NODES = {
     script: quoteScript,
     message: configNotRunning,
     remedy:
-      'corosync runs another version, name or node address than its file has. Apply the edit as the message says, or undo it. In a job: corosync did not load the new version in time, and the job undoes it.',
+      'corosync runs other settings than its file has. Apply the edit or undo it, as the message says. In a job: corosync did not load the new version in time, and the job undoes it.',
   },
   config_unreadable: {
     script: quoteScript,

@@ -4,6 +4,7 @@ export const VOTES: Worlds = {
   'what-if': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 5, isQuick: true },
   'what-if-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 4 },
   'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 6 },
+  'replaced-file': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'stock', minutes: 4 },
   'changed-sites': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'stock', minutes: 6 },
   situations: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
   'split-alerts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },

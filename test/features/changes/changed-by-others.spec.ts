@@ -30,7 +30,7 @@ describe('a corosync.conf that a tool has put back', () => {
     for (const node of [first, second]) {
       node.config = template;
       const names = linesOf('totem.config_version') + linesOf('totem.cluster_name') + linesOf('nodelist.');
-      app.hosts.printed.set(node.address, { cmap: told(linesOf('quorum.device.')), runningVersion: told(names) });
+      app.hosts.printed.set(node.address, { cmap: told(linesOf('')), runningVersion: told(names) });
     }
   });
 
@@ -46,6 +46,36 @@ describe('a corosync.conf that a tool has put back', () => {
     app.hosts.before('swap-config.sh', () => void (second.config = edited), second.address);
     expect(await reconcile()).toMatchObject({ state: 'undone', finding: { code: 'config_changed' } });
     expect([first.config, second.config]).toEqual([template, edited]);
+  });
+
+  const raiseVersion = (more = ''): string => {
+    const text = template.replace(/config_version: \d+\n/, `config_version: 20\n${more}`);
+    for (const node of [first, second]) node.config = text;
+    return text;
+  };
+
+  it('gets the running version in place of a higher one, and no job advises a reload', async () => {
+    raiseVersion();
+    expect((await dryRun(app, { kind: 'offboard', clusterId: app.clusterId })).findings).toContainEqual(
+      expect.objectContaining({ code: 'config_not_running', message: expect.stringContaining('Do not reload') }),
+    );
+    expect(await reconcile()).toMatchObject({ state: 'done', findings: [{ code: 'config_reverted' }] });
+    expect([first.config, second.config]).toEqual([onboarded, onboarded]);
+  });
+
+  it('is refused with the name of any other difference (invariant 13)', async () => {
+    raiseVersion('  token: 5000\n');
+    expect(await planOf()).toMatchObject({
+      allowed: false,
+      findings: [{ code: 'config_not_running', message: expect.stringMatching(/Do not reload.* in: totem\.token\./) }],
+    });
+  });
+
+  it('keeps the higher version if corosync reads it after the plan (invariants 9, 36)', async () => {
+    const raised = raiseVersion();
+    app.hosts.before('swap-config.sh', () => void (first.runningVersion = second.runningVersion = '20'));
+    expect(await reconcile()).toMatchObject({ state: 'undone', finding: { code: 'config_changed' } });
+    expect([first.config, second.config]).toEqual([raised, raised]);
   });
 
   it('is not touched while a node is away, or by a request for more (invariant 3)', async () => {

@@ -6,6 +6,7 @@ import { diagnosisOf, type Reader } from '../../../src/diagnosis/rules/diagnosis
 import { assessAlert, type MemberAlert, type Subject } from '../../../src/incidents/rules/alert-cause.ts';
 import { umpireCommand } from '../../../src/kernel/action.ts';
 import { CONFORMANCE, type CheckCode } from '../../../src/kernel/findings/conformance.ts';
+import { describeDifferences, DEVICE_NOT_IN_FILE } from '../../../src/kernel/findings/node-obstacles.ts';
 import { instant } from '../../../src/kernel/time.ts';
 
 const since = instant(0);
@@ -48,6 +49,21 @@ describe('an incident about conformance', () => {
     expect(next).toMatch(/^Do not reload or restart corosync yet/);
     expect(translations.de.next).toMatch(/^Laden oder starten Sie corosync noch nicht neu/);
     expect(action?.command).toBe('umpire conformance ACME/duo');
+  });
+
+  it('says that a tool has replaced corosync.conf, and offers the job only if that would run', () => {
+    const action = umpireCommand(['reconcile', 'ACME/duo']);
+    const what = expect.stringContaining('replaced by a file without the running quorum device') as string;
+    expect(diagnosisFor([failed('tls_in_config', { mend: DEVICE_NOT_IN_FILE, action })])).toMatchObject({
+      what,
+      next: expect.stringMatching(/^Do not reload.*writes the device back/) as string,
+      action,
+    });
+    expect(diagnosisFor([failed('tls_in_config', { mend: describeDifferences(['totem.token']) })])).toMatchObject({
+      what,
+      next: expect.stringMatching(/^Do not reload.*Undo the other changes/) as string,
+      action: { command: 'umpire conformance ACME/duo' },
+    });
   });
 
   it('does not call a check failed that can no longer be judged', () => {

@@ -1,6 +1,6 @@
 import type { Inspection } from './inspect-cluster.ts';
 import type { ReachedNode } from './node-records.ts';
-import { configChange, type ConfigChange } from '../../engine/config/config-change.ts';
+import { changedByHand, configChange, type ConfigChange } from '../../engine/config/config-change.ts';
 import { configStateOf } from '../../engine/config/running-config.ts';
 import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { CONFIG_GATES } from '../../rules/gates/config-gates.ts';
@@ -8,12 +8,12 @@ import { gateFindings } from '../../rules/gates/gates.ts';
 import { configOf } from '../../rules/gates/node-config.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { swap } from '../../steps/config/corosync-config.ts';
-import { restoredConfig, type FileAndRunning } from '../../../corosync/conf/reverted.ts';
-import { runningDeviceOf } from '../../../corosync/facts/running-nodes.ts';
+import { restorationOf, type FileAndRunning } from '../../../corosync/conf/reverted.ts';
+import { runningDeviceOf, runningSettingsOf } from '../../../corosync/facts/running-nodes.ts';
 import { answer } from '../../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { hostFailure } from '../../../inventory/hosts/host-session.ts';
-import { hasError, warning } from '../../../kernel/finding.ts';
+import { hostFailure, HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { error, hasError, warning } from '../../../kernel/finding.ts';
 
 /** What this job puts right. */
 const REPAIRED: readonly string[] = ['configs_differ', 'pve_not_in_step'];
@@ -22,9 +22,8 @@ const mayBeReverted = (member: ReachedNode): boolean => {
   const config = configOf(member);
   if (!config?.ok) return false;
   const { configVersion, quorum } = config.value.view;
-  return (
-    configVersion < Number(member.facts.runningVersion) || (!quorum.device && member.facts.device.kind === 'known')
-  );
+  const { runningVersion, device } = member.facts;
+  return configVersion !== Number(runningVersion) || (!quorum.device && device.kind === 'known');
 };
 
 const fileAndRunning = async ({ facts, session }: ReachedNode): Promise<FileAndRunning> => {
@@ -32,7 +31,12 @@ const fileAndRunning = async ({ facts, session }: ReachedNode): Promise<FileAndR
     (sections) => answer(sections, 'cmap'),
     (thrown: unknown) => hostFailure(thrown) && null,
   );
-  return { ...facts, master: facts.pve?.config, runningDevice: runningDeviceOf(cmap) };
+  return {
+    ...facts,
+    master: facts.pve?.config,
+    runningDevice: runningDeviceOf(cmap),
+    runningSettings: runningSettingsOf(cmap),
+  };
 };
 
 /**
@@ -41,10 +45,14 @@ const fileAndRunning = async ({ facts, session }: ReachedNode): Promise<FileAndR
  */
 export const planRestore = async ({ situation, members }: Inspection): Promise<Plan | null> => {
   if (!members.some(mayBeReverted)) return null;
-  const text = restoredConfig(await Promise.all(members.map(fileAndRunning)));
+  const restoration = restorationOf(await Promise.all(members.map(fileAndRunning)));
+  if (!restoration) return null;
+  if ('differences' in restoration)
+    return refusal([error('config_not_running', situation.cluster.name, { reason: 'replaced', ...restoration })]);
+  const { text } = restoration;
   const reverted = members.filter(({ facts }) => facts.config !== text);
   const config = reverted[0] && configOf({ facts: { ...reverted[0].facts, config: text } });
-  if (text === null || !config?.ok) return null;
+  if (!config?.ok) return null;
   const findings = [
     ...gateFindings(situation, undefined, false).filter(({ code }) => !REPAIRED.includes(code)),
     ...CONFIG_GATES.flatMap((gate) => gate.check(config.value, situation)),
@@ -71,8 +79,11 @@ const restoreFile = hostStep({
   title: 'Write the running device back into corosync.conf',
   undoTitle: 'Restore the previous text',
 
-  async do({ host, input }: HostStepWork<ConfigChange>): Promise<void> {
+  async do({ host, hostId, subject, input }: HostStepWork<ConfigChange>): Promise<void> {
     await swap(host(), input, input.before.sha256, input.after, '0');
+    // If corosync has read a later version since the plan, a node that starts with this file could not join.
+    const { running } = await configStateOf(host());
+    if (running !== input.after.version) throw new HostRefusal(changedByHand({ hostId, subject }));
   },
 
   async undo({ host, input }: HostStepWork<ConfigChange>): Promise<void> {

@@ -31,12 +31,13 @@ const nodeIdFinding = ({ conf, view }: ReadConfig, { address, facts }: SeenNode)
 /** What corosync does not run yet; null if nothing is known to differ. */
 const pendingChange = ({ view }: ReadConfig, { facts }: SeenNode, cluster: string): Finding | null => {
   const { runningVersion, runningName, runningNodes } = facts;
-  if (runningVersion !== null && runningVersion !== String(view.configVersion))
-    return error('config_not_running', cluster, {
-      reason: 'version',
-      running: runningVersion,
-      configured: String(view.configVersion),
-    });
+  const configured = String(view.configVersion);
+  if (runningVersion !== null && runningVersion !== configured) {
+    // The usual advice, a reload, would take the vote away.
+    const lacksDevice = view.quorum.device === null && facts.device.kind === 'known';
+    if (lacksDevice) return error('config_not_running', cluster, { reason: 'device' });
+    return error('config_not_running', cluster, { reason: 'version', running: runningVersion, configured });
+  }
   // Many files have no version that would show an edit. The rest must not keep a cluster from repairing the device that it has.
   if (view.quorum.device !== null) return null;
   if (runningName !== null && runningName !== view.clusterName)

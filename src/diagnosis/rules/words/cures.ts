@@ -201,6 +201,16 @@ export const OTHER_CURES = {
     de: 'Laden oder starten Sie corosync noch nicht neu: corosync.conf weicht von dem ab, was läuft, und die Stimme könnte verloren gehen. Geben Sie allen Knoten dieselbe Datei mit dem Quorum-Device, und laden Sie erst dann neu.',
     fr: 'Ne rechargez ni ne redémarrez corosync pour l’instant : corosync.conf diffère de ce qui tourne, et la voix pourrait être perdue. Donnez à tous les nœuds le même fichier, avec le dispositif de quorum, et rechargez seulement ensuite.',
   },
+  replaced: {
+    en: 'Do not reload or restart corosync: the vote would be lost. Reconcile the cluster, which writes the device back. Then correct the tool that replaced the file.',
+    de: 'Laden oder starten Sie corosync nicht neu: Die Stimme ginge verloren. Gleichen Sie den Cluster ab, das schreibt das Device zurück. Korrigieren Sie dann das Werkzeug, das die Datei ersetzt hat.',
+    fr: 'Ne rechargez ni ne redémarrez corosync : la voix serait perdue. Réconciliez le cluster, ce qui réécrit le dispositif. Corrigez ensuite l’outil qui a remplacé le fichier.',
+  },
+  altered: {
+    en: 'Do not reload or restart corosync: the vote would be lost. Undo the other changes in the file, which the findings name. Then reconcile the cluster.',
+    de: 'Laden oder starten Sie corosync nicht neu: Die Stimme ginge verloren. Nehmen Sie die anderen Änderungen der Datei zurück, die in den Befunden stehen. Gleichen Sie dann den Cluster ab.',
+    fr: 'Ne rechargez ni ne redémarrez corosync : la voix serait perdue. Supprimez les autres écarts du fichier, indiqués dans les constats. Réconciliez ensuite le cluster.',
+  },
   uncheckable: {
     en: 'Find out what prevents the check, and correct that.',
     de: 'Klären Sie, was die Prüfung verhindert, und beheben Sie das.',
