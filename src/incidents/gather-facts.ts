@@ -201,12 +201,13 @@ export class GatherFacts {
       if (assessments.get(id)?.key === KEYS.quorum(id)) alerts.set(id, [...(alerts.get(id) ?? []), alert]);
     }
     const set = await this.settings.all(session);
+    const setRulesOf: Facts['setRulesOf'] = (customerId) =>
+      set.length === 0 ? [] : rulesInForce(set, customerId).filter(({ source }) => source !== 'default');
     const watched = [...new Set([...ids, ...subjects.keys()])].map((id): Watched => {
       const [own, sightings, subject] = [alerts.get(id) ?? [], bySubject.get(id) ?? [], subjects.get(id)];
       const { customerId = null, clusterId = null, arbiterId = null } = subject?.owner ?? own[0] ?? sightings[0] ?? {};
       const changedAt = instant(Math.min(now, Math.max(lastRoundAt, subject?.voteChangedAt ?? now)));
-      const setRules =
-        set.length === 0 ? [] : rulesInForce(set, customerId).filter(({ source }) => source !== 'default');
+      const setRules = setRulesOf(customerId);
       return { id, customerId, clusterId, arbiterId, changedAt, alerts: own, sightings, setRules };
     });
     const isSilenceNew = outside.some(({ rule, incidentId }) => isSilenceRule(rule) && incidentId === null);
@@ -220,6 +221,7 @@ export class GatherFacts {
       otherSightings: stored.filter((one) => !ids.has(subjectIdOf(one))),
       windows: await this.calendar.openAt(session, now),
       isFallingSilent: isSilenceNew && (await this.assess.isFleetFallingSilent()),
+      setRulesOf,
       newId: randomUUIDv7,
     };
   }

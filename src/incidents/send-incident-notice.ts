@@ -20,7 +20,7 @@ import { codesFor } from './rules/customer-parts.ts';
 import { guestNewsOf } from './rules/guest-news.ts';
 import { incidentText, type IncidentNews } from './rules/notice-text.ts';
 import { isAboutOutage, latestStartOf } from './rules/outages.ts';
-import { isWorse } from './rules/review.ts';
+import { isWorse } from './rules/severity.ts';
 import { runningTimers, SETTLING_MS, type Sighting } from './rules/sighting.ts';
 
 const EVENTS = { open: 'incident.opened', update: 'incident.updated', resolve: 'incident.resolved' } as const;

@@ -8,7 +8,7 @@ import { awaitsKey, isPartOf, isPartOfRecovery, mayHaveIncident, needsIncident }
 import { isAboutAccess, isHeld, isShown, lasts, runningTimers, SETTLING_MS, type Sighting } from './sighting.ts';
 import { isTooEarly, opensNoIncident } from './too-early.ts';
 
-/* Where an alert is decides only the severity of an incident. No message depends on it, so a wrong place hides nothing. */
+/* Where an alert is can only raise the severity of an incident. No message depends on it, so a wrong place hides nothing. */
 
 export interface Placement {
   /** None for an alert that still waits, or whose incident has ended before it. */

@@ -1,11 +1,12 @@
 import { causeIs, CAUSES, isAboutQuorum, isAboutSite, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts';
+import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import { withStart } from './cause-start.ts';
 import { begunWith, dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
 import type { Facts } from './facts.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import type { IncidentState, Notified, Reviewed, Waiting } from './incident-state.ts';
+import { isWorse, severityOf } from './severity.ts';
 import { isRenamed, runningTimers, type Sighting, type Timer } from './sighting.ts';
 import { withBreaks } from './frequent-breaks.ts';
 
@@ -33,22 +34,6 @@ const waitingOf = (before: Reviewed, after: Reviewed, sightings: readonly Sighti
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
 /** Faults that began together become due some seconds apart. */
 const NEWS_EVERY_MS = 10 * SECOND_MS;
-
-export const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
-  ALERT_SEVERITIES.indexOf(one) < ALERT_SEVERITIES.indexOf(other);
-
-/**
- * The worst of its open alerts. One that is not known to apply counts only up to the severity that people know: it holds that level in
- * case the problem returns, but tells of nothing new.
- */
-const severityOf = ({ severity, notified }: Reviewed, sightings: readonly Sighting[]): AlertSeverity => {
-  const isKnown = (level: AlertSeverity): boolean => notified !== null && !isWorse(level, notified.severity);
-  const all = sightings.flatMap(({ alerts }) => alerts);
-  if (notified && !all.some(({ applies }) => applies)) return notified.severity;
-  const counted = all.filter((alert) => alert.applies || isKnown(alert.severity));
-  const worst = ALERT_SEVERITIES.find((level) => counted.some((alert) => alert.severity === level));
-  return worst ?? (isWorse(severity, 'error') ? 'error' : severity);
-};
 
 /** Changes when people have something else to do. That more clusters are affected, or an invitation is for more nodes, is no such change. */
 const causesIn = ({ causes }: Assessment): string =>
@@ -123,7 +108,7 @@ export const reviewIncident = <T extends IncidentState>(
 ): Review<T> => {
   const { now } = facts;
   const status = statusOf(sightings);
-  const incident = withStatus(before, status, severityOf(before, sightings), now);
+  const incident = withStatus(before, status, severityOf(before, sightings, facts), now);
   const all = sightings.flatMap(({ timers }) => timers);
   const known = new Set(before.notified?.topics);
   const isKnown = (timer: Timer): boolean => known.has(topicOf(timer));

@@ -61,6 +61,7 @@ class Rounds {
       otherSightings: [],
       windows: [],
       isFallingSilent: false,
+      setRulesOf: () => [],
       newId: () => String((this.#ids += 1)),
     });
     for (const { incidentId } of moves.values()) this.#alert = { ...this.#alert, incidentId };
