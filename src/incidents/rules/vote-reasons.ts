@@ -1,11 +1,12 @@
 import type { CauseCode } from '../../diagnosis/rules/cause.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { VoteReason } from '../../votes/rules/events/event.ts';
 import { subjectIdOf, type Subject } from './alert-cause.ts';
 import type { Facts } from './facts.ts';
 import { runningTimers, type Sighting } from './sighting.ts';
 
-/** By then, Umpire knows whether its own network has failed, and a node that was only shutting down has gone. */
+/** By then, Umpire has missed the nodes too if its own network has failed, and a node that was only shutting down has gone. */
 const CONFIRMED_MS = 20 * SECOND_MS;
 
 /** The causes that say why a vote is missing, each with how long it must have shown. Nodes that miss an arbiter which refuses Umpire may only be offline. */
@@ -44,19 +45,32 @@ export const shownAfter = (
     ),
   );
 
+const countOf = (code: FindingCode, { findings = [] }: Subject): number =>
+  findings.filter((one) => one.code === code).length;
+
+const answers = (subject: Subject): boolean => countOf('node_unreachable', subject) < subject.nodes.length;
+
 /** @returns by the id of the cluster */
 export const voteReasonsIn = (shown: Iterable<Shown>, facts: Facts): Map<string, VoteReason[]> => {
   const confirmed = [...shown].filter(({ code, since }) => facts.now - since >= (REASONS[code]?.[1] ?? Infinity));
   const byCluster = Map.groupBy(
-    confirmed.filter(({ code }) => code !== 'umpire_cut_off'),
+    confirmed.filter(({ code }) => code !== 'umpire_cut_off' && code !== 'arbiter_down'),
     ({ clusterId }) => clusterId,
   );
   const downArbiters = new Set(confirmed.filter(({ code }) => code === 'arbiter_down').map((one) => one.arbiterId));
   const isCutOff = confirmed.some(({ code }) => code === 'umpire_cut_off');
+  const missing = [...facts.subjects.values()].filter(
+    (one) => answers(one) && countOf('device_not_connected', one) > 0,
+  );
+  const missedArbiters = new Set(missing.map(({ owner }) => owner?.arbiterId));
+  // If the nodes are silent too, the fault may be in Umpire's own network, unless other nodes miss that arbiter.
+  const isArbiterDown = (subject: Subject): boolean => {
+    const id = subject.owner?.arbiterId;
+    return typeof id === 'string' && downArbiters.has(id) && (answers(subject) || missedArbiters.has(id));
+  };
   // An arbiter that Umpire can still read while it is cut off is on its own server, and so cut off too.
-  const hasArbiterFailed = ({ owner, findings = [] }: Subject): boolean =>
-    (typeof owner?.arbiterId === 'string' && downArbiters.has(owner.arbiterId)) ||
-    (isCutOff && findings.some(({ code }) => code === 'cluster_absent_at_arbiter'));
+  const hasArbiterFailed = (subject: Subject): boolean =>
+    isArbiterDown(subject) || (isCutOff && countOf('cluster_absent_at_arbiter', subject) > 0);
   return new Map(
     [...facts.subjects.values()].flatMap((subject) => {
       const reasons = (byCluster.get(subject.id) ?? []).flatMap(({ code }) => REASONS[code]?.[0] ?? []);

@@ -7,6 +7,9 @@ const RECONNECT_MS = 30 * SECOND_MS;
 /** The start of a qnetd is known to a second, by the arbiter's clock. */
 const ERROR_MS = 3 * SECOND_MS;
 
+/** Umpire has confirmed the failure of an arbiter this long after its start at the latest. */
+const CONFIRMED_WITHIN_MS = 60 * SECOND_MS;
+
 /** A reason that lasts is noted again, ever more rarely, because the journals may show that the vote was missing only later. */
 const REPEAT = { afterMs: 40 * SECOND_MS, shareOfAge: 1 / 8 };
 
@@ -79,9 +82,14 @@ export const withCorrectedReasons = (
     // The failure of an arbiter may be dated only by its return.
     const mayExplain = ({ code, at }: SeenReason): boolean =>
       code === 'arbiter_failed' || at < spanOf(event).to + RECONNECT_MS;
+    const lacked = noVotes.filter(isMeanwhile);
+    // No vote is missing once the last corosync has stopped, which can be before Umpire knows that the arbiter has failed.
+    const isConfirmedLate = ({ code, at }: SeenReason): boolean =>
+      code === 'arbiter_failed' && lacked.map(spanOf).some(({ to }) => to <= at && at < to + CONFIRMED_WITHIN_MS);
     return withReasons(event, [
+      ...reasonsDuring(event).filter(isConfirmedLate),
       ...ofStops.filter(({ code, at }) => code !== 'site_offline' && covers([spanOf(event)], at)),
-      ...noVotes.filter(isMeanwhile).flatMap(reasonsDuring).filter(mayExplain),
+      ...lacked.flatMap(reasonsDuring).filter(mayExplain),
     ]);
   });
 };

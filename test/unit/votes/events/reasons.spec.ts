@@ -39,6 +39,15 @@ describe('why a vote was missing', () => {
   });
 
   it.each([
+    ['soon after the last corosync had stopped', 150, ['arbiter_failed']],
+    ['minutes later', 400, []],
+  ])('explains a stop if the failure of the arbiter was confirmed %s', (_, at, reasons) => {
+    const recorded = [seeing(seenEvent('no_quorum', 100, null), 'arbiter_failed', at, at + 10)];
+    const events = [seenEvent('no_vote', 100, 135), seenEvent('no_quorum', 100, 900)];
+    expect(reasonsAfter(events, recorded)).toEqual([[], reasons]);
+  });
+
+  it.each([
     ['just before the vote returned', 590, ['arbiter_failed']],
     ['long before that', 300, []],
     ['afterwards', 700, []],
