@@ -52,5 +52,5 @@ jobs:
       - name: Give the files to root, or git refuses them
         run: chown -R root:root . "$HOME"
       - run: npm ci --no-audit --no-fund
-      - name: Play each seed that has found a fault, and those of the release
+      - name: Play the stored plans and a hundred seeds
         run: npm run test:all -- --load 100 simulation

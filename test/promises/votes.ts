@@ -178,6 +178,38 @@ export const VOTES: readonly SafetyPromise[] = [
   },
   {
     never:
+      '**Play down a fault, or advise a step that can stop a cluster**. A message has the [severity](alert-rules.md) of its fault, comes [in time](../how-to/alerts.md#when-you-get-a-message), and its advice touches only what is broken.',
+    proofs: [
+      ['simulation/messages.spec.ts', 'The messages'],
+      ['e2e/overlapping-faults.spec.ts', 'a crash is reported while the other node refuses SSH'],
+    ],
+    more: [['e2e/advice.spec.ts', 'is healthy again after']],
+    mutations: [
+      {
+        what: 'gives every incident the severity info',
+        file: 'src/incidents/rules/review.ts',
+        from: 'severityOf(before, sightings, facts)',
+        to: "'info'",
+        first: ['simulation/messages.spec.ts', 'are critical'],
+      },
+      {
+        what: 'tells a customer to restart both nodes while the arbiter is away',
+        file: 'src/diagnosis/rules/words/en.ts',
+        from: 'Until then, do not restart any node.',
+        to: 'Until then, restart both nodes.',
+        first: ['simulation/messages.spec.ts', 'advise nothing'],
+      },
+      {
+        what: 'reports a shutdown after a day',
+        file: 'src/incidents/rules/grace-period.ts',
+        from: 'shutdown: 10 * MINUTE_MS',
+        to: 'shutdown: 1_440 * MINUTE_MS',
+        first: ['simulation/messages.spec.ts', 'within 11 minutes'],
+      },
+    ],
+  },
+  {
+    never:
       '**Send a good heartbeat while an alarm would not arrive**. It needs [every stage from a reading to a receiver](../how-to/alerts.md#watch-umpire-itself) to have worked recently.',
     invariants: [50],
     proofs: [

@@ -1,14 +1,23 @@
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { KINDS, type KindName } from '../quiet/kinds.ts';
 import { MOST_SEEDS, upTo } from '../quiet/whole-number.ts';
+import { parsePlan } from './overlap/plan-text.ts';
+import type { Plan } from './overlap/plan.ts';
 import { isPlayable, MOST_SITES, type WantedKind } from './plans.ts';
 import type { Noise } from './readings.ts';
 
 /** `EX_USAGE` of sysexits.h. */
 const WRONG_USAGE = 64;
 
+export interface StoredPlan extends Plan {
+  readonly name: string;
+}
+
 export interface Flags extends Pick<Noise, 'slow'>, Partial<Pick<Noise, 'failing'>> {
-  readonly seed: readonly number[];
+  readonly seed?: readonly number[];
+  readonly plan?: readonly StoredPlan[];
   readonly singly?: true;
   readonly shorten: boolean;
   readonly at?: readonly string[];
@@ -44,13 +53,25 @@ const patternOf = (text: string): RegExp => {
   }
 };
 
+const planIn = (file: string): StoredPlan => {
+  try {
+    return { ...parsePlan(readFileSync(file, 'utf8')), name: basename(file, '.txt') };
+  } catch (thrown) {
+    throw new InvalidArgumentError(`${(thrown as Error).message}.`);
+  }
+};
+
 /** Ends the process if they are wrong. */
 export const readFlags = (): Flags => {
   const command = new Command('simulation')
     .description('Plays overlapping faults on simulated hosts, and checks Umpire’s messages and its record of them.')
-    .requiredOption('--seed <numbers...>', 'each determines a whole run', (text, seeds: number[] | undefined) => [
+    .option('--seed <numbers...>', 'each determines a whole run', (text, seeds: number[] | undefined) => [
       ...(seeds ?? []),
       upTo(MOST_SEEDS)(text),
+    ])
+    .option('--plan <files...>', 'plays stored plans', (file, plans: StoredPlan[] | undefined) => [
+      ...(plans ?? []),
+      planIn(file),
     ])
     .option('--no-shorten', 'does not search for the shortest plan that still fails')
     .option('--at <sites...>', 'plays only the faults of these sites, and those that hit all')
@@ -67,6 +88,8 @@ export const readFlags = (): Flags => {
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : WRONG_USAGE))
     .parse();
   const flags = command.opts<Flags>();
+  if (!flags.seed && !flags.plan) command.error('error: give --seed or --plan');
+  if (flags.plan && (flags.singly ?? flags.kinds)) command.error('error: a stored plan cannot be played singly');
   if (!flags.kinds && (flags.events ?? flags.sites)) command.error('error: --events and --sites need --kinds');
   return flags;
 };

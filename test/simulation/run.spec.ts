@@ -1,16 +1,12 @@
-import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-
-const RUN = join(import.meta.dirname, 'run.ts');
-
-const run = (...args: readonly string[]) =>
-  spawnSync(process.execPath, ['--single-threaded', RUN, ...args], { encoding: 'utf8' });
+import { runSimulation as run } from './command.ts';
 
 describe('The simulation', () => {
   it.each([
     [['--seed', 'one'], /--seed .* 'one' is invalid. It must be a whole number/],
     [['--seed', '1', '--kinds', 'line away,flood'], /There is no kind "flood". These can be played:\n {2}new address/],
+    [[], /give --seed or --plan/],
+    [['--plan', import.meta.filename], /"import .*" is no fault/],
   ])('refuses %j', (args, message) => {
     expect(run(...args)).toMatchObject({ status: 64, stderr: expect.stringMatching(message) });
   });

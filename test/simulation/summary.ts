@@ -20,17 +20,25 @@ export interface Result {
   readonly simulatedMs: number;
   readonly digest: string;
   readonly failures: readonly string[];
+  /** Violations that would not matter to a person. */
+  readonly minor: readonly string[];
 }
 
-/** One line, and below it what has failed. */
-export const summaryOf = (seed: number, result: Result, processorSeconds: number): string => {
-  const { events, sites, messages, simulatedMs, digest, failures } = result;
+/** One line, and below it each violation. */
+export const summaryOf = (name: string, result: Result, processorSeconds: number): string => {
+  const { events, sites, messages, simulatedMs, digest, failures, minor } = result;
   const facts = [
     `${events} events at ${sites} sites`,
     `${messages} messages`,
+    ...(minor.length > 0 ? [`minor violations: ${minor.length}`] : []),
     `${Math.round(simulatedMs / 60_000)} minutes in ${processorSeconds.toFixed(1)} s of processor time`,
     `digest ${digest}`,
   ];
-  const line = `seed ${seed} ${failures.length === 0 ? 'is clean' : 'FAILED'}: ${facts.join(', ')}`;
-  return [line, ...failures].join('\n');
+  const line = `${name} ${failures.length === 0 ? 'passed' : 'FAILED'}: ${facts.join(', ')}`;
+  return [line, ...minor.map((text) => `minor ${text}`), ...failures].join('\n');
+};
+
+export const totalOf = (results: readonly Result[]): string => {
+  const count = (kind: 'failures' | 'minor'): number => results.filter((result) => result[kind].length > 0).length;
+  return `${results.length} played, ${count('failures')} failed, ${count('minor')} with minor violations`;
 };

@@ -4,7 +4,7 @@ type Part = 'power' | 'both powers' | 'daemons' | 'sshd' | 'key' | 'tunnel' | 'l
 export interface Kind {
   readonly at: 'node' | 'site' | 'arbiter' | 'Umpire';
   readonly takes: Part;
-  /** The ranges of its duration, in seconds: one that needs no message, and one that does. */
+  /** The ranges of its duration, in seconds: some need no message, and some do. A long one often does not fit, so it may be there twice. */
   readonly seconds: readonly (readonly [number, number])[];
   /** How often it is drawn, compared with the others at such a place. */
   readonly share: number;
@@ -32,9 +32,11 @@ export const KINDS = {
     takes: 'power',
     seconds: [
       [20, 200],
-      [200, 720],
+      [200, 660],
+      [690, 780],
+      [690, 780],
     ],
-    share: 3,
+    share: 4,
   },
   'corosync stops': { at: 'node', takes: 'daemons', seconds: BREAK, share: 3 },
   'device stops': { at: 'node', takes: 'daemons', seconds: BREAK, share: 4 },

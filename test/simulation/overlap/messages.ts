@@ -25,6 +25,8 @@ export interface Message extends ThreadedMail {
 
 export const isAlarm = ({ kind }: Message): boolean => kind === 'alarm' || kind === 'update';
 
+export const isAboutQuorum = ({ subject }: Message): boolean => topicOf(subject) === 'no quorum';
+
 const kindOf = ({ subject, text }: Mail): Message['kind'] => {
   if (subject.includes('Resolved:')) return 'resolved';
   if (subject.includes('This is over.')) return 'past';

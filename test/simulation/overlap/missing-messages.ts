@@ -4,7 +4,7 @@ import type { TrueEvent } from '../../quiet/truth.ts';
 import type { Cause } from './causes.ts';
 import type { Claim } from './claims.ts';
 import { isAlarm, type Message } from './messages.ts';
-import { recipientText, timeText, type Observed, type ObservedSite, type Violation } from './observed.ts';
+import { MINOR_MS, recipientText, timeText, type Observed, type ObservedSite, type Violation } from './observed.ts';
 import { msWithin, overlap, type Span } from './spans.ts';
 
 /* Every cause is reported in time, and every alarm ends. The exceptions are those of docs/how-to/alerts.md. */
@@ -71,11 +71,13 @@ export const missedCauses = (observed: Observed): Violation[] =>
       const deadline = deadlineOf(cause, shown, observed);
       if (deadline > Math.min(shown.to, observed.end)) return [];
       const lasting = cause.lasts.find((span) => overlap(span, shown)) ?? shown;
-      const uninformed = [null, cause.site.customer].filter(
-        (to) => !isKnown(cause, lasting, deadline, inboxOf(to, observed)),
-      );
+      const uninformedAt = (at: number): (string | null)[] =>
+        [null, cause.site.customer].filter((to) => !isKnown(cause, lasting, at, inboxOf(to, observed)));
+      const uninformed = uninformedAt(deadline);
+      // A cause that ended seconds after its deadline needed a message by as little.
+      const isMinor = shown.to < deadline + MINOR_MS || uninformedAt(deadline + MINOR_MS).length === 0;
       const text = `${cause.name} showed from ${timeText(shown.from)}, and was due at ${timeText(deadline)}: ${uninformed.map(recipientText).join(' and ')}`;
-      return uninformed.length === 0 ? [] : { rule: 'MISSED', sites: [cause.site.name], text };
+      return uninformed.length === 0 ? [] : { rule: 'MISSED', sites: [cause.site.name], text, isMinor };
     }),
   );
 

@@ -4,7 +4,7 @@ import type { Diary } from './acts.ts';
 import type { Cause } from './causes.ts';
 import type { Claim } from './claims.ts';
 import type { Message } from './messages.ts';
-import type { Spans } from './spans.ts';
+import { msWithin, SAMPLE_EVERY_MS, type Span, type Spans } from './spans.ts';
 
 export interface ObservedSite {
   readonly site: Site;
@@ -35,11 +35,33 @@ export interface Observed extends Diary {
 }
 
 export interface Violation {
-  readonly rule: 'MISSED' | 'NEEDLESS' | 'FALSE' | 'NOT OVER' | 'NEVER ENDED' | 'RECORD' | 'LOGGED';
+  readonly rule:
+    | 'MISSED'
+    | 'NEEDLESS'
+    | 'FALSE'
+    | 'NOT OVER'
+    | 'NEVER ENDED'
+    | 'SEVERITY'
+    | 'ADVICE'
+    | 'RECORD'
+    | 'LOGGED';
+  /** It would not matter to a person, so it is only counted. */
+  readonly isMinor?: boolean;
   /** The names of the sites that it is about. */
   readonly sites: readonly string[];
   readonly text: string;
 }
+
+/** A message or a date that is off by less than this is off by seconds. */
+export const MINOR_MS = 60_000;
+
+/** Umpire reads the hosts at intervals, so a sentence is also true of what has just ended. */
+const LAG_MS = 30_000;
+
+export const justBefore = ({ at }: Message, { stalls }: Observed): Span => {
+  const from = at - LAG_MS;
+  return { from: from - msWithin(stalls, { from, to: at }), to: at + SAMPLE_EVERY_MS };
+};
 
 export const timeText = (at: number): string => new Date(at).toISOString().slice(11, 19);
 

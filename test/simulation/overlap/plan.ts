@@ -14,6 +14,12 @@ export interface Fault {
   readonly seconds: number;
 }
 
+export interface Plan {
+  readonly faults: readonly Fault[];
+  /** Determines only how long hosts take, and which readings are slow or fail. */
+  readonly seed: number;
+}
+
 const site = (name: string, usesSecondArbiter: boolean, more: Partial<PlannedSite> = {}): PlannedSite => ({
   name,
   usesSecondArbiter,
@@ -39,6 +45,16 @@ export const SITES: readonly PlannedSite[] = [
   site('garage', true),
   site('hotel', false),
 ];
+
+/** One for each arbiter. Without a healthy site, Umpire would take each fault for its own. */
+const BYSTANDERS = ['garage', 'hotel'];
+
+/** Those of the customers that these faults hit, and the bystanders. Any other would only take time. */
+export const sitesOf = (faults: readonly Fault[]): PlannedSite[] => {
+  const ownerOf = ({ name, branchOf }: PlannedSite): string => branchOf ?? name;
+  const hit = SITES.filter(({ name }) => BYSTANDERS.includes(name) || faults.some((fault) => fault.site === name));
+  return SITES.filter((one) => hit.map(ownerOf).includes(ownerOf(one)));
+};
 
 const FAULTS_PER_SITE = 5;
 const SHARED_FAULTS = 3;
@@ -80,8 +96,8 @@ const kindsFor = (planned: PlannedSite | null): KindName[] =>
     return fits ? Array.from({ length: share }, () => name) : [];
   });
 
-/** Everything that a seed determines, in the order of its start. */
-export const planOf = (seed: number): Fault[] => {
+/** Its faults are in the order of their start. */
+export const planOf = (seed: number): Plan => {
   const chance = chanceFor(seed, 'overlapping faults');
   const faults: Fault[] = [];
   const add = (planned: PlannedSite | null): void => {
@@ -99,10 +115,5 @@ export const planOf = (seed: number): Fault[] => {
   };
   for (let count = 0; count < SHARED_FAULTS; count += 1) add(null);
   for (let count = 0; count < FAULTS_PER_SITE; count += 1) for (const planned of SITES) add(planned);
-  return faults.toSorted((a, b) => a.from - b.from);
-};
-
-export const faultText = ({ kind, site: name, node, from, seconds }: Fault): string => {
-  const place = KINDS[kind].at === 'node' ? `${name}-${node + 1}` : name;
-  return `${String(from).padStart(4)} s to ${String(from + seconds).padStart(4)} s  ${place ? `${place}: ` : ''}${kind}`;
+  return { faults: faults.toSorted((a, b) => a.from - b.from), seed };
 };

@@ -1,6 +1,5 @@
 import { addressOf } from '../../quiet/record.ts';
-import { siteText } from '../../quiet/score-table.ts';
-import { isTrueRecord, scoresOf } from '../../quiet/score.ts';
+import { scoresOf } from '../../quiet/score.ts';
 import { conditionsAt, spanOf, trueEventsOf, type TrueEvent } from '../../quiet/truth.ts';
 import { pause } from '../model/time.ts';
 import { STEP_MS } from '../model/world.ts';
@@ -9,17 +8,21 @@ import { SimulatedFleet } from '../simulated-fleet.ts';
 import { Trace } from '../trace.ts';
 import { inVirtualTime } from '../virtual-time.ts';
 import { ACTS, type Diary } from './acts.ts';
+import { wrongAdvice } from './advice.ts';
 import { watchCauses } from './causes.ts';
 import { watchClaims } from './claims.ts';
 import { isAlarm, messageOf, type Message, type ThreadedMail } from './messages.ts';
 import { missedCauses, unendedAlarms, untoldOutages } from './missing-messages.ts';
 import type { Observed, Violation } from './observed.ts';
-import { faultText, SITES, type Fault } from './plan.ts';
+import { faultText } from './plan-text.ts';
+import { sitesOf, type Fault, type Plan } from './plan.ts';
 import { watchFailures, wrongReasons } from './reasons.ts';
-import { recordOf, watchConditions, watchConnections, withoutUnlogged } from './record.ts';
+import { recordOf, watchConditions, watchConnections } from './record.ts';
+import { wrongSeverities } from './severities.ts';
 import { answers, hasUnseenQuorum, isWell } from './sight.ts';
 import { Sampler } from './spans.ts';
 import { wrongMessages } from './wrong-messages.ts';
+import { wrongRecords } from './wrong-records.ts';
 
 export interface Played {
   readonly violations: readonly Violation[];
@@ -161,27 +164,19 @@ const observe = async (faults: readonly Fault[], fleet: SimulatedFleet, trace: T
 
 /** Plays overlapping faults on the model, and checks the messages and the record. Only one can play at a time. */
 export const play = (
-  faults: readonly Fault[],
-  { seed, noise, directory, traced }: Omit<Simulation, 'plan'>,
+  { faults, seed }: Plan,
+  { noise, directory, traced }: Omit<Simulation, 'plan' | 'seed'>,
 ): Promise<Played> =>
   inVirtualTime(seed, async () => {
     const trace = new Trace(traced);
-    const fleet = new SimulatedFleet(seed, { sites: SITES, before: [], after: [] }, noise, directory, trace);
+    const fleet = new SimulatedFleet(seed, { sites: sitesOf(faults), before: [], after: [] }, noise, directory, trace);
     const { observed, record, mails, failures } = await observe(faults, fleet, trace).finally(() =>
       fleet.service.stop(),
     );
-    const nameOf = (cluster: string): string[] =>
-      fleet.sites.filter((site) => site.cluster === cluster).map(({ name }) => name);
-    const wrongRecords = scoresOf(record)
-      .map((score) => withoutUnlogged(score, observed))
-      .filter((score) => !isTrueRecord([score]));
+    const checks = [missedCauses, untoldOutages, wrongMessages, unendedAlarms, wrongSeverities, wrongAdvice];
     const violations: Violation[] = [
-      ...[missedCauses, untoldOutages, wrongMessages, unendedAlarms].flatMap((check) => check(observed)),
-      ...wrongRecords.map((score): Violation => ({
-        rule: 'RECORD',
-        sites: nameOf(score.customer),
-        text: siteText(score),
-      })),
+      ...checks.flatMap((check) => check(observed)),
+      ...wrongRecords(scoresOf(record), observed),
       ...failures.flatMap((one) => wrongReasons(one, trueEventsOf(one.site.cluster, record), record)),
       ...fleet.service.errors.slice(0, MOST_ERRORS).map((text): Violation => ({ rule: 'LOGGED', sites: [], text })),
     ];

@@ -1,27 +1,17 @@
 import { describesPast } from '../../quiet/afterwards.ts';
 import { TOO_MANY_BREAKS } from '../../quiet/budget.ts';
 import { saysClusterKeptRunning, saysClusterRuns } from '../../quiet/claims.ts';
-import type { TrueEvent } from '../../quiet/truth.ts';
-import { topicOf, visibleTroubleOf, type Claim } from './claims.ts';
-import { isAlarm, type Message } from './messages.ts';
-import { about, alarmsBefore, type Observed, type Violation } from './observed.ts';
+import { TOLERANCE_MS, type TrueEvent } from '../../quiet/truth.ts';
+import { visibleTroubleOf, type Claim } from './claims.ts';
+import { isAboutQuorum, isAlarm, type Message } from './messages.ts';
+import { about, alarmsBefore, justBefore, MINOR_MS, type Observed, type Violation } from './observed.ts';
 import { wholeAbsences } from './record.ts';
-import { msWithin, overlap, SAMPLE_EVERY_MS, type Span, type Spans } from './spans.ts';
+import { msWithin, overlap, type Spans } from './spans.ts';
 
 /* Each message is true and needed. */
 
-/** Umpire reads the hosts at intervals, so a sentence is also true of what has just ended. */
-const LAG_MS = 30_000;
-
 const claimText = ({ topic, host, site }: Claim): string =>
   `"${topic}" of ${host}${host.startsWith(site.name) ? '' : ` for ${site.name}`}`;
-
-const justBefore = ({ at }: Message, { stalls }: Observed): Span => {
-  const from = at - LAG_MS;
-  return { from: from - msWithin(stalls, { from, to: at }), to: at + SAMPLE_EVERY_MS };
-};
-
-const isAboutQuorum = ({ subject }: Message): boolean => topicOf(subject) === 'no quorum';
 
 /** A host that people have heard of gets no further grace period before it is well. */
 const isKnown = ({ host, site }: Claim, since: number, message: Message, { messages }: Observed): boolean => {
@@ -42,6 +32,12 @@ const openAlarmsAt = ({ to, at }: Message, { messages }: Observed): Message[] =>
   const inbox = messages.filter((one) => one.to === to && one.at < at - 1_000);
   return [...new Map(inbox.map((one) => [one.thread, one])).values()].filter(isAlarm);
 };
+
+/** People already have an alarm in this thread, or about one of its sites. */
+const isDuringIncident = (message: Message, observed: Observed): boolean =>
+  openAlarmsAt(message, observed).some(
+    ({ thread, sites }) => thread === message.thread || sites.some((site) => message.sites.includes(site)),
+  );
 
 const whyNeedless = (claim: Claim, message: Message, observed: Observed): string | undefined => {
   if (claim.topic === 'no quorum' && !isAboutQuorum(message)) return undefined;
@@ -81,17 +77,21 @@ const inAlarm = (message: Message, observed: Observed): Violation[] => {
   const isGuess = ({ site }: Claim): boolean =>
     message.text.includes('has probably stopped') &&
     observed.sites.some((one) => one.site === site && one.unseenQuorum.some((span) => overlap(span, moment)));
-  const isSo = (claim: Claim): boolean =>
+  const isSo = (claim: Claim, from = moment.from): boolean =>
     claim.topic === 'no quorum'
-      ? claim.isTrue.some((span) => overlap(span, soon)) || isGuess(claim)
-      : claim.isTrue.some((span) => overlap(span, moment));
-  const untrue = message.claims.find((claim) => !isSo(claim));
-  if (untrue) return [about(message, 'FALSE', `${claimText(untrue)} is not so`)];
+      ? claim.isTrue.some((span) => overlap(span, { ...soon, from })) || isGuess(claim)
+      : claim.isTrue.some((span) => overlap(span, { ...moment, from }));
   const hasStopped = eventsAt(message, observed).some(
     ({ kind, from, to }) => kind === 'no_quorum' && from < moment.from && message.at < to,
   );
   if (hasStopped && message.sites.length === 1 && message.sentences.some(saysClusterRuns))
     return [about(message, 'FALSE', 'the cluster has stopped')];
+  const untrue = message.claims.find((claim) => !isSo(claim));
+  if (untrue) {
+    const isOutdated = message.claims.every((claim) => isSo(claim, message.at - MINOR_MS));
+    const isMinor = isOutdated && isDuringIncident(message, observed);
+    return [{ ...about(message, 'FALSE', `${claimText(untrue)} is not so`), isMinor }];
+  }
   const last = alarmsBefore(message, observed).at(-1);
   if (last && message.kind === 'alarm') return [about(message, 'NEEDLESS', 'its thread is open')];
   const isAboutAccess = message.claims.every(({ topic }) => ['no sshd', 'no key', 'no tunnel'].includes(topic));
@@ -136,19 +136,26 @@ const inResolved = (message: Message, observed: Observed): Violation[] => {
   return lasting ? [about(message, 'NOT OVER', `${claimText(lasting)} lasts`)] : [];
 };
 
+/** Beyond what `describesPast` allows anyway. */
+const ROUGHLY_MS = MINOR_MS - 2 * TOLERANCE_MS;
+
 const aboutPast = (message: Message, observed: Observed): Violation[] => {
   const events = eventsAt(message, observed).filter(({ from }) => from <= message.at);
   const crashes = observed.sites.flatMap((one) => one.crashes);
   // Any node may be away and have told nothing, so not only a power cut excuses an upper bound.
   const all = [...events, ...crashes, ...wholeAbsences(events)].map((event) => ({ ...event, beganWithCrash: true }));
   const wrong = message.past.find((claim) => !all.some((event) => describesPast(claim, event)));
-  if (wrong) return [about(message, 'FALSE', `"${wrong.sentence}" is not so`)];
   const alarm = alarmsBefore(message, observed)[0];
   const hadStopped = events.some(
     (event) =>
       event.kind === 'no_quorum' && alarm && msWithin([event], { from: alarm.at, to: message.at - 150_000 }) > 12_000,
   );
-  return hadStopped && saysClusterKeptRunning(message.text) ? [about(message, 'FALSE', 'it had stopped')] : [];
+  if (hadStopped && saysClusterKeptRunning(message.text)) return [about(message, 'FALSE', 'it had stopped')];
+  const isMinor = message.past.every(({ shortestMs, longestMs, ...claim }) => {
+    const roughly = { ...claim, shortestMs: shortestMs - ROUGHLY_MS, longestMs: longestMs + ROUGHLY_MS };
+    return all.some((event) => describesPast(roughly, event));
+  });
+  return wrong ? [{ ...about(message, 'FALSE', `"${wrong.sentence}" is not so`), isMinor }] : [];
 };
 
 /** A line has a break whenever a device connects again, and its own faults count too. */
@@ -170,13 +177,25 @@ const inAny = (message: Message, { sites }: Observed): Violation[] => {
   return leaked === undefined ? [] : [about(message, 'FALSE', `it names ${leaked}`)];
 };
 
-export const wrongMessages = (observed: Observed): Violation[] =>
-  observed.messages.flatMap((message) => {
-    if (message.isWarning) return isAlarm(message) ? inWarning(message, observed) : [];
-    return [
-      ...inAny(message, observed),
-      ...aboutPast(message, observed),
-      ...(isAlarm(message) ? inAlarm(message, observed) : []),
-      ...(message.kind === 'resolved' ? inResolved(message, observed) : []),
-    ];
-  });
+const inMessage = (message: Message, observed: Observed): Violation[] => {
+  if (message.isWarning) return isAlarm(message) ? inWarning(message, observed) : [];
+  return [
+    ...inAny(message, observed),
+    ...aboutPast(message, observed),
+    ...(isAlarm(message) ? inAlarm(message, observed) : []),
+    ...(message.kind === 'resolved' ? inResolved(message, observed) : []),
+  ];
+};
+
+/** One needless message during a real incident is minor. A second one in the same thread is not. */
+export const wrongMessages = (observed: Observed): Violation[] => {
+  const needless: Message[] = [];
+  return observed.messages.flatMap((message) =>
+    inMessage(message, observed).map((violation) => {
+      if (violation.rule !== 'NEEDLESS') return violation;
+      const isFirst = !alarmsBefore(message, observed).some((earlier) => needless.includes(earlier));
+      needless.push(message);
+      return { ...violation, isMinor: isFirst && isDuringIncident(message, observed) };
+    }),
+  );
+};
