@@ -34,6 +34,9 @@ export const ipAddress = (text: string): IpAddress | null => {
   };
 };
 
+/** A listener on both kinds of address sees an IPv4 caller as `::ffff:192.0.2.1`. */
+export const withoutMapping = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/, '');
+
 /** The first and the last address of a prefix; null for an invalid length. */
 export const prefixRange = ({ family, value }: IpAddress, length: number): readonly [bigint, bigint] | null => {
   const bits = BITS[family];

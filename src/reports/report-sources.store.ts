@@ -4,7 +4,7 @@ import { Token } from '../access/token.entity.ts';
 import { Alert } from '../alerts/alert.entity.ts';
 import { Approval } from '../access/approvals/approval.entity.ts';
 import { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
-import { AuditEventRow } from '../audit/audit-event.entity.ts';
+import { AuditEventRow, byAPerson } from '../audit/audit-event.entity.ts';
 import { Certificate, wasDelivered } from '../certificates/certificate.entity.ts';
 import { Cluster, Node } from '../inventory/clusters/cluster.entity.ts';
 import { ConformanceRow } from '../conformance/conformance.store.ts';
@@ -80,6 +80,14 @@ export class ReportSourcesStore {
     if (kinds === 'of tokens') query.andWhere('row.actor LIKE :tokens', { tokens: '%"kind":"token"%' });
     else query.andWhere('row.kind IN (:...kinds)', { kinds });
     return walkOwned(question, 'at', period, query);
+  }
+
+  /** All events but those of these kinds that no person did. */
+  changes(question: ReportQuestion, leftOut: readonly string[]): AsyncGenerator<AuditEventRow> {
+    const query = question.session.manager
+      .createQueryBuilder(AuditEventRow, 'row')
+      .where(`(row.kind NOT IN (:...leftOut) OR ${byAPerson('row.actor')})`, { leftOut });
+    return walkOwned(question, 'at', question.frame.period, query);
   }
 
   certificates({ session, scope, frame, pace }: ReportQuestion): AsyncGenerator<Certificate> {

@@ -46,6 +46,12 @@ const CORRECTIONS: readonly Correction[] = [
   },
   {
     releases: ['v1.2.0'],
+    difference:
+      /^\.reports\.changes\.\S+(summary|configuration)\b.*(was "?77"? and is "?147"?|had 77 entries and has 147)$/,
+    reason: 'The report left out most kinds of changes. outputs.spec.ts finds each of its rows among today’s.',
+  },
+  {
+    releases: ['v1.2.0'],
     difference: /^GET \/v1\/fleet\/summary: (body|response 200)\.hasUnannouncedTrouble is (missing|gone)$/,
     reason: '`needsAttention` has its meaning now.',
   },

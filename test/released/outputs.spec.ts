@@ -4,7 +4,7 @@ import { PROJECT } from '../machine/build.ts';
 import { differences } from './answer-differences.ts';
 import { inTodaysWords, withoutCorrections } from './corrections.ts';
 import { canRunOffline } from './offline-service.ts';
-import { makeOutputs } from './outputs.ts';
+import { makeOutputs, type Outputs } from './outputs.ts';
 import { outputsOf, RELEASES_WITH_INTERFACES } from './release.ts';
 
 // A developer's machine may forbid network namespaces. In CI the tests then fail.
@@ -14,5 +14,10 @@ describe.each(RELEASES_WITH_INTERFACES)('a program that reads the CSV and JSON o
   it.skipIf(isSkipped)('gets the same in every row of every list and report', { tags: 'iproute' }, async () => {
     const today = await makeOutputs(release, join(PROJECT, 'dist/src/main.js'));
     expect(withoutCorrections(release, differences(inTodaysWords(outputsOf(release)), today, ''))).toEqual([]);
+    // It has more rows now, so the comparison above stops at their number.
+    const changesIn = ({ reports }: Outputs) =>
+      (reports['changes.en.json'] as { tables: { configuration: object[] } }).tables.configuration;
+    for (const row of changesIn(inTodaysWords(outputsOf(release))))
+      expect(changesIn(today)).toContainEqual(expect.objectContaining(row));
   });
 });

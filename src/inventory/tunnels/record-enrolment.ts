@@ -33,6 +33,7 @@ import { keysIn, TunnelKeys } from './tunnel-keys.ts';
 import { calling, type InvitationLine, type Tunnel } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 import type { Finding } from '../../kernel/finding.ts';
+import { withoutMapping } from '../../kernel/ip-address.ts';
 
 /** The exit codes of a reusable command, as in `scripts/enrol.sh`. */
 export const TRY_AGAIN = 75;
@@ -213,6 +214,3 @@ export class RecordEnrolment {
     return [`${hostname} has connected for the customer "${customer?.name}".`, ...(isSpent ? [] : [STILL_UNUSED])];
   }
 }
-
-/** A listener on both kinds of address sees an IPv4 caller as `::ffff:192.0.2.1`. */
-const withoutMapping = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/, '');

@@ -2,6 +2,7 @@ import type { NestExpressApplication } from '@nestjs/platform-express';
 import type { Request } from 'express';
 import ipaddr from 'ipaddr.js';
 import type { AllowedRanges } from '../outgoing/addresses.ts';
+import { withoutMapping } from '../../kernel/ip-address.ts';
 
 /** Trusts `X-Forwarded-For` only from these proxies. @param proxies ranges in CIDR notation */
 export const trustProxies = (app: NestExpressApplication, proxies: readonly string[]): void => {
@@ -9,7 +10,8 @@ export const trustProxies = (app: NestExpressApplication, proxies: readonly stri
 };
 
 /** The address of the client: the last one in front of the trusted proxies. */
-export const remoteAddressOf = (request: Request): string => request.ip ?? request.socket.remoteAddress ?? '';
+export const remoteAddressOf = (request: Request): string =>
+  withoutMapping(request.ip ?? request.socket.remoteAddress ?? '');
 
 /**
  * Whether a request comes from one of these addresses. A request through an untrusted proxy could come from anywhere, so it never does.

@@ -2,12 +2,13 @@ import { Injectable } from '@nestjs/common';
 import type { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import { FIRST_ADMIN_TOKEN } from '../../kernel/bearer.ts';
 import type { Body } from '../rules/document.ts';
-import { CHANGE_KINDS, changesBody, type ChangeInReport } from '../rules/kinds/changes.ts';
+import { changesBody, LEFT_OUT_KINDS, type ChangeInReport } from '../rules/kinds/changes.ts';
 import { JobsOnRecord } from '../jobs-on-record.ts';
 import { KnownActors } from '../known-actors.ts';
 import type { ReportQuestion, ReportSource, Names } from '../report-source.ts';
 import { ReportSourcesStore } from '../report-sources.store.ts';
 import { eventFor } from '../../audit/rules/withheld.ts';
+import { withoutMapping } from '../../kernel/ip-address.ts';
 
 @Injectable()
 export class ChangesSource implements ReportSource {
@@ -21,7 +22,7 @@ export class ChangesSource implements ReportSource {
     const { names, frame, words, pace } = question;
     const jobs = await this.jobs.of(question);
     const events: AuditEventRow[] = [];
-    for await (const event of this.sources.events(question, CHANGE_KINDS)) {
+    for await (const event of this.sources.changes(question, LEFT_OUT_KINDS)) {
       pace.take(1);
       events.push(eventFor(question.scope, event));
     }
@@ -34,7 +35,7 @@ export class ChangesSource implements ReportSource {
       customer: names.customer(customerId),
       by: nameOf(actor),
       tokenId: actor.kind === 'token' ? actor.tokenId : null,
-      address: actor.kind === 'token' ? actor.remoteAddress : null,
+      address: actor.kind === 'token' ? withoutMapping(actor.remoteAddress) : null,
     }));
     return this.jobs.withProofs(question, changesBody({ jobs, configuration }, frame, words));
   }

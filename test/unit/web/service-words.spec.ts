@@ -4,7 +4,6 @@ import { STEPS } from '../../../src/changes/catalogue.ts';
 import { FORMER_STEPS } from '../../../src/changes/engine/step.ts';
 import { LINES } from '../../../src/kernel/findings/lines.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
-import { MINOR_EVENTS } from '../../../web/words/service/events.ts';
 import { PROBLEMS } from '../../../src/guests/guests.schema.ts';
 import { WARNINGS } from '../../../src/guests/rules/prediction/warnings.ts';
 import { words as french } from '../../../web/words/service/french.ts';
@@ -16,7 +15,6 @@ const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'cep
 const texts = new Set([
   ...STEPS.flatMap(({ title, undoTitle }) => (undoTitle ? [title, undoTitle] : [title])),
   ...FORMER_STEPS.values().flatMap(({ title, undo }) => (undo ? [title, undo] : [title])),
-  ...Object.values(MINOR_EVENTS),
   ...ALERT_RULES.map(({ why }) => why),
   ...Object.values({ ...WARNINGS, ...PROBLEMS }),
 ]);

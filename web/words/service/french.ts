@@ -1,4 +1,5 @@
 import { FR_CHECKS } from '../../../src/diagnosis/rules/words/fr-checks.ts';
+import { FR_EVENTS } from '../../../src/reports/rules/words/fr-changes.ts';
 import { FR_GUESTS } from '../../../src/reports/rules/words/fr-guests.ts';
 import { FR_VOCABULARY } from '../../../src/reports/rules/words/fr-vocabulary.ts';
 import remediesByCode from './fr-remedies.json' with { type: 'json' };
@@ -15,5 +16,5 @@ export const words = {
   ...checks,
   ...guestWords(FR_GUESTS.reasons),
   ...FR_VOCABULARY.causes,
-  ...FR_VOCABULARY.changeKinds,
+  ...FR_EVENTS,
 };

@@ -1,4 +1,5 @@
 import { DE_CHECKS } from '../../../src/diagnosis/rules/words/de-checks.ts';
+import { DE_EVENTS } from '../../../src/reports/rules/words/de-changes.ts';
 import { DE_GUESTS } from '../../../src/reports/rules/words/de-guests.ts';
 import { DE_VOCABULARY } from '../../../src/reports/rules/words/de-vocabulary.ts';
 import remediesByCode from './de-remedies.json' with { type: 'json' };
@@ -15,5 +16,5 @@ export const words = {
   ...checks,
   ...guestWords(DE_GUESTS.reasons),
   ...DE_VOCABULARY.causes,
-  ...DE_VOCABULARY.changeKinds,
+  ...DE_EVENTS,
 };

@@ -1,12 +1,30 @@
+import type { AuditKind } from '../../../audit/rules/event.ts';
 import type { Instant } from '../../../kernel/time.ts';
 import type { Body, ReportFrame, Table } from '../document.ts';
 import { customerField, figuresOf, tableOf } from '../tables.ts';
-import { EN_VOCABULARY } from '../words/en-vocabulary.ts';
 import type { Words } from '../words/words.ts';
 import { byTime, jobFields, jobFigures, lengthOf, type JobInReport } from './jobs.ts';
 
-/** The audit events that count as configuration changes are those with a name in the catalogue. */
-export const CHANGE_KINDS: readonly string[] = Object.keys(EN_VOCABULARY.changeKinds);
+type Reason = keyof Words['changes']['whyLeftOut'];
+
+/** The report has every audit event but these, and these too if a person did it. Its notes name them, with the reason. */
+const LEFT_OUT: Readonly<Record<Reason, readonly AuditKind[]>> = {
+  jobs: [
+    ...(['job.requested', 'job.ended', 'job.taken-over', 'step.started', 'step.undo-started'] as const),
+    ...(['rotation.asked', 'campaign.member-begun', 'campaign.phase-begun', 'proofs.started', 'proofs.ended'] as const),
+  ],
+  certificates: [
+    ...(['certificate.reserved', 'certificate.issued', 'certificate.installed'] as const),
+    ...(['certificate.superseded', 'certificate.discarded'] as const),
+  ],
+  observations: [
+    ...(['vote.changed', 'conformance.changed', 'host-key.seen', 'certificate.seen', 'certificate.expired'] as const),
+    ...(['alert.opened', 'alert.updated', 'alert.resolved'] as const),
+    ...(['incident.opened', 'incident.updated', 'incident.resolved'] as const),
+  ],
+};
+
+export const LEFT_OUT_KINDS: readonly AuditKind[] = Object.values(LEFT_OUT).flat();
 
 export interface ChangeInReport {
   readonly at: Instant;
@@ -39,9 +57,18 @@ export const changesBody = ({ jobs, configuration }: ChangesData, frame: Frame, 
     ],
     chart: null,
     tables: [jobsTable(jobs, frame, words), configurationTable(configuration, frame, words)],
-    notes,
+    notes: [...notes, ...leftOutNotes(words)],
   };
 };
+
+/** Does not compile while a kind of event has no name. */
+const namesOfKinds = ({ changeKinds }: Words): Readonly<Record<AuditKind, string>> => changeKinds;
+
+const leftOutNotes = (words: Words): string[] =>
+  Object.entries(LEFT_OUT).map(([reason, kinds]) => {
+    const names = kinds.map((kind) => namesOfKinds(words)[kind]);
+    return words.changes.leftOut(words.changes.whyLeftOut[reason as Reason], names.join(', '));
+  });
 
 const jobsTable = (jobs: readonly JobInReport[], frame: Frame, words: Words): Table => {
   const { jobs: title, jobsAbout: about, noJobs: empty } = words.changes;

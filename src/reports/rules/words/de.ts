@@ -1,4 +1,5 @@
 import { DE_AVAILABILITY } from './de-availability.ts';
+import { DE_CHANGES, DE_EVENTS } from './de-changes.ts';
 import { DE_GUESTS } from './de-guests.ts';
 import { DE_OUTLOOK } from './de-outlook.ts';
 import { DE_SUMMARY } from './de-summary.ts';
@@ -227,21 +228,6 @@ export const DE = {
       'Zugänge sind durch den SHA-256-Fingerabdruck ihres öffentlichen Schlüssels bezeichnet.',
     ],
   },
-  changes: {
-    jobs: 'Aufträge',
-    jobsAbout: 'Nur Aufträge ändern Hosts.',
-    configuration: 'Konfiguration',
-    configurationAbout: 'Änderungen an Daten und Einstellungen von Umpire, aus dem Audit-Protokoll.',
-    noJobs: 'Es wurden keine Aufträge erteilt.',
-    noConfiguration: 'Es gab keine Änderungen.',
-    figures: {
-      jobs: 'Aufträge',
-      done: 'Abgeschlossen',
-      notDone: 'Nicht abgeschlossen',
-      underWay: 'In Arbeit',
-      configuration: 'Konfigurationsänderungen',
-      people: 'Token mit Änderungen',
-    },
-    notes: ['Ein rückgängig gemachter Auftrag hat alle seine Änderungen zurückgenommen.'],
-  },
+  changes: DE_CHANGES,
+  changeKinds: DE_EVENTS,
 } as const;

@@ -1,4 +1,5 @@
 import { EN_AVAILABILITY } from './en-availability.ts';
+import { EN_CHANGES, EN_EVENTS } from './en-changes.ts';
 import { EN_GUESTS } from './en-guests.ts';
 import { EN_OUTLOOK } from './en-outlook.ts';
 import { EN_SUMMARY } from './en-summary.ts';
@@ -224,21 +225,6 @@ export const EN = {
       'Credentials are identified by the SHA-256 fingerprint of their public key.',
     ],
   },
-  changes: {
-    jobs: 'Jobs',
-    jobsAbout: 'Only jobs change hosts.',
-    configuration: 'Configuration',
-    configurationAbout: 'Changes to Umpire’s own data and settings, from the audit log.',
-    noJobs: 'No jobs were requested.',
-    noConfiguration: 'There were no changes.',
-    figures: {
-      jobs: 'Jobs',
-      done: 'Completed',
-      notDone: 'Not completed',
-      underWay: 'In progress',
-      configuration: 'Configuration changes',
-      people: 'Tokens that made changes',
-    },
-    notes: ['An undone job has reverted all of its changes.'],
-  },
+  changes: EN_CHANGES,
+  changeKinds: EN_EVENTS,
 } as const;

@@ -1,4 +1,5 @@
 import { FR_AVAILABILITY } from './fr-availability.ts';
+import { FR_CHANGES, FR_EVENTS } from './fr-changes.ts';
 import { FR_GUESTS } from './fr-guests.ts';
 import { FR_OUTLOOK } from './fr-outlook.ts';
 import { FR_SUMMARY } from './fr-summary.ts';
@@ -229,21 +230,6 @@ export const FR = {
       'Un identifiant est désigné par l’empreinte SHA-256 de sa clé publique.',
     ],
   },
-  changes: {
-    jobs: 'Tâches',
-    jobsAbout: 'Seules les tâches changent les hôtes.',
-    configuration: 'Configuration',
-    configurationAbout: 'Changements des données et des réglages d’Umpire, d’après le journal d’audit.',
-    noJobs: 'Aucune tâche n’a été demandée.',
-    noConfiguration: 'Il n’y a eu aucun changement.',
-    figures: {
-      jobs: 'Tâches',
-      done: 'Réussies',
-      notDone: 'Non abouties',
-      underWay: 'En cours',
-      configuration: 'Changements de configuration',
-      people: 'Jetons à l’origine de changements',
-    },
-    notes: ['Une tâche annulée et rétablie a défait tous ses changements.'],
-  },
+  changes: FR_CHANGES,
+  changeKinds: FR_EVENTS,
 } as const;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { mappingsOf, SOURCES } from '../../../../src/reports/rules/framework-map.ts';
-import { CHANGE_KINDS } from '../../../../src/reports/rules/kinds/changes.ts';
+import { LEFT_OUT_KINDS } from '../../../../src/reports/rules/kinds/changes.ts';
 import { ARBITER_CHECKS } from '../../../../src/conformance/rules/arbiter-checks.ts';
 import { INSTANCE_CHECKS } from '../../../../src/conformance/rules/instance-checks.ts';
 import { CLUSTER_CHECKS } from '../../../../src/conformance/rules/cluster-checks.ts';
@@ -87,8 +87,13 @@ describe('reports of jobs', () => {
     expect(Object.keys(wordsIn(language).jobKinds).toSorted()).toEqual(JOB_KINDS.toSorted());
   });
 
-  it('all named configuration changes are audit events', () => {
-    expect(CHANGE_KINDS.filter((kind) => !(AUDIT_KINDS as readonly string[]).includes(kind))).toEqual([]);
+  it.each(REPORT_LANGUAGES)('every kind of audit event has a name in %s', (language) => {
+    expect(Object.keys(wordsIn(language).changeKinds).toSorted()).toEqual(AUDIT_KINDS.toSorted());
+  });
+
+  it('changes names each kind of event that it leaves out', () => {
+    const notes = report('changes').notes.join();
+    expect(LEFT_OUT_KINDS.filter((kind) => !notes.includes(wordsIn('en').changeKinds[kind]))).toEqual([]);
   });
 });
 
