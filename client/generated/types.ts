@@ -5821,11 +5821,18 @@ export type NewReport = {
      * Only this customer. Default: all customers.
      */
     customerId?: string;
-    from: string;
+    /**
+     * In UTC: `2026`, `2026-Q4`, `2026-11`, or the first and last day, as in `2026-11-05..2026-11-20`. If it is not over, it ends now.
+     */
+    period?: string;
+    /**
+     * With `to`, instead of `period`.
+     */
+    from?: string;
     /**
      * Exclusive. Not in the future, and at most 366 days after `from`.
      */
-    to: string;
+    to?: string;
 };
 
 export type Report = {

@@ -24,11 +24,17 @@ export const newReport = z
   .strictObject({
     ...reportOptions,
     customerId: uuid.optional().describe('Only this customer. Default: all customers.'),
-    from: time,
-    to: time.describe('Exclusive. Not in the future, and at most 366 days after `from`.'),
+    period: z
+      .string()
+      .optional()
+      .describe(
+        'In UTC: `2026`, `2026-Q4`, `2026-11`, or the first and last day, as in `2026-11-05..2026-11-20`. If it is not over, it ends now.',
+      ),
+    from: time.optional().describe('With `to`, instead of `period`.'),
+    to: time.optional().describe('Exclusive. Not in the future, and at most 366 days after `from`.'),
   })
   .meta({
-    example: { kind: 'availability', format: 'pdf', from: '2026-10-01T00:00:00Z', to: '2026-11-01T00:00:00Z' },
+    example: { kind: 'availability', format: 'pdf', period: '2026-10' },
   })
   .meta({ id: 'NewReport' });
 export type NewReport = z.output<typeof newReport>;

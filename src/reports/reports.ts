@@ -7,7 +7,7 @@ import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, invalid, notFound } from '../kernel/refusal.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
-import { iso, type Clock, type Period } from '../kernel/time.ts';
+import { iso, type Clock, type Instant, type Period } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -17,6 +17,7 @@ import type { FinishedReport, Report } from './report.entity.ts';
 import type { NewReport } from './reports.schema.ts';
 import { ReportsStore } from './reports.store.ts';
 import { reportFileName } from './rules/file-name.ts';
+import { periodCalled } from './rules/period-names.ts';
 import { reportPeriod } from './rules/periods.ts';
 
 /** For one customer, or for the MSP. The limit stops a program that requests reports in a loop. */
@@ -69,9 +70,8 @@ export class Reports implements OnModuleInit {
   }
 
   /** @throws Refusal for an invalid period, an unknown customer, or too many unfinished reports */
-  async create(caller: Caller, { customerId: asked, from, to, ...options }: NewReport): Promise<Report> {
-    const period = reportPeriod(from, to, this.clock.now());
-    if (!period.ok) throw invalid(period.findings);
+  async create(caller: Caller, { customerId: asked, period: name, from, to, ...options }: NewReport): Promise<Report> {
+    const period = requirePeriod({ period: name, from, to }, this.clock.now());
     const customerId = ownerFor(caller, asked);
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.reports.find(tx, scope, id));
@@ -79,7 +79,7 @@ export class Reports implements OnModuleInit {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
       if ((await this.reports.countUnfinished(tx, customerId)) >= MAX_UNFINISHED)
         throw conflict('too_many_reports', { max: MAX_UNFINISHED });
-      const request = { ...options, customerId, ...period.value, scheduleId: null };
+      const request = { ...options, customerId, ...period, scheduleId: null };
       return this.enqueue(tx, caller.actor, request, caller.newResourceId ?? randomUUIDv7());
     });
   }
@@ -134,6 +134,23 @@ export class Reports implements OnModuleInit {
     }
   }
 }
+
+const requirePeriod = (asked: Pick<NewReport, 'period' | 'from' | 'to'>, now: Instant): Period => {
+  const { from, to } = asked.period === undefined ? asked : timesOf(asked.period, now);
+  const isTwice = asked.period !== undefined && (asked.from ?? asked.to) !== undefined;
+  if (from === undefined || to === undefined || isTwice)
+    throw invalid('period_invalid', { reason: 'no-report-period' });
+  const period = reportPeriod(from, to, now);
+  if (!period.ok) throw invalid(period.findings);
+  return period.value;
+};
+
+/** A period that is not over ends now. */
+const timesOf = (name: string, now: Instant): { from: string; to: string } => {
+  const period = periodCalled(name);
+  if (!period) throw invalid('period_invalid', { reason: 'bad-name' });
+  return { from: iso(period.from), to: iso(period.from < now && now < period.to ? now : period.to) };
+};
 
 const auditedReport = ({ id: reportId, kind: reportKind, from, to, format, scheduleId }: Report) => ({
   reportId,

@@ -10,9 +10,9 @@ import { List } from '../parts/table.tsx';
 import { isMsp, may } from '../service/session.ts';
 import { serviceNow } from '../service/time.ts';
 import { umpire, type NewReport, type NewReportSchedule } from '../service/umpire.ts';
-import { DAY_MS, iso, utcDay } from '../words/format.ts';
+import { utcDay } from '../words/format.ts';
 import { REPORT_KINDS } from '../words/terms.ts';
-import { language, LANGUAGES, t } from '../words/translate.ts';
+import { language, LANGUAGES, locale, t } from '../words/translate.ts';
 import { cronFields } from './settings/schedules.tsx';
 
 const reportFields = ({ customerId, kind }: Partial<NewReport> = {}): (Field | false)[] => [
@@ -28,27 +28,39 @@ const reportFields = ({ customerId, kind }: Partial<NewReport> = {}): (Field | f
   },
 ];
 
+/** The last three months, four quarters and two years, each beginning with the present one, by their names in the API. */
+const recentPeriods = (): Record<string, string> => {
+  const monthsAgo = (count: number): Date => {
+    const now = new Date(serviceNow());
+    return new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - count));
+  };
+  const monthWords = new Intl.DateTimeFormat(locale, { month: 'long', year: 'numeric', timeZone: 'UTC' });
+  const periods: Record<string, string> = {};
+  for (const day of [0, 1, 2].map(monthsAgo)) periods[day.toISOString().slice(0, 7)] = monthWords.format(day);
+  for (const day of [0, 3, 6, 9].map(monthsAgo)) {
+    const [year, quarter] = [String(day.getUTCFullYear()), Math.floor(day.getUTCMonth() / 3) + 1];
+    periods[`${year}-Q${quarter}`] = t('Q{quarter} {year}', { quarter, year });
+  }
+  // As days, because an object puts a key that is a number before all others.
+  for (const year of [0, 12].map((count) => String(monthsAgo(count).getUTCFullYear())))
+    periods[`${year}-01-01..${year}-12-31`] = year;
+  return periods;
+};
+
 /** @param next the page to show afterwards */
-const createReport = (given: Partial<NewReport>, next?: string): void => {
-  const today = iso(serviceNow()).slice(0, 10);
+const createReport = (given: Partial<NewReport>, next?: string): void =>
   ask<NewReport>(t('Create a report'), {
-    fields: [
-      ...reportFields(given),
-      { name: 'from', label: t('First day'), type: 'date', value: `${today.slice(0, 8)}01` },
-      { name: 'to', label: t('Last day'), type: 'date', value: today, hint: 'UTC' },
+    fields: [...reportFields(given), { name: 'period', label: t('Period'), options: recentPeriods(), hint: 'UTC' }],
+    rarely: [
+      { name: 'from', label: t('First day'), type: 'date', isOptional: true, hint: t('Instead of the period above.') },
+      { name: 'to', label: t('Last day'), type: 'date', isOptional: true },
     ],
     button: t('Create a report'),
-    submit: ({ from, to, ...report }) =>
+    submit: ({ from, to, period, ...report }) =>
       umpire.reports
-        .create({
-          ...given,
-          ...report,
-          from: iso(from),
-          to: iso(Math.min(Date.parse(to) + DAY_MS, serviceNow() - 1_000)),
-        })
+        .create({ ...given, ...report, period: (from ?? to) ? `${from}..${to}` : period })
         .then(() => next && go(next)),
   });
-};
 
 const COVERS = { month: t('the previous month'), week: t('the previous week'), day: t('the previous day') };
 

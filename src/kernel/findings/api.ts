@@ -140,13 +140,15 @@ export const API = {
     {
       status: 400,
       remedy:
-        'Send `month=2026-11`, or `from` and `to` at most 366 days apart, but not both. A report takes `from` and `to`.',
+        'Send `month=2026-11`, or `from` and `to` at most 366 days apart, but not both. A report takes `period` instead of `month`.',
     },
     {
       period_invalid: {
         message: () => '`to` must be later than `from`.',
         refusal: refusalByReason({
           'no-period': 'Enter either a month (2026-11), or both from and to, with to after from.',
+          'no-report-period': 'Enter either a period (2026-Q4), or both from and to.',
+          'bad-name': 'Enter the period like 2026, 2026-Q4 or 2026-11, or as two existing days, the earlier one first.',
           'bad-month': 'Enter the month in the form 2026-11.',
         }),
       },

@@ -1,4 +1,5 @@
-import { iso, type Instant } from '../../kernel/time.ts';
+import type { Period } from '../../kernel/time.ts';
+import { nameOfPeriod } from './period-names.ts';
 import type { ReportFormat, ReportKind } from './report-kind.ts';
 
 const NAME_CHARACTERS = 40;
@@ -18,12 +19,11 @@ interface NameParts {
   readonly format: ReportFormat;
   /** null: all customers. */
   readonly customer: string | null;
-  readonly period: { readonly from: Instant; readonly to: Instant };
+  readonly period: Period;
 }
 
-/** @example 'umpire-availability-acme-2026-11-01-2026-12-01.pdf' */
+/** @example 'umpire-availability-acme-2026-Q4.pdf' */
 export const reportFileName = ({ kind, format, customer, period }: NameParts): string => {
-  const day = (at: Instant): string => iso(at).slice(0, 10);
-  const parts = ['umpire', kind, plain(customer ?? ''), day(period.from), day(period.to)];
+  const parts = ['umpire', kind, plain(customer ?? ''), nameOfPeriod(period)];
   return `${parts.filter((part) => part !== '').join('-')}.${format}`;
 };

@@ -206,6 +206,29 @@ describe('the umpire command on a small fleet', () => {
   });
 
   it.each([
+    ['--quarter Q4/2025', '2025-Q4'],
+    ['--year 2025', '2025'],
+    ['--month 2/2025', '2025-02'],
+    ['--from 2025-02-03 --to 2025-02-28', '2025-02-03-to-2025-02-28'],
+  ])('report takes %s, and prints the id', async (flags, name) => {
+    const { out, err } = await user.run('report', 'access', '--format', 'csv', ...flags.split(' '));
+    expect(out).toBe(`umpire-access-${name}.csv\n`);
+    const id = /^Report ID: (\S+)\n$/.exec(err)?.[1];
+    expect(await user.json('api', 'GET', `reports/${id}`)).toMatchObject({ fileName: out.trim() });
+  });
+
+  it.each([
+    ['--from 2025-02-03', 'Give both --from and --to.'],
+    ['--year 2025 --month 2025-02', 'Give only one of'],
+    ['--quarter 2025-02', 'Write it like 2026-Q4.'],
+  ])('report refuses %s', async (flags, why) => {
+    expect(await user.run('report', 'access', ...flags.split(' '))).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining(why),
+    });
+  });
+
+  it.each([
     [
       'bash',
       'source <(umpire completion bash); COMP_WORDS=(umpire vote hansen-); COMP_CWORD=2; _umpire; printf "%s\\n" "${COMPREPLY[@]}"',

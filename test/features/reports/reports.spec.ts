@@ -50,7 +50,7 @@ onEachDatabase('a report', (start) => {
     expect(bytes.toString().startsWith(begins)).toBe(true);
     expect(headers['content-type']).toBe(type);
     expect(headers['content-disposition']).toBe(`attachment; filename="${fileName}"`);
-    expect(fileName).toBe(`umpire-availability-the-customer-2026-11-20-2026-11-22.${format}`);
+    expect(fileName).toBe(`umpire-availability-the-customer-2026-11-20-to-2026-11-22.${format}`);
     expect(headers['content-length']).toBe(String(bytes.length));
     expect(headers['cache-control']).toContain('no-store');
     expect({ sha256, length }).toEqual({

@@ -187,9 +187,9 @@ describe('the request for a report', () => {
   it('gives a file name that is safe everywhere', () => {
     const name = (customer: string | null) =>
       reportFileName({ kind: 'access', format: 'pdf', customer, period: PERIOD });
-    expect(name('Hôpital Saint-Éloi')).toBe('umpire-access-hopital-saint-eloi-2026-11-01-2026-12-01.pdf');
-    expect(name(null)).toBe('umpire-access-2026-11-01-2026-12-01.pdf');
+    expect(name('Hôpital Saint-Éloi')).toBe('umpire-access-hopital-saint-eloi-2026-11.pdf');
+    expect(name(null)).toBe('umpire-access-2026-11.pdf');
     for (const hostile of ['../../etc/passwd', 'a"b\r\nX: y', 'кластер', '=1', 'x'.repeat(300)])
-      expect(name(hostile)).toMatch(/^umpire-access(-[a-z0-9-]{1,40})?-2026-11-01-2026-12-01\.pdf$/);
+      expect(name(hostile)).toMatch(/^umpire-access(-[a-z0-9-]{1,40})?-2026-11\.pdf$/);
   });
 });
