@@ -30,7 +30,7 @@ import { PacedSsh } from './platform/ssh/paced-ssh.ts';
 import { Ssh2Connector } from './platform/ssh/ssh2-connector.ts';
 import type { Ssh } from './platform/ssh/ssh.ts';
 import { sealingKey } from './sealing-key.ts';
-import { NamesInterceptor } from './inventory/names/names.interceptor.ts';
+import { NamesInterceptor } from './names/names.interceptor.ts';
 import { JobKinds } from './changes/engine/job-kinds.ts';
 import { newJob, newJobOfKinds } from './changes/engine/records/job-requests.schema.ts';
 

@@ -9,7 +9,7 @@ import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
-import { NamesModule } from '../inventory/names/names.module.ts';
+import { NamesModule } from '../names/names.module.ts';
 import { RenewalModule } from '../renewal/renewal.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { AlertRulesController } from './alert-rules.controller.ts';

@@ -1,4 +1,5 @@
 import { Global, Module } from '@nestjs/common';
+import { NamesModule } from '../names/names.module.ts';
 import { AuditController } from './audit.controller.ts';
 import { AuditStore } from './audit.store.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';
@@ -10,11 +11,13 @@ import { ExportController, ExportsAtOnce } from './export.controller.ts';
 import { KeepCheckpoints, RecheckLog } from './keep-checkpoints.ts';
 import { LogKey } from './log-key.ts';
 import { CheckpointFiles } from './checkpoint-files.ts';
+import { NamedEvents } from './named-events.ts';
 import { Prove } from './prove.ts';
 
 /** Global, because every room writes audit events. */
 @Global()
 @Module({
+  imports: [NamesModule],
   controllers: [AuditController, CheckpointsController, ExportController],
   providers: [
     AuditStore,
@@ -24,11 +27,12 @@ import { Prove } from './prove.ts';
     CheckpointFiles,
     AuditCheckpoints,
     Prove,
+    NamedEvents,
     ExportAudit,
     ExportsAtOnce,
     RecheckLog,
     KeepCheckpoints,
   ],
-  exports: [AuditStore, AuditCheckpoints, KeepCheckpoints],
+  exports: [AuditStore, NamedEvents, AuditCheckpoints, KeepCheckpoints],
 })
 export class AuditModule {}

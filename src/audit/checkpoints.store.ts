@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Between, IsNull } from 'typeorm';
+import { Between, IsNull, LessThanOrEqual } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
@@ -25,6 +25,12 @@ export class CheckpointsStore {
   /** @param from the smallest size @param to the largest size */
   between(session: Session, from: number, to: number): Promise<AuditCheckpointRow[]> {
     return session.manager.find(AuditCheckpointRow, { where: { size: Between(from, to) }, order: { size: 'ASC' } });
+  }
+
+  /** The size of the last checkpoint that covers at most this many events; 0 without one. */
+  async sizeUpTo(session: Session, size: number): Promise<number> {
+    const where = { size: LessThanOrEqual(size) };
+    return (await session.manager.findOne(AuditCheckpointRow, { where, order: { size: 'DESC' } }))?.size ?? 0;
   }
 
   page(session: Session, request: PageRequest): Promise<Page<AuditCheckpointRow>> {

@@ -4,9 +4,12 @@ import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import { definedOnly, findPage, pageFrom, type Page, type PageRequest } from '../platform/database/page.ts';
+import { plainRows } from '../platform/database/rows.ts';
 import { indexed } from '../platform/database/index-choice.ts';
 import { AuditEventRow, byAJob, byAPerson, byAToken } from './audit-event.entity.ts';
+import type { InTurn } from './audit-tree.store.ts';
 import { canonicalJson } from './rules/leaf.ts';
+import type { LeafRange } from './rules/merkle.ts';
 
 export interface AuditFilter {
   readonly kind?: string | undefined;
@@ -74,3 +77,33 @@ export const findEvents = (
   const where = { ...withinUnindexed(filter), ...definedOnly({ kind }), ...origin };
   return findPage(session.manager, AuditEventRow, where, request);
 };
+
+const END_OF_PIECE = 'SELECT at FROM audit_events WHERE at >= ? AND at <= ? ORDER BY at LIMIT 1 OFFSET 5000';
+const POSITIONS = 'SELECT MIN(seq) AS first, MAX(seq) AS last FROM audit_events WHERE at >= ? AND at <= ?';
+
+/**
+ * The part of the log that has all events of a period. It may have others too, because the clock may have been set back.
+ * @returns null if there are none
+ */
+export const positionsBetween = async (
+  session: Session,
+  from: number | undefined,
+  to: number | undefined,
+  inTurn: InTurn,
+): Promise<LeafRange | null> => {
+  const end = to ?? Number.MAX_SAFE_INTEGER;
+  let range: LeafRange | null = null;
+  for (let start = from ?? Number.MIN_SAFE_INTEGER; start <= end;) {
+    const [edge] = await inTurn(() => plainRows<{ at: number | string }>(session, END_OF_PIECE, [start, end]));
+    const piece = [start, Number(edge?.at ?? end)] as const;
+    const [found] = await plainRows<Record<'first' | 'last', number | string | null>>(session, POSITIONS, [...piece]);
+    if (found && found.first !== null) range = including(range, Number(found.first), Number(found.last));
+    start = piece[1] + 1;
+  }
+  return range;
+};
+
+const including = (range: LeafRange | null, first: number, last: number): LeafRange => ({
+  from: Math.min(first, range?.from ?? first),
+  to: Math.max(last + 1, range?.to ?? 0),
+});

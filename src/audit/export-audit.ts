@@ -10,14 +10,17 @@ import { AuditTreeStore, type HeadOf, type InTurn } from './audit-tree.store.ts'
 import { AuditStore, type StoredEvent } from './audit.store.ts';
 import { AuditCheckpoints, type SignedHead } from './checkpoints.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
-import { cefEvent, csvEvent, CSV_HEAD, leafOf, storedEventFor } from './export-rows.ts';
-import type { AuditFilter } from './event-pages.store.ts';
+import { cefEvent, csvEvent, CSV_HEAD, leafOf, storedEventFor, type NamedEvent } from './export-rows.ts';
+import { positionsBetween, type AuditFilter } from './event-pages.store.ts';
+import { NamedEvents } from './named-events.ts';
 
 export const EXPORT_FORMATS = ['ndjson', 'csv', 'cef'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
-export interface ExportAsked extends Omit<AuditFilter, 'kind'> {
+export interface ExportAsked extends Omit<AuditFilter, 'jobId' | 'onlyPeople'> {
   readonly format: ExportFormat;
+  /** Only the events with a higher `seq`. */
+  readonly after?: number | undefined;
 }
 
 export interface Export {
@@ -32,7 +35,10 @@ const PLACES = 16_384;
 
 /** Which events are included. */
 interface Shown {
+  readonly reader: Scope;
   readonly scope: Scope;
+  /** No event outside it is included. */
+  readonly range: LeafRange;
   readonly includes: (event: StoredEvent) => boolean;
 }
 
@@ -59,6 +65,7 @@ export class ExportAudit {
     private readonly tree: AuditTreeStore,
     private readonly kept: CheckpointsStore,
     private readonly checkpoints: AuditCheckpoints,
+    private readonly named: NamedEvents,
   ) {}
 
   /** @throws a problem: 404 for a customer outside of the scope, or as `AuditCheckpoints.at` does */
@@ -66,9 +73,17 @@ export class ExportAudit {
     const visible = narrowed(scope, asked.customerId);
     if (visible === null) throw notFound('customer');
     const head = await this.checkpoints.current();
-    const { from = -Infinity, to = Infinity } = asked;
-    const includes = ({ at }: StoredEvent): boolean => Number(at) >= from && Number(at) <= to;
-    return { size: head.size, chunks: this.chunks(asked.format, head, { scope: visible, includes }) };
+    const shown = { reader: scope, scope: visible, range: await this.rangeOf(asked, head), includes: matches(asked) };
+    return { size: head.size, chunks: this.chunks(asked.format, head, shown) };
+  }
+
+  private async rangeOf({ from, to, after = -1 }: ExportAsked, { size }: SignedHead): Promise<LeafRange> {
+    const inPeriod =
+      (from ?? to) === undefined
+        ? { from: 0, to: size }
+        : await positionsBetween(this.database.read, from, to, this.inTurn);
+    const end = Math.min(size, inPeriod?.to ?? size);
+    return { from: Math.min(end, Math.max(after + 1, inPeriod?.from ?? size)), to: end };
   }
 
   private chunks(format: ExportFormat, head: SignedHead, shown: Shown): AsyncGenerator<string> {
@@ -76,23 +91,27 @@ export class ExportAudit {
       case 'ndjson':
         return this.ndjson(head, shown);
       case 'csv':
-        return this.rows(head.size, shown, csvEvent, CSV_HEAD);
+        return this.rows(shown, csvEvent, CSV_HEAD);
       case 'cef':
-        return this.rows(head.size, shown, cefEvent, '');
+        return this.rows(shown, cefEvent, '');
     }
   }
 
-  private async *rows(size: number, shown: Shown, print: (event: StoredEvent) => string, first: string) {
+  private async *rows(shown: Shown, print: (event: NamedEvent) => string, first: string) {
     yield first;
-    for await (const { events } of this.pages(size, shown))
-      yield events.map((event) => print(storedEventFor(shown.scope, event))).join('');
+    for await (const { events } of this.pages(shown)) {
+      const readable = events.map((event) => storedEventFor(shown.scope, event));
+      yield (await this.named.of(shown.reader, readable)).map(print).join('');
+    }
   }
 
+  /** Has the stored checkpoints from the last one before its events on, because a verifier can compare only those. */
   private async *ndjson({ size, text }: SignedHead, shown: Shown): AsyncGenerator<string> {
     const headOf = this.tree.heads(this.database.read, this.inTurn);
     let done = 0;
     let kept = 0;
-    for await (const page of this.pages(size, shown)) {
+    const since = await this.kept.sizeUpTo(this.database.read, shown.range.from);
+    for await (const page of this.pagesUpTo(size, Math.max(0, since - 1), shown)) {
       const checkpoints = await this.inTurn(() => this.kept.between(this.database.read, page.from + 1, page.to));
       kept += checkpoints.length;
       // A changed leaf would not verify, so such an event appears as its hash.
@@ -108,9 +127,17 @@ export class ExportAudit {
     yield textOf([...(await hiddenLines(headOf, { from: done, to: size })), last]);
   }
 
-  private async *pages(size: number, { scope, includes }: Shown): AsyncGenerator<Page> {
-    for (let from = 0; from < size;) {
-      const range = { from, to: Math.min(size, from + PLACES) };
+  /** With empty pages before and after those that have events. */
+  private async *pagesUpTo(size: number, first: number, shown: Shown): AsyncGenerator<Page> {
+    yield { from: first, to: shown.range.from, events: [] };
+    yield* this.pages(shown);
+    for (let from = shown.range.to; from < size; from += PLACES)
+      yield { from, to: Math.min(size, from + PLACES), events: [] };
+  }
+
+  private async *pages({ scope, range: all, includes }: Shown): AsyncGenerator<Page> {
+    for (let { from } = all; from < all.to;) {
+      const range = { from, to: Math.min(all.to, from + PLACES) };
       const events = await this.inTurn(() => this.audit.between(this.database.read, scope, range, ROWS));
       const last = events.length < ROWS ? undefined : events.at(-1);
       const to = last ? Number(last.seq) + 1 : range.to;
@@ -126,6 +153,14 @@ export class ExportAudit {
     return done;
   };
 }
+
+const matches =
+  ({ from, to, kind, tokenId }: ExportAsked) =>
+  (event: StoredEvent): boolean =>
+    Number(event.at) >= (from ?? -Infinity) &&
+    Number(event.at) <= (to ?? Infinity) &&
+    event.kind === (kind ?? event.kind) &&
+    (tokenId === undefined || event.actor.includes(`"tokenId":"${tokenId}"`));
 
 const textOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 

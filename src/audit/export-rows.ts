@@ -2,6 +2,7 @@ import type { Actor, TokenActor } from '../kernel/actor.ts';
 import { instant, iso } from '../kernel/time.ts';
 import { cefLine } from './rules/export/cef.ts';
 import { csvRecord } from './rules/export/csv.ts';
+import { severityOf } from './rules/export/severity.ts';
 import { canonicalJson, hashedOf, leafText } from './rules/leaf.ts';
 import { sha256Base64 } from '../platform/crypto/digest.ts';
 import type { StoredEvent } from './audit.store.ts';
@@ -34,8 +35,37 @@ export const storedEventFor = (scope: Scope, event: StoredEvent): StoredEvent =>
   return shown === whole ? event : { ...event, actor: canonicalJson(shown.actor), data: canonicalJson(shown.data) };
 };
 
-type ActorFields = Partial<Record<keyof TokenActor | 'jobId', string>>;
-const actorOf = ({ actor }: StoredEvent): ActorFields => JSON.parse(actor) as ActorFields;
+export interface NamedEvent extends StoredEvent {
+  readonly by: Actor;
+  readonly actorName: string | null;
+  readonly customerName: string | null;
+}
+
+const actorOf = ({ by }: NamedEvent): Partial<Record<Exclude<keyof TokenActor, 'kind'> | 'jobId', string>> & Actor =>
+  by;
+
+const addressOf = (event: NamedEvent): string => (actorOf(event).remoteAddress ?? '').replace(/^::ffff:(?=\d+\.)/, '');
+
+const dataOf = ({ data }: StoredEvent): Record<string, unknown> => JSON.parse(data) as Record<string, unknown>;
+
+/** An event as a receiver of the log gets it. */
+export const feedEvent = (event: NamedEvent): Readonly<Record<string, unknown>> => {
+  const { id, kind, by: actor, actorName, customerName } = event;
+  const data = dataOf(event);
+  return {
+    seq: Number(event.seq),
+    id,
+    at: iso(instant(Number(event.at))),
+    kind,
+    severity: severityOf(kind, actor.kind, data),
+    actor,
+    actorName,
+    customerId: event.customer_id,
+    customerName,
+    data,
+    leafHash: event.leaf_hash,
+  };
+};
 
 export const CSV_HEAD = csvRecord([
   'seq',
@@ -52,10 +82,12 @@ export const CSV_HEAD = csvRecord([
   'remoteAddress',
   'data',
   'leafHash',
+  'actorName',
+  'customerName',
 ]);
 
 /** An event as a record of CSV. */
-export const csvEvent = (event: StoredEvent): string => {
+export const csvEvent = (event: NamedEvent): string => {
   const actor = actorOf(event);
   return csvRecord([
     String(event.seq),
@@ -63,28 +95,28 @@ export const csvEvent = (event: StoredEvent): string => {
     iso(instant(Number(event.at))),
     event.kind,
     event.customer_id ?? '',
-    actor.kind ?? '',
+    actor.kind,
     actor.tokenId ?? '',
     actor.issuer ?? '',
     actor.subject ?? '',
     actor.jobId ?? '',
     actor.requestId ?? '',
-    actor.remoteAddress ?? '',
+    addressOf(event),
     event.data,
     event.leaf_hash,
+    event.actorName ?? '',
+    event.customerName ?? '',
   ]);
 };
 
 const isV4 = (address: string): boolean => /^\d{1,3}(\.\d{1,3}){3}$/.test(address);
 /** `customer.created` reads "Customer created". */
 const nameOf = (kind: string): string => kind.charAt(0).toUpperCase() + kind.slice(1).replaceAll(/[.-]/g, ' ');
-/** No audit event is an alarm by itself. */
-const SEVERITY = 3;
 
 /** An event as a line of CEF. */
-export const cefEvent = (event: StoredEvent): string => {
+export const cefEvent = (event: NamedEvent): string => {
   const actor = actorOf(event);
-  const address = (actor.remoteAddress ?? '').replace(/^::ffff:(?=\d+\.)/, '');
+  const address = addressOf(event);
   const custom = (at: number, label: string, value: string | null): Record<string, string | null> =>
     value === null ? {} : { [`cs${at}Label`]: label, [`cs${at}`]: value };
   return cefLine({
@@ -93,22 +125,23 @@ export const cefEvent = (event: StoredEvent): string => {
     version: '1',
     signatureId: event.kind,
     name: nameOf(event.kind),
-    severity: SEVERITY,
+    severity: severityOf(event.kind, actor.kind, dataOf(event)),
     extension: {
       rt: String(event.at),
       externalId: event.id,
       cn1Label: 'seq',
       cn1: String(event.seq),
       suid: actor.tokenId ?? null,
-      suser: actor.subject ?? null,
+      suser: event.actorName,
       src: isV4(address) ? address : null,
       ...(address !== '' && !isV4(address) ? { c6a2Label: 'Source IPv6 Address', c6a2: address } : {}),
       ...custom(1, 'customerId', event.customer_id),
-      ...custom(2, 'actor', actor.kind ?? null),
+      ...custom(2, 'actor', actor.kind),
       ...custom(3, 'jobId', actor.jobId ?? null),
       ...custom(4, 'requestId', actor.requestId ?? null),
       ...custom(5, 'data', event.data),
       ...custom(6, 'leafHash', event.leaf_hash),
+      ...(event.customerName !== null && { flexString1Label: 'customerName', flexString1: event.customerName }),
     },
   });
 };

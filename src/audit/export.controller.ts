@@ -5,17 +5,14 @@ import type { Response } from 'express';
 import { z } from 'zod';
 import { AnswersWithFile, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { time, uuid } from '../platform/http/schemas.ts';
 import { customerOf, type Scope } from '../kernel/scope.ts';
 import { tooOften } from '../kernel/refusal.ts';
-import { timeBound } from './audit.schema.ts';
+import { auditQuery, timeBound } from './audit.schema.ts';
 import { EXPORT_FORMATS, ExportAudit, type ExportFormat } from './export-audit.ts';
 
-const exportQuery = z.strictObject({
+const exportQuery = auditQuery.omit({ limit: true, cursor: true, jobId: true }).extend({
   format: z.enum(EXPORT_FORMATS).default('ndjson'),
-  customerId: uuid.optional(),
-  from: time.optional(),
-  to: time.optional(),
+  after: z.coerce.number().int().min(0).optional().describe('Only the events with a higher `seq`.'),
 });
 
 const TYPES: Readonly<Record<ExportFormat, string>> = {
@@ -70,13 +67,13 @@ export class ExportController {
   )
   run(
     @TheCaller() caller: Caller,
-    @Query({ schema: exportQuery }) { format, customerId, ...times }: z.output<typeof exportQuery>,
+    @Query({ schema: exportQuery }) query: z.output<typeof exportQuery>,
     @Res() response: Response,
   ) {
-    const from = timeBound(times.from);
-    const to = timeBound(times.to);
+    const { format } = query;
+    const asked = { ...query, from: timeBound(query.from), to: timeBound(query.to) };
     return this.atOnce.run(caller.scope, async () => {
-      const { size, chunks } = await this.exportAudit.begin(caller.scope, { format, customerId, from, to });
+      const { size, chunks } = await this.exportAudit.begin(caller.scope, asked);
       response.set({
         'Content-Type': TYPES[format],
         'Content-Disposition': `attachment; filename="umpire-audit-${size}.${format}"`,

@@ -62,7 +62,7 @@ import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { FollowCluster } from '../inventory/clusters/follow-cluster.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
-import { NamesModule } from '../inventory/names/names.module.ts';
+import { NamesModule } from '../names/names.module.ts';
 import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { JobPermits } from './engine/hosts/job-permits.ts';

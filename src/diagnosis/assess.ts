@@ -7,7 +7,7 @@ import { votePortOf } from '../inventory/arbiters/rules/vote-address.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
-import { NamesStore } from '../inventory/names/names.store.ts';
+import { NamesStore } from '../names/names.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
 import { startFailureIn } from '../votes/rules/view-rules.ts';

@@ -3,7 +3,7 @@ import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { GuestsModule } from '../guests/guests.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
-import { NamesModule } from '../inventory/names/names.module.ts';
+import { NamesModule } from '../names/names.module.ts';
 import { RiskModule } from '../votes/serve/risk/risk.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { ArbiterClocks } from './arbiter-clocks.ts';

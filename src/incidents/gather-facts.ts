@@ -15,7 +15,7 @@ import type { Vote } from '../diagnosis/rules/cluster-facts.ts';
 import { voteNow } from '../diagnosis/stored-vote.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
-import { NamesStore } from '../inventory/names/names.store.ts';
+import { NamesStore } from '../names/names.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { hasProbablyStopped } from '../votes/rules/split-brain.ts';
 import type { Incident } from './incident.entity.ts';

@@ -4,7 +4,7 @@ import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
-import { NamesModule } from '../inventory/names/names.module.ts';
+import { NamesModule } from '../names/names.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { BreaksSource } from './breaks-source.ts';
 import { CompleteIncident, UpdateIncidents } from './update-incidents.ts';

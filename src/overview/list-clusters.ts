@@ -5,7 +5,7 @@ import { voteNow } from '../diagnosis/stored-vote.ts';
 import { presentCluster } from '../inventory/clusters/clusters.schema.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
-import { NamesStore } from '../inventory/names/names.store.ts';
+import { NamesStore } from '../names/names.store.ts';
 import { notFound } from '../kernel/refusal.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';

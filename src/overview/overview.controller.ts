@@ -2,7 +2,7 @@ import { Controller, Get, Headers, Query, Res } from '@nestjs/common';
 import { ApiHeader } from '@nestjs/swagger';
 import type { Response } from 'express';
 import { AdviceInterceptor } from '../changes/advice/advice.interceptor.ts';
-import { NamesInterceptor } from '../inventory/names/names.interceptor.ts';
+import { NamesInterceptor } from '../names/names.interceptor.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Requires, Streams, TheCaller } from '../platform/http/decorators.ts';

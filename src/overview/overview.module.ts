@@ -11,7 +11,7 @@ import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
 import { IncidentsModule } from '../incidents/incidents.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
-import { NamesModule } from '../inventory/names/names.module.ts';
+import { NamesModule } from '../names/names.module.ts';
 import { ExposureModule } from '../reports/exposure/exposure.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { FleetModule } from '../reports/fleet/fleet.module.ts';

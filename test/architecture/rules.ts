@@ -35,6 +35,7 @@ const ORDER: readonly string[] = [
   'kernel',
   'platform',
   'corosync',
+  'names',
   'audit',
   'customers',
   'access',

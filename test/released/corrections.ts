@@ -1,3 +1,4 @@
+import type { Answers } from './answer-differences.ts';
 import type { Outputs } from './outputs.ts';
 
 interface Correction {
@@ -146,6 +147,29 @@ export const withoutCorrections = (release: string, differences: readonly string
   const corrections = CORRECTIONS.filter(({ releases }) => releases === 'all' || releases.includes(release));
   return differences.filter((line) => !corrections.some((correction) => applies(correction, line, differences)));
 };
+
+/** What exports of the log have gained since 1.2.0: severities, names, and addresses without `::ffff:`. */
+const EXPORT_CHANGES: Readonly<Record<string, readonly (readonly [RegExp, string])[]>> = {
+  cef: [
+    [/\|\d\|rt=/, '|rt='],
+    [/ suser=.*?(?= src=| c6a2Label=| cs\dLabel=)| flexString1Label=.*/g, ''],
+  ],
+  csv: [
+    [/^((?:"(?:[^"]|"")*",){13}"[^"]*")[^\r]*/, '$1'],
+    [/"::ffff:/, '"'],
+  ],
+};
+
+/** Takes those out of both sides, so that the rest of each line is still compared. */
+export const withoutExportChanges = (answers: Answers): Answers =>
+  Object.fromEntries(
+    Object.entries(answers).map(([path, answer]) => {
+      const changes = EXPORT_CHANGES[/^\/v1\/audit\/export\?format=(\w+)/.exec(path)?.[1] ?? ''];
+      if (!changes || !Array.isArray(answer.body)) return [path, answer];
+      const body = answer.body.map((line: string) => changes.reduce((text, [was, is]) => text.replace(was, is), line));
+      return [path, { ...answer, body }];
+    }),
+  );
 
 /**
  * The words that only CSV and JSON had in 1.2.0, and those of the tables and the PDF that replace them, by language. They are replaced in

@@ -10,7 +10,7 @@ import type { Answer } from './answer.ts';
 import { answerDifferences, type Answers } from './answer-differences.ts';
 import { sha256 } from '../../src/platform/crypto/digest.ts';
 import { copyToPostgres } from '../../src/platform/database/postgres-copies.ts';
-import { withoutCorrections } from './corrections.ts';
+import { withoutCorrections, withoutExportChanges } from './corrections.ts';
 import { ADMIN_TOKEN, canRunOffline, onLoopback, startOffline } from './offline-service.ts';
 import { recordingOf, RELEASES, unpackData } from './release.ts';
 
@@ -43,7 +43,7 @@ describe.skipIf(isSkipped)('a program that reads data written by', () => {
       for (const path of Object.keys(answers)) today[path] = await service.ask(path);
       const whole = webhooksIn(answers).map(({ url }) => sha256(url));
       expect(webhooksIn(today).map(({ urlDigest }) => urlDigest)).toEqual(whole);
-      return withoutCorrections(release, answerDifferences(answers, today));
+      return withoutCorrections(release, answerDifferences(withoutExportChanges(answers), withoutExportChanges(today)));
     };
 
     it('gets the same answers from SQLite, which then has no URL of a webhook in clear', async () => {

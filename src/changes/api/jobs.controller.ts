@@ -33,7 +33,7 @@ import {
 } from '../engine/records/jobs.schema.ts';
 import { newJob, type NewJob } from '../engine/records/job-requests.schema.ts';
 import { JobsStore } from '../engine/records/jobs.store.ts';
-import { NamesInterceptor } from '../../inventory/names/names.interceptor.ts';
+import { NamesInterceptor } from '../../names/names.interceptor.ts';
 import { EventStreams, type ServerEvent } from '../../platform/http/event-stream.ts';
 
 @Controller('v1/jobs')

@@ -169,7 +169,7 @@ onEachDatabase('an export of the audit log', (start) => {
     expect(records).toHaveLength(1 + (await storedEvents(app.database.read.manager)).length);
     for (const record of records) {
       const fields = [...record.matchAll(/"((?:[^"]|"")*)"(?:,|$)/g)].map(([, field = '']) => field);
-      expect(fields).toHaveLength(14);
+      expect(fields).toHaveLength(16);
       expect(fields.filter((field) => /^\s*[=+\-@]/.test(field))).toEqual([]);
     }
     expect(text).toContain('"https://login.msp.example","ada"');
@@ -181,10 +181,60 @@ onEachDatabase('an export of the audit log', (start) => {
     const lines = text.split('\n').slice(0, -1);
     expect(lines).toHaveLength((await storedEvents(app.database.read.manager)).length);
     for (const line of lines)
-      expect(line).toMatch(/^CEF:0\|Umpire\|umpire\|1\|[a-z.-]+\|[A-Z][a-z ]+\|3\|rt=\d+ externalId=/);
+      expect(line).toMatch(/^CEF:0\|Umpire\|umpire\|1\|[a-z.-]+\|[A-Z][a-z ]+\|[147]\|rt=\d+ externalId=/);
+    expect(new Set(lines.map((line) => line.split('|')[6]))).toEqual(new Set(['1', '4', '7']));
     expect(text).toContain('src=10.20.30.40');
     expect(text).toContain('c6a2=2001:db8::1');
     expect(text).toContain(' suser=ada ');
     expect(HOSTILE_TEXTS.length).toBeGreaterThan(10);
+  });
+
+  const seqsIn = async (query: string): Promise<number[]> =>
+    linesOf(await exported(app.admin, query)).flatMap(({ event }) => (event as { seq: number } | undefined)?.seq ?? []);
+
+  it('reads only the events of its period, or those after a number, and still verifies', async () => {
+    const stored = await storedEvents(app.database.read.manager);
+    const at = new Date(Number(stored[200]?.at)).toISOString();
+    const ofThatTime = stored.filter((event) => event.at === stored[200]?.at).map(({ seq }) => Number(seq));
+    const lastFive = stored.slice(-5).map(({ seq }) => Number(seq));
+    for (const [query, expected] of [
+      [`from=${at}&to=${at}`, ofThatTime],
+      [`after=${stored.length - 6}`, lastFive],
+      [`after=${stored.length + 9}`, []],
+    ] as const) {
+      using between = vi.spyOn(app.umpire.app.get(AuditStore), 'between');
+      expect(await seqsIn(query), query).toEqual(expected);
+      const read = await Promise.all(between.mock.results.map(({ value }) => value as Promise<StoredEvent[]>));
+      expect(read.flat(), query).toHaveLength(expected.length);
+      expect(python(put('part.ndjson', await exported(app.admin, query))), query).toMatchObject({ status: 0 });
+    }
+  });
+
+  it('can be compared with the checkpoint before its events, and with all later ones', async () => {
+    const { items } = (await app.admin.get('/v1/audit/checkpoints').expect(200)).body as { items: { text: string }[] };
+    const [, ...fromSecond] = items.toReversed().map(({ text }, index) => put(`stored-${index}`, text));
+    const file = put('late.ndjson', await exported(app.admin, 'after=500'));
+    expect(python(file, ...fromSecond)).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  it('has the filters of the list, with the names of people and customers, and severities', async () => {
+    const created = await app.admin
+      .post('/v1/tokens')
+      .send({ name: 'Night shift', scopes: ['admin'] })
+      .expect(201);
+    const { id, token } = created.body as { id: string; token: string };
+    const rule = { enabled: false, severity: 'info', afterSeconds: 60, resolveAfterSeconds: 60 };
+    await app.nobody
+      .put(`/v1/alert-rules/vote_lost?customerId=${mine}`)
+      .auth(token, { type: 'bearer' })
+      .send(rule)
+      .expect(200);
+    const text = async (query: string) => (await exported(app.admin, query)).toString().trimEnd().split('\n');
+    expect((await text(`format=csv&tokenId=${id}`)).slice(1)).toEqual([
+      expect.stringMatching(/,"Night shift","Mine"$/),
+    ]);
+    expect(await text('format=cef&kind=alert-rule.set')).toEqual([
+      expect.stringMatching(/\|Alert rule set\|7\|.* suser=Night shift .* flexString1=Mine$/),
+    ]);
   });
 });

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { chunksOf } from '../../kernel/chunks.ts';
-import { covers, type Scope } from '../../kernel/scope.ts';
-import type { Session } from '../../platform/database/database.ts';
-import { marks, plainRows } from '../../platform/database/rows.ts';
+import { chunksOf } from '../kernel/chunks.ts';
+import { covers, type Scope } from '../kernel/scope.ts';
+import type { Session } from '../platform/database/database.ts';
+import { marks, plainRows } from '../platform/database/rows.ts';
 
 const ROWS = {
   customer: 'SELECT id, name, id AS owner FROM customers',

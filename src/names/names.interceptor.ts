@@ -1,9 +1,9 @@
 import { Injectable, type CallHandler, type ExecutionContext, type NestInterceptor } from '@nestjs/common';
 import { mergeMap, type Observable } from 'rxjs';
-import type { Scope } from '../../kernel/scope.ts';
-import { Database } from '../../platform/database/database.ts';
-import type { Authenticated } from '../../platform/http/decorators.ts';
-import { NAME_FIELDS, type IdField } from '../../platform/http/schemas.ts';
+import type { Scope } from '../kernel/scope.ts';
+import { Database } from '../platform/database/database.ts';
+import type { Authenticated } from '../platform/http/decorators.ts';
+import { NAME_FIELDS, type IdField } from '../platform/http/schemas.ts';
 import { NamesStore, type Nameable } from './names.store.ts';
 
 const KINDS: Readonly<Record<IdField, Nameable>> = {
