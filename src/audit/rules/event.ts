@@ -33,6 +33,15 @@ const EVENTS = [
   events('token.rotated').with<Token & { oldUntil: string }>(),
   /** `link` is the same in the two events of one link, and does not open it. */
   events('sign-in-link.created', 'sign-in-link.used').with<{ link: string }>(),
+  /** `route` is the pattern, without ids. `name` is that of the token or person, if Umpire knows it. */
+  events('request.refused').with<{
+    code: string;
+    route: string;
+    address: string;
+    tokenId: string | null;
+    name: string | null;
+  }>(),
+  events('request.refusals-counted').with<{ count: number }>(),
   events('subject.refused', 'subject.admitted').with<{
     tokenId: string;
     issuer: string;

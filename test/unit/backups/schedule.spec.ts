@@ -47,6 +47,7 @@ describe('extra backups', () => {
       'cluster.device-removed',
       'node.key-removed',
       'report.deleted',
+      'request.refused',
       'rotation-schedule.deleted',
     ]);
   });

@@ -17,6 +17,7 @@ const LEFT_OUT: Readonly<Record<Reason, readonly AuditKind[]>> = {
     ...(['certificate.reserved', 'certificate.issued', 'certificate.installed'] as const),
     ...(['certificate.superseded', 'certificate.discarded'] as const),
   ],
+  refusals: ['request.refused', 'request.refusals-counted'],
   observations: [
     ...(['vote.changed', 'conformance.changed', 'host-key.seen', 'certificate.seen', 'certificate.expired'] as const),
     ...(['alert.opened', 'alert.updated', 'alert.resolved'] as const),

@@ -19,6 +19,7 @@ export const DE_CHANGES = {
   whyLeftOut: {
     jobs: 'sie zu einem Auftrag oder einem geplanten Test gehören',
     certificates: 'sie in den Berichten über Zertifikate und Erneuerungen stehen',
+    refusals: 'sie im Bericht über Zugriffe stehen',
     observations: 'sie Beobachtungen und keine Änderungen sind',
   },
 } as const;
@@ -131,6 +132,8 @@ export const DE_EVENTS = {
   'jump-host.changed': 'Jump-Host geändert',
   'jump-host.deleted': 'Jump-Host gelöscht',
   'sign-in-link.created': 'Anmeldelink erstellt',
+  'request.refused': 'Anfrage abgewiesen',
+  'request.refusals-counted': 'Weitere abgewiesene Anfragen gezählt',
   'sign-in-link.used': 'Mit einem Link angemeldet',
   'invitation.created': 'Knoten zum Verbinden eingeladen',
   'invitation.revoked': 'Einladung widerrufen',

@@ -18,6 +18,7 @@ export const EN_CHANGES = {
   whyLeftOut: {
     jobs: 'they belong to a job or a scheduled test',
     certificates: 'they are in the reports on certificates and rotations',
+    refusals: 'they are in the report on access',
     observations: 'they are observations, not changes',
   },
 } as const;
@@ -131,6 +132,8 @@ export const EN_EVENTS = {
   'jump-host.changed': 'Jump host changed',
   'jump-host.deleted': 'Jump host deleted',
   'sign-in-link.created': 'Sign-in link created',
+  'request.refused': 'Request refused',
+  'request.refusals-counted': 'Further refused requests counted',
   'sign-in-link.used': 'Signed in by a link',
   'invitation.created': 'Nodes invited to connect',
   'invitation.revoked': 'Invitation revoked',

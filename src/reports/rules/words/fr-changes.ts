@@ -19,6 +19,7 @@ export const FR_CHANGES = {
   whyLeftOut: {
     jobs: 'ils font partie d’une tâche ou d’un test planifié',
     certificates: 'ils figurent dans les rapports sur les certificats et les renouvellements',
+    refusals: 'ils figurent dans le rapport sur les accès',
     observations: 'ce sont des observations, et non des changements',
   },
 } as const;
@@ -131,6 +132,8 @@ export const FR_EVENTS = {
   'jump-host.changed': 'Hôte de rebond modifié',
   'jump-host.deleted': 'Hôte de rebond supprimé',
   'sign-in-link.created': 'Lien de connexion créé',
+  'request.refused': 'Requête refusée',
+  'request.refusals-counted': 'Autres requêtes refusées comptées',
   'sign-in-link.used': 'Connexion par un lien',
   'invitation.created': 'Nœuds invités à se connecter',
   'invitation.revoked': 'Invitation révoquée',
