@@ -91,6 +91,7 @@ import { RequiredFields1764000122000 } from './1764000122000-required-fields.ts'
 import { SightedIncidents1764000122100 } from './1764000122100-sighted-incidents.ts';
 import { ScheduledTests1764000122200 } from './1764000122200-scheduled-tests.ts';
 import { WaitingGuests1764000122300 } from './1764000122300-waiting-guests.ts';
+import { ReportZones1764000124000 } from './1764000124000-report-zones.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -187,4 +188,5 @@ export const MIGRATIONS = [
   SightedIncidents1764000122100,
   ScheduledTests1764000122200,
   WaitingGuests1764000122300,
+  ReportZones1764000124000,
 ];

@@ -18,7 +18,6 @@ import { error } from '../kernel/finding.ts';
 import { AuditCheckpoints } from '../audit/checkpoints.ts';
 import type { Report } from './report.entity.ts';
 import { ReportSchedules } from './report-schedules.ts';
-import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { Pace, ReportFailure, tooLarge } from './report-source.ts';
 import { Sources } from './sources.ts';
 
@@ -40,7 +39,6 @@ export class MakeReport {
     private readonly sources: Sources,
     private readonly store: ReportSourcesStore,
     private readonly customers: CustomersStore,
-    private readonly scheduleStore: ReportSchedulesStore,
     private readonly schedules: ReportSchedules,
     private readonly checkpoints: AuditCheckpoints,
     @Inject(CONFIG) private readonly config: Config,
@@ -61,7 +59,8 @@ export class MakeReport {
       issuer: await this.schedules.provider(),
       brand: this.config.brand,
       period: { from, to },
-      timeZone: await this.timeZoneOf(report),
+      // The command makes its schedules in UTC, which says nothing about where their readers are.
+      timeZone: report.timeZone === 'UTC' ? localTimeZone() : report.timeZone,
       madeAt: this.clock.now(),
     };
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
@@ -75,13 +74,6 @@ export class MakeReport {
     const bytes = await (format === 'pdf' ? drawInThread(document, signal) : encoded(WRITERS[format](document), pace));
     if (bytes.length > MAX_BYTES) throw new ReportFailure(tooLarge(`${MAX_BYTES / MEBIBYTE} MiB`));
     return { bytes, document };
-  }
-
-  /** The command makes its schedules in UTC, which says nothing about where their readers are. */
-  private async timeZoneOf({ scheduleId }: Report): Promise<string> {
-    const schedule =
-      scheduleId === null ? null : await this.scheduleStore.find(this.database.read, EVERYTHING, scheduleId);
-    return schedule && schedule.timeZone !== 'UTC' ? schedule.timeZone : localTimeZone();
   }
 
   private async customerOf({ customerId }: Report): Promise<{ readonly id: string; readonly name: string } | null> {

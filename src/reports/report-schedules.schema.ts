@@ -7,7 +7,7 @@ import type { ReportSchedule } from './report.entity.ts';
 import { reportOptions } from './reports.schema.ts';
 
 const fields = {
-  covers: z.enum(COVERED).describe('The last complete day, week (from Monday) or month in UTC.'),
+  covers: z.enum(COVERED).describe('The last complete day, week (from Monday) or month in `timeZone`.'),
   cron: z
     .string()
     .describe(

@@ -117,12 +117,12 @@ export class ReportSchedules {
   async enqueueDue(): Promise<void> {
     const due = await this.schedules.due(this.database.read, this.clock.now(), BATCH);
     for (const schedule of due) {
-      const { id: scheduleId, kind, format, language, frameworks, covers, nextAt } = schedule;
+      const { id: scheduleId, kind, format, language, frameworks, covers, timeZone, nextAt } = schedule;
       const now = this.clock.now();
       const recurrence = readRecurrence(schedule);
       const next = recurrence.ok ? recurrence.value.next(now) : null;
-      const period = lastPeriod(covers, nextAt ?? now);
-      const request = { kind, format, language, frameworks, scheduleId, ...period };
+      const period = lastPeriod(covers, nextAt ?? now, timeZone);
+      const request = { kind, format, language, frameworks, scheduleId, timeZone, ...period };
       await this.database.write(async (tx) => {
         if (!(await this.schedules.advance(tx, schedule, next))) return;
         const owners = schedule.forEachCustomer

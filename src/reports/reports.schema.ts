@@ -59,6 +59,7 @@ export const reportSchema = resource('Report', {
   customerId: uuid.nullable().describe('null: all customers.'),
   from: time,
   to: time,
+  timeZone: z.string().describe('In which the days of the period count: that of its schedule, or UTC.'),
   state,
   finding: findingSchema.nullable().describe('Why the report failed.'),
   fileName: z.string(),

@@ -18,6 +18,7 @@ import type { NewReport } from './reports.schema.ts';
 import { ReportsStore } from './reports.store.ts';
 import { reportFileName } from './rules/file-name.ts';
 import { periodCalled } from './rules/period-names.ts';
+import { localPeriod } from './rules/formats.ts';
 import { reportPeriod } from './rules/periods.ts';
 
 /** For one customer, or for the MSP. The limit stops a program that requests reports in a loop. */
@@ -25,7 +26,11 @@ const MAX_UNFINISHED = 50;
 /** Few, because their files are large. */
 const PRUNED_AT_ONCE = 10;
 
-type ReportRequest = Pick<Report, 'kind' | 'format' | 'language' | 'frameworks' | 'customerId' | 'scheduleId'> & Period;
+type ReportRequest = Pick<
+  Report,
+  'kind' | 'format' | 'language' | 'frameworks' | 'customerId' | 'scheduleId' | 'timeZone'
+> &
+  Period;
 
 @Injectable()
 export class Reports implements OnModuleInit {
@@ -79,7 +84,7 @@ export class Reports implements OnModuleInit {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
       if ((await this.reports.countUnfinished(tx, customerId)) >= MAX_UNFINISHED)
         throw conflict('too_many_reports', { max: MAX_UNFINISHED });
-      const request = { ...options, customerId, ...period, scheduleId: null };
+      const request = { ...options, customerId, ...period, scheduleId: null, timeZone: 'UTC' };
       return this.enqueue(tx, caller.actor, request, caller.newResourceId ?? randomUUIDv7());
     });
   }
@@ -89,12 +94,13 @@ export class Reports implements OnModuleInit {
     const { kind, format, customerId } = request;
     const customer = customerId === null ? null : await this.customers.find(tx, EVERYTHING, customerId);
     const now = this.clock.now();
+    const period = localPeriod(request, request.timeZone);
     const report: Report = {
       id,
       ...request,
       state: 'queued',
       finding: null,
-      fileName: reportFileName({ kind, format, customer: customer?.name ?? null, period: request }),
+      fileName: reportFileName({ kind, format, customer: customer?.name ?? null, period }),
       byteCount: null,
       sha256: null,
       checkpoint: null,

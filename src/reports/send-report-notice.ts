@@ -6,7 +6,7 @@ import { EnqueueNotice } from '../delivery/enqueue-notice.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { NoticeAttachments, type Attachment } from '../delivery/notice-attachments.ts';
-import { writtenDays } from './rules/formats.ts';
+import { localPeriod, writtenDays } from './rules/formats.ts';
 import { wordsIn, type Words } from './rules/words/words.ts';
 import type { Report } from './report.entity.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
@@ -79,13 +79,15 @@ export class SendReportNotice {
 }
 
 const noticeOf = (report: Report, customer: string | null, { brief, caveat }: Content) => {
-  const { id, kind, language, from, to, state, finding } = report;
+  const { id, kind, language, state, finding } = report;
   const words = wordsIn(language);
   const { title } = words.kinds[kind];
   const owner = customer ?? words.everything;
-  const days = writtenDays({ from, to }, language);
+  const period = localPeriod(report, report.timeZone);
+  const days = writtenDays(period, language);
   const subjectOf = (topic: string): string => `${owner}: ${topic}, ${days}`;
-  const text = (...lines: readonly string[]) => [`${title} – ${owner}`, `${days} (UTC)`, '', ...lines, ''].join('\n');
+  const text = (...lines: readonly string[]) =>
+    [`${title} – ${owner}`, `${days} (${period.timeZone})`, '', ...lines, ''].join('\n');
   if (state === 'failed')
     return {
       event: 'report.failed' as const,

@@ -10,7 +10,7 @@ import { List } from '../parts/table.tsx';
 import { isMsp, may } from '../service/session.ts';
 import { serviceNow } from '../service/time.ts';
 import { umpire, type NewReport, type NewReportSchedule } from '../service/umpire.ts';
-import { utcDay } from '../words/format.ts';
+import { dayIn } from '../words/format.ts';
 import { REPORT_KINDS } from '../words/terms.ts';
 import { language, LANGUAGES, locale, t } from '../words/translate.ts';
 import { cronFields } from './settings/schedules.tsx';
@@ -108,7 +108,7 @@ export const Reports = ({ customerId }: { customerId?: string }) => (
           t('Report'),
           ({ kind, format, finding }) => `${REPORT_KINDS[kind]} (${format.toUpperCase()}) ${finding?.message ?? ''}`,
         ],
-        [t('Period'), ({ from, to }) => `${utcDay(from)} – ${utcDay(Date.parse(to) - 1)}`, 'wide'],
+        [t('Period'), ({ from, to, timeZone }) => [from, Date.parse(to) - 1].map(dayIn(timeZone)).join(' – '), 'wide'],
         [
           t('Actions'),
           (report) => (

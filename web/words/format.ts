@@ -14,6 +14,7 @@ const dates = (options: Intl.DateTimeFormatOptions): ((time: Time) => string) =>
 
 export const day = dates({ dateStyle: 'medium' });
 export const utcDay = dates({ dateStyle: 'medium', timeZone: 'UTC' });
+export const dayIn = (timeZone: string) => dates({ dateStyle: 'medium', timeZone });
 export const shortDay = dates({ day: 'numeric', month: 'short' });
 export const month = dates({ month: 'short' });
 export const clock = dates({ timeStyle: 'short' });

@@ -1,5 +1,5 @@
 import type { Brief, BriefParagraph, ReportDocument } from '../rules/document.ts';
-import { writtenDays } from '../rules/formats.ts';
+import { localPeriod, writtenDays } from '../rules/formats.ts';
 import type { Words } from '../rules/words/words.ts';
 import { drawStrip } from './draw-chart.ts';
 import { CAVEAT, drawBrand, drawFoot, footOf } from './draw-cover.ts';
@@ -41,7 +41,8 @@ interface Layout {
 /** The whole report on one page. */
 export const drawBrief = (sheet: Sheet, report: ReportDocument, brief: Brief, words: Words): void => {
   const { doc, type, left: x, width } = sheet;
-  const { customer, period, language, days, caveat } = report;
+  const { customer, language, days, caveat } = report;
+  const period = localPeriod(report.period, report.timeZone);
   let y = drawBrand(sheet, report, words, 40) + 4;
   y = type.draw(type.lines(customer?.name ?? words.everything, TITLE, width - 170, 1), TITLE, { x, y });
   y =

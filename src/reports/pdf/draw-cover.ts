@@ -1,5 +1,5 @@
 import type { ReportDocument } from '../rules/document.ts';
-import { writtenCell, writtenCount, writtenDay, writtenTime } from '../rules/formats.ts';
+import { localPeriod, writtenCell, writtenCount, writtenDay, writtenTime } from '../rules/formats.ts';
 import type { Words } from '../rules/words/words.ts';
 import { INK, legible, QUIET_INK } from './palette.ts';
 import type { Sheet } from './sheet.ts';
@@ -42,8 +42,10 @@ export const drawBrand = (sheet: Sheet, { issuer, brand }: ReportDocument, { rep
   return type.draw(lines, style, { x, y: top + 18 });
 };
 
-export const periodOf = ({ period: { from, to }, language }: ReportDocument, words: Words): string =>
-  words.until(writtenTime(from, language), writtenTime(to, language));
+export const periodOf = ({ period, timeZone, language }: ReportDocument, words: Words): string => {
+  const local = localPeriod(period, timeZone);
+  return words.until(writtenTime(local.from, language), writtenTime(local.to, language), local.timeZone);
+};
 
 const drawFigures = (sheet: Sheet, { summary, language }: ReportDocument, top: number): void => {
   const { type, width } = sheet;

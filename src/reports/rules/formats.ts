@@ -1,4 +1,4 @@
-import { HOUR_MS, MINUTE_MS, plus, SECOND_MS, utcTime, type Instant, type Period } from '../../kernel/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS, utcTime, type Instant, type Period } from '../../kernel/time.ts';
 import { inUnits, unitsFor } from '../../kernel/written-span.ts';
 import type { Cell, CellKind } from './document.ts';
 import type { ReportLanguage } from './report-kind.ts';
@@ -133,6 +133,16 @@ export const inZone = (at: Instant, timeZone: string): Instant => {
   const [, sign = '+', hours = '0', minutes = '0'] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(at)) ?? [];
   return plus(at, Number(`${sign}1`) * (Number(hours) * HOUR_MS + Number(minutes) * MINUTE_MS));
 };
+
+/** A period as people name it: shifted like `inZone` if it consists of that zone's days, and otherwise in UTC. */
+export const localPeriod = ({ from, to }: Period, timeZone: string): Period & { readonly timeZone: string } => {
+  const local = { from: inZone(from, timeZone), to: inZone(to, timeZone), timeZone };
+  // One end is enough, because some zones skip midnight when their clocks go forward.
+  const isLocal = [local.from, local.to].some(isMidnight) && ![from, to].every(isMidnight);
+  return isLocal ? local : { from, to, timeZone: 'UTC' };
+};
+
+const isMidnight = (at: Instant): boolean => at % DAY_MS === 0;
 
 /** `5 Nov 2026 14:05`, in UTC. */
 export const writtenTime = (at: Instant, language: ReportLanguage, { seconds = false } = {}): string => {

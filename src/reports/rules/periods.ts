@@ -1,16 +1,5 @@
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
-import {
-  DAY_MS,
-  instant,
-  iso,
-  monthName,
-  monthOf,
-  parseInstant,
-  plus,
-  utcTime,
-  type Instant,
-  type Period,
-} from '../../kernel/time.ts';
+import { DAY_MS, instant, iso, parseInstant, type Instant, type Period } from '../../kernel/time.ts';
 
 export const LONGEST_REPORT_DAYS = 366;
 
@@ -32,21 +21,10 @@ export const reportPeriod = (from: string, to: string, now: Instant): Result<Per
 export const COVERED = ['day', 'week', 'month'] as const;
 export type Covered = (typeof COVERED)[number];
 
-/** A Monday. */
-const FIRST_WEEK = instant(Date.UTC(1970, 0, 5));
-
-/**
- * The last day, week (from Monday) or month in UTC that has ended at a given time. One that ends exactly then counts.
- */
-export const lastPeriod = (covered: Covered, at: Instant): Period => {
-  if (covered === 'month') {
-    const thisMonth = monthOf(monthName(at));
-    const before = thisMonth && monthOf(monthName(plus(thisMonth.from, -1)));
-    if (!before) throw new RangeError(`no month lies before year ${utcTime(at).year}`);
-    return before;
-  }
-  const length = covered === 'day' ? DAY_MS : 7 * DAY_MS;
-  const origin = covered === 'day' ? instant(0) : FIRST_WEEK;
-  const to = plus(origin, Math.floor((at - origin) / length) * length);
-  return { from: plus(to, -length), to };
+/** The last day, week (from Monday) or month that has ended in a time zone at a given time. One that ends exactly then counts. */
+export const lastPeriod = (covered: Covered, at: Instant, timeZone: string): Period => {
+  const today = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).toPlainDate();
+  const next = today.subtract({ days: { day: 1, week: today.dayOfWeek, month: today.day }[covered] - 1 });
+  const startOf = (day: Temporal.PlainDate): Instant => instant(day.toZonedDateTime(timeZone).epochMilliseconds);
+  return { from: startOf(next.subtract({ [`${covered}s`]: 1 })), to: startOf(next) };
 };

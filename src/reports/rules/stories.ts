@@ -3,7 +3,7 @@ import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.
 import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
 import type { Tone } from './document.ts';
 import { barsOf } from './chart-bars.ts';
-import { inZone } from './formats.ts';
+import { inZone, localPeriod } from './formats.ts';
 import { Worst } from './worst.ts';
 
 /** As many as fit on the page. */
@@ -77,7 +77,7 @@ export class Stories {
   constructor(period: Period, timeZone: string) {
     this.period = period;
     this.timeZone = timeZone;
-    this.days = barsOf(period).map((day) => ({ ...day, tone: 'good' }));
+    this.days = barsOf(localPeriod(period, timeZone)).map((day) => ({ ...day, tone: 'good' }));
   }
 
   get count(): number {
@@ -114,13 +114,14 @@ export class Stories {
     });
   }
 
-  /** The period is one of UTC, so its first or last hours can lie on another local day. They count for the nearest one. */
+  /** If the period is one of UTC, its first or last hours can lie on another local day. They count for the nearest one. */
   private mark({ from, to }: Pick<Story, 'from' | 'to'>, tone: Tone): void {
-    const { period, timeZone } = this;
+    const { timeZone } = this;
+    const period = localPeriod(this.period, timeZone);
     const local = (at: number): number =>
       Math.min(Math.max(inZone(at as Instant, timeZone), period.from), period.to - 1);
     const first = local(from);
-    const last = local(Math.max(from, (to ?? period.to) - 1));
+    const last = local(Math.max(from, (to ?? this.period.to) - 1));
     for (const day of this.days)
       if (day.from <= last && first < day.to && BEST_FIRST.indexOf(tone) > BEST_FIRST.indexOf(day.tone))
         day.tone = tone;

@@ -337,6 +337,7 @@ const putReport = async (tx: Transaction, { clock }: TestApp, whose: Whose, { re
   await insertRows(tx, Report, {
     id: reportId,
     kind: 'changes',
+    timeZone: 'UTC',
     format: 'json',
     language: 'en',
     frameworks: [],

@@ -1,11 +1,11 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { DAY_MS, HOUR_MS, instant, iso } from '../../../src/kernel/time.ts';
 import { lastPeriod } from '../../../src/reports/rules/periods.ts';
 import { NoticeRow } from '../../../src/delivery/delivery.entity.ts';
 import { ReportFailure, tooLarge } from '../../../src/reports/report-source.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
-import type { Agent, TestApp } from '../app.ts';
+import { startApp, type Agent, type TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { ALLOWED, registerAt } from '../delivery/receiver.ts';
 import { ended, fileOf, instead, isSigned, PATH, type ShownReport, type Signature } from './reports-app.ts';
@@ -28,9 +28,43 @@ describe('what a schedule covers', () => {
     ['month', '2026-11-22T10:00:00Z', '2026-10-01', '2026-11-01'],
     ['month', '2027-01-01T00:00:00Z', '2026-12-01', '2027-01-01'],
   ] as const)('is the last complete %s at %s', (covers, at, from, to) => {
-    const period = lastPeriod(covers, instant(Date.parse(at)));
+    const period = lastPeriod(covers, instant(Date.parse(at)), 'UTC');
     expect([iso(period.from), iso(period.to)]).toEqual([`${from}T00:00:00.000Z`, `${to}T00:00:00.000Z`]);
   });
+
+  it.each([
+    ['month', 'Australia/Sydney', '2026-12-31T19:00Z', '2026-11-30T13:00Z', '2026-12-31T13:00Z'],
+    ['month', 'Europe/Berlin', '2026-10-31T23:00Z', '2026-09-30T22:00Z', '2026-10-31T23:00Z'],
+    ['month', 'America/Los_Angeles', '2027-01-01T02:00Z', '2026-11-01T07:00Z', '2026-12-01T08:00Z'],
+    ['week', 'Pacific/Auckland', '2026-11-22T17:00Z', '2026-11-15T11:00Z', '2026-11-22T11:00Z'],
+    // That day began at 01:00.
+    ['day', 'America/Santiago', '2026-09-07T09:00Z', '2026-09-06T04:00Z', '2026-09-07T03:00Z'],
+  ] as const)('is the %s that has just ended in %s', (covers, zone, at, from, to) => {
+    const period = lastPeriod(covers, instant(Date.parse(at)), zone);
+    expect(period).toEqual({ from: Date.parse(from), to: Date.parse(to) });
+  });
+});
+
+it.each([
+  ['Australia/Sydney', '0 6 1 * *'],
+  ['Europe/Berlin', '0 0 1 * *'],
+  ['America/Los_Angeles', '0 0 1 * *'],
+])('a schedule in %s (%s) names the month that has just ended there', async (timeZone, cron) => {
+  const web = await startWebServer();
+  onTestFinished(() => web.close());
+  const app = await startApp({ config: ALLOWED });
+  onTestFinished(() => app.close());
+  await registerAt(app, web, {});
+  const schedule = { ...MONTHLY, kind: 'summary', timeZone, cron, deliver: ['webhook'] };
+  await app.admin.post(SCHEDULES).send(schedule).expect(201);
+  app.clock.advance(9 * DAY_MS);
+  await app.tick('reports');
+  const [{ id }] = ((await app.admin.get(PATH).expect(200)).body as { items: [ShownReport] }).items;
+  const fileName = 'umpire-summary-2026-11-01-2026-12-01.csv';
+  expect(await ended(app.admin, `${PATH}/${id}`)).toMatchObject({ state: 'done', fileName, timeZone });
+  const { subject, text } = await app.database.read.manager.findOneByOrFail(NoticeRow, { event: 'report.ready' });
+  expect(subject).toMatch(/, 1\sNov\s2026 – 30\sNov\s2026$/);
+  expect(text).toContain(`2026 (${timeZone})`);
 });
 
 onEachDatabase('a report schedule', (start) => {
@@ -112,7 +146,7 @@ onEachDatabase('a report schedule', (start) => {
     await pass();
     const [report, ...others] = await reportsOf(id);
     expect(others).toEqual([]);
-    expect(report).toMatchObject({ customerId, from: '2026-11-01T00:00:00.000Z', to: '2026-12-01T00:00:00.000Z' });
+    expect(report).toMatchObject({ customerId, from: '2026-10-31T23:00:00.000Z', to: '2026-11-30T23:00:00.000Z' });
     const path = `${PATH}/${report?.id}`;
     const { fileName, sha256 } = await ended(app.admin, path);
     await expect.poll(() => [mail.seen.length, web.seen.length]).toEqual([1, 1]);

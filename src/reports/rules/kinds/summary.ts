@@ -3,6 +3,7 @@ import type { Body, Brief, BriefParagraph, Figure, ReportFrame, Tone } from '../
 import { eventsTable, MAX_LISTED_EVENTS } from '../events-table.ts';
 import {
   inZone,
+  localPeriod,
   NOTHING,
   writtenCount,
   writtenDay,
@@ -146,10 +147,11 @@ const shownFigures = (summary: readonly Figure[], { language }: Frame, { summary
 
 const daysOf = ({ past, stories, down }: SummaryData, { period, timeZone }: Frame, words: Words): Body['days'] => {
   const since = inZone(measuredSince(past.clusters) ?? period.from, timeZone);
+  const end = localPeriod(period, timeZone).to;
   const tones: readonly Tone[] = ['good', 'middling', 'bad', 'nothing'];
   const downSince = Math.min(...down.map((one) => inZone(one.since, timeZone)));
   const { days, seriousFault } = words.summary;
-  const labels = stories.splits > 0 || downSince < period.to ? { ...days, bad: seriousFault } : days;
+  const labels = stories.splits > 0 || downSince < end ? { ...days, bad: seriousFault } : days;
   return {
     series: tones.map((tone) => ({ key: tone, tone, label: labels[tone] })),
     bars: stories.days.map(({ from, to, tone: ofCluster }) => {
@@ -157,7 +159,7 @@ const daysOf = ({ past, stories, down }: SummaryData, { period, timeZone }: Fram
       return {
         from,
         to,
-        values: tones.map((tone) => (tone === own && (to > since || to === period.to) ? to - from : 0)),
+        values: tones.map((tone) => (tone === own && (to > since || to === end) ? to - from : 0)),
       };
     }),
   };

@@ -15,7 +15,7 @@ export const DE = {
   customer: 'Kunde',
   notes: 'Hinweise',
   page: (page: number, pages: number) => `Seite ${page} von ${pages}`,
-  until: (from: string, to: string) => `${from} bis ${to} (UTC)`,
+  until: (from: string, to: string, zone: string) => `${from} bis ${to} (${zone})`,
   evidence: 'Nachweis',
   checkpoint: 'Prüfpunkt des Audit-Protokolls',
   checkpointAbout:

@@ -16,7 +16,7 @@ export const EN = {
   customer: 'Customer',
   notes: 'Notes',
   page: (page: number, pages: number) => `Page ${page} of ${pages}`,
-  until: (from: string, to: string) => `${from} to ${to} (UTC)`,
+  until: (from: string, to: string, zone: string) => `${from} to ${to} (${zone})`,
   evidence: 'Evidence',
   checkpoint: 'Audit checkpoint',
   checkpointAbout:

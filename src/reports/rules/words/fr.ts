@@ -16,7 +16,7 @@ export const FR = {
   customer: 'Client',
   notes: 'Remarques',
   page: (page: number, pages: number) => `Page ${page} sur ${pages}`,
-  until: (from: string, to: string) => `du ${from} au ${to} (UTC)`,
+  until: (from: string, to: string, zone: string) => `du ${from} au ${to} (${zone})`,
   evidence: 'Preuve',
   checkpoint: 'Point de contrôle du journal d’audit',
   checkpointAbout:
