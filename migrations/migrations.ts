@@ -92,6 +92,7 @@ import { SightedIncidents1764000122100 } from './1764000122100-sighted-incidents
 import { ScheduledTests1764000122200 } from './1764000122200-scheduled-tests.ts';
 import { WaitingGuests1764000122300 } from './1764000122300-waiting-guests.ts';
 import { ReportZones1764000124000 } from './1764000124000-report-zones.ts';
+import { AuditFeeds1764000126000 } from './1764000126000-audit-feeds.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -189,4 +190,5 @@ export const MIGRATIONS = [
   ScheduledTests1764000122200,
   WaitingGuests1764000122300,
   ReportZones1764000124000,
+  AuditFeeds1764000126000,
 ];

@@ -5005,9 +5005,9 @@ export type NewWebhook = {
      */
     customerId?: string;
     /**
-     * Default: all events; for pagers and ticket systems, all except reports.
+     * Default: see /manual/formats#webhooks. Pagers and ticket systems get no reports.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5056,7 +5056,7 @@ export type WebhookWithSecret = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5110,7 +5110,7 @@ export type Webhook = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5142,9 +5142,9 @@ export type WebhookChange = {
     credential?: string | null;
     options?: WebhookOptions;
     /**
-     * null: all events.
+     * null: the default.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     state?: 'active' | 'disabled';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -5165,7 +5165,7 @@ export type Delivery = {
      * The `webhook-id` of the message, the same in every attempt.
      */
     noticeId: string;
-    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'restore.digest' | 'test';
+    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'restore.digest' | 'test';
     /**
      * Counts the notices for this receiver.
      */
@@ -5219,7 +5219,7 @@ export type NewMailRecipient = {
     /**
      * Default: all events.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
     /**
      * Of mails about incidents. Default: English.
      */
@@ -5238,7 +5238,7 @@ export type MailRecipient = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
     language: 'en' | 'fr' | 'de';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -6448,7 +6448,7 @@ export type TimelineEntry = {
         summary: string;
     };
     message?: {
-        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'restore.digest' | 'test';
+        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'restore.digest' | 'test';
         state: 'pending' | 'delivered' | 'failed' | 'cancelled';
         channel: 'webhook' | 'mail';
         /**

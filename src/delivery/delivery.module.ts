@@ -21,6 +21,8 @@ import { NoticeAttachments } from './notice-attachments.ts';
 import { PacesStore } from './paces.store.ts';
 import { PruneNotices } from './prune-notices.ts';
 import { RepeatIncidents } from './repeat-incidents.ts';
+import { AuditFeed } from './audit-feed.ts';
+import { SendAuditLog } from './send-audit-log.ts';
 import { SendCheckpoints } from './send-checkpoints.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
@@ -68,6 +70,8 @@ import { Webhooks } from './webhooks.ts';
     DeliveryMetrics,
     PruneNotices,
     SendCheckpoints,
+    AuditFeed,
+    SendAuditLog,
     NoticeAttachments,
     CallWebhook,
     TicketsStore,

@@ -8,11 +8,16 @@ import { pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
 import { chosenEvents, lastFailure, monthlyTest } from './webhooks.schema.ts';
 
+const mailedEvents = chosenEvents.refine(
+  (events) => !events.includes('audit.events'),
+  'only a webhook can take the audit log',
+);
+
 export const newMailRecipient = z
   .strictObject({
     address: named(mailAddress, 'name@domain.example'),
     customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
-    events: chosenEvents.optional().describe('Default: all events.'),
+    events: mailedEvents.optional().describe('Default: all events.'),
     language: z.enum(LANGUAGES).optional().describe('Of mails about incidents. Default: English.'),
     monthlyTest: monthlyTest.optional(),
   })

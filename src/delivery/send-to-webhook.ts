@@ -7,6 +7,7 @@ import { Database } from '../platform/database/database.ts';
 import { KeepTickets } from './tickets/keep-tickets.ts';
 import { TicketsStore } from './tickets/tickets.store.ts';
 import type { AttemptOutcome } from './attempt-outcome.ts';
+import { AuditFeed } from './audit-feed.ts';
 import { CallWebhook, type CallOutcome } from './call-webhook.ts';
 import type { Delivery, NoticeRow } from './delivery.entity.ts';
 import { alertmanagerCall } from './rules/receivers/alertmanager.ts';
@@ -30,6 +31,7 @@ export class SendToWebhook {
     private readonly labels: SentLabelsStore,
     private readonly tickets: TicketsStore,
     private readonly keepTickets: KeepTickets,
+    private readonly feed: AuditFeed,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -37,13 +39,15 @@ export class SendToWebhook {
   async run({ targetId, sequence }: Delivery, notice: NoticeRow, signal: AbortSignal): Promise<AttemptOutcome | null> {
     const webhook = await this.webhooks.find(this.database.read, EVERYTHING, targetId);
     if (!webhook) return null;
-    const message = messageOf(notice);
+    const isOfLog = notice.event === 'audit.events';
+    const message = messageOf(isOfLog ? await this.feed.withEvents(webhook, notice) : notice);
     const latest = await this.tickets.current(this.database.read, targetId, message.key, this.clock.now());
     // A problem that returns cannot reopen a merged ticket, and gets a new one.
     const ticket = message.action === 'open' && latest?.state === 'merged' ? null : latest;
     const outcome = await this.send(webhook, notice.id, message, { sequence, ticket }, signal);
     if (outcome.finding && outcome.retry === 'never')
       this.log.warn(`the receiver of webhook ${targetId} rejected a message with ${outcome.status}`);
+    if (isOfLog && !outcome.finding) await this.feed.markReceived(webhook, notice);
     const news = outcome.finding ? null : newsAfter(message.action, outcome.ticket ?? null, ticket);
     if (news) await this.database.write((tx) => this.keepTickets.run(tx, webhook, message.key, news));
     // The ticket was deleted, so the next attempt opens a new one.

@@ -1,5 +1,5 @@
 import type { Finding } from '../kernel/finding.ts';
-import { flag, id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
+import { count, flag, id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
 import { SUBSCRIBER_COLUMNS } from './subscriber.entity.ts';
 import type { FormatName, FormatOptions } from './rules/receivers/format.ts';
 
@@ -21,6 +21,8 @@ export const Webhook = table('webhooks', {
   /** The previous secret, which also signs until `oldSecretUntil`. */
   sealedOldSecret: text().nullable(),
   oldSecretUntil: instant().nullable(),
+  /** It has received the audit log up to here. */
+  nextAuditSeq: count().default(0),
   updatedAt: instant(),
 });
 export type Webhook = Row<typeof Webhook>;

@@ -58,7 +58,9 @@ export const newWebhook = z
     credential: credential.optional(),
     options: options.optional(),
     customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
-    events: chosenEvents.optional().describe('Default: all events; for pagers and ticket systems, all except reports.'),
+    events: chosenEvents
+      .optional()
+      .describe('Default: see /manual/formats#webhooks. Pagers and ticket systems get no reports.'),
     monthlyTest: monthlyTest.optional(),
   })
   .meta({ id: 'NewWebhook' });
@@ -74,7 +76,7 @@ export const webhookChange = z
       .optional()
       .describe('Needed again if the host, the format or the template changes. null removes it.'),
     options: options.optional(),
-    events: chosenEvents.nullable().optional().describe('null: all events.'),
+    events: chosenEvents.nullable().optional().describe('null: the default.'),
     state: z.enum(['active', 'disabled']).optional(),
     monthlyTest: monthlyTest.optional(),
   })

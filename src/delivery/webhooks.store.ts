@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { FindOptionsWhere } from 'typeorm';
+import { LessThan, type FindOptionsWhere } from 'typeorm';
 import type { Scope } from '../kernel/scope.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { updateRow } from '../platform/database/rows.ts';
+import { entityRows, updateRow } from '../platform/database/rows.ts';
 import { SubscribersStore } from './subscribers.store.ts';
 import { Webhook } from './webhook.entity.ts';
 
@@ -20,10 +20,19 @@ export class WebhooksStore extends SubscribersStore<Webhook> {
     return session.manager.findBy(Webhook, { format, state: 'active' });
   }
 
+  subscribedToLog(session: Session): Promise<Webhook[]> {
+    return entityRows(session, Webhook, `WHERE ${this.active} AND events LIKE '%"audit.events"%'`, []);
+  }
+
+  /** Never goes back, because a person may send an old message again. */
+  async advanceFeed(tx: Transaction, id: string, nextAuditSeq: number): Promise<void> {
+    await tx.manager.update(Webhook, { id, nextAuditSeq: LessThan(nextAuditSeq) }, { nextAuditSeq });
+  }
+
   /** @returns false when the row no longer has the expected version */
   async update(tx: Transaction, webhook: Webhook, expectedVersion: number): Promise<boolean> {
-    // Notices advance `lastSequence` without changing the version, so the value that was read may be outdated.
-    const { id, lastSequence: _, ...change } = webhook;
+    // Notices advance these two without changing the version, so the values that were read may be outdated.
+    const { id, lastSequence: _, nextAuditSeq: __, ...change } = webhook;
     return (await tx.manager.update(Webhook, { id, version: expectedVersion }, change as object)).affected === 1;
   }
 

@@ -69,7 +69,7 @@ export class Webhooks {
     // The MSP has allowed internal ranges for itself, not for its customers.
     const mayBeInside = caller.scope.kind === 'all';
     const url = await this.checkUrl(asked.url, mayBeInside);
-    requireWorkable({ url, format, options }, credential);
+    requireWorkable({ url, format, options }, credential, events);
     const id = caller.newResourceId ?? randomUUIDv7();
     const secret = randomWebhookSecret();
     const now = this.clock.now();
@@ -88,6 +88,7 @@ export class Webhooks {
       disabledBy: null,
       ...this.secrets.first(id, secret),
       lastSequence: 0,
+      nextAuditSeq: 0,
       version: 1,
       createdAt: now,
       updatedAt: now,
@@ -123,7 +124,7 @@ export class Webhooks {
       const receiver = { url: newUrl ?? before.url, format, options };
       if (receiver.url === '') throw invalid('invalid_webhook_url');
       const credential = change.credential === undefined ? this.keptCredential(before, receiver) : change.credential;
-      requireWorkable(receiver, credential);
+      requireWorkable(receiver, credential, events);
       if (!isSameReceiver(before, receiver)) await this.forgetReceiver.run(tx, id);
       const after: WebhookWithUrl = {
         ...before,
@@ -219,8 +220,8 @@ type Receiver = Pick<WebhookWithUrl, 'url' | 'format' | 'options'>;
 const isSameReceiver = (a: Receiver, b: Receiver): boolean =>
   a.format === b.format && URL.parse(a.url)?.origin === URL.parse(b.url)?.origin;
 
-const requireWorkable = ({ format, ...receiver }: Receiver, credential: string | null): void => {
-  const flaw = flawIn(format, { ...receiver, credential });
+const requireWorkable = ({ format, ...to }: Receiver, credential: string | null, events?: Webhook['events']): void => {
+  const flaw = flawIn(format, { ...to, credential, events });
   if (flaw !== null) throw invalid('invalid_webhook_format', { detail: flaw });
 };
 

@@ -8,6 +8,7 @@ export const CHOSEN_EVENTS = [
   'incident.opened',
   'incident.updated',
   'incident.resolved',
+  'audit.events',
   'audit.checkpoint',
   'audit.damaged',
   'report.ready',

@@ -36,6 +36,7 @@ const IN_WORKERS = {
   'send-digest': 60,
   'repeat-incidents': 60,
   'test-receivers': 60,
+  'send-audit-log': 2,
   'rotate-ssh-keys': 10,
   'revoke-deleted-nodes': 60,
   'watch-backups': 60,

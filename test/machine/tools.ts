@@ -26,6 +26,7 @@ const TOOLS: readonly Tool[] = [
   { name: 'prometheus', programs: ['prometheus', 'promtool'], packages: ['prometheus'] },
   { name: 'python', programs: ['python3'], packages: ['python3'] },
   { name: 'redis', programs: ['redis-server'], packages: ['redis-server'] },
+  { name: 'rsyslog', programs: ['rsyslogd', 'logger', 'curl'], packages: ['rsyslog', 'bsdutils', 'curl'] },
   { name: 'script', programs: ['script'], packages: ['bsdutils'] },
   { name: 'shellcheck', programs: ['shellcheck'], packages: ['shellcheck'] },
   { name: 'shells', programs: ['bsd-csh', 'fish', 'tcsh', 'zsh'], packages: ['csh', 'fish', 'tcsh', 'zsh'] },

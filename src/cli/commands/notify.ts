@@ -106,6 +106,7 @@ export const addNotify = (program: Command): void => {
       new Option('--language <code>', 'for a new e-mail address: the language of its mails').choices(LANGUAGES),
     )
     .option('--reports-only', 'for a new e-mail address: send it scheduled reports, and no incidents')
+    .option('--audit-log', 'for a SIEM: send this URL every event of the audit log, and no incidents')
     .addOption(new Option('--format <format>', 'if the URL does not show it').choices(FORMATS))
     .option('--credential-file <file>', 'its key or token; - to be asked')
     .option('--requester <address>', 'for Zammad: whom the tickets belong to')

@@ -1,4 +1,4 @@
-import type { NewMailRecipient, Webhook, WebhookChange } from '../../../client/umpire.ts';
+import type { NewMailRecipient, NewWebhook, Webhook, WebhookChange } from '../../../client/umpire.ts';
 import { wrongUsage } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
@@ -12,6 +12,7 @@ export interface ReceiverFlags {
   readonly customer?: string;
   readonly language?: NewMailRecipient['language'];
   readonly reportsOnly?: boolean;
+  readonly auditLog?: boolean;
   readonly format?: ReceiverFormat;
   readonly credentialFile?: string;
   readonly group?: string;
@@ -100,17 +101,19 @@ const prepareWebhook = async (
     latest = await umpire.webhooks.update(latest ?? webhook, { ...change, state: 'active' });
     return { receiver: latest, isNew: false };
   };
-  if (known && flags.format === undefined && flags.credentialFile === undefined) {
+  if (known && flags.format === undefined && flags.credentialFile === undefined && !flags.auditLog) {
     terminal.say(`"${known.name}" already has this URL. For another receiver with the same URL, add --name.`);
     return async () => (known.state === 'active' ? { receiver: known, isNew: false } : update(known, {}));
   }
   if (url.hostname.endsWith('.opsgenie.com'))
     terminal.say('Atlassian switches Opsgenie off on 5 April 2027. Use the URL of Jira Service Management instead.');
-  const format = flags.format ?? (await chooseFormat(session, url));
+  const format = flags.format ?? (flags.auditLog ? 'umpire' : await chooseFormat(session, url));
   const { group = format === 'zammad' ? 'Users' : undefined, requester } = flags;
   if (format === 'zammad' && requester === undefined)
     throw wrongUsage('Give --requester the e-mail address of the Zammad user who owns the tickets.');
-  const settings = { format, credential: await credentialFor(format, flags, ask), options: { group, requester } };
+  const credential = await credentialFor(format, flags, ask);
+  const events: NewWebhook['events'] = flags.auditLog ? ['audit.events'] : undefined;
+  const settings = { format, credential, events, options: { group, requester } };
   if (known) {
     await session.confirm(`"${known.name}" already has this URL. Replace its settings?`);
     return () => update(known, settings);

@@ -60,6 +60,7 @@ export const WORKER_LOOPS = {
   'send-digest': { stage: 'incidents', every: MINUTE_MS, runsIn: workers, log: 'alerts' },
   'repeat-incidents': { stage: 'deliveries', every: MINUTE_MS, runsIn: workers, log: 'notifications' },
   'test-receivers': { stage: 'deliveries', every: MINUTE_MS, runsIn: workers, log: 'notifications' },
+  'send-audit-log': { stage: null, every: 2 * SECOND_MS, runsIn: workers, log: 'notifications' },
   'share-stages': { stage: null, every: 5 * SECOND_MS, runsIn: workersIf(onPostgres), log: 'health' },
   'rotate-ssh-keys': { stage: null, every: 10 * SECOND_MS, runsIn: workers, log: 'keys' },
   'replace-tunnel-keys': {

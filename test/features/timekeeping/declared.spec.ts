@@ -19,6 +19,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'delivery/deliver-notices.ts': STORED,
   'delivery/prune-notices.ts': COMPARED,
   'delivery/repeat-incidents.ts': INTERVAL,
+  'delivery/send-audit-log.ts': STORED,
   'guests/watch-guests.ts': STORED,
   'incidents/gather-facts.ts': COMPARED,
   'incidents/report-outages.ts': COMPARED,

@@ -40,9 +40,10 @@ const eventsField = (format: Webhook['format'] | 'mail', value?: readonly string
       'report.ready': t('A report is ready'),
       'audit.damaged': t('The audit log is damaged'),
       'audit.checkpoint': t('A checkpoint of the audit log is signed'),
+      ...(getsAlerts && { 'audit.events': t('Every event of the audit log') }),
     },
     hint: getsAlerts
-      ? t('If you choose none, it gets all except incidents and checkpoints.')
+      ? t('If you choose none, it gets all except incidents, checkpoints and the audit log.')
       : t('If you choose none, it gets all except checkpoints.'),
     value: getsAlerts ? value : value?.map((event) => event.replace('alert.', 'incident.')),
   };

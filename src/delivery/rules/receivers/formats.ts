@@ -34,11 +34,15 @@ export const FORMATS: Readonly<Record<FormatName, Format>> = {
   template,
 };
 
+interface Settings {
+  readonly url: string;
+  readonly options: FormatOptions;
+  readonly credential: string | null;
+  readonly events?: readonly string[] | null | undefined;
+}
+
 /** What a webhook of this format lacks, or has too much of. @returns null if it can work */
-export const flawIn = (
-  name: FormatName,
-  { url, options, credential }: { url: string; options: FormatOptions; credential: string | null },
-): string | null => {
+export const flawIn = (name: FormatName, { url, options, credential, events }: Settings): string | null => {
   const { credential: wanted, options: known = {} } = FORMATS[name];
   const given = Object.keys(options);
   const strange = given.find((option) => !(option in known));
@@ -48,6 +52,8 @@ export const flawIn = (
   if (!wanted && credential !== null) return `The format ${name} takes no credential. Its URL is the secret.`;
   if (wanted && (credential === null ? !wanted.isOptional : wanted.pattern?.test(credential) === false))
     return `The format ${name} needs a credential: ${wanted.called}.`;
+  if (events?.includes('audit.events') && name !== 'umpire' && name !== 'template')
+    return 'Only the formats umpire and template can take the audit log.';
   if (strange) return `The format ${name} has no option "${strange}".`;
   if (missing) return `The format ${name} needs the option "${missing}".`;
   if (unknown !== undefined)
