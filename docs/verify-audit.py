@@ -1,12 +1,19 @@
 #!/usr/bin/env python3
-"""Verifies an export of Umpire's audit log (GET /v1/audit/export) with none of the service's code.
+"""Verifies Umpire's archive for an auditor, or an export of its audit log, with none of the service's code.
 
-    python3 verify-audit.py EXPORT.ndjson VKEY [CHECKPOINT-FILE ...]
+    python3 verify-audit.py UNPACKED-ARCHIVE [KEY [CHECKPOINT-FILE ...]]
+    python3 verify-audit.py EXPORT.ndjson KEY [CHECKPOINT-FILE ...]
 
-Needs Python 3.8 and the command `openssl` (3.0) for Ed25519. The format: formats.md. Exit codes: 0 good, 1 tampered, 2 not checked.
+KEY is the log's key, or a file with it. Needs only Python 3.8. Exit codes: 0 good, 1 tampered, 2 not checked.
 """
-import base64, hashlib, json, re, subprocess, sys, tempfile
+import sys
 
+if not sys.flags.isolated:
+    del sys.path[0]  # Or a file that was added to the archive could take the place of a module.
+import base64, hashlib, json, os, pathlib, re
+
+LISTED = re.compile(r"([0-9a-f]{64})  ([\w./-]+)", re.ASCII)
+OF_FILE_MANAGERS = {".DS_Store", "Thumbs.db", "desktop.ini"}
 EVENT = re.compile(r'\{"event":(\{.*,"seq":(0|[1-9]\d{0,14})\}),"leafHash":"([A-Za-z0-9+/]{43}=)"\}', re.ASCII)
 HIDDEN = re.compile(r'\{"hash":"([A-Za-z0-9+/]{43}=)","leaves":(0|[1-9]\d{0,14}),"seq":(0|[1-9]\d{0,14})\}', re.ASCII)
 CHECKPOINT = re.compile(r'\{"checkpoint":("(?:[^"\\]|\\.)*")(?:,"kept":(0|[1-9]\d{0,14}),"last":true)?\}', re.ASCII)
@@ -35,16 +42,51 @@ def read_vkey(text):
     return name, key_id, key[1:]
 
 
-def openssl_verifies(key, message, signature):
-    with tempfile.TemporaryDirectory() as folder:
-        def put(name, data):
-            with open(f"{folder}/{name}", "wb") as file:
-                file.write(data)
-            return f"{folder}/{name}"
-        der = put("key", bytes.fromhex("302a300506032b6570032100") + key)
-        command = ["openssl", "pkeyutl", "-verify", "-pubin", "-keyform", "DER", "-inkey", der, "-rawin"]
-        command += ["-in", put("message", message), "-sigfile", put("signature", signature)]
-        return subprocess.run(command, capture_output=True).returncode == 0
+# Ed25519 (RFC 8032), which Python does not have. A point is (X, Y, Z, T), with x = X/Z, y = Y/Z and xy = T/Z.
+P = 2**255 - 19
+ORDER = 2**252 + 27742317777372353535851937790883648493
+D = -121665 * pow(121666, -1, P) % P
+
+
+def integer(data):
+    return int.from_bytes(data, "little")
+
+
+def point_of(data):
+    is_odd, y = divmod(integer(data), 2**255)
+    square = (y * y - 1) * pow(D * y * y + 1, -1, P) % P
+    x = pow(square, (P + 3) // 8, P)
+    if x * x % P != square:
+        x = x * pow(2, (P - 1) // 4, P) % P
+    if y >= P or x == 0 or x * x % P != square:
+        raise ValueError("not an Ed25519 key")
+    x = x if x % 2 == is_odd else P - x
+    return x, y, 1, x * y % P
+
+
+def plus(one, other):
+    (x1, y1, z1, t1), (x2, y2, z2, t2) = one, other
+    a, b, c, d = (y1 - x1) * (y2 - x2) % P, (y1 + x1) * (y2 + x2) % P, 2 * D * t1 * t2 % P, 2 * z1 * z2 % P
+    return (b - a) * (d - c) % P, (d + c) * (b + a) % P, (d - c) * (d + c) % P, (b - a) * (b + a) % P
+
+
+BASE = point_of((4 * pow(5, -1, P) % P).to_bytes(32, "little"))
+
+
+def is_signed(key, message, signature):
+    """The signature is R and s. It is good if R = s * BASE - k * key."""
+    s, k = integer(signature[32:]), integer(hashlib.sha512(signature[:32] + key + message).digest()) % ORDER
+    if len(signature) != 64 or s >= ORDER:
+        return False
+    x, y, z, t = point_of(key)
+    minus_key, total = (-x, y, z, -t), (0, 1, 1, 0)
+    steps = {(1, 0): BASE, (0, 1): minus_key, (1, 1): plus(BASE, minus_key)}
+    for bit in reversed(range(ORDER.bit_length())):
+        total = plus(total, total)
+        step = steps.get((s >> bit & 1, k >> bit & 1))
+        total = plus(total, step) if step else total
+    x, y = (part * pow(total[2], -1, P) % P for part in total[:2])
+    return y + x % 2 * 2**255 == integer(signature[:32])
 
 
 def read_checkpoint(note, vkey):
@@ -60,7 +102,7 @@ def read_checkpoint(note, vkey):
             raise Bad("the checkpoint has a line that is no signature")
         data = unbase64(match[2])
         if match[1] == name and data[:4].hex() == key_id:
-            if len(data) == 68 and openssl_verifies(key, (body + "\n").encode(), data[4:]):
+            if is_signed(key, (body + "\n").encode(), data[4:]):
                 return int(lines[1]), unbase64(lines[2])
             break
     raise Bad("the checkpoint is not signed by the key of this log")
@@ -130,15 +172,65 @@ def verify(lines, vkey, known):
     return tree.size, shown, kept
 
 
+def verify_files(folder, vkey):
+    """Compares the files of an archive with its signed list. Returns how many it has."""
+    found = {path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_symlink() or not path.is_dir()}
+    listing = read_from(folder, "SHA256SUMS")
+    if not is_signed(vkey[2], listing, read_from(folder, "SHA256SUMS.sig")):
+        raise Bad("SHA256SUMS is not signed by the key")
+    lines = [LISTED.fullmatch(line) for line in listing.decode("latin-1").splitlines()]
+    if not lines or not all(lines):
+        raise Bad("SHA256SUMS is not a list of files")
+    for digest, name in (line.groups() for line in lines):
+        if sha256(read_from(folder, name)).hex() != digest:
+            raise Bad(f"{name} was changed")
+    for name in sorted(found - {line[2] for line in lines} - {"SHA256SUMS", "SHA256SUMS.sig"}):
+        if os.path.basename(name) not in OF_FILE_MANAGERS:
+            raise Bad(f"{ascii(name)[1:-1]} was added")
+    return len(lines)
+
+
+def read_from(folder, name):
+    if not (folder / name).is_file():
+        raise Bad(f"{name} is missing")
+    return (folder / name).read_bytes()
+
+
+def text_in(path, field):
+    """The text of a file, or its field if it is JSON from the API or the dashboard."""
+    text = pathlib.Path(path).read_bytes().decode()
+    if not text.startswith("{"):
+        return text
+    document = json.loads(text)
+    for part in (document, document.get("key")):
+        if isinstance(part, dict) and isinstance(part.get(field), str):
+            return part[field]
+    raise ValueError(f"{path} has no {field}")
+
+
 def main():
     try:
-        path, key, *files = sys.argv[1:]
-        vkey, known = read_vkey(key), {}
-        for file in files:
-            size, root = read_checkpoint(open(file, encoding="utf-8", newline="").read(), vkey)
+        path, *given = sys.argv[1:]
+        path, files, known = pathlib.Path(path), given[1:], {}
+        is_archive = path.is_dir()
+        if is_archive and not any((path / name).exists() for name in ("SHA256SUMS", "audit.ndjson")):
+            raise ValueError(f"{path} is not the folder of an archive")
+        if given:
+            key = text_in(given[0], "vkey") if os.path.isfile(given[0]) else given[0]
+        elif is_archive:
+            key = read_from(path, "key.txt").decode()
+        else:
+            raise ValueError("an export needs the key")
+        vkey = read_vkey(key)
+        count = verify_files(path, vkey) if is_archive else 0
+        for file in files + [path / "checkpoint.txt"] * is_archive:
+            note = text_in(file, "text")
+            if "\n\n\u2014 " not in note:
+                raise ValueError(f"{file} is not a checkpoint")
+            size, root = read_checkpoint(note, vkey)
             if known.setdefault(size, root) != root:
                 raise Bad(f"two of the given checkpoints cover {size} entries but differ, so there are two versions of the log")
-        with open(path, "rb") as export:
+        with open(path / "audit.ndjson" if is_archive else path, "rb") as export:
             size, shown, kept = verify(export, vkey, known)
     except (OSError, ValueError) as trouble:
         print(f"not checked: {trouble}\n{__doc__}", file=sys.stderr)
@@ -146,7 +238,11 @@ def main():
     except Bad as bad:
         print(f"TAMPERED: {bad}")
         return 1
+    if is_archive:
+        print(f"good: {count} files, none changed, removed or added")
     print(f"good: {size} entries, {shown} of them shown, {kept} checkpoints")
+    if not given:
+        print(f"NOT PROVEN until you have compared it with the key that the provider gave you: that this is its key\n{key.strip()}")
     if not files:
         print("NOT PROVEN without a checkpoint that was kept elsewhere: that nobody has rewritten the whole log, or cut off its end")
     if known:

@@ -5810,8 +5810,14 @@ export type StandbyCopy = {
 };
 
 export type NewReport = {
-    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary';
-    format: 'json' | 'csv' | 'pdf';
+    /**
+     * `audit`: one archive with all reports and the audit log. It also needs the scope `read`.
+     */
+    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary' | 'audit';
+    /**
+     * By default `pdf`. The kind `audit` is always `zip`.
+     */
+    format?: 'json' | 'csv' | 'pdf' | 'zip';
     language?: 'en' | 'fr' | 'de';
     /**
      * Adds a table of the requirements for which the report can serve as evidence.
@@ -5837,8 +5843,8 @@ export type NewReport = {
 
 export type Report = {
     id: string;
-    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary';
-    format: 'json' | 'csv' | 'pdf';
+    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary' | 'audit';
+    format: 'json' | 'csv' | 'pdf' | 'zip';
     language: 'en' | 'fr' | 'de';
     frameworks: Array<'iso27001' | 'soc2' | 'nis2'>;
     /**
@@ -5914,8 +5920,14 @@ export type ReportSignature = {
 };
 
 export type NewReportSchedule = {
-    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary';
-    format: 'json' | 'csv' | 'pdf';
+    /**
+     * `audit`: one archive with all reports and the audit log. It also needs the scope `read`.
+     */
+    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary' | 'audit';
+    /**
+     * By default `pdf`. The kind `audit` is always `zip`.
+     */
+    format?: 'json' | 'csv' | 'pdf' | 'zip';
     language?: 'en' | 'fr' | 'de';
     /**
      * Adds a table of the requirements for which the report can serve as evidence.
@@ -5958,8 +5970,11 @@ export type ReportSchedule = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
-    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary';
-    format: 'json' | 'csv' | 'pdf';
+    /**
+     * `audit`: one archive with all reports and the audit log. It also needs the scope `read`.
+     */
+    kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary' | 'audit';
+    format: 'json' | 'csv' | 'pdf' | 'zip';
     language: 'en' | 'fr' | 'de';
     frameworks: Array<'iso27001' | 'soc2' | 'nis2'>;
     /**
@@ -6738,7 +6753,7 @@ export type AuditExportData = {
     body?: never;
     path?: never;
     query?: {
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.guest-confirmed' | 'cluster.guest-unconfirmed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'restore.access-kept' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'request.refused' | 'request.refusals-counted' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.guest-confirmed' | 'cluster.guest-unconfirmed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'restore.access-kept' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.
@@ -7567,7 +7582,7 @@ export type ReportsListData = {
          */
         cursor?: string;
         customerId?: string;
-        kind?: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary';
+        kind?: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary' | 'audit';
         state?: 'queued' | 'running' | 'done' | 'failed';
         scheduleId?: string;
     };

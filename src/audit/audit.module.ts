@@ -33,6 +33,6 @@ import { Prove } from './prove.ts';
     RecheckLog,
     KeepCheckpoints,
   ],
-  exports: [AuditStore, NamedEvents, AuditCheckpoints, KeepCheckpoints],
+  exports: [AuditStore, NamedEvents, AuditCheckpoints, KeepCheckpoints, ExportAudit, LogKey],
 })
 export class AuditModule {}

@@ -5,6 +5,7 @@ import { csvOf } from './rules/csv.ts';
 import type { ReportDocument } from './rules/document.ts';
 import { jsonOf } from './rules/json.ts';
 import { reportDocument } from './rules/report-document.ts';
+import type { ReportKind } from './rules/report-kind.ts';
 import { wordsIn } from './rules/words/words.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
@@ -25,11 +26,16 @@ import { Sources } from './sources.ts';
 const MAX_BYTES = 32 * 1024 * 1024;
 const MEBIBYTE = 1024 * 1024;
 
+/** @throws ReportFailure for a file with too many bytes */
+export const requireSmall = (length: number): void => {
+  if (length > MAX_BYTES) throw new ReportFailure(tooLarge(`${MAX_BYTES / MEBIBYTE} MiB`));
+};
+
 const WRITERS = { csv: csvOf, json: jsonOf };
 
 export interface MadeReport {
   readonly bytes: Uint8Array;
-  readonly document: ReportDocument;
+  readonly document: Pick<ReportDocument, 'checkpoint' | 'brief' | 'caveat'>;
 }
 
 @Injectable()
@@ -47,7 +53,19 @@ export class MakeReport {
 
   /** @throws ReportFailure, or what the signal was aborted with */
   async run(report: Report, signal: AbortSignal): Promise<MadeReport> {
-    const { id, kind, format, language, frameworks, customerId, from, to } = report;
+    const { kind, format } = report;
+    if (kind === 'audit' || format === 'zip') throw new TypeError('an archive is not a single report');
+    const document = await this.document({ ...report, kind }, signal);
+    const bytes = await (format === 'pdf'
+      ? drawInThread(document, signal)
+      : encoded(WRITERS[format](document), new Pace(signal)));
+    requireSmall(bytes.length);
+    return { bytes, document };
+  }
+
+  /** What a report says, in no format yet. @throws as `run` does */
+  async document(report: Report & { readonly kind: ReportKind }, signal: AbortSignal): Promise<ReportDocument> {
+    const { id, kind, language, frameworks, customerId, from, to } = report;
     const customer = await this.customerOf(report);
     const pace = new Pace(signal);
     const frame = {
@@ -70,10 +88,7 @@ export class MakeReport {
     const body = await this.sources.of(kind).gather({ session, names, scope, frame, words, pace });
     // Taken after the data was read, so that it covers every event in the report.
     const { text, size, rootHash } = await this.checkpoints.current();
-    const document = reportDocument({ ...frame, checkpoint: { text, size, rootHash } }, body, words);
-    const bytes = await (format === 'pdf' ? drawInThread(document, signal) : encoded(WRITERS[format](document), pace));
-    if (bytes.length > MAX_BYTES) throw new ReportFailure(tooLarge(`${MAX_BYTES / MEBIBYTE} MiB`));
-    return { bytes, document };
+    return reportDocument({ ...frame, checkpoint: { text, size, rootHash } }, body, words);
   }
 
   private async customerOf({ customerId }: Report): Promise<{ readonly id: string; readonly name: string } | null> {
@@ -87,7 +102,7 @@ export class MakeReport {
 /** Encoding every piece separately would take far more memory. */
 const PIECES_PER_BUFFER = 1_000;
 
-const encoded = async (pieces: Iterable<string>, pace: Pace): Promise<Uint8Array> => {
+export const encoded = async (pieces: Iterable<string>, pace: Pace): Promise<Uint8Array> => {
   const buffers: Buffer[] = [];
   let waiting: string[] = [];
   let length = 0;
@@ -96,7 +111,7 @@ const encoded = async (pieces: Iterable<string>, pace: Pace): Promise<Uint8Array
     buffers.push(bytes);
     length += bytes.length;
     waiting = [];
-    if (length > MAX_BYTES) throw new ReportFailure(tooLarge(`${MAX_BYTES / MEBIBYTE} MiB`));
+    requireSmall(length);
   };
   for (const piece of pieces) {
     waiting.push(piece);

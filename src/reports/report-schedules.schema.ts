@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { COVERED } from './rules/periods.ts';
-import { FRAMEWORKS, REPORT_LANGUAGES } from './rules/report-kind.ts';
+import { FILE_FORMATS, FRAMEWORKS, REPORT_LANGUAGES } from './rules/report-kind.ts';
 import { iso } from '../kernel/time.ts';
 import { label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { ReportSchedule } from './report.entity.ts';
@@ -51,7 +51,7 @@ export const reportScheduleSchema = resource('ReportSchedule', {
   id: uuid,
   customerId: uuid.nullable(),
   kind: reportOptions.kind,
-  format: reportOptions.format,
+  format: z.enum(FILE_FORMATS),
   language: z.enum(REPORT_LANGUAGES),
   frameworks: z.array(z.enum(FRAMEWORKS)),
   ...fields,

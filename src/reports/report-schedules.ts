@@ -13,6 +13,7 @@ import { readRecurrence } from '../platform/clock/cron.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session } from '../platform/database/database.ts';
+import { formatFor } from './archive/check-request.ts';
 import type { ReportSchedule } from './report.entity.ts';
 import type { NewReportSchedule } from './report-schedules.schema.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
@@ -48,6 +49,7 @@ export class ReportSchedules {
     const recurrence = requireRecurrence(readRecurrence(options));
     const createdAt = this.clock.now();
     requireRecurrence(opensWithinAYear(recurrence, createdAt));
+    const format = formatFor(caller, options);
     const customerId = ownerFor(caller, asked);
     if (options.forEachCustomer && customerId !== null)
       throw invalid('invalid_request', {
@@ -63,6 +65,7 @@ export class ReportSchedules {
       const schedule: ReportSchedule = {
         id: caller.newResourceId ?? randomUUIDv7(),
         ...options,
+        format,
         customerId,
         byWebhook: deliver.includes('webhook'),
         byMail: deliver.includes('mail'),

@@ -18,6 +18,7 @@ import {
   signatureSchema,
   type NewReport,
 } from './reports.schema.ts';
+import { requireMayRead } from './archive/check-request.ts';
 import { ReportsStore } from './reports.store.ts';
 import { Reports } from './reports.ts';
 import { WorkReports } from './work-reports.ts';
@@ -70,14 +71,16 @@ export class ReportsController {
     'application/pdf',
     'application/json',
     'text/csv',
+    'application/zip',
   )
   async file(
-    @TheCaller() { scope }: Caller,
+    @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: fileQuery }) { disposition }: z.output<typeof fileQuery>,
     @Res({ passthrough: true }) response: Response,
   ) {
-    const report = await this.reports.getFinished(scope, id);
+    const report = await this.reports.getFinished(caller.scope, id);
+    requireMayRead(caller, report.kind);
     response.setHeader('Cache-Control', 'private, no-store');
     return new StreamableFile(this.reports.file(report), {
       type: MEDIA_TYPES[report.format],

@@ -13,6 +13,7 @@ import { VotesModule } from '../votes/votes.module.ts';
 import { AttachReport, SendReportNotice } from './send-report-notice.ts';
 import { JobsOnRecord } from './jobs-on-record.ts';
 import { KnownActors } from './known-actors.ts';
+import { MakeArchive } from './archive/make-archive.ts';
 import { MakeReport } from './make-report.ts';
 import { ReportSchedulesController } from './report-schedules.controller.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
@@ -53,6 +54,7 @@ import { ExposureModule } from './exposure/exposure.module.ts';
     Reports,
     ReportSchedules,
     MakeReport,
+    MakeArchive,
     RunReport,
     WorkReports,
     SendReportNotice,

@@ -1,16 +1,16 @@
 import { z } from 'zod';
-import { FRAMEWORKS, REPORT_FORMATS, REPORT_KINDS, REPORT_LANGUAGES } from './rules/report-kind.ts';
+import { FILE_FORMATS, FRAMEWORKS, ORDERED_KINDS, REPORT_LANGUAGES } from './rules/report-kind.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { FinishedReport, Report } from './report.entity.ts';
 
-const kind = z.enum(REPORT_KINDS);
-const format = z.enum(REPORT_FORMATS);
+const kind = z.enum(ORDERED_KINDS);
+const format = z.enum(FILE_FORMATS);
 const state = z.enum(['queued', 'running', 'done', 'failed']);
 
 export const reportOptions = {
-  kind,
-  format,
+  kind: kind.describe('`audit`: one archive with all reports and the audit log. It also needs the scope `read`.'),
+  format: format.optional().describe('By default `pdf`. The kind `audit` is always `zip`.'),
   language: z.enum(REPORT_LANGUAGES).default('en'),
   frameworks: z
     .array(z.enum(FRAMEWORKS))

@@ -13,6 +13,7 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { PruneHistory } from '../votes/store/prune-history.ts';
+import { formatFor } from './archive/check-request.ts';
 import type { FinishedReport, Report } from './report.entity.ts';
 import type { NewReport } from './reports.schema.ts';
 import { ReportsStore } from './reports.store.ts';
@@ -77,6 +78,7 @@ export class Reports implements OnModuleInit {
   /** @throws Refusal for an invalid period, an unknown customer, or too many unfinished reports */
   async create(caller: Caller, { customerId: asked, period: name, from, to, ...options }: NewReport): Promise<Report> {
     const period = requirePeriod({ period: name, from, to }, this.clock.now());
+    const format = formatFor(caller, options);
     const customerId = ownerFor(caller, asked);
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.reports.find(tx, scope, id));
@@ -84,7 +86,7 @@ export class Reports implements OnModuleInit {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
       if ((await this.reports.countUnfinished(tx, customerId)) >= MAX_UNFINISHED)
         throw conflict('too_many_reports', { max: MAX_UNFINISHED });
-      const request = { ...options, customerId, ...period, scheduleId: null, timeZone: 'UTC' };
+      const request = { ...options, format, customerId, ...period, scheduleId: null, timeZone: 'UTC' };
       return this.enqueue(tx, caller.actor, request, caller.newResourceId ?? randomUUIDv7());
     });
   }

@@ -7,6 +7,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { AuditCheckpoints } from '../audit/checkpoints.ts';
+import { MakeArchive } from './archive/make-archive.ts';
 import { MakeReport, type MadeReport } from './make-report.ts';
 import type { Report } from './report.entity.ts';
 import { ReportFailure } from './report-source.ts';
@@ -30,6 +31,7 @@ export class RunReport {
     private readonly database: Database,
     private readonly reports: ReportsStore,
     private readonly make: MakeReport,
+    private readonly makeArchive: MakeArchive,
     private readonly checkpoints: AuditCheckpoints,
     private readonly sendNotice: SendReportNotice,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -47,7 +49,8 @@ export class RunReport {
     // The database is closed soon after this.
     signal.addEventListener('abort', () => clearInterval(keeper), { once: true });
     try {
-      await this.keep(taken, await this.make.run(taken, AbortSignal.any([signal, lost.signal])));
+      const make = taken.kind === 'audit' ? this.makeArchive : this.make;
+      await this.keep(taken, await make.run(taken, AbortSignal.any([signal, lost.signal])));
     } catch (thrown) {
       if (lost.signal.aborted) return;
       // An interrupted attempt does not count.

@@ -7,6 +7,7 @@ import type { Transaction } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { NoticeAttachments, type Attachment } from '../delivery/notice-attachments.ts';
 import { localPeriod, writtenDays } from './rules/formats.ts';
+import { ARCHIVE_WORDS } from './rules/words/archive.ts';
 import { wordsIn, type Words } from './rules/words/words.ts';
 import type { Report } from './report.entity.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
@@ -81,7 +82,7 @@ export class SendReportNotice {
 const noticeOf = (report: Report, customer: string | null, { brief, caveat }: Content) => {
   const { id, kind, language, state, finding } = report;
   const words = wordsIn(language);
-  const { title } = words.kinds[kind];
+  const { title } = kind === 'audit' ? ARCHIVE_WORDS[language] : words.kinds[kind];
   const owner = customer ?? words.everything;
   const period = localPeriod(report, report.timeZone);
   const days = writtenDays(period, language);

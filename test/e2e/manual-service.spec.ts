@@ -107,6 +107,7 @@ describeManual('manual-service', 'server', (manual) => {
     expect(await reader.types('pdftotext availability.pdf -')).toMatch(
       /Example IT[^]*Verfügbarkeit|Verfügbarkeit[^]*Example IT/,
     );
+    expect(await reader.follows('reports', 'umpire report audit')).toMatch(/umpire-audit-.*-2026-Q4\.zip/);
     expect(await reader.follows('reports', 'umpire schedules')).toContain('summary');
     await reader.follows('reports', 'umpire notify');
     const link = /https:\S+\/status\S*/.exec(await reader.follows('reports', 'umpire status-page'))?.[0];

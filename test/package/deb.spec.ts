@@ -105,6 +105,10 @@ describe('the Debian package', () => {
     expect(completions.map(textOf)).toEqual(Array(3).fill(expect.stringContaining('umpire __complete')));
   });
 
+  it('has the verifier that the service puts into an archive for an auditor', () => {
+    expect(textOf('usr/lib/umpire/dist/docs/verify-audit.py')).toContain('def verify_files');
+  });
+
   it('has no error that lintian finds, apart from those that it explains', { tags: 'thorough' }, async () => {
     expect(await run(`lintian --fail-on none ${file}`)).not.toMatch(/^E: /m);
   });

@@ -59,6 +59,7 @@ describe('the package, on a machine without a compiler', () => {
         remedy: expect.stringContaining('Correct the request'),
       });
       expect((await user.run('report', 'access', '-o', '-')).out).toMatch(/^%PDF/);
+      expect((await user.run('report', 'audit', '-o', '-')).out).toMatch(/^PK.*\/verify-audit\.py/s);
       expect((await user.run('api', 'GET', '/docs/swagger-ui-bundle.js')).exitCode).toBe(0);
       expect((await user.run('api', 'GET', '/cli')).out).toMatch(/^#!\/usr\/bin\/env node/);
       expect((await user.run('backup', 'backups')).exitCode).toBe(0);

@@ -18,7 +18,12 @@ import { cronFields } from './settings/schedules.tsx';
 const reportFields = ({ customerId, kind }: Partial<NewReport> = {}): (Field | false)[] => [
   { name: 'kind', label: t('Report'), options: REPORT_KINDS, value: kind },
   !customerId && customerField(),
-  { name: 'format', label: t('Format'), options: { pdf: 'PDF', csv: 'CSV', json: 'JSON' } },
+  {
+    name: 'format',
+    label: t('Format'),
+    options: { pdf: 'PDF', csv: 'CSV', json: 'JSON' },
+    hint: t('The archive for an auditor is always a ZIP file.'),
+  },
   { name: 'language', label: t('Language'), options: LANGUAGES, value: language },
   {
     name: 'frameworks',
@@ -27,6 +32,9 @@ const reportFields = ({ customerId, kind }: Partial<NewReport> = {}): (Field | f
     options: { iso27001: 'ISO 27001', soc2: 'SOC 2', nis2: 'NIS 2' },
   },
 ];
+
+const formatOf = ({ kind, format }: Pick<NewReport, 'kind' | 'format'>): NewReport['format'] =>
+  kind === 'audit' ? 'zip' : format;
 
 /** The last three months, four quarters and two years, each beginning with the present one, by their names in the API. */
 const recentPeriods = (): Record<string, string> => {
@@ -58,7 +66,7 @@ const createReport = (given: Partial<NewReport>, next?: string): void =>
     button: t('Create a report'),
     submit: ({ from, to, period, ...report }) =>
       umpire.reports
-        .create({ ...given, ...report, period: (from ?? to) ? `${from}..${to}` : period })
+        .create({ ...given, ...report, format: formatOf(report), period: (from ?? to) ? `${from}..${to}` : period })
         .then(() => next && go(next)),
   });
 
@@ -88,7 +96,7 @@ const scheduleReport = (): void =>
         isOptional: true,
       },
     ],
-    submit: (schedule) => umpire.reportSchedules.create(schedule),
+    submit: (schedule) => umpire.reportSchedules.create({ ...schedule, format: formatOf(schedule) }),
   });
 
 export const Reports = ({ customerId }: { customerId?: string }) => (

@@ -150,6 +150,7 @@ export const REPORT_KINDS = {
   conformance: t('Conformance'),
   changes: t('Changes'),
   access: t('Access'),
+  audit: t('Archive for an auditor'),
 };
 
 export const SCOPES = { read: t('read'), operate: t('operate'), report: t('create reports'), admin: t('administer') };

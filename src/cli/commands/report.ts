@@ -20,15 +20,18 @@ const KINDS: readonly NewReport['kind'][] = [
   'conformance',
   'changes',
   'access',
+  'audit',
 ];
-const FORMATS: readonly NewReport['format'][] = ['pdf', 'csv', 'json'];
+const FORMATS = ['pdf', 'csv', 'json', 'zip'] as const;
 
 export const reportKind = (): Argument =>
-  new Argument('<kind>', 'what the report is about').choices(KINDS).argParser((text) => {
-    const kind = KINDS.find((one) => one === (text === 'digest' ? 'summary' : text));
-    if (!kind) throw new InvalidArgumentError(`Allowed choices are ${KINDS.join(', ')}.`);
-    return kind;
-  });
+  new Argument('<kind>', 'what the report is about; audit is one archive with all reports and the audit log')
+    .choices(KINDS)
+    .argParser((text) => {
+      const kind = KINDS.find((one) => one === (text === 'digest' ? 'summary' : text));
+      if (!kind) throw new InvalidArgumentError(`Allowed choices are ${KINDS.join(', ')}.`);
+      return kind;
+    });
 
 export interface ContentFlags {
   readonly language?: NewReport['language'];
@@ -52,7 +55,7 @@ const report = async (
   { output, language, framework: frameworks, ...flags }: ReportFlags,
 ): Promise<void> => {
   const { umpire, terminal } = session;
-  const format = flags.format ?? FORMATS.find((one) => `.${one}` === extname(output ?? '').toLowerCase()) ?? 'pdf';
+  const format = flags.format ?? FORMATS.find((one) => `.${one}` === extname(output ?? '').toLowerCase());
   const period = await periodOf(session, kind, flags);
   let made = await umpire.reports.create({
     kind,
@@ -69,7 +72,7 @@ const report = async (
     throw new Stop(EXIT.no, 'report_failed', made.finding?.message ?? 'The report could not be made.');
   const bytes = Buffer.from(await (await umpire.reports.file(made)).arrayBuffer());
   if (output === '-') return void process.stdout.write(bytes);
-  const path = output ?? basename(made.fileName ?? `${kind}.${format}`);
+  const path = output ?? basename(made.fileName);
   await writeFile(path, bytes);
   terminal.done(path, made);
 };
@@ -79,7 +82,9 @@ export const addReport = (program: Command): void => {
     .description('make a report, and download it')
     .addArgument(reportKind())
     .option('--customer <name>', 'only of this customer')
-    .addOption(new Option('--format <format>', 'by default that of the file name, or pdf').choices(FORMATS))
+    .addOption(
+      new Option('--format <format>', 'by default that of the file name, or pdf; audit is always zip').choices(FORMATS),
+    )
     .option('-o, --output <file>', 'where to save it; - for standard output')
     .action(action(report));
 };
@@ -148,7 +153,6 @@ const add = async (
   const schedule = await session.umpire.reportSchedules.create({
     ...MONTHLY,
     kind,
-    format: 'pdf',
     language,
     frameworks,
     customerId,

@@ -66,6 +66,12 @@ export function* csvOf(report: ReportDocument): Generator<string> {
   for (const fields of checkpointOf(report)) yield line('checkpoint', ...fields);
 }
 
+/** Yields one table as a plain CSV file: a line of titles, then the rows. */
+export function* csvOfTable(table: Table): Generator<string> {
+  yield BYTE_ORDER_MARK + table.columns.map((column) => titleOf(column, column.title)).join(',') + END;
+  for (const row of table.rows) yield fieldsOf(row, table).join(',') + END;
+}
+
 const fieldsOf = (row: Row, { columns }: Table): string[] =>
   columns.map((column, index) => csvCell(row[index] ?? null, column));
 

@@ -1,6 +1,6 @@
 import type { Period } from '../../kernel/time.ts';
 import { nameOfPeriod } from './period-names.ts';
-import type { ReportFormat, ReportKind } from './report-kind.ts';
+import type { FileFormat, OrderedKind } from './report-kind.ts';
 
 const NAME_CHARACTERS = 40;
 
@@ -15,8 +15,8 @@ const plain = (name: string): string =>
     .toLowerCase();
 
 interface NameParts {
-  readonly kind: ReportKind;
-  readonly format: ReportFormat;
+  readonly kind: OrderedKind;
+  readonly format: FileFormat;
   /** null: all customers. */
   readonly customer: string | null;
   readonly period: Period;

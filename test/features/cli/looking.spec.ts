@@ -42,13 +42,13 @@ describe('the umpire command on a small fleet', () => {
     await app.vote('Spedition Krüger/lager-nord', 'ok');
   });
 
-  it.each(['24.16.0', '26.0.0', '27.0.0'])('says in one sentence that it does not run on Node %s', async (version) => {
+  it.each(['24.16.0', '26.7.0', '27.0.0'])('says in one sentence that it does not run on Node %s', async (version) => {
     const other = user.file(
       'other-node.cjs',
       `Object.defineProperty(process.versions, 'node', { value: '${version}' });`,
     );
     using onOther = new User({ ...user.env, NODE_OPTIONS: `--require ${other}` });
-    const err = `Umpire needs Node.js 26 (26.1 or later), but this is ${version}.
+    const err = `Umpire needs Node.js 26 (26.8 or later), but this is ${version}.
 `;
     expect(await onOther.run('status')).toMatchObject({ exitCode: 3, out: '', err });
   });
@@ -215,6 +215,12 @@ describe('the umpire command on a small fleet', () => {
     expect(out).toBe(`umpire-access-${name}.csv\n`);
     const id = /^Report ID: (\S+)\n$/.exec(err)?.[1];
     expect(await user.json('api', 'GET', `reports/${id}`)).toMatchObject({ fileName: out.trim() });
+  });
+
+  it('report audit saves one archive', async () => {
+    const { out } = await user.run('report', 'audit', '--customer', 'bäck', '--quarter', '2025-Q4');
+    expect(out).toMatch(/^umpire-audit-back.*-2025-Q4\.zip\n$/);
+    expect(readFileSync(join(user.home, out.trim()), 'latin1')).toMatch(/^PK.*\/verify-audit\.py/s);
   });
 
   it.each([

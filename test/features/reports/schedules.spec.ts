@@ -60,7 +60,7 @@ it.each([
   app.clock.advance(9 * DAY_MS);
   await app.tick('reports');
   const [{ id }] = ((await app.admin.get(PATH).expect(200)).body as { items: [ShownReport] }).items;
-  const fileName = 'umpire-summary-2026-11-01-2026-12-01.csv';
+  const fileName = 'umpire-summary-2026-11.csv';
   expect(await ended(app.admin, `${PATH}/${id}`)).toMatchObject({ state: 'done', fileName, timeZone });
   const { subject, text } = await app.database.read.manager.findOneByOrFail(NoticeRow, { event: 'report.ready' });
   expect(subject).toMatch(/, 1\sNov\s2026 – 30\sNov\s2026$/);
