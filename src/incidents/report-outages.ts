@@ -18,6 +18,7 @@ import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.t
 import { JournalCursorsStore } from '../votes/store/events/journal-cursors.store.ts';
 import { DigestStore } from './digest.store.ts';
 import { IncidentsStore } from './incidents.store.ts';
+import { MembersStore } from './members.store.ts';
 import { groupOverlapping, hasUnseenEnd, pastEventsIn, periodOf, type PastEvent } from './rules/outages.ts';
 import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
 import { StoreOutage, type OutageReport } from './store-outage.ts';
@@ -43,6 +44,7 @@ export class ReportOutages {
     private readonly cursors: JournalCursorsStore,
     private readonly clusters: ClustersStore,
     private readonly incidents: IncidentsStore,
+    private readonly members: MembersStore,
     private readonly settings: AlertRulesStore,
     private readonly calendar: MaintenanceStore,
     private readonly digest: DigestStore,
@@ -112,9 +114,10 @@ export class ReportOutages {
     for (const events of groupOverlapping(bounded)) {
       const isOld = periodOf(events).to <= restoredAt;
       const during = related.filter((incident) => coincides(incident, periodOf(events)));
-      const known = during.find(
-        ({ key, state, notified }) => key === KEYS.site(customerId) && state === 'open' && notified,
-      );
+      const dark = during.find(({ key, state }) => key === KEYS.site(customerId) && state === 'open');
+      // That incident may be about another site of the customer.
+      const members = dark?.notified ? await this.members.affected(session, dark, null, now) : [];
+      const known = members.some((one) => one.clusterId === clusterId) ? dark : undefined;
       const carrier = known?.clearedAt && !isOld ? known : null;
       const isSettling = known !== undefined || unsettled.some((one) => overlap(spanOf(one), periodOf(events)));
       const learnedAt = Math.min(

@@ -192,6 +192,20 @@ describe('what the nodes tell afterwards', () => {
     expect(firstLines()[1]).toMatch(/ Cluster duo had no quorum for 3 minutes\.$/);
   });
 
+  it('is a message of its own if only another site of the customer was reported dark', async () => {
+    const pair = await app.cluster('pair');
+    await app.vote(dark('pair'), pair);
+    await timeline.play([200, {}]);
+    await returns(noQuorum(100, 168));
+    await app.vote({}, pair);
+    await timeline.play([180, {}]);
+    expect(firstLines()).toEqual([
+      expect.stringMatching(/^pair-1.* reach neither/),
+      'The cluster had no quorum for 68 seconds. This is over.',
+      expect.stringMatching(/^The problem is over.* reach neither Umpire nor the arbiter\.$/),
+    ]);
+  });
+
   it.each([
     ['a lost quorum', stopped('duo'), [noQuorum(-3, 147), crash(2, -3, 147)]],
     ['a crash', nodeDown('duo'), [crash(2, -3, 147)]],
