@@ -14,7 +14,15 @@ import { startFailureIn } from '../votes/rules/view-rules.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
 import { ArbiterClocks } from './arbiter-clocks.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
-import { isCutOff, isFallingSilent, isJumpHostFailure, isUnrecognised, type LoginFacts } from './rules/access.ts';
+import {
+  isCutOff,
+  isFallingSilent,
+  isJumpHostFailure,
+  isUnrecognised,
+  mayBeCutOff,
+  type LoginFacts,
+  type Reachability,
+} from './rules/access.ts';
 import { assessArbiter } from './rules/arbiter-causes.ts';
 import { assessCluster } from './rules/assess-cluster.ts';
 import type { Assessment } from './rules/cause.ts';
@@ -132,13 +140,22 @@ export class Assess {
     });
   }
 
-  async isUmpireCutOff(): Promise<boolean> {
-    const session = this.database.read;
-    return !(await this.store.hasKnownCluster(session)) && isCutOff(await this.store.reachability(session));
+  isUmpireCutOff(): Promise<boolean> {
+    return this.isUnknownFleet(isCutOff);
   }
 
-  async isFleetFallingSilent(): Promise<boolean> {
-    return isFallingSilent(await this.store.reachability(this.database.read));
+  mayUmpireBeCutOff(): Promise<boolean> {
+    return this.isUnknownFleet(mayBeCutOff);
+  }
+
+  isFleetFallingSilent(): Promise<boolean> {
+    return this.isUnknownFleet(isFallingSilent);
+  }
+
+  /** Counts the silent clusters only if none is known, because that reads every state. */
+  private async isUnknownFleet(rule: (fleet: Reachability) => boolean): Promise<boolean> {
+    const session = this.database.read;
+    return !(await this.store.hasKnownCluster(session)) && rule(await this.store.reachability(session));
   }
 
   private async givingNoVotes(arbiterIds: readonly string[]): Promise<ReadonlySet<string>> {

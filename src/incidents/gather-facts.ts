@@ -211,6 +211,7 @@ export class GatherFacts {
       return { id, customerId, clusterId, arbiterId, changedAt, alerts: own, sightings, setRules };
     });
     const isSilenceNew = outside.some(({ rule, incidentId }) => isSilenceRule(rule) && incidentId === null);
+    const isAnyDark = assessments.values().some(({ causes }) => causes.some(({ code }) => code === 'site_dark'));
     return {
       now,
       uptimeMs,
@@ -221,6 +222,7 @@ export class GatherFacts {
       otherSightings: stored.filter((one) => !ids.has(subjectIdOf(one))),
       windows: await this.calendar.openAt(session, now),
       isFallingSilent: isSilenceNew && (await this.assess.isFleetFallingSilent()),
+      mayBeCutOff: isAnyDark && (await this.assess.mayUmpireBeCutOff()),
       setRulesOf,
       newId: randomUUIDv7,
     };

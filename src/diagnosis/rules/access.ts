@@ -62,13 +62,19 @@ const MANY_CUSTOMERS = 5;
 /** In a large fleet, a few clusters may be on Umpire's own network, and still answer. */
 const SILENT_PER_LOCAL_CLUSTER = 20;
 
-/** Whether the fault is Umpire's own network. It takes minutes until every node of a large fleet has timed out, so half of them are enough. */
-export const isCutOff = (fleet: Reachability): boolean =>
+/** It takes minutes until every node of a large fleet has timed out, so half of them are enough. */
+const isSilent = (fleet: Reachability): boolean =>
   fleet.knownClusters === 0 &&
   !lacksOnlyTunnels(fleet) &&
   fleet.silentClusters * 2 > fleet.clusters &&
-  fleet.answeringClusters * SILENT_PER_LOCAL_CLUSTER < fleet.silentClusters &&
-  (fleet.answeringArbiters === 0 || fleet.silentCustomers >= MANY_CUSTOMERS);
+  fleet.answeringClusters * SILENT_PER_LOCAL_CLUSTER < fleet.silentClusters;
+
+/** Whether the fault is Umpire's own network. */
+export const isCutOff = (fleet: Reachability): boolean =>
+  isSilent(fleet) && (fleet.answeringArbiters === 0 || fleet.silentCustomers >= MANY_CUSTOMERS);
+
+/** If all of a few customers are silent, Umpire cannot tell whether their networks have failed or its own. */
+export const mayBeCutOff = (fleet: Reachability): boolean => isSilent(fleet) && fleet.silentCustomers > 1;
 
 /** Whether Umpire may turn out to be cut off when more nodes have timed out. */
 export const isFallingSilent = (fleet: Reachability): boolean =>

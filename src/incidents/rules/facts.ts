@@ -38,6 +38,8 @@ export interface Facts<Incident extends IncidentState = IncidentState> extends F
   readonly windows: readonly (MaintenanceWindow & Owner)[];
   /** No cluster is known and some are silent, but too few to blame Umpire's own network. */
   readonly isFallingSilent: boolean;
+  /** Sites seem dark, but Umpire's own network may have failed instead. */
+  readonly mayBeCutOff: boolean;
   /** The alert rules that an operator has set for a customer, or for everybody. */
   readonly setRulesOf: (customerId: string | null) => readonly RuleInForce[];
   readonly newId: () => string;

@@ -33,14 +33,15 @@ export interface Shown extends Pick<Sighting, 'clusterId' | 'arbiterId'> {
 export const shownAfter = (
   before: ReadonlyMap<string, Shown>,
   sightings: readonly Sighting[],
-  now: Instant,
+  { now, mayBeCutOff }: Facts,
 ): Map<string, Shown> =>
   new Map(
     sightings.flatMap((sighting) =>
       runningTimers(sighting).flatMap(({ code }) => {
         const { clusterId, arbiterId } = sighting;
         const key = `${subjectIdOf(sighting)} ${code}`;
-        return code in REASONS ? [[key, before.get(key) ?? { clusterId, arbiterId, code, since: now }] as const] : [];
+        const isReason = code in REASONS && !(code === 'site_dark' && mayBeCutOff);
+        return isReason ? [[key, before.get(key) ?? { clusterId, arbiterId, code, since: now }] as const] : [];
       }),
     ),
   );

@@ -12,6 +12,7 @@ export interface Failures {
   readonly site: Site;
   /** By the reason that the summary gives. */
   readonly byReason: Readonly<Record<string, Spans>>;
+  readonly arbiterAway: Spans;
   /** The arbiter has failed while a node would have had quorum with its vote. */
   readonly costlyArbiter: Spans;
   /** The site is offline while its nodes run, and while Umpire can see that. */
@@ -37,6 +38,7 @@ export const watchFailures = (site: Site, model: ModelSite, sampler: Sampler): F
       site_offline: sampler.watch(() => isOffline() && arbiter.isOnline),
       device_stopped: sampler.watch(() => nodes.some((node) => node.isOn && node.device === null)),
     },
+    arbiterAway: sampler.watch(() => !arbiter.isOnline),
     costlyArbiter: sampler.watch(
       () => hasArbiterFailed() && canBeSeen() && !sight.hasQuorum(model) && nodes.some(({ device }) => device),
     ),
@@ -56,7 +58,7 @@ const spanOf = ({ from, to }: { readonly from: string; readonly to: string | nul
 });
 
 export const wrongReasons = (failures: Failures, truth: readonly TrueEvent[], record: RunRecord): Violation[] => {
-  const { site, byReason, costlyArbiter, visiblyOffline } = failures;
+  const { site, byReason, arbiterAway, costlyArbiter, visiblyOffline } = failures;
   const { events = [], summaryReport } = record.answers[site.cluster] ?? {};
   const rows = summaryReport?.tables.events ?? [];
   const violation = (text: string): Violation => ({
@@ -68,15 +70,18 @@ export const wrongReasons = (failures: Failures, truth: readonly TrueEvent[], re
     ...events.flatMap(({ reasons = [], ...event }) => reasons.map((reason) => ({ ...event, reason }))),
     ...rows.filter(({ reason }) => reason),
   ];
+  // The nodes need a while to find an arbiter that has returned, and that is no failure of their site.
+  const isReconnecting = ({ from, to }: Span): boolean =>
+    arbiterAway.some((away) => away.from <= from && to <= away.to + LAG_MS);
+  const failedBy = (reason: string): Spans =>
+    (byReason[reason] ?? []).filter((span) => reason !== 'site_offline' || !isReconnecting(span));
   const blamed = given.filter(({ kind, reason, ...event }) => {
     // A stop has the reasons of a vote that may have been missing for longer.
     const own = [
       event,
       ...rows.filter((row) => kind === 'no_quorum' && row.kind === 'no_vote' && overlap(spanOf(row), spanOf(event))),
     ];
-    return !own
-      .map(spanOf)
-      .some(({ from, to }) => msWithin(byReason[reason ?? ''] ?? [], { from: from - LAG_MS, to }) > 0);
+    return !own.map(spanOf).some(({ from, to }) => msWithin(failedBy(reason ?? ''), { from: from - LAG_MS, to }) > 0);
   });
   const isGiven = (kind: string, reason: string, span: Span): boolean =>
     given.some((one) => one.kind === kind && one.reason === reason && overlap(spanOf(one), span));

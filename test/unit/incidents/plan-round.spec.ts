@@ -61,6 +61,7 @@ class Rounds {
       otherSightings: [],
       windows: [],
       isFallingSilent: false,
+      mayBeCutOff: false,
       setRulesOf: () => [],
       newId: () => String((this.#ids += 1)),
     });
