@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, LessThan, LessThanOrEqual } from 'typeorm';
+import { In, IsNull, LessThan, LessThanOrEqual, Not } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { definedOnly, findPage, type Page, type PageRequest } from '../platform/database/page.ts';
@@ -37,8 +37,8 @@ export class ReportsStore {
   }
 
   /** The longest waiting first. */
-  due(session: Session, now: Instant, limit: number): Promise<Report[]> {
-    const where = { dueAt: LessThanOrEqual(now) };
+  due(session: Session, now: Instant, isAboutFleet: boolean, limit: number): Promise<Report[]> {
+    const where = { dueAt: LessThanOrEqual(now), customerId: isAboutFleet ? IsNull() : Not(IsNull()) };
     return session.manager.find(Report, { where, order: { dueAt: 'ASC', id: 'ASC' }, take: limit });
   }
 

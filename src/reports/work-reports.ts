@@ -11,11 +11,12 @@ import { ReportsStore } from './reports.store.ts';
 import { RunReport } from './run-report.ts';
 
 const WORK = 'reports';
-const ALL = 'all';
+/** A report about the whole fleet can take a minute, so those of single customers do not wait behind it. */
+const LANES = ['all', 'customers'] as const;
 const BATCH = 10;
 
 /**
- * Creates the files of due reports, one at a time. The queue only triggers the work and the database says what is due, so a lost
+ * Creates the files of due reports, one at a time in each lane. The queue only triggers the work and the database says what is due, so a lost
  * trigger or a crashed run only causes a delay.
  */
 @Injectable()
@@ -32,7 +33,11 @@ export class WorkReports implements OnModuleInit, OnApplicationBootstrap {
   ) {}
 
   onModuleInit(): void {
-    this.queue.register({ name: WORK, concurrency: 1, process: (_, context) => this.process(context) });
+    this.queue.register({
+      name: WORK,
+      concurrency: LANES.length,
+      process: (lane, context) => this.process(lane, context),
+    });
   }
 
   async onApplicationBootstrap(): Promise<void> {
@@ -41,19 +46,19 @@ export class WorkReports implements OnModuleInit, OnApplicationBootstrap {
     if (this.config.databaseUrl === null) {
       await this.database.write((tx) => this.reports.releaseAll(tx, this.clock.now()));
     }
-    await this.loops.schedule(WORK, this.queue, ALL);
+    for (const lane of LANES) await this.loops.schedule(WORK, this.queue, lane);
     await this.wake();
   }
 
   /** Starts the work now. If the queue is down, it starts within 15 seconds. */
   async wake(): Promise<void> {
-    await this.queue.wake(WORK, ALL);
+    await Promise.all(LANES.map((lane) => this.queue.wake(WORK, lane)));
   }
 
-  private async process({ signal }: WorkContext): Promise<WorkOutcome> {
+  private async process(lane: string, { signal }: WorkContext): Promise<WorkOutcome> {
     await this.schedules.enqueueDue();
     for (;;) {
-      const due = await this.reports.due(this.database.read, this.clock.now(), BATCH);
+      const due = await this.reports.due(this.database.read, this.clock.now(), lane === 'all', BATCH);
       if (due.length === 0 || signal.aborted) return 'done';
       let hasProgress = false;
       for (const report of due) {

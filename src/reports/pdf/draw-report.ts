@@ -9,23 +9,25 @@ import { drawCover, periodOf } from './draw-cover.ts';
 import { drawTable } from './draw-table.ts';
 import { INK, QUIET_INK } from './palette.ts';
 import { PAGE, Sheet, UPRIGHT_PAGE } from './sheet.ts';
-import type { TextStyle } from './type-setter.ts';
+import { TypeSetter, type TextStyle } from './type-setter.ts';
 
 const NOTE: TextStyle = { face: 'regular', size: 9, color: INK };
 const CHECKPOINT: TextStyle = { face: 'mono', size: 7.4, color: QUIET_INK };
 
 /**
- * Draws a longer report twice, because every page shows the number of pages. Keeping hundreds of pages in memory until it is known would
+ * Lays a report out twice, because every page shows the number of pages. Keeping hundreds of pages in memory until it is known would
  * take hundreds of megabytes.
  */
 export const drawReport = async (report: ReportDocument): Promise<Uint8Array> => {
-  const { pages, bytes } = await draw(report, 1);
+  // Only a brief can fit on one page.
+  const { pages, bytes } = await draw(report, 1, !report.brief);
   return pages === 1 ? bytes : (await draw(report, pages)).bytes;
 };
 
 const draw = async (
   report: ReportDocument,
   pages: number,
+  onlyCounts = false,
 ): Promise<{ readonly bytes: Uint8Array; readonly pages: number }> => {
   const { title, language, customer } = report;
   const words = wordsIn(language);
@@ -33,7 +35,7 @@ const draw = async (
   const doc = documentFor(report, words);
   const bytes = buffer(doc);
   const sheet = new Sheet(
-    doc,
+    new TypeSetter(doc, onlyCounts),
     {
       head: subject,
       foot: periodOf(report, words),

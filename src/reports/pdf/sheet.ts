@@ -1,5 +1,5 @@
 import { HAIRLINE, INK, QUIET_INK } from './palette.ts';
-import { TypeSetter, type TextStyle } from './type-setter.ts';
+import type { TextStyle, TypeSetter } from './type-setter.ts';
 
 /** A4 landscape, so that tables with ten columns stay legible. */
 export const PAGE = { width: 841.89, height: 595.28 };
@@ -35,12 +35,13 @@ export class Sheet {
   pages = 1;
   readonly #running: Running;
 
-  constructor(doc: PDFKit.PDFDocument, running: Running, accent: string) {
+  constructor(type: TypeSetter, running: Running, accent: string) {
+    const { doc } = type;
     this.accent = accent;
     this.doc = doc;
     this.width = doc.page.width - 2 * SIDE;
     this.bottom = doc.page.height - BOTTOM;
-    this.type = new TypeSetter(doc);
+    this.type = type;
     this.#running = running;
   }
 

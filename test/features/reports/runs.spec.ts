@@ -59,6 +59,16 @@ onEachDatabase('a running report', (start) => {
     expect(body).toMatchObject({ code: 'report_failed', findings: [{ code: 'report_gave_up' }] });
   });
 
+  it('about one customer does not wait for one about the fleet', async () => {
+    app = await start();
+    instead(app, forEver);
+    const ofFleet = await ask(app.admin, CHANGES);
+    await expect.poll(() => shown(app.admin, ofFleet)).toMatchObject({ state: 'running' });
+    const path = await ask(app.admin, { ...CHANGES, kind: 'access', customerId: await app.customer('Acme') });
+    expect(await ended(app.admin, path)).toMatchObject({ state: 'done' });
+    expect(await shown(app.admin, ofFleet)).toMatchObject({ state: 'running' });
+  });
+
   it('fails at once if it is too large', async () => {
     app = await start();
     instead(app, () => {

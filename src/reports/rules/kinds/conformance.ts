@@ -97,15 +97,20 @@ const subjectsTable = (subjects: readonly SubjectInReport[], frame: Frame, words
 
 type CheckOfSubject = CheckInReport & Pick<SubjectInReport, 'about' | 'customer'>;
 
-const checksOf = (subjects: readonly SubjectInReport[]): CheckOfSubject[] =>
+const checksOf = (
+  subjects: readonly SubjectInReport[],
+  isListed: (check: CheckInReport) => boolean,
+): CheckOfSubject[] =>
   sortedByName(
-    subjects.flatMap(({ about, customer, checks }) => checks.map((check) => ({ ...check, about, customer }))),
+    subjects.flatMap(({ about, customer, checks }) =>
+      checks.filter(isListed).map((check) => ({ ...check, about, customer })),
+    ),
     ({ about, host, code }) => [about, host, code],
   );
 
 const notMetTable = (subjects: readonly SubjectInReport[], frame: Frame, words: Words): Table => {
   const { notMet: title, notMetAbout: about, allMet: empty } = words.conformance;
-  const rows = checksOf(subjects).filter(({ result }) => result !== 'met');
+  const rows = checksOf(subjects, ({ result }) => result !== 'met');
   return tableOf({ key: 'notMet', title, about, empty }, rows, words, (field) => [
     field('about', 'text', (one) => one.about),
     ...customerField(frame, words),
@@ -147,7 +152,8 @@ const deviationsTable = (deviations: readonly DeviationInReport[], frame: Frame,
 
 const checksTable = (subjects: readonly SubjectInReport[], words: Words): Table => {
   const { checks: title, checksAbout: about, noSubjects: empty } = words.conformance;
-  return tableOf({ key: 'checks', title, about, empty }, checksOf(subjects), words, (field) => [
+  const rows = checksOf(subjects, () => true);
+  return tableOf({ key: 'checks', title, about, empty }, rows, words, (field) => [
     field('about', 'text', (one) => one.about),
     field('host', 'text', ({ host }) => host, { width: 16 }),
     field('check', 'word', ({ code }) => code, { names: words.checks, width: 40 }),
