@@ -20,6 +20,8 @@ export const processorMsIn = (stat: string): Record<'own' | 'children', number> 
   return { own: sum(ticks.slice(0, 2)) * TICK_MS, children: sum(ticks.slice(2)) * TICK_MS };
 };
 
+export const processorMsOf = (pid: number): number => processorMsIn(readFileSync(`/proc/${pid}/stat`, 'utf8')).own;
+
 /** The cores that this process may use at its start, such as `0-3,8`. */
 const CORES = /^Cpus_allowed_list:\s*(\S+)$/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1]?.split(/[-,]/) ?? [];
 
@@ -62,6 +64,10 @@ export class MeasuredService implements AsyncDisposable {
     const answers = new EventEmitter();
     const listener = (answer: unknown): void => void answers.emit('answer', answer);
     return new MeasuredService(await Service.start({ ...options, listener }), answers);
+  }
+
+  get pid(): number {
+    return this.#service.pid;
   }
 
   get memoryMb(): number {
@@ -117,8 +123,7 @@ export class MeasuredService implements AsyncDisposable {
   readonly #kill = (): void => this.#service.signal('SIGKILL');
 
   #counters(): Record<'at' | 'processorMs' | 'writtenBytes', number> {
-    const { pid } = this.#service;
-    const processorMs = processorMsIn(readFileSync(`/proc/${pid}/stat`, 'utf8')).own;
-    return { at: performance.now(), processorMs, writtenBytes: figureOf(pid, 'io', 'write_bytes') };
+    const { pid } = this;
+    return { at: performance.now(), processorMs: processorMsOf(pid), writtenBytes: figureOf(pid, 'io', 'write_bytes') };
   }
 }
