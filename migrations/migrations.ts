@@ -91,6 +91,7 @@ import { RequiredFields1764000122000 } from './1764000122000-required-fields.ts'
 import { SightedIncidents1764000122100 } from './1764000122100-sighted-incidents.ts';
 import { ScheduledTests1764000122200 } from './1764000122200-scheduled-tests.ts';
 import { WaitingGuests1764000122300 } from './1764000122300-waiting-guests.ts';
+import { SharedEvents1764000123000 } from './1764000123000-shared-events.ts';
 import { ReportZones1764000124000 } from './1764000124000-report-zones.ts';
 import { AuditFeeds1764000126000 } from './1764000126000-audit-feeds.ts';
 
@@ -189,6 +190,7 @@ export const MIGRATIONS = [
   SightedIncidents1764000122100,
   ScheduledTests1764000122200,
   WaitingGuests1764000122300,
+  SharedEvents1764000123000,
   ReportZones1764000124000,
   AuditFeeds1764000126000,
 ];

@@ -6,7 +6,7 @@ import { BrowserSession } from './access/sessions/session.entity.ts';
 import { RevokedToken, Token } from './access/token.entity.ts';
 import { Approval } from './access/approvals/approval.entity.ts';
 import { Arbiter, QnetdInstance } from './inventory/arbiters/arbiter.entity.ts';
-import { AuditEventRow } from './audit/audit-event.entity.ts';
+import { AuditEventRow, SharedEventRow } from './audit/audit-event.entity.ts';
 import { AuditNodeRow, AuditTreeRow } from './audit/audit-tree.entity.ts';
 import { AuditCheckpointRow, AuditLogKeyRow } from './audit/audit-checkpoint.entity.ts';
 import { Campaign, CampaignMember, Rollover } from './campaigns/campaign.entity.ts';
@@ -66,6 +66,7 @@ export const ENTITIES = [
   IdempotentAnswer,
   Approval,
   AuditEventRow,
+  SharedEventRow,
   AuditTreeRow,
   AuditNodeRow,
   AuditLogKeyRow,

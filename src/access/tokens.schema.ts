@@ -3,6 +3,7 @@ import { iso, isoOrNull } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
 import { label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { Token } from './token.entity.ts';
+import { valuesAsShown } from '../audit/rules/values.ts';
 
 const scope = z.enum(TOKEN_SCOPES);
 
@@ -81,3 +82,5 @@ export const presentToken = ({ secretHash: _, oldSecretHash: __, lineage: ___, i
   lastUsedAt: isoOrNull(token.lastUsedAt),
   createdAt: iso(token.createdAt),
 });
+
+export const tokenValues = valuesAsShown(tokenSchema, presentToken);

@@ -17,7 +17,7 @@ import { cannotGrant } from './rules/permission.ts';
 import { posesAsAnother } from './rules/token-names.ts';
 import { mintToken } from './token-text.ts';
 import type { Token } from './token.entity.ts';
-import type { NewToken, TokenRotation } from './tokens.schema.ts';
+import { tokenValues, type NewToken, type TokenRotation } from './tokens.schema.ts';
 import { TokensStore } from './tokens.store.ts';
 
 export interface IssuedToken {
@@ -72,7 +72,11 @@ export class Tokens {
         throw conflict('token_name_taken', { name });
       await this.tokens.insert(tx, token);
       const data = { tokenId: id, name, scopes, expiresAt: asked.expiresAt ?? null };
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'token.created', data });
+      await this.audit.record(tx, caller.actor, customerId, {
+        kind: 'token.created',
+        data,
+        values: tokenValues(null, token),
+      });
     });
     return { token, text };
   }
@@ -123,9 +127,14 @@ export class Tokens {
   }
 
   /** The writing part of a revocation. */
-  async end(tx: Transaction, actor: Actor, { id, name, customerId, version }: Token): Promise<void> {
+  async end(tx: Transaction, actor: Actor, token: Token): Promise<void> {
+    const { id, name, customerId, version } = token;
     if (!(await this.tokens.delete(tx, id, version))) throw notFound('token');
-    await this.audit.record(tx, actor, customerId, { kind: 'token.revoked', data: { tokenId: id, name } });
+    await this.audit.record(tx, actor, customerId, {
+      kind: 'token.revoked',
+      data: { tokenId: id, name },
+      values: tokenValues(token, null),
+    });
     await this.hooks.run(tx, actor, id);
   }
 

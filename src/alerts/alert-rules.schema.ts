@@ -4,6 +4,7 @@ import { settingsOf, type RuleInForce } from './rules/settings.ts';
 import { iso, type Instant } from '../kernel/time.ts';
 import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import { ruleName, severity } from './alerts.schema.ts';
+import { valuesAsShown } from '../audit/rules/values.ts';
 
 const A_WEEK = 7 * 86_400;
 const seconds = z.int().min(0).max(A_WEEK);
@@ -59,3 +60,5 @@ export const presentRule = ({ inForce, byDefault, set }: ShownRule) => ({
   version: set?.version ?? 0,
   updatedAt: set === null ? null : iso(set.updatedAt),
 });
+
+export const ruleValues = valuesAsShown(alertRuleSchema, (inForce: ShownRule['inForce']) => inForce);

@@ -6,13 +6,14 @@ import { requireMatch } from '../kernel/expected-version.ts';
 import { forbidden, notFound, unprocessable } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Database } from '../platform/database/database.ts';
+import { Database, type Transaction } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
-import type { ShownRule } from './alert-rules.schema.ts';
+import { ruleValues, type ShownRule } from './alert-rules.schema.ts';
 import { AlertRulesStore, ownerKey } from './alert-rules.store.ts';
 import { alertRule, type AlertRuleName, type RuleSettings } from './rules/rule.ts';
 import { canBeSetForCustomer, rulesInForce } from './rules/settings.ts';
 import { WatchedStore } from './watched.store.ts';
+import type { ChangedValues } from '../audit/rules/values.ts';
 
 /** The rules that apply to one customer or, where `customerId` is null, to everybody. */
 @Injectable()
@@ -68,8 +69,14 @@ export class AlertRules {
       if (ifMatch !== undefined) requireMatch(ifMatch, before?.version ?? 0);
       const version = (before?.version ?? 0) + 1;
       const updatedAt = this.clock.now();
-      await this.settings.put(tx, { rule, whose: ownerKey(customerId), customerId, ...asked, version, updatedAt });
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'alert-rule.set', data: { rule, ...asked } });
+      const values = await this.valuesOfChange(tx, rule, customerId, () =>
+        this.settings.put(tx, { rule, whose: ownerKey(customerId), customerId, ...asked, version, updatedAt }),
+      );
+      await this.audit.record(tx, caller.actor, customerId, {
+        kind: 'alert-rule.set',
+        data: { rule, ...asked },
+        values,
+      });
       await this.watched.evaluateAgain(tx, customerId, updatedAt);
     });
   }
@@ -86,10 +93,24 @@ export class AlertRules {
       const before = await this.settings.findToChange(tx, rule, customerId);
       requireMatch(ifMatch, before?.version ?? 0);
       if (!before) return;
-      await this.settings.delete(tx, before);
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'alert-rule.reset', data: { rule } });
+      const values = await this.valuesOfChange(tx, rule, customerId, () => this.settings.delete(tx, before));
+      await this.audit.record(tx, caller.actor, customerId, { kind: 'alert-rule.reset', data: { rule }, values });
       await this.watched.evaluateAgain(tx, customerId, this.clock.now());
     });
+  }
+
+  /** Of the settings in force, which may be everybody's or the defaults. */
+  private async valuesOfChange(
+    tx: Transaction,
+    rule: AlertRuleName,
+    customerId: string | null,
+    change: () => Promise<unknown>,
+  ): Promise<ChangedValues> {
+    const inForce = async () =>
+      rulesInForce(await this.settings.setFor(tx, customerId), customerId).find(({ name }) => name === rule) ?? null;
+    const before = await inForce();
+    await change();
+    return ruleValues(before, await inForce());
   }
 
   private async all(customerId: string | null): Promise<readonly ShownRule[]> {

@@ -62,7 +62,7 @@ export class Alerts implements OnModuleInit {
       const after = { ...before, ...notes, version: before.version + 1 };
       requireWritten(await this.alerts.update(tx, after, before.version));
       for (const listener of this.listeners) await listener(tx, before, notes);
-      const events = eventsOfNotes('alert', id, change).map((event) => ({ customerId: before.customerId, event }));
+      const events = eventsOfNotes('alert', before, notes).map((event) => ({ customerId: before.customerId, event }));
       await this.audit.recordAll(tx, caller.actor, events);
       return after;
     });

@@ -32,3 +32,6 @@ export const AuditEventRow = table('audit_events', {
   .index(['customerId', 'id'], { name: 'audit_events_of_people_by_customer', where: byAPerson('actor') })
   .index(['actor', 'id'], { name: 'audit_events_of_jobs', where: byAJob('actor') });
 export type AuditEventRow = Row<typeof AuditEventRow>;
+
+/** An event of the provider that concerned this customer when it was recorded (`rules/audience.ts`). */
+export const SharedEventRow = table('audit_shared_events', { customerId: id().primary(), seq: count().primary() });

@@ -5,6 +5,7 @@ import { pageOf, pageQuery, resource, time, uuid, withNames } from '../platform/
 import type { AuditEventRow } from './audit-event.entity.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { eventFor } from './rules/withheld.ts';
+import { detailsOf } from './rules/details.ts';
 
 const kinds = z.enum(AUDIT_KINDS);
 
@@ -51,11 +52,17 @@ export const auditEventSchema = resource('AuditEvent', {
   customerId: uuid.nullable(),
   actor: actorSchema,
   data: z.record(z.string(), z.unknown()),
+  details: z
+    .array(z.object({ field: z.string(), text: z.string().nullable() }))
+    .describe('`data` for people: each value, or `old → new`. `text` is null for a secret or a note that has changed.'),
 });
 
 export const auditPageSchema = pageOf(auditEventSchema);
 
-export const presentAuditEvent = (scope: Scope, row: AuditEventRow) => ({ ...eventFor(scope, row), at: iso(row.at) });
+export const presentAuditEvent = (scope: Scope, row: AuditEventRow) => {
+  const event = eventFor(scope, row);
+  return { ...event, at: iso(row.at), details: detailsOf(event.kind, event.data) };
+};
 
 /** A bound of a time filter, which may be missing. */
 export const timeBound = (text: string | undefined): Instant | undefined => parseInstant(text ?? '') ?? undefined;

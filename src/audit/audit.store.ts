@@ -15,6 +15,7 @@ import { customerOf, narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { AuditEventRow } from './audit-event.entity.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';
 import { findEvents, type AuditFilter } from './event-pages.store.ts';
+import { concernedBy, withNamesOfIds } from './event-context.store.ts';
 
 /** Plain SQL for speed: an event on one arbiter can affect hundreds of clusters at once. */
 const INSERT = 'INSERT INTO audit_events (id, at, kind, customer_id, actor, data, seq, leaf_hash)';
@@ -33,13 +34,19 @@ export type StoredEvent = Readonly<{
 
 const BETWEEN = 'SELECT * FROM audit_events WHERE seq >= ? AND seq < ? ORDER BY seq LIMIT ?';
 const OF_CUSTOMER = 'SELECT * FROM audit_events WHERE customer_id = ? AND seq >= ? AND seq < ? ORDER BY seq LIMIT ?';
+const SHARED = `SELECT * FROM audit_events WHERE seq IN
+  (SELECT seq FROM audit_shared_events WHERE customer_id = ? AND seq >= ? AND seq < ? ORDER BY seq LIMIT ?)`;
+const SHARE = 'INSERT INTO audit_shared_events (customer_id, seq)';
 
 /** An event that is written when its transaction commits. */
 interface Pending {
   readonly at: Instant;
   readonly actor: string;
   readonly customerId: string | null;
-  readonly event: AuditEvent;
+  readonly kind: string;
+  readonly data: string;
+  /** The customers that an event of the provider concerns. */
+  readonly sharedWith: readonly string[];
 }
 
 @Injectable()
@@ -60,7 +67,7 @@ export class AuditStore {
    * Records several changes at once. The rows are written last in the transaction, because assigning their positions blocks all other
    * writers until the commit (docs/decisions/0016-places-in-the-audit-log-at-the-end-of-the-transaction.md).
    */
-  recordAll(
+  async recordAll(
     tx: Transaction,
     actor: Actor,
     events: readonly { readonly customerId: string | null; readonly event: AuditEvent }[],
@@ -68,8 +75,11 @@ export class AuditStore {
     const at = this.clock.now();
     const by = canonicalJson(actor);
     const pending = this.pending.get(tx) ?? this.begin(tx);
-    for (const { customerId, event } of events) pending.push({ at, actor: by, customerId, event });
-    return Promise.resolve();
+    for (const { customerId, event } of events) {
+      const data = canonicalJson({ ...event.data, values: event.values && (await withNamesOfIds(tx, event.values)) });
+      const sharedWith = customerId === null ? await concernedBy(tx, event) : [];
+      pending.push({ at, actor: by, customerId, kind: event.kind, data, sharedWith });
+    }
   }
 
   private begin(tx: Transaction): Pending[] {
@@ -82,12 +92,14 @@ export class AuditStore {
   private async append(tx: Transaction, pending: readonly Pending[]): Promise<void> {
     if (pending.length === 0) return;
     const first = await this.tree.grow(tx, pending.length);
-    const rows = pending.map(({ at, actor, customerId, event: { kind, data } }, index) => {
-      const event = { id: randomUUIDv7(), at, kind, customerId, actor, data: canonicalJson(data), seq: first + index };
+    const rows = pending.map(({ at, actor, customerId, kind, data }, index) => {
+      const event = { id: randomUUIDv7(), at, kind, customerId, actor, data, seq: first + index };
       const hash = sha256Base64(hashedOf(leafText(event)));
       return [event.id, at, kind, customerId, actor, event.data, event.seq, hash];
     });
     await insertMany(tx, INSERT, rows);
+    const shares = pending.flatMap(({ sharedWith }, index) => sharedWith.map((id) => [id, first + index]));
+    if (shares.length > 0) await insertMany(tx, SHARE, shares);
     await this.tree.complete(tx, first, first + pending.length);
   }
 
@@ -99,12 +111,13 @@ export class AuditStore {
     return (await session.manager.find(AuditEventRow, { order: { seq: 'DESC' }, take: 1 }))[0] ?? null;
   }
 
-  /** The first rows in this range that are inside the scope, as stored. */
-  between(session: Session, scope: Scope, { from, to }: LeafRange, limit: number): Promise<StoredEvent[]> {
+  /** The first rows in this range that are inside the scope, as stored. A customer's include the provider's that concern it. */
+  async between(session: Session, scope: Scope, { from, to }: LeafRange, limit: number): Promise<StoredEvent[]> {
     const customer = customerOf(scope);
-    return customer === null
-      ? plainRows<StoredEvent>(session, BETWEEN, [from, to, limit])
-      : plainRows<StoredEvent>(session, OF_CUSTOMER, [customer, from, to, limit]);
+    if (customer === null) return plainRows<StoredEvent>(session, BETWEEN, [from, to, limit]);
+    const own = await plainRows<StoredEvent>(session, OF_CUSTOMER, [customer, from, to, limit]);
+    const shared = await plainRows<StoredEvent>(session, SHARED, [customer, from, to, limit]);
+    return [...own, ...shared].sort((one, other) => Number(one.seq) - Number(other.seq)).slice(0, limit);
   }
 
   async page(session: Session, scope: Scope, filter: AuditFilter, request: PageRequest): Promise<Page<AuditEventRow>> {

@@ -28,6 +28,7 @@ export const storedEventFor = (scope: Scope, event: StoredEvent): StoredEvent =>
   if (!mayBeWithheld(scope, event.kind)) return event;
   const whole = {
     kind: event.kind,
+    customerId: event.customer_id,
     actor: JSON.parse(event.actor) as Actor,
     data: JSON.parse(event.data) as Record<string, unknown>,
   };

@@ -23,6 +23,7 @@ import { AdoptCertificates } from './adopt-certificates.ts';
 import { adopted, adoptedDetail, differs, leftBehind } from './rules/differences.ts';
 import { configuredQnetd, keysOf, namedQnetds, namesInstance, qnetdFor } from './rules/named-qnetds.ts';
 import type { SeenCluster, SeenNode } from './survey-hosts.ts';
+import { valuesOf } from '../audit/rules/values.ts';
 
 /** An instance with the address of its present host. */
 type PlacedInstance = QnetdInstance & { readonly address: string };
@@ -122,6 +123,7 @@ export class AdoptCluster {
     await this.record(tx, cluster, {
       kind: 'cluster.moved',
       data: { clusterId, name, fromInstanceId, toInstanceId: instanceId },
+      values: valuesOf({ arbiterId: cluster.arbiterId, instanceId: fromInstanceId }, { arbiterId, instanceId }),
     });
     const arbiter = await this.arbiters.find(tx, EVERYTHING, arbiterId);
     return [adopted(name, `It has moved to ${arbiter?.name}:${port}.`)];

@@ -4,6 +4,7 @@ import type { Scope } from '../kernel/scope.ts';
 import { iso } from '../kernel/time.ts';
 import { findingSchema, label, pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { CustomerWithRefs } from './customers.store.ts';
+import { valuesAsShown } from '../audit/rules/values.ts';
 
 const externalRef = z.strictObject({
   system: z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'is 1 to 63 lower-case letters, digits or "-"'),
@@ -67,3 +68,5 @@ export const presentCustomer = (scope: Scope, customer: CustomerWithRefs, findin
   createdAt: iso(customer.createdAt),
   updatedAt: iso(customer.updatedAt),
 });
+
+export const customerValues = valuesAsShown(customerSchema, (customer: CustomerWithRefs) => customer, ['notes']);

@@ -13,7 +13,7 @@ import { isForeignKeyViolation, isUniqueViolation } from '../platform/database/c
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { lockNameIfShared } from '../platform/database/rows.ts';
 import type { Customer } from './customer.entity.ts';
-import type { CustomerChange, NewCustomer } from './customers.schema.ts';
+import { customerValues, type CustomerChange, type NewCustomer } from './customers.schema.ts';
 import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
 import { requireApprovalsWaived } from './requires-approval.ts';
 import { isMistakable } from './rules/mistakable-name.ts';
@@ -71,7 +71,8 @@ export class Customers {
     const customer = { id, name, requiresApproval, notes, version: 1, createdAt: now, updatedAt: now };
     await this.requireFreeRefs(tx, externalRefs, null);
     await this.customers.insert(tx, customer, externalRefs);
-    await this.audit.record(tx, caller.actor, id, { kind: 'customer.created', data: { customerId: id, name } });
+    const values = customerValues(null, { ...customer, externalRefs });
+    await this.audit.record(tx, caller.actor, id, { kind: 'customer.created', data: { customerId: id, name }, values });
     return { ...customer, externalRefs };
   }
 
@@ -99,7 +100,11 @@ export class Customers {
       requireWritten(await this.customers.update(tx, after, before.version));
       await this.customers.replaceRefs(tx, id, externalRefs);
       const data = { customerId: id, name, requiresApproval };
-      await this.audit.record(tx, caller.actor, id, { kind: 'customer.changed', data });
+      await this.audit.record(tx, caller.actor, id, {
+        kind: 'customer.changed',
+        data,
+        values: customerValues(before, after),
+      });
       return after;
     });
     return changing.catch(explainTakenRef);
@@ -121,7 +126,11 @@ export class Customers {
       for (const cleanUp of this.cleanUps) await cleanUp(tx, caller.actor, id);
       requireWritten(await this.customers.delete(tx, id, customer.version));
       const data = { customerId: id, name: customer.name };
-      await this.audit.record(tx, caller.actor, id, { kind: 'customer.deleted', data });
+      await this.audit.record(tx, caller.actor, id, {
+        kind: 'customer.deleted',
+        data,
+        values: customerValues(customer, null),
+      });
     });
     await deleting.catch((thrown: unknown) => {
       if (!isForeignKeyViolation(thrown)) throw thrown;

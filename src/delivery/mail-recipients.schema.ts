@@ -7,6 +7,7 @@ import { named } from '../inventory/hosts/hosts.schema.ts';
 import { pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
 import { chosenEvents, lastFailure, monthlyTest } from './webhooks.schema.ts';
+import { valuesAsShown } from '../audit/rules/values.ts';
 
 const mailedEvents = chosenEvents.refine(
   (events) => !events.includes('audit.events'),
@@ -47,3 +48,5 @@ export const presentMailRecipient = (recipient: MailRecipient) => ({
   language: recipient.language ?? 'en',
   createdAt: iso(recipient.createdAt),
 });
+
+export const recipientValues = valuesAsShown(mailRecipientSchema, presentMailRecipient);

@@ -12,7 +12,7 @@ import { Mailer } from '../platform/mail/mailer.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import { MailLimits } from './mail-limits.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
-import type { MailRecipientChange, NewMailRecipient } from './mail-recipients.schema.ts';
+import { recipientValues, type MailRecipientChange, type NewMailRecipient } from './mail-recipients.schema.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { MAX_RECIPIENTS } from './rules/mail-limits.ts';
 
@@ -64,7 +64,11 @@ export class MailRecipients {
       await this.requireRoom(tx, caller);
       await this.recipients.insert(tx, recipient);
       const data = { recipientId: recipient.id, address };
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'mail-recipient.created', data });
+      await this.audit.record(tx, caller.actor, customerId, {
+        kind: 'mail-recipient.created',
+        data,
+        values: recipientValues(null, recipient),
+      });
     });
     return recipient;
   }
@@ -77,7 +81,11 @@ export class MailRecipients {
       const after = { ...before, ...change, version: before.version + 1 };
       requireWritten(await this.recipients.update(tx, after, before.version));
       const data = { recipientId: id, address: after.address };
-      await this.audit.record(tx, caller.actor, after.customerId, { kind: 'mail-recipient.changed', data });
+      await this.audit.record(tx, caller.actor, after.customerId, {
+        kind: 'mail-recipient.changed',
+        data,
+        values: recipientValues(before, after),
+      });
       return after;
     });
   }
@@ -85,12 +93,17 @@ export class MailRecipients {
   /** Deletes a recipient with its deliveries. */
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
-      const { address, customerId, version } = await this.get(caller, id, tx);
+      const recipient = await this.get(caller, id, tx);
+      const { address, customerId, version } = recipient;
       requireMatch(ifMatch, version);
       if (!(await this.recipients.delete(tx, id, version))) throw notFound('mail recipient');
       await this.deliveries.deleteOf(tx, id);
       const data = { recipientId: id, address };
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'mail-recipient.deleted', data });
+      await this.audit.record(tx, caller.actor, customerId, {
+        kind: 'mail-recipient.deleted',
+        data,
+        values: recipientValues(recipient, null),
+      });
     });
   }
 

@@ -7,6 +7,7 @@ import { findingSchema, label, pageOf, resource, time, uuid } from '../platform/
 import type { WebhookWithUrl } from './webhook.entity.ts';
 import { FORMAT_NAMES } from './rules/receivers/format.ts';
 import { isTemplate } from './rules/receivers/template.ts';
+import { valuesAsShown } from '../audit/rules/values.ts';
 
 export const chosenEvents = z
   .array(z.enum(CHOSEN_EVENTS))
@@ -146,3 +147,14 @@ export const presentWebhook = ({ id, name, customerId, url, events, state, disab
   createdAt: iso(rest.createdAt),
   updatedAt: iso(rest.updatedAt),
 });
+
+/** The options can have a key too, in a template. */
+export const webhookValues = valuesAsShown(
+  webhookSchema,
+  (webhook: WebhookWithUrl & { readonly credential: string | null }) => ({
+    ...presentWebhook(webhook),
+    credential: webhook.credential,
+    secret: webhook.sealedSecret,
+  }),
+  ['urlDigest', 'options', 'credential', 'secret'],
+);

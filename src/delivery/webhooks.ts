@@ -16,7 +16,7 @@ import { WebhookTargets } from '../platform/webhook/webhook-target.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import { auditOwnerOf, type Webhook, type WebhookWithUrl } from './webhook.entity.ts';
 import { WebhookSecrets } from './webhook-secrets.ts';
-import type { NewWebhook, WebhookChange } from './webhooks.schema.ts';
+import { webhookValues, type NewWebhook, type WebhookChange } from './webhooks.schema.ts';
 import { WebhooksStore } from './webhooks.store.ts';
 import { ForgetReceiver } from './forget-receiver.ts';
 import { ALARMS } from './rules/notice.ts';
@@ -142,7 +142,7 @@ export class Webhooks {
       requireWritten(await this.webhooks.update(tx, rowOf(after), before.version));
       if (before.state === 'active' && state === 'disabled')
         await this.deliveries.cancelPending(tx, id, after.updatedAt);
-      await this.record(tx, caller, 'webhook.changed', after);
+      await this.record(tx, caller, 'webhook.changed', after, before);
       return after;
     });
   }
@@ -169,7 +169,7 @@ export class Webhooks {
       const after = { ...before, ...columns.value, version: before.version + 1, updatedAt: this.clock.now() };
       if (!(await this.webhooks.update(tx, rowOf(after), before.version)))
         throw conflict('changed_meanwhile', { reason: 'webhook-changed' });
-      await this.record(tx, caller, 'webhook.secret-rotated', after);
+      await this.record(tx, caller, 'webhook.secret-rotated', after, before);
       return after;
     });
     return { webhook, secret };
@@ -208,8 +208,17 @@ export class Webhooks {
     { actor }: Caller,
     kind: 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated',
     webhook: WebhookWithUrl,
+    before?: WebhookWithUrl,
   ): Promise<void> {
-    return this.audit.record(tx, actor, auditOwnerOf(webhook), { kind, data: auditedWebhook(webhook) });
+    const [was, is] = [before ? this.withCredential(before) : null, this.withCredential(webhook)];
+    const values = kind === 'webhook.deleted' ? webhookValues(is, null) : webhookValues(was, is);
+    return this.audit.record(tx, actor, auditOwnerOf(webhook), { kind, data: auditedWebhook(webhook), values });
+  }
+
+  /** Every change seals the credential anew, so the sealed texts cannot be compared. */
+  private withCredential(webhook: WebhookWithUrl): WebhookWithUrl & { credential: string | null } {
+    const opened = this.secrets.credentialOf(webhook);
+    return { ...webhook, credential: opened.ok ? (opened.value?.reveal() ?? null) : null };
   }
 }
 

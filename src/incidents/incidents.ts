@@ -90,7 +90,10 @@ export class Incidents implements OnModuleInit {
       requireWritten(await this.incidents.change(tx, before, notes));
       // Customers see their alerts, so those of the provider's incidents get only the mute.
       await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil: after.mutedUntil } : notes);
-      const events = eventsOfNotes('incident', id, change).map((event) => ({ customerId: before.customerId, event }));
+      const events = eventsOfNotes('incident', before, notes).map((event) => ({
+        customerId: before.customerId,
+        event,
+      }));
       await this.audit.recordAll(tx, caller.actor, events);
       return after;
     });

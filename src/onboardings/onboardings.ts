@@ -19,6 +19,7 @@ import { ReadOnboarding } from './read-onboarding.ts';
 import { placesOf } from './rules/places.ts';
 import { isOver } from './rules/stage.ts';
 import { WaitingClusters } from './waiting/waiting-clusters.ts';
+import { valuesOf } from '../audit/rules/values.ts';
 
 /** With the lines for its nodes, which are not stored. */
 export interface WithLines {
@@ -184,7 +185,7 @@ export class Onboardings implements OnModuleInit {
       const { stage, found } = before.progress;
       const progress = stage === 'calling-in' ? before.progress : { stage: 'ready' as const, findings: [], found };
       await this.store.update(tx, before, { given, arbiterId, progress, version: before.version + 1 });
-      await this.record(tx, caller, 'changed', { ...before, given });
+      await this.record(tx, caller, 'changed', { ...before, given, arbiterId }, before);
     });
   }
 
@@ -192,10 +193,14 @@ export class Onboardings implements OnModuleInit {
     tx: Transaction,
     { actor }: Caller,
     what: 'created' | 'changed' | 'deleted',
-    { id, customerId, given }: Onboarding,
+    onboarding: Onboarding,
+    before?: Onboarding,
   ): Promise<void> {
+    const { id, customerId, given } = onboarding;
+    const [was, is] = [before ? askedIn(before) : null, askedIn(onboarding)];
+    const values = what === 'deleted' ? valuesOf(is, null) : valuesOf(was, is);
     const data = { onboardingId: id, nodes: given.nodes.map(({ address }) => address), fingerprints: given.hostKeys };
-    await this.audit.record(tx, actor, customerId, { kind: `onboarding.${what}`, data });
+    await this.audit.record(tx, actor, customerId, { kind: `onboarding.${what}`, data, values });
   }
 }
 
@@ -205,3 +210,5 @@ const withInput = (given: Given, { nodes, hostKeys = [], options = given.options
   hostKeys: [...new Set([...given.hostKeys, ...hostKeys])].slice(-MAX_HOST_KEYS),
   options,
 });
+
+const askedIn = ({ arbiterId, clusterId, given }: Onboarding): object => ({ arbiterId, clusterId, ...given });

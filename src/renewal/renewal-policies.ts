@@ -22,6 +22,7 @@ import {
   type RenewedKind,
   type PolicyInForce,
 } from './rules/policy.ts';
+import { valuesOf, type ChangedValues } from '../audit/rules/values.ts';
 
 /** Which policy: for one customer's certificates, or with `customerId` null for everybody's. */
 export interface PolicyKey {
@@ -106,12 +107,24 @@ export class RenewalPolicies extends IssuingPolicy {
     return this.write(key, async (tx, before) => {
       requireMatch(ifMatch, before?.version ?? 0);
       if (!before) return;
-      await this.policies.delete(tx, before);
+      const values = await this.valuesOfChange(tx, key, () => this.policies.delete(tx, before));
       const { kind, customerId } = key;
-      const event = { kind: 'renewal-policy.reset', data: { certificates: kind } } as const;
+      const event = { kind: 'renewal-policy.reset', data: { certificates: kind }, values } as const;
       await this.audit.record(tx, caller.actor, customerId, event);
       await this.renewals.recheckPolicy(tx, kind, customerId, this.clock.now());
     });
+  }
+
+  /** Of the settings in force, which may be everybody's or the defaults. */
+  private async valuesOfChange(
+    tx: Transaction,
+    key: PolicyKey,
+    change: () => Promise<unknown>,
+  ): Promise<ChangedValues> {
+    const before = await this.inForce(tx, key);
+    await change();
+    const after = await this.inForce(tx, key);
+    return valuesOf({ ...before.settings, source: before.source }, { ...after.settings, source: after.source });
   }
 
   private write(
@@ -134,10 +147,13 @@ export class RenewalPolicies extends IssuingPolicy {
     const updatedAt = this.clock.now();
     const version = (before?.version ?? 0) + 1;
     const whose = ownerKey(customerId);
-    await this.policies.put(tx, { kind, whose, customerId, validityMinutes, renewBeforeMinutes, version, updatedAt });
+    const values = await this.valuesOfChange(tx, { kind, customerId }, () =>
+      this.policies.put(tx, { kind, whose, customerId, validityMinutes, renewBeforeMinutes, version, updatedAt }),
+    );
     await this.audit.record(tx, caller.actor, customerId, {
       kind: 'renewal-policy.set',
       data: { certificates: kind, validityMinutes, renewBeforeMinutes },
+      values,
     });
     await this.renewals.recheckPolicy(tx, kind, customerId, updatedAt);
   }

@@ -7,6 +7,7 @@ import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schema
 import type { RotationSchedule } from './rotation-schedules.store.ts';
 import { reasonFor } from '../kernel/own-words.ts';
 import type { Scope } from '../kernel/scope.ts';
+import { valuesAsShown } from '../audit/rules/values.ts';
 
 const fields = {
   cron: z
@@ -65,3 +66,5 @@ export const presentSchedule = (scope: Scope, schedule: RotationSchedule, now: I
     createdAt: iso(schedule.createdAt),
   };
 };
+
+export const scheduleValues = valuesAsShown(scheduleSchema, (schedule: RotationSchedule) => schedule, ['reason']);

@@ -13,7 +13,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import { RenewalsStore } from './renewals.store.ts';
 import { RotationSchedulesStore, type RotationSchedule } from './rotation-schedules.store.ts';
-import type { NewSchedule } from './rotation-schedules.schema.ts';
+import { scheduleValues, type NewSchedule } from './rotation-schedules.schema.ts';
 import type { Hours } from './rules/begin.ts';
 import { authorIn } from '../kernel/own-words.ts';
 
@@ -53,7 +53,11 @@ export class RotationSchedules {
         createdAt,
       };
       await this.schedules.insert(tx, schedule);
-      const event = { kind: 'rotation-schedule.created', data: auditData(schedule) } as const;
+      const event = {
+        kind: 'rotation-schedule.created',
+        data: auditData(schedule),
+        values: scheduleValues(null, schedule),
+      } as const;
       await this.audit.record(tx, caller.actor, schedule.customerId, event);
       await this.renewals.recheckSchedule(tx, schedule, createdAt);
       return schedule;
@@ -67,7 +71,11 @@ export class RotationSchedules {
       if (!schedule) throw notFound('rotation schedule');
       requireMatch(ifMatch, schedule.version);
       requireWritten(await this.schedules.delete(tx, schedule));
-      const event = { kind: 'rotation-schedule.deleted', data: auditData(schedule) } as const;
+      const event = {
+        kind: 'rotation-schedule.deleted',
+        data: auditData(schedule),
+        values: scheduleValues(schedule, null),
+      } as const;
       await this.audit.record(tx, caller.actor, schedule.customerId, event);
       await this.renewals.recheckSchedule(tx, schedule, this.clock.now());
     });

@@ -5,6 +5,7 @@ import { iso } from '../kernel/time.ts';
 import { label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { ReportSchedule } from './report.entity.ts';
 import { reportOptions } from './reports.schema.ts';
+import { valuesAsShown } from '../audit/rules/values.ts';
 
 const fields = {
   covers: z.enum(COVERED).describe('The last complete day, week (from Monday) or month in `timeZone`.'),
@@ -71,3 +72,5 @@ export const presentReportSchedule = ({ byWebhook, byMail, nextAt, createdAt, ..
   nextAt: nextAt === null ? null : iso(nextAt),
   createdAt: iso(createdAt),
 });
+
+export const reportScheduleValues = valuesAsShown(reportScheduleSchema, presentReportSchedule);

@@ -15,7 +15,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import { formatFor } from './archive/check-request.ts';
 import type { ReportSchedule } from './report.entity.ts';
-import type { NewReportSchedule } from './report-schedules.schema.ts';
+import { reportScheduleValues, type NewReportSchedule } from './report-schedules.schema.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { Reports } from './reports.ts';
 import { lastPeriod } from './rules/periods.ts';
@@ -75,7 +75,11 @@ export class ReportSchedules {
       };
       await this.schedules.insert(tx, schedule);
       const data = auditedSchedule(schedule);
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'report-schedule.created', data });
+      await this.audit.record(tx, caller.actor, customerId, {
+        kind: 'report-schedule.created',
+        data,
+        values: reportScheduleValues(null, schedule),
+      });
       return schedule;
     });
   }
@@ -98,7 +102,11 @@ export class ReportSchedules {
       requireMatch(ifMatch, schedule.version);
       requireWritten(await this.schedules.delete(tx, schedule));
       const data = auditedSchedule(schedule);
-      await this.audit.record(tx, caller.actor, schedule.customerId, { kind: 'report-schedule.deleted', data });
+      await this.audit.record(tx, caller.actor, schedule.customerId, {
+        kind: 'report-schedule.deleted',
+        data,
+        values: reportScheduleValues(schedule, null),
+      });
     });
   }
 

@@ -82,12 +82,24 @@ export class ReportSourcesStore {
     return walkOwned(question, 'at', period, query);
   }
 
-  /** All events but those of these kinds that no person did. */
-  changes(question: ReportQuestion, leftOut: readonly string[]): AsyncGenerator<AuditEventRow> {
+  /** All events but those of these kinds that no person did. For a customer, the provider's that concern it come last. */
+  async *changes(question: ReportQuestion, leftOut: readonly string[]): AsyncGenerator<AuditEventRow> {
     const query = question.session.manager
       .createQueryBuilder(AuditEventRow, 'row')
       .where(`(row.kind NOT IN (:...leftOut) OR ${byAPerson('row.actor')})`, { leftOut });
-    return walkOwned(question, 'at', question.frame.period, query);
+    yield* walkOwned(question, 'at', question.frame.period, query.clone());
+    const { scope, pace, frame } = question;
+    if (scope.kind === 'all') return;
+    // The `+ 0` keeps SQLite from preferring the index of times.
+    query
+      .andWhere(
+        'row.seq IN (SELECT seq FROM audit_shared_events WHERE customer_id = :customerId AND seq > :after)',
+        scope,
+      )
+      .andWhere('row.at + 0 >= :from AND row.at + 0 < :to', frame.period)
+      .orderBy('row.seq')
+      .limit(ROWS_PER_QUERY);
+    yield* pace.walk<AuditEventRow>((last) => query.setParameter('after', last?.seq ?? -1).getMany());
   }
 
   certificates({ session, scope, frame, pace }: ReportQuestion): AsyncGenerator<Certificate> {

@@ -56,6 +56,7 @@ const guarantees = (open: () => Promise<DataSource>): void => {
       'certificates',
       'readings',
       'audit_events',
+      'audit_shared_events',
       'transcript_entries',
       'notices',
       'deliveries',

@@ -63,9 +63,15 @@ const detailsOf = (kind: AuditEvent['kind'], data: AuditEvent['data']): string =
   return [...new Set(texts)].filter((text) => typeof text === 'string' && text !== '').join(', ');
 };
 
-const Summary = ({ event: { kind, data } }: { event: AuditEvent }) => (
+const valuesOf = (details: AuditEvent['details']): string =>
+  details.map(({ field, text }) => `${field}: ${text ?? t('changed')}`).join('; ');
+
+const Summary = ({ event: { kind, data, details } }: { event: AuditEvent }) => (
   <summary>
     <Said text={EVENT_WORDS[kind]} code={kind} /> <span class="soft">{detailsOf(kind, data)}</span>
+    {'values' in data && (
+      <div class="soft">{valuesOf(details.filter(({ field }) => field in Object(data['values'])))}</div>
+    )}
   </summary>
 );
 

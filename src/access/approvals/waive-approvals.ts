@@ -12,6 +12,7 @@ import { conflict, forbidden, notFound } from '../../kernel/refusal.ts';
 import type { Approval } from './approval.entity.ts';
 import { ApprovableChanges, type ApprovableChange } from './approvable-change.ts';
 import { RequestApproval } from './request-approval.ts';
+import { customerValues } from '../../customers/customers.schema.ts';
 
 const waiver = z.strictObject({ customerId: z.uuid() });
 
@@ -67,7 +68,11 @@ export class WaiveApprovals implements ApprovableChange, OnModuleInit {
       const after = { ...before, requiresApproval: false, version: version + 1, updatedAt: this.clock.now() };
       requireWritten(await this.customers.update(tx, after, version));
       const data = { customerId, name, requiresApproval: false };
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'customer.changed', data });
+      await this.audit.record(tx, caller.actor, customerId, {
+        kind: 'customer.changed',
+        data,
+        values: customerValues(before, after),
+      });
     });
   }
 

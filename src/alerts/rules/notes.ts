@@ -1,9 +1,10 @@
 import type { AuditEvent } from '../../audit/rules/event.ts';
 import type { Actor } from '../../kernel/actor.ts';
-import { parseInstant, type Instant } from '../../kernel/time.ts';
+import { iso, parseInstant, type Instant } from '../../kernel/time.ts';
 import type { Ticket } from './notice.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import type { Scope } from '../../kernel/scope.ts';
+import { valuesOf } from '../../audit/rules/values.ts';
 
 /** What people note on an alert or an incident. */
 export interface Notes {
@@ -54,15 +55,25 @@ export const notesFor = (
 /** The text of a note stays out of the audit log, from which it could never be erased. */
 export const eventsOfNotes = (
   on: 'alert' | 'incident',
-  id: string,
-  { ticket, taken, note, mutedUntil }: Asked,
+  before: Notes & { readonly id: string },
+  notes: Partial<Notes>,
 ): AuditEvent[] => {
-  const event = (what: 'ticket-changed' | 'taken' | 'given-back' | 'note-changed' | 'muted', more = {}): AuditEvent =>
-    ({ kind: `${on}.${what}`, data: { [`${on}Id`]: id, ...more } }) as AuditEvent;
+  const [was, is] = [logged(before), logged({ ...before, ...notes })];
+  const event = (what: string, field: keyof typeof was, more = {}): AuditEvent => {
+    const values = valuesOf({ [field]: was[field] }, { [field]: is[field] }, ['note']);
+    return { kind: `${on}.${what}`, data: { [`${on}Id`]: before.id, ...more }, values } as AuditEvent;
+  };
   const events: AuditEvent[] = [];
-  if (ticket !== undefined) events.push(event('ticket-changed', { ticket: ticket && `${ticket.system} ${ticket.id}` }));
-  if (taken !== undefined) events.push(event(taken ? 'taken' : 'given-back'));
-  if (note !== undefined) events.push(event('note-changed'));
-  if (mutedUntil !== undefined) events.push(event('muted', { until: mutedUntil }));
+  if ('ticket' in notes) events.push(event('ticket-changed', 'ticket', { ticket: is.ticket }));
+  if ('takenBy' in notes) events.push(event(is.taken ? 'taken' : 'given-back', 'taken'));
+  if ('note' in notes || 'customerNote' in notes) events.push(event('note-changed', 'note'));
+  if ('mutedUntil' in notes) events.push(event('muted', 'mutedUntil', { until: is.mutedUntil }));
   return events;
 };
+
+const logged = ({ ticket, takenBy, note, customerNote, mutedUntil }: Notes) => ({
+  ticket: ticket && `${ticket.system} ${ticket.id}`,
+  taken: takenBy !== null,
+  note: [note, customerNote ?? null],
+  mutedUntil: mutedUntil === null ? null : iso(mutedUntil),
+});

@@ -3,6 +3,8 @@ import { CERTIFICATE_EVENTS } from './certificate-event.ts';
 import { events, type EventOf } from './event-of.ts';
 import { REPORT_EVENTS } from './report-event.ts';
 import { ROTATION_EVENTS } from './rotation-event.ts';
+import { TUNNEL_EVENTS } from './tunnel-event.ts';
+import type { ChangedValues } from './values.ts';
 
 type Token = { tokenId: string; name: string };
 type Cluster = { clusterId: string; name: string };
@@ -11,7 +13,6 @@ type Job = { jobId: string; jobKind: string };
 type Author = { byCustomer?: true };
 type Maintenance = Author & { windowId: string; clusterId: string | null; arbiterId: string | null; reason: string };
 type Customer = { customerId: string; name: string };
-type Tunnel = { tunnelId: string; name: string; fingerprint: string };
 
 /**
  * Everything that the audit log records. Code cannot record an event that is missing here. Events contain ids,
@@ -114,16 +115,7 @@ const EVENTS = [
     fingerprint: string;
     byCustomer?: true;
   }>(),
-  events('invitation.created').with<{ invitationId: string; lines: number; expiresAt: string; hosts?: number }>(),
-  events('invitation.revoked').with<{ invitationId: string; reason: string }>(),
-  events('tunnel.enrolled').with<Tunnel & { invitationId: string; remoteAddress: string }>(),
-  events('tunnel.process-logged-in').with<{ remoteAddress: string }>(),
-  events('tunnel.removal-begun').with<Tunnel>(),
-  events('tunnel.deleted').with<Tunnel & { reason: string }>(),
-  events('tunnel.key-change-begun', 'tunnel.keys-changed').with<Tunnel & { trustedKeys: readonly string[] }>(),
-  events('tunnel.move-requested', 'tunnel.moved').with<Tunnel & { address: string }>(),
-  events('tunnel-keys.replacement-begun').with<{ fingerprints: readonly string[] }>(),
-  events('tunnel-keys.switched').with<{ fingerprints: readonly string[]; lockedOut: readonly string[] }>(),
+  ...TUNNEL_EVENTS,
   events('signer.added', 'signer.removed').with<{ signerId: string; name: string; fingerprint: string }>(),
   events('routine-scripts.signed', 'access-window.opened', 'access-window.closed').with<{
     permitId: string;
@@ -244,7 +236,8 @@ const EVENTS = [
   events('vote.changed').with<{ clusterId: string; from: string | null; to: string; findings: readonly string[] }>(),
 ];
 
-export type AuditEvent = EventOf<(typeof EVENTS)[number]>;
+/** `values` is stored as a field of `data`. */
+export type AuditEvent = EventOf<(typeof EVENTS)[number]> & { readonly values?: ChangedValues };
 export type AuditKind = AuditEvent['kind'];
 
 /** For filters and documentation. */

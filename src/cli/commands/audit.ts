@@ -28,21 +28,11 @@ const COLUMNS = {
   details: detailsOf,
 };
 
-const valueText = (value: unknown): string => {
-  if (Array.isArray(value)) return value.map(valueText).join(', ');
-  return typeof value === 'string' ? value : JSON.stringify(value);
-};
-
-/** null means something only here. */
-const WHEN_REMOVED: Readonly<Record<string, string>> = { 'muted.until': 'off', 'ticket-changed.ticket': 'none' };
-
-const readableDetailsOf = ({ kind, data }: AuditEvent): string =>
-  Object.entries(data)
-    .filter(([field]) => !/Ids?$|[sS]ha256|[dD]igest|Key$|evidence/.test(field))
-    .filter(([field, value]) => field !== 'address' || value !== data['name'])
-    .map(([field, value]) => [field, valueText(value ?? WHEN_REMOVED[`${kind.split('.')[1]}.${field}`] ?? '')] as const)
-    .filter(([, text]) => text !== '')
-    .map(([field, text]) => `${field.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`)}: ${text}`)
+const readableDetailsOf = ({ details }: AuditEvent): string =>
+  details
+    .map(
+      ({ field, text }) => `${field.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`)}: ${text ?? 'changed'}`,
+    )
     .join('; ');
 
 const TEXT_COLUMNS = {

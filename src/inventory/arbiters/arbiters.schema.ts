@@ -5,6 +5,7 @@ import { addressField, hostChange, sshAccess, viaField } from '../hosts/hosts.sc
 import { findingSchema, label, pageOf, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { isLoopback, votePortOf } from './rules/vote-address.ts';
+import { valuesAsShown } from '../../audit/rules/values.ts';
 
 const VOTE_ADDRESS = 'The address that nodes dial for their vote; null if that is `address`.';
 
@@ -88,3 +89,5 @@ export const presentArbiter = (arbiter: Arbiter, instances: readonly QnetdInstan
   })),
   createdAt: iso(arbiter.createdAt),
 });
+
+export const arbiterValues = valuesAsShown(arbiterSchema, (arbiter: Arbiter) => presentArbiter(arbiter, []));

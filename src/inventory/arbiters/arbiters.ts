@@ -16,7 +16,7 @@ import { Database, type Session, type Transaction } from '../../platform/databas
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
 import { conflict, forbidden, invalid, notFound } from '../../kernel/refusal.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
-import type { ArbiterChange, NewArbiter } from './arbiters.schema.ts';
+import { arbiterValues, type ArbiterChange, type NewArbiter } from './arbiters.schema.ts';
 import { ArbitersStore } from './arbiters.store.ts';
 import { isStandby, newInstance } from './ensure-instance.ts';
 import { DependenciesStore } from './dependencies.store.ts';
@@ -86,6 +86,7 @@ export class Arbiters {
       for (const instance of instances) await this.arbiters.insertInstance(tx, instance);
       await this.audit.record(tx, caller.actor, null, {
         kind: 'arbiter.registered',
+        values: arbiterValues(null, arbiter),
         data: { arbiterId: id, name, address: arbiter.address, credentialId, ...separateVoteAddress(arbiter) },
       });
     });
@@ -142,7 +143,11 @@ export class Arbiters {
       requireWritten(await this.arbiters.update(tx, arbiter, before.version));
       if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
       const data = { arbiterId, name, address, credentialId, ...separateVoteAddress(arbiter) };
-      await this.audit.record(tx, caller.actor, null, { kind: 'arbiter.changed', data });
+      await this.audit.record(tx, caller.actor, null, {
+        kind: 'arbiter.changed',
+        data,
+        values: arbiterValues(before, arbiter),
+      });
     };
     return { arbiter, save };
   }
@@ -150,10 +155,11 @@ export class Arbiters {
   /** Deletes the entry and its host key. */
   async remove(tx: Transaction, actor: Actor, arbiter: Arbiter): Promise<void> {
     const { id: arbiterId, name, address, credentialId, hostKeyId } = arbiter;
+    const data = { arbiterId, name, address, credentialId };
+    // First, while it is known whose standby this is.
+    await this.audit.record(tx, actor, null, { kind: 'arbiter.deleted', data, values: arbiterValues(arbiter, null) });
     await this.arbiters.delete(tx, arbiterId);
     await this.hosts.deleteHostKey(tx, hostKeyId);
-    const data = { arbiterId, name, address, credentialId };
-    await this.audit.record(tx, actor, null, { kind: 'arbiter.deleted', data });
   }
 
   private async requirePlaceBeside(tx: Transaction, id: string, hostKey: HostKey): Promise<void> {

@@ -16,6 +16,7 @@ import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Node } from './cluster.entity.ts';
 import type { ClusterWithNodes } from './clusters.store.ts';
 import { MAX_NODES } from './rules/discovery.ts';
+import { valuesAsShown } from '../../audit/rules/values.ts';
 
 export const newNode = z
   .strictObject({
@@ -153,3 +154,9 @@ export const presentCluster = (cluster: ClusterWithNodes, findings: readonly Fin
   findings,
   nodes: cluster.nodes.map((node) => ({ ...node, leftovers: presentLeftovers(node.leftovers) })),
 });
+
+export const clusterValues = valuesAsShown(clusterSchema, (cluster: ClusterWithNodes) => presentCluster(cluster, []));
+export const nodeValues = valuesAsShown(
+  clusterSchema.shape.nodes.element,
+  (node: ClusterWithNodes['nodes'][number]) => node,
+);

@@ -16,7 +16,7 @@ import { HostsStore } from '../hosts/hosts.store.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import type { Cluster } from './cluster.entity.ts';
 import { ClusterReferences, type Owners } from './cluster-references.ts';
-import type { ClusterChange, NewCluster } from './clusters.schema.ts';
+import { clusterValues, type ClusterChange, type NewCluster } from './clusters.schema.ts';
 import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
 import { DeleteUnusedInstance } from './delete-unused-instance.ts';
 import { DiscoverCluster, type ClusterDraft } from './discover-cluster.ts';
@@ -90,7 +90,8 @@ export class Clusters {
       for (const { hostKey } of hosts) await this.hostKeys.insert(tx, caller.actor, hostKey);
       await this.clusters.insert(tx, cluster, nodes);
       const data = { clusterId: cluster.id, arbiterId, name, nodes: nodes.map(({ address }) => address) };
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'cluster.registered', data });
+      const values = clusterValues(null, { ...cluster, nodes });
+      await this.audit.record(tx, caller.actor, customerId, { kind: 'cluster.registered', data, values });
       return { ...cluster, nodes };
     });
     return registering.catch(explainTakenName(name));
@@ -112,7 +113,11 @@ export class Clusters {
       const after = { ...before, name, foldedName, version: before.version + 1, updatedAt: this.clock.now() };
       requireWritten(await this.clusters.update(tx, after, before.version));
       const data = { clusterId: id, name };
-      await this.audit.record(tx, caller.actor, before.customerId, { kind: 'cluster.changed', data });
+      await this.audit.record(tx, caller.actor, before.customerId, {
+        kind: 'cluster.changed',
+        data,
+        values: clusterValues(before, after),
+      });
       return after;
     });
     return changing.catch(explainTakenName(name ?? ''));
@@ -126,16 +131,17 @@ export class Clusters {
   }
 
   /** Deletes the entry, whatever its state. */
-  async remove(
-    tx: Transaction,
-    actor: Actor,
-    { id, name, customerId, instanceId, nodes }: ClusterWithNodes,
-  ): Promise<void> {
+  async remove(tx: Transaction, actor: Actor, cluster: ClusterWithNodes): Promise<void> {
+    const { id, name, customerId, instanceId, nodes } = cluster;
     await this.agents.ofCluster(tx, actor, id);
     await this.clusters.delete(tx, id);
     for (const node of nodes) await this.hosts.deleteHostKey(tx, node.hostKeyId);
     await this.instances.run(tx, actor, instanceId);
-    await this.audit.record(tx, actor, customerId, { kind: 'cluster.deleted', data: { clusterId: id, name } });
+    await this.audit.record(tx, actor, customerId, {
+      kind: 'cluster.deleted',
+      data: { clusterId: id, name },
+      values: clusterValues(cluster, null),
+    });
   }
 
   private async draft(

@@ -18,7 +18,7 @@ import { Routes } from '../hosts/routes.ts';
 import { isSameEndpoint, type SshEndpoint } from '../hosts/rules/ssh-endpoint.ts';
 import { ClusterReferences } from './cluster-references.ts';
 import type { Cluster, Node } from './cluster.entity.ts';
-import type { NewNode } from './clusters.schema.ts';
+import { nodeValues, type NewNode } from './clusters.schema.ts';
 import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
 import { MAX_NODES } from './rules/discovery.ts';
 
@@ -84,7 +84,7 @@ export class Nodes {
     await this.routes.require(change.via, cluster.customerId);
     const hostKey = await this.hostKeys.prepareChange(caller.scope, node.hostKeyId, { ...node, hostKeyFingerprint });
     return this.database.write(async (tx) => {
-      await this.record(tx, caller.actor, 'changed', cluster, node);
+      await this.record(tx, caller.actor, 'changed', cluster, node, before);
       if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
       await this.clusters.updateNodeAccess(tx, node);
       return this.clusters.require(tx, caller.scope, cluster.id);
@@ -95,7 +95,7 @@ export class Nodes {
   async replaceCredential(tx: Transaction, actor: Actor, cluster: ClusterWithNodes, from: string, to: string) {
     for (const [at, before] of cluster.nodes.filter(({ credentialId }) => credentialId === from).entries()) {
       const node = { ...before, credentialId: to };
-      await this.record(tx, actor, 'changed', { ...cluster, version: cluster.version + at }, node);
+      await this.record(tx, actor, 'changed', { ...cluster, version: cluster.version + at }, node, before);
       await this.clusters.updateNodeAccess(tx, node);
     }
   }
@@ -130,13 +130,15 @@ export class Nodes {
     what: 'added' | 'changed' | 'deleted',
     cluster: Cluster,
     node: Node,
+    before: Node | null = null,
   ): Promise<void> {
     // A job may be frozen just because a node's address has changed.
     if (what !== 'changed') requireNoJob(cluster);
     requireWritten(await this.clusters.touch(tx, cluster, this.clock.now()));
     const { id: nodeId, clusterId, address, sshPort, via, credentialId } = node;
     const data = { clusterId, nodeId, address, sshPort, ...(via && { via }), credentialId };
-    await this.audit.record(tx, actor, cluster.customerId, { kind: `node.${what}`, data });
+    const values = what === 'deleted' ? nodeValues(node, null) : nodeValues(before, node);
+    await this.audit.record(tx, actor, cluster.customerId, { kind: `node.${what}`, data, values });
   }
 }
 

@@ -21,6 +21,7 @@ import { Routes } from './routes.ts';
 import { chooserOf } from './rules/chooser.ts';
 import type { SshEndpoint } from './rules/ssh-endpoint.ts';
 import type { OfferedHostKey } from '../../platform/ssh/host-key.ts';
+import { hostKeyValues } from './hosts.schema.ts';
 
 interface HostToRegister {
   readonly address: string;
@@ -145,8 +146,9 @@ export class HostKeys {
   }
 
   async update(tx: Transaction, actor: Actor, hostKey: HostKey): Promise<void> {
+    const before = await this.hosts.findHostKey(tx, EVERYTHING, hostKey.id);
     requireWritten(await this.hosts.updateHostKey(tx, hostKey, hostKey.version - 1));
-    if (hostKey.fingerprint !== null) await this.record(tx, actor, hostKey);
+    if (hostKey.fingerprint !== null) await this.record(tx, actor, hostKey, before);
   }
 
   async insert(tx: Transaction, actor: Actor, hostKey: HostKey): Promise<void> {
@@ -199,7 +201,7 @@ export class HostKeys {
       const isSameLogin = credentialId === (await this.hosts.credentialIdOfHost(tx, id));
       if (!isSameLogin || !(await this.hosts.updateHostKey(tx, confirmed, known.version)))
         throw conflict('changed_meanwhile', { reason: 'host-key-changed' });
-      await this.record(tx, actor, confirmed);
+      await this.record(tx, actor, confirmed, known);
       return confirmed;
     });
   }
@@ -211,10 +213,11 @@ export class HostKeys {
     return shown === expected ? shown : null;
   }
 
-  async record(tx: Transaction, actor: Actor, hostKey: HostKey): Promise<void> {
+  async record(tx: Transaction, actor: Actor, hostKey: HostKey, before: HostKey | null = null): Promise<void> {
     const { id: hostKeyId, customerId, address, port, via, status, byCustomer } = hostKey;
     await this.audit.record(tx, actor, customerId, {
       kind: status === 'confirmed' ? 'host-key.confirmed' : 'host-key.seen',
+      values: hostKeyValues(before, hostKey),
       data: {
         hostKeyId,
         address,

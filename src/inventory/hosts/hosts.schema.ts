@@ -5,6 +5,7 @@ import { findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '.
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { HostKey } from './host-key.entity.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
+import { valuesAsShown } from '../../audit/rules/values.ts';
 
 /** A field that is checked by one of the functions in `kernel/names.ts`. */
 export const named = <T>(make: (text: string) => Result<T>, description: string) =>
@@ -172,3 +173,6 @@ export const hostKeySchema = resource('HostKey', {
 export const hostKeyPageSchema = pageOf(hostKeySchema);
 
 export const presentHostKey = (hostKey: HostKey) => withIsoTimes(hostKey, 'seenAt', 'confirmedAt', 'createdAt');
+
+export const credentialValues = valuesAsShown(credentialSchema, presentCredential);
+export const hostKeyValues = valuesAsShown(hostKeySchema, presentHostKey);

@@ -16,11 +16,12 @@ import { Database, type Session, type Transaction } from '../../platform/databas
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../../kernel/caller.ts';
 import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import type { CredentialChange, NewCredential } from './hosts.schema.ts';
+import { credentialValues, type CredentialChange, type NewCredential } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
 import { otherKeyPlace, ReachHosts, sealedKeyPlace } from './reach-hosts.ts';
 import { automaticName, commentFor, isAutomatic, isGenerated, preferred } from './rules/default-credential.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
+import type { ChangedValues } from '../../audit/rules/values.ts';
 
 type Asker = Pick<Caller, 'scope' | 'actor'>;
 type Wanted = Pick<SshCredential, 'name' | 'customerId' | 'user'> & Pick<NewCredential, 'privateKey' | 'isShared'>;
@@ -134,7 +135,7 @@ export class SshCredentials implements OnModuleInit {
       requireShareable({ ...before, ...change });
       if (before.rotation && (key || change.user !== undefined)) throw conflict('key_rotation_under_way');
       const after = await this.hosts.changeCredential(tx, before, { ...change, ...key });
-      await this.record(tx, caller.actor, 'changed', after);
+      await this.record(tx, caller.actor, 'changed', after, credentialValues(before, after));
       return after;
     });
   }
@@ -145,7 +146,7 @@ export class SshCredentials implements OnModuleInit {
       const credential = await this.hold(tx, caller, id);
       requireMatch(ifMatch, credential.version);
       await this.hosts.deleteCredential(tx, id);
-      await this.record(tx, caller.actor, 'deleted', credential);
+      await this.record(tx, caller.actor, 'deleted', credential, credentialValues(credential, null));
     });
     await deleting.catch((thrown: unknown) => {
       if (!isForeignKeyViolation(thrown)) throw thrown;
@@ -167,10 +168,16 @@ export class SshCredentials implements OnModuleInit {
     return seal(privateKey, otherKeyPlace(id), this.keyring);
   }
 
-  async record(tx: Transaction, actor: Actor, what: Happening, credential: SshCredential): Promise<void> {
+  async record(
+    tx: Transaction,
+    actor: Actor,
+    what: Happening,
+    credential: SshCredential,
+    values?: ChangedValues,
+  ): Promise<void> {
     const { id: credentialId, customerId, name, user, isShared, fingerprint, rotation } = credential;
     const data = { credentialId, name, user, isShared, fingerprint, otherFingerprint: rotation?.fingerprint ?? null };
-    await this.audit.record(tx, actor, customerId, { kind: `ssh-credential.${what}`, data });
+    await this.audit.record(tx, actor, customerId, { kind: `ssh-credential.${what}`, data, values });
   }
 
   private async draft(
@@ -196,7 +203,11 @@ export class SshCredentials implements OnModuleInit {
     await this.hosts.insertCredential(tx, credential);
     const { id: credentialId, customerId, name, user, isShared, fingerprint } = credential;
     const data = { credentialId, name, user, isShared, fingerprint, generated: isGenerated(credential) };
-    await this.audit.record(tx, actor, customerId, { kind: 'ssh-credential.created', data });
+    await this.audit.record(tx, actor, customerId, {
+      kind: 'ssh-credential.created',
+      data,
+      values: credentialValues(null, credential),
+    });
     return credential;
   }
 
@@ -204,7 +215,7 @@ export class SshCredentials implements OnModuleInit {
   private async deleteAutomatic(tx: Transaction, actor: Actor, customerId: string): Promise<void> {
     for (const credential of (await this.hosts.credentialsOf(tx, EVERYTHING, customerId)).filter(isAutomatic)) {
       await this.hosts.deleteCredential(tx, credential.id);
-      await this.record(tx, actor, 'deleted', credential);
+      await this.record(tx, actor, 'deleted', credential, credentialValues(credential, null));
     }
   }
 }

@@ -3,6 +3,7 @@ import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { addressField, hostChange, sshAccess } from '../hosts/hosts.schema.ts';
 import type { JumpHost } from './jump-host.entity.ts';
+import { valuesAsShown } from '../../audit/rules/values.ts';
 
 const owner = uuid.nullable().describe('The customer whose nodes it leads to; null if it leads to arbiters.');
 
@@ -39,3 +40,5 @@ export const jumpHostSchema = resource('JumpHost', {
 export const jumpHostPageSchema = pageOf(jumpHostSchema);
 
 export const presentJumpHost = (jumpHost: JumpHost) => withIsoTimes(jumpHost, 'createdAt');
+
+export const jumpHostValues = valuesAsShown(jumpHostSchema, presentJumpHost);

@@ -15,7 +15,7 @@ import { Choosers } from '../hosts/choosers.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import type { JumpHost } from './jump-host.entity.ts';
-import type { JumpHostChange, NewJumpHost } from './jump-hosts.schema.ts';
+import { jumpHostValues, type JumpHostChange, type NewJumpHost } from './jump-hosts.schema.ts';
 import { JumpHostsStore } from './jump-hosts.store.ts';
 
 /** The entries of jump hosts. Nothing here logs in to one. */
@@ -84,7 +84,7 @@ export class JumpHosts {
       await this.requireFreeName(tx, scope, jumpHost);
       requireWritten(await this.store.update(tx, jumpHost, before.version));
       if (hostKey) await this.hostKeys.update(tx, actor, hostKey);
-      await this.record(tx, actor, 'changed', jumpHost);
+      await this.record(tx, actor, 'changed', jumpHost, before);
     });
     return jumpHost;
   }
@@ -94,7 +94,7 @@ export class JumpHosts {
     for (const before of await this.store.using(tx, customerId, from)) {
       const jumpHost = { ...before, credentialId: to, version: before.version + 1 };
       requireWritten(await this.store.update(tx, jumpHost, before.version));
-      await this.record(tx, actor, 'changed', jumpHost);
+      await this.record(tx, actor, 'changed', jumpHost, before);
     }
   }
 
@@ -128,9 +128,12 @@ export class JumpHosts {
     tx: Transaction,
     actor: Actor,
     what: 'registered' | 'changed' | 'deleted',
-    { id: jumpHostId, customerId, name, address, sshPort, credentialId }: JumpHost,
+    jumpHost: JumpHost,
+    before: JumpHost | null = null,
   ): Promise<void> {
+    const { id: jumpHostId, customerId, name, address, sshPort, credentialId } = jumpHost;
+    const values = what === 'deleted' ? jumpHostValues(jumpHost, null) : jumpHostValues(before, jumpHost);
     const data = { jumpHostId, name, address, sshPort, credentialId };
-    await this.audit.record(tx, actor, customerId, { kind: `jump-host.${what}`, data });
+    await this.audit.record(tx, actor, customerId, { kind: `jump-host.${what}`, data, values });
   }
 }

@@ -3,7 +3,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
-import { parseInstant, type Clock, type Instant, type Period } from '../../kernel/time.ts';
+import { iso, parseInstant, type Clock, type Instant, type Period } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -13,6 +13,7 @@ import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 import type { NewWindow } from './maintenance.schema.ts';
 import { LONGEST_WINDOW_MS } from './rules/window.ts';
 import { authorIn } from '../../kernel/own-words.ts';
+import { valuesOf } from '../../audit/rules/values.ts';
 
 @Injectable()
 export class MaintenanceWindows {
@@ -70,9 +71,11 @@ export class MaintenanceWindows {
         requireWritten(await this.haWindows.change(tx, window, { to: now, haRequest: 'dismissed' }));
       else requireWritten(hasBegun ? await this.windows.end(tx, window, now) : await this.windows.delete(tx, window));
       const { customerId, clusterId, arbiterId, reason, byCustomer } = window;
+      const period = { from: iso(window.from), to: iso(window.to) };
       await this.audit.record(tx, caller.actor, customerId, {
         kind: hasBegun ? 'maintenance.ended' : 'maintenance.cancelled',
         data: { windowId, clusterId, arbiterId, reason, ...(byCustomer && { byCustomer }) },
+        values: valuesOf(period, hasBegun ? { ...period, to: iso(now) } : null),
       });
     });
   }

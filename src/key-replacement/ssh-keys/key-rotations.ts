@@ -19,6 +19,7 @@ import { Database, type Transaction } from '../../platform/database/database.ts'
 import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
 import { ExchangeKeys, type Rotating } from './exchange-keys.ts';
 import { KeyUsersStore } from '../../changes/steps/access/key-users.store.ts';
+import { credentialValues } from '../../inventory/hosts/hosts.schema.ts';
 
 const RETRY_MS = 5 * MINUTE_MS;
 const MAX_FINDINGS = 100;
@@ -137,7 +138,7 @@ export class KeyRotations {
       ...this.credentials.keyColumns(id, { ...rotation, privateKey: this.reach.privateKey(held, true) }),
       ...this.otherKey(id, 'removing', { ...held, privateKey: this.reach.privateKey(held) }, rotation.isSeparating),
     });
-    await this.credentials.record(tx, THE_SERVICE, 'key-switched', switched);
+    await this.credentials.record(tx, THE_SERVICE, 'key-switched', switched, credentialValues(held, switched));
   }
 
   private otherKey(id: string, phase: KeyRotation['phase'], pair: SshKeyPair, isSeparating = false) {

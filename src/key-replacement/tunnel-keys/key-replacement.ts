@@ -63,8 +63,11 @@ export class KeyReplacement {
   }
 
   /** Makes the nodes that have failed due at once. @throws a refusal: `service_frozen` */
-  retry(): Promise<void> {
-    return this.change((tx) => this.store.clearFailures(tx));
+  retry(actor: Actor): Promise<void> {
+    return this.change(async (tx) => {
+      await this.store.clearFailures(tx);
+      await this.audit.record(tx, actor, null, { kind: 'tunnel-keys.retried', data: {} });
+    });
   }
 
   /**

@@ -52,7 +52,7 @@ export class TunnelServerController {
   @Requires('admin')
   @Answers(202, 'They are being tried.', tunnelKeysSchema)
   retry(@TheCaller() caller: Caller) {
-    return this.changeKeys(caller, () => this.replacement.retry());
+    return this.changeKeys(caller, () => this.replacement.retry(caller.actor));
   }
 
   @Post('tunnel-keys/switch')

@@ -9,6 +9,7 @@ import type { ReportQuestion, ReportSource, Names } from '../report-source.ts';
 import { ReportSourcesStore } from '../report-sources.store.ts';
 import { eventFor } from '../../audit/rules/withheld.ts';
 import { withoutMapping } from '../../kernel/ip-address.ts';
+import { detailsOf } from '../../audit/rules/details.ts';
 
 @Injectable()
 export class ChangesSource implements ReportSource {
@@ -32,6 +33,9 @@ export class ChangesSource implements ReportSource {
       at,
       kind,
       about: isAboutFirstToken(data) ? words.access.firstAdminToken : aboutOf(data, names),
+      values: detailsOf(kind, data)
+        .map(({ field, text }) => `${field}: ${text ?? words.changes.changed}`)
+        .join('; '),
       customer: names.customer(customerId),
       by: nameOf(actor),
       tokenId: actor.kind === 'token' ? actor.tokenId : null,

@@ -118,16 +118,17 @@ onEachDatabase('tokens', (start) => {
     const events = async (kind: string) =>
       ((await app.admin.get(`/v1/audit/events?kind=${kind}`).expect(200)).body as { items: object[] }).items;
     const actor = (requestId: string) => ({ kind: 'token', requestId, remoteAddress: '127.0.0.1' });
+    const valuesAt = (side: string): unknown => expect.objectContaining({ scopes: { [side]: ['read'] } });
     expect(await events('token.created')).toContainEqual(
       expect.objectContaining({
         actor: expect.objectContaining(actor('making-1')) as object,
-        data: { tokenId: id, name: 'Watched', scopes: ['read'], expiresAt: null },
+        data: { tokenId: id, name: 'Watched', scopes: ['read'], expiresAt: null, values: valuesAt('to') },
       }),
     );
     expect(await events('token.revoked')).toContainEqual(
       expect.objectContaining({
         actor: expect.objectContaining(actor('ending-1')) as object,
-        data: { tokenId: id, name: 'Watched' },
+        data: { tokenId: id, name: 'Watched', values: valuesAt('from') },
       }),
     );
   });

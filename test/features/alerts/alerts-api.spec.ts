@@ -104,8 +104,8 @@ onEachDatabase('alerts over the API', (start) => {
     await owner.patch(path).set('If-Match', '*').send({ ticket: null }).expect(200);
     const { body } = await owner.get('/v1/audit/events?kind=alert.ticket-changed').expect(200);
     expect((body as { items: { data: object }[] }).items.map(({ data }) => data)).toEqual([
-      { alertId: id, ticket: null },
-      { alertId: id, ticket: 'psa T-2042' },
+      { alertId: id, ticket: null, values: { ticket: { from: 'psa T-2042', to: null } } },
+      { alertId: id, ticket: 'psa T-2042', values: { ticket: { from: null, to: 'psa T-2042' } } },
     ]);
   });
 

@@ -84,7 +84,8 @@ onEachDatabase('an export of the audit log', (start) => {
     between.mockRestore();
     const owners = read.flat().map(({ customer_id: owner }) => owner);
     expect(owners.length).toBeGreaterThan(900);
-    expect(new Set(owners)).toEqual(new Set([mine]));
+    // The provider's change freezes concern every customer.
+    expect(new Set(owners)).toEqual(new Set([mine, null]));
   });
 
   it('also verifies when filtered by time or customer', async () => {

@@ -39,7 +39,7 @@ it('the audit log shows each of these once, with its cluster and its value', asy
   const { out } = await user.run('audit');
   expect(out.split('\n').filter((line) => /(alert|incident)\.(taken|ticket|note|muted)/.test(line))).toEqual([
     expect.stringMatching(/incident\.taken +duo +Bakery/),
-    expect.stringMatching(/incident\.ticket-changed +duo +Bakery +ticket: psa T-2042$/),
+    expect.stringMatching(/incident\.ticket-changed +duo +Bakery +ticket: (– → )?psa T-2042$/),
     expect.stringMatching(/incident\.muted +duo +Bakery +until: \d{4}-/),
     expect.stringMatching(/incident\.muted +duo +Bakery +until: off$/),
   ]);

@@ -7,7 +7,8 @@ import { PROJECT } from '../../machine/build.ts';
 
 /** An old row of these lets nobody in, and sends nothing to anybody who was removed. */
 const WITHOUT_ACCESS = {
-  history: `audit_events audit_tree audit_nodes audit_checkpoints revoked_tokens readings vote_transitions cluster_events
+  history: `audit_events audit_shared_events
+    audit_tree audit_nodes audit_checkpoints revoked_tokens readings vote_transitions cluster_events
     journal_cursors sighted_certificates certificate_scans conformance_results guest_evidence reports report_parts
     arbiter_tests proofs restores job_events transcript_entries job_archives`,
   state: 'vote_states instance_states guest_states alerts pending_alerts incidents sightings tickets',

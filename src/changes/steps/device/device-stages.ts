@@ -36,6 +36,7 @@ import { confirmVote } from './confirm-vote.ts';
 import { supportStage } from './install-support.ts';
 import { holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
 import type { ConfigEdit, DeviceWork } from './rules/device-work.ts';
+import { valuesOf } from '../../../audit/rules/values.ts';
 
 /** The cluster and the instance that is to serve it. */
 export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: number }> {
@@ -212,6 +213,7 @@ const storeInstance = async (
     await audit.record(tx, theJob(job.id), customerId, {
       kind: 'cluster.moved',
       data: { clusterId, name, fromInstanceId, toInstanceId: instanceId },
+      values: valuesOf({ arbiterId: cluster.arbiterId, instanceId: fromInstanceId }, { arbiterId, instanceId }),
     });
   });
 };

@@ -190,6 +190,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
     action: 'keep',
     because: 'the serial numbers that a CA has issued and revoked must be known as long as the CA is trusted',
   },
+  { table: 'audit_shared_events', action: 'keep', because: 'they are part of the audit log, and have only ids' },
   { table: 'audit_tree', action: 'not-personal', because: 'only hashes' },
   { table: 'audit_nodes', action: 'not-personal', because: 'only hashes' },
   { table: 'audit_checkpoints', action: 'not-personal', because: 'only hashes' },

@@ -33,6 +33,8 @@ export interface ChangeInReport {
   readonly kind: string;
   /** The name of what was changed. */
   readonly about: string;
+  /** Each field with its old and its new value. */
+  readonly values: string;
   readonly customer: string;
   readonly by: string;
   /** null if the service itself made the change. */
@@ -58,7 +60,7 @@ export const changesBody = ({ jobs, configuration }: ChangesData, frame: Frame, 
     ],
     chart: null,
     tables: [jobsTable(jobs, frame, words), configurationTable(configuration, frame, words)],
-    notes: [...notes, ...leftOutNotes(words)],
+    notes: [...notes, ...(frame.customer ? [words.changes.ofProvider] : []), ...leftOutNotes(words)],
   };
 };
 
@@ -92,5 +94,6 @@ const configurationTable = (changes: readonly ChangeInReport[], frame: Frame, wo
     ...customerField(frame, words),
     field('by', 'text', ({ by }) => by),
     field('address', 'text', ({ address }) => address),
+    field('values', 'text', ({ values }) => values, { width: 50 }),
   ]);
 };

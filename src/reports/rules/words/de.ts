@@ -117,6 +117,7 @@ export const DE = {
     failed: 'Fehler',
     what: 'Änderung',
     by: 'Durch',
+    values: 'Werte',
     about: 'Betrifft',
     met: 'Erfüllt',
     due: 'Fällig',

@@ -114,6 +114,7 @@ export const EN = {
     failed: 'Failed',
     what: 'Change',
     by: 'By',
+    values: 'Values',
     about: 'Subject',
     met: 'Met',
     due: 'Due',

@@ -118,6 +118,7 @@ export const FR = {
     failed: 'Échecs',
     what: 'Changement',
     by: 'Par',
+    values: 'Valeurs',
     about: 'Objet',
     met: 'Satisfaits',
     due: 'À faire',

@@ -73,7 +73,13 @@ describe('SSH host keys', () => {
     expect(mine).toEqual([
       expect.objectContaining({
         customerId,
-        data: { hostKeyId: id, address: 'confirm.example', port: 22, fingerprint: SHOWN },
+        data: {
+          hostKeyId: id,
+          address: 'confirm.example',
+          port: 22,
+          fingerprint: SHOWN,
+          values: { status: { from: 'unconfirmed', to: 'confirmed' } },
+        },
       }),
     ]);
   });

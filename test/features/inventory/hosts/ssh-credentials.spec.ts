@@ -83,6 +83,14 @@ describe('SSH credentials', () => {
     const { id, fingerprint } = body as { id: string; fingerprint: string };
     const events = await app.admin.get('/v1/audit/events?kind=ssh-credential.created').expect(200);
     const data = { credentialId: id, name: 'watched', user: 'root', isShared: false, fingerprint, generated: true };
-    expect((events.body as { items: object[] }).items).toContainEqual(expect.objectContaining({ data }));
+    const values = {
+      name: { to: 'watched' },
+      user: { to: 'root' },
+      isShared: { to: false },
+      fingerprint: { to: fingerprint },
+    };
+    expect((events.body as { items: object[] }).items).toContainEqual(
+      expect.objectContaining({ data: { ...data, values } }),
+    );
   });
 });

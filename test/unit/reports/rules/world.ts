@@ -175,6 +175,7 @@ export const configuration = (): ChangeInReport[] =>
     at: at(index * 4, 30 * MINUTE_MS),
     kind,
     about: CLUSTERS[index * 2] ?? '',
+    values: 'address: pve1.example; sshPort: 22 → 2222',
     customer: CUSTOMERS[index % 4] ?? '',
     by: 'Marie-Thérèse (astreinte)',
     tokenId: `t${index % 2}`,
