@@ -93,6 +93,7 @@ import { ScheduledTests1764000122200 } from './1764000122200-scheduled-tests.ts'
 import { WaitingGuests1764000122300 } from './1764000122300-waiting-guests.ts';
 import { SharedEvents1764000123000 } from './1764000123000-shared-events.ts';
 import { ReportZones1764000124000 } from './1764000124000-report-zones.ts';
+import { LastLogCheck1764000125000 } from './1764000125000-last-log-check.ts';
 import { AuditFeeds1764000126000 } from './1764000126000-audit-feeds.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
@@ -192,5 +193,6 @@ export const MIGRATIONS = [
   WaitingGuests1764000122300,
   SharedEvents1764000123000,
   ReportZones1764000124000,
+  LastLogCheck1764000125000,
   AuditFeeds1764000126000,
 ];

@@ -111,6 +111,9 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `activity`. */
     allActivity: (query?: T.AuditActivityData['query'], options?: CallOptions) =>
       connection.all<T.ActivityPage['items'][number]>('/v1/audit/activity', { ...options, query }),
+    /** Check the audit log now. Umpire compares every event with its hash and the checkpoints. `umpire audit verify` does so without trusting Umpire. Needs the scope `operate`. */
+    check: (options?: CallOptions) =>
+      connection.json<T.AuditCheck>('POST', '/v1/audit/check', { ...options }),
     /** Get a checkpoint of the audit log. A signed statement of the size and content of the log. Store it elsewhere to prove later that nothing was rewritten. Needs the scope `read`. */
     checkpoint: (options?: CallOptions) =>
       connection.json<T.Checkpoint>('GET', '/v1/audit/checkpoint', { ...options }),
@@ -126,6 +129,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the key of the audit log. Keep it outside Umpire. `umpire audit verify` needs it. Needs the scope `read`. */
     key: (options?: CallOptions) =>
       connection.json<T.AuditKey>('GET', '/v1/audit/key', { ...options }),
+    /** Get the last check of the audit log. Umpire checks all of it about once a day. Needs the scope `read`. */
+    lastCheck: (options?: CallOptions) =>
+      connection.json<T.AuditCheck>('GET', '/v1/audit/check', { ...options }),
     /** List audit events. Who did what, and when. Each event is recorded in the transaction that makes it. Needs the scope `read`. */
     list: (query?: T.AuditListData['query'], options?: CallOptions) =>
       connection.json<T.AuditEventPage>('GET', '/v1/audit/events', { ...options, query }),

@@ -77,6 +77,18 @@ export type Actor = {
     kind: 'service';
 };
 
+export type AuditCheck = {
+    state: 'intact' | 'damaged' | 'unchecked';
+    /**
+     * When the last check of the whole log ended. Damage is checked constantly.
+     */
+    checkedAt: string | null;
+    /**
+     * What was changed.
+     */
+    damage: string | null;
+};
+
 export type AuditKey = {
     /**
      * The log’s name and the first line of each checkpoint.
@@ -6776,6 +6788,10 @@ export type AuditExportData = {
         from?: string;
         to?: string;
         format?: 'ndjson' | 'csv' | 'cef';
+        /**
+         * people: without what jobs, campaigns and Umpire did.
+         */
+        by?: 'people' | 'all';
         /**
          * Only the events with a higher `seq`.
          */

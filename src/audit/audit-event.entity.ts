@@ -9,6 +9,9 @@ import { optional } from '../platform/database/index-choice.ts';
 export const byAToken = (actor: string): string => `${actor} LIKE '%"tokenId":%'`;
 export const byAPerson = (actor: string): string =>
   `${actor} LIKE '%"kind":"token"%' AND ${actor} NOT LIKE '%"campaignId":%'`;
+/** The same as `byAPerson`, for a row that has been read. */
+export const isByAPerson = (actor: string): boolean =>
+  actor.includes('"kind":"token"') && !actor.includes('"campaignId":');
 export const byAJob = (actor: string): string => `${actor} LIKE '{"jobId":%'`;
 
 /** What was done, by whom, and to which customer. Rows are only ever added. */

@@ -8,6 +8,8 @@ export const AuditTreeRow = table('audit_tree', {
   /** Where the next check of rows against their hashes begins, and when the last one ran. */
   recheckFrom: count(),
   recheckedAt: instant(),
+  /** When that check last reached the end of the log without a fault. */
+  intactAt: instant().nullable(),
   /** What that check found, as a sentence. While this is set, nothing is signed. */
   damage: text().nullable(),
 });

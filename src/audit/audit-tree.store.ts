@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { fromBase64 } from './rules/base64.ts';
 import { GrowingTree } from './rules/growing-tree.ts';
 import { foldSubtrees, leavesOf, subtreesOf, type LeafRange, type Subtree } from './rules/merkle.ts';
-import type { Instant } from '../kernel/time.ts';
+import { instant, type Instant } from '../kernel/time.ts';
 import { sha256Bytes } from '../platform/crypto/digest.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows, insertMany, updatedRows } from '../platform/database/each-row.ts';
@@ -15,16 +15,21 @@ const TILE_WIDTH = 2 ** LEVELS;
 
 const GROW = "UPDATE audit_tree SET size = size + ? WHERE key = 'this' RETURNING size";
 const SIZE = "SELECT size FROM audit_tree WHERE key = 'this'";
-const RECHECKED = "SELECT recheck_from, rechecked_at, damage FROM audit_tree WHERE key = 'this'";
+const RECHECKED = "SELECT recheck_from, rechecked_at, intact_at, damage FROM audit_tree WHERE key = 'this'";
 const NOTE_WELL =
-  "UPDATE audit_tree SET recheck_from = ?, rechecked_at = ?, damage = NULL WHERE key = 'this' AND COALESCE(damage, '') = ?";
+  "UPDATE audit_tree SET recheck_from = ?, rechecked_at = ?, intact_at = COALESCE(?, intact_at), damage = NULL WHERE key = 'this' AND COALESCE(damage, '') = ?";
 const NOTE_DAMAGE = "UPDATE audit_tree SET recheck_from = ?, damage = ? WHERE key = 'this'";
 const LEAVES = 'SELECT seq AS position, leaf_hash AS hash FROM audit_events WHERE seq >= ? AND seq < ?';
 const NODES = 'SELECT position, hash FROM audit_nodes WHERE tier = ? AND position >= ? AND position < ?';
 const INSERT_NODES = 'INSERT INTO audit_nodes (tier, position, hash)';
 
 type SizeRow = Readonly<{ size: number | string }>;
-type RecheckedRow = Readonly<{ recheck_from: number | string; rechecked_at: number | string; damage: string | null }>;
+type RecheckedRow = Readonly<{
+  recheck_from: number | string;
+  rechecked_at: number | string;
+  intact_at: number | string | null;
+  damage: string | null;
+}>;
 type HashRow = Readonly<{ position: number | string; hash: string }>;
 
 /** The progress of checking the rows against their hashes. */
@@ -33,6 +38,8 @@ export interface Rechecked {
   readonly from: number;
   /** When the last part was checked. */
   readonly at: number;
+  /** When the last part of the log was last found intact, and so all of it. */
+  readonly intactAt: Instant | null;
   /** What is wrong with the part that begins there, as a sentence, or null. */
   readonly damage: string | null;
 }
@@ -83,12 +90,13 @@ export class AuditTreeStore {
 
   async rechecked(session: Session): Promise<Rechecked> {
     const [row] = await plainRows<RecheckedRow>(session, RECHECKED, []);
-    return { from: Number(row?.recheck_from), at: Number(row?.rechecked_at), damage: row?.damage ?? null };
+    const intactAt = row?.intact_at ? instant(Number(row.intact_at)) : null;
+    return { from: Number(row?.recheck_from), at: Number(row?.rechecked_at), intactAt, damage: row?.damage ?? null };
   }
 
   /** The part is intact. @param seen the recorded damage before the check. Newer damage that another process found is kept. */
   async markIntact(tx: Transaction, next: number, at: Instant, seen: string | null): Promise<void> {
-    await changeRows(tx, NOTE_WELL, [next, at, seen ?? '']);
+    await changeRows(tx, NOTE_WELL, [next, at, next === 0 ? at : null, seen ?? '']);
   }
 
   async noteDamage(tx: Transaction, from: number, damage: string): Promise<void> {

@@ -3,6 +3,7 @@ import { NamesModule } from '../names/names.module.ts';
 import { AuditController } from './audit.controller.ts';
 import { AuditStore } from './audit.store.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';
+import { CheckController } from './check.controller.ts';
 import { CheckpointsController } from './checkpoints.controller.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
 import { AuditCheckpoints } from './checkpoints.ts';
@@ -18,7 +19,7 @@ import { Prove } from './prove.ts';
 @Global()
 @Module({
   imports: [NamesModule],
-  controllers: [AuditController, CheckpointsController, ExportController],
+  controllers: [AuditController, CheckController, CheckpointsController, ExportController],
   providers: [
     AuditStore,
     AuditTreeStore,

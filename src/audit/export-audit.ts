@@ -6,6 +6,7 @@ import { Database } from '../platform/database/database.ts';
 import { narrowed, type Scope } from '../kernel/scope.ts';
 import { notFound } from '../kernel/refusal.ts';
 import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
+import { isByAPerson } from './audit-event.entity.ts';
 import { AuditTreeStore, type HeadOf, type InTurn } from './audit-tree.store.ts';
 import { AuditStore, type StoredEvent } from './audit.store.ts';
 import { AuditCheckpoints, type SignedHead } from './checkpoints.ts';
@@ -17,7 +18,7 @@ import { NamedEvents } from './named-events.ts';
 export const EXPORT_FORMATS = ['ndjson', 'csv', 'cef'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
-export interface ExportAsked extends Omit<AuditFilter, 'jobId' | 'onlyPeople'> {
+export interface ExportAsked extends Omit<AuditFilter, 'jobId'> {
   readonly format: ExportFormat;
   /** Only the events with a higher `seq`. */
   readonly after?: number | undefined;
@@ -155,11 +156,12 @@ export class ExportAudit {
 }
 
 const matches =
-  ({ from, to, kind, tokenId }: ExportAsked) =>
+  ({ from, to, kind, tokenId, onlyPeople }: ExportAsked) =>
   (event: StoredEvent): boolean =>
     Number(event.at) >= (from ?? -Infinity) &&
     Number(event.at) <= (to ?? Infinity) &&
     event.kind === (kind ?? event.kind) &&
+    (!onlyPeople || isByAPerson(event.actor)) &&
     (tokenId === undefined || event.actor.includes(`"tokenId":"${tokenId}"`));
 
 const textOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');

@@ -12,6 +12,7 @@ import { EXPORT_FORMATS, ExportAudit, type ExportFormat } from './export-audit.t
 
 const exportQuery = auditQuery.omit({ limit: true, cursor: true, jobId: true }).extend({
   format: z.enum(EXPORT_FORMATS).default('ndjson'),
+  by: z.enum(['people', 'all']).default('all').describe('people: without what jobs, campaigns and Umpire did.'),
   after: z.coerce.number().int().min(0).optional().describe('Only the events with a higher `seq`.'),
 });
 
@@ -71,7 +72,7 @@ export class ExportController {
     @Res() response: Response,
   ) {
     const { format } = query;
-    const asked = { ...query, from: timeBound(query.from), to: timeBound(query.to) };
+    const asked = { ...query, onlyPeople: query.by === 'people', from: timeBound(query.from), to: timeBound(query.to) };
     return this.atOnce.run(caller.scope, async () => {
       const { size, chunks } = await this.exportAudit.begin(caller.scope, asked);
       response.set({

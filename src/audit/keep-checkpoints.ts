@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
-import { HOUR_MS, DAY_MS, type Clock } from '../kernel/time.ts';
+import { HOUR_MS, DAY_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
@@ -28,6 +28,12 @@ export type CheckpointListener = (tx: Transaction, checkpoint: AuditCheckpointRo
 /** Called with one sentence that says how the log was changed. */
 export type DamageListener = (tx: Transaction, detail: string) => Promise<void>;
 
+interface CheckResult {
+  readonly state: 'intact' | 'damaged' | 'unchecked';
+  readonly checkedAt: Instant | null;
+  readonly damage: string | null;
+}
+
 /** As many events as one stored hash covers: some milliseconds of work. */
 const PIECE = 256;
 
@@ -37,6 +43,8 @@ const PIECE = 256;
  */
 @Injectable()
 export class RecheckLog {
+  private fullRun: Promise<void> | null = null;
+
   constructor(
     private readonly database: Database,
     private readonly audit: AuditStore,
@@ -57,15 +65,49 @@ export class RecheckLog {
     const isTime = hasElapsed(at, DAY_MS / Math.ceil(size / PIECE), now);
     if (size === 0 || (damage === null && !isTime)) return;
     const piece = { from: from < size ? from : 0, to: Math.min(size, from + PIECE) };
+    await this.recheckAndNote(piece, damage);
+    const next = piece.to < size ? piece.to : 0;
+    await this.database.write((tx) => this.tree.markIntact(tx, next, now, damage));
+  }
+
+  /** Checks every part now. Callers share a run that is under way. `result` says what it has found. */
+  runInFull(): Promise<void> {
+    return (this.fullRun ??= this.recheckAll().finally(() => (this.fullRun = null)));
+  }
+
+  async result(): Promise<CheckResult> {
+    try {
+      // Refuses if a damaged part is on record, and also finds an end that was cut off.
+      await this.checkpoints.current();
+    } catch (thrown) {
+      if (!isDamage(thrown)) throw thrown;
+      return { state: 'damaged', checkedAt: this.clock.now(), damage: thrown.detail };
+    }
+    const { intactAt } = await this.tree.rechecked(this.database.read);
+    return { state: intactAt === null ? 'unchecked' : 'intact', checkedAt: intactAt, damage: null };
+  }
+
+  private async recheckAll(): Promise<void> {
+    const size = await this.tree.size(this.database.read);
+    const { damage } = await this.tree.rechecked(this.database.read);
+    try {
+      for (let from = 0; from < size; from += PIECE)
+        await this.recheckAndNote({ from, to: Math.min(size, from + PIECE) }, damage);
+      await this.database.write((tx) => this.tree.markIntact(tx, 0, this.clock.now(), damage));
+    } catch (thrown) {
+      if (!isDamage(thrown)) throw thrown;
+    }
+  }
+
+  /** @param known the damage on record */
+  private async recheckAndNote(piece: LeafRange, known: string | null): Promise<void> {
     try {
       await this.recheck(piece);
     } catch (thrown) {
-      if (isDamage(thrown) && thrown.detail !== damage)
+      if (isDamage(thrown) && thrown.detail !== known)
         await this.database.write((tx) => this.tree.noteDamage(tx, piece.from, thrown.detail));
       throw thrown;
     }
-    const next = piece.to < size ? piece.to : 0;
-    await this.database.write((tx) => this.tree.markIntact(tx, next, now, damage));
   }
 
   private async recheck({ from, to }: LeafRange): Promise<void> {

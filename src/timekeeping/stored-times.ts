@@ -50,7 +50,7 @@ const FOR_CHECKPOINTS = handled('audit/keep-checkpoints.ts');
 /** Every column that holds a time. A test fails for one that is missing. */
 export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treatment | readonly Treatment[]>>>> = {
   audit_events: { at: RECORD },
-  audit_tree: { rechecked_at: handled('audit/keep-checkpoints.ts') },
+  audit_tree: { rechecked_at: handled('audit/keep-checkpoints.ts'), intact_at: RECORD },
   audit_log_key: { created_at: FOR_CHECKPOINTS },
   audit_checkpoints: { created_at: FOR_CHECKPOINTS, filed_at: RECORD },
 

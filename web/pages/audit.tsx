@@ -1,42 +1,23 @@
 import { useState } from 'preact/hooks';
-import { go, link, query, type Query } from '../frame/address.ts';
+import { query } from '../frame/address.ts';
 import { Action } from '../parts/action.tsx';
 import { Terminal } from '../parts/command.tsx';
 import { Said } from '../parts/findings.tsx';
-import { ask, customerField } from '../parts/form.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { CustomerLink, SubjectLink } from '../parts/links.tsx';
 import { save } from '../parts/save.ts';
 import { Chips, When } from '../parts/section.tsx';
 import { List } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
-import { umpire, type Activity, type AuditEvent, type AuditListData } from '../service/umpire.ts';
+import { umpire, type Activity, type AuditEvent } from '../service/umpire.ts';
 import { dayAndTime, exactClock, fullNameOf } from '../words/format.ts';
 import { say } from '../words/service/say.ts';
 import STEP_TITLES from '../words/service/steps.json' with { type: 'json' };
 import { ALERT_TITLES, CHANGE_KINDS, STATES, type Tone } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
 import { EVENT_WORDS } from '../words/service/events.ts';
-
-type AuditFilter = Pick<NonNullable<AuditListData['query']>, 'kind' | 'customerId' | 'from' | 'to'>;
-
-const filterEvents = (): void =>
-  ask<Query>(t('Filter'), {
-    fields: [
-      {
-        name: 'kind',
-        label: t('Event'),
-        value: query()['kind'],
-        options: Object.fromEntries(Object.entries(EVENT_WORDS).map(([kind, words]) => [kind, say(words, kind)])),
-        isOptional: true,
-      },
-      customerField(),
-      { name: 'from', label: t('From'), type: 'datetime-local', isOptional: true },
-      { name: 'to', label: t('Until'), type: 'datetime-local', isOptional: true },
-    ],
-    button: t('Filter'),
-    submit: (values) => go(link('/audit', { ...values, by: query()['by'] })),
-  });
+import { ActiveFilter, auditFilter, changeFilter, type AuditFilter } from './audit-filter.tsx';
+import { LastCheck, saveSignedExport } from './audit-proof.tsx';
 
 const namesOf = <Entry,>(table: Readonly<Record<string, Entry>>, nameIn: (entry: Entry) => string) =>
   new Map(Object.entries(table).map(([code, entry]) => [code, nameIn(entry)]));
@@ -148,29 +129,25 @@ const Everything = ({ filter }: { filter: AuditFilter }) => (
 );
 
 export const AuditPage = () => {
-  const { kind, customerId, from, to, by } = query();
-  const filter = { kind, customerId, from, to } as AuditFilter;
+  const { by } = query();
+  const filter = auditFilter();
   const { value: checkpoint } = useLive(() => umpire.audit.checkpoint(), []);
-  const download = (format: 'csv' | 'ndjson') => async () =>
-    save(`audit.${format}`, await umpire.audit.export({ format, customerId, from, to }));
+  const exported = (format: 'csv' | 'ndjson') =>
+    umpire.audit.export({ format, ...filter, by: by === 'all' ? 'all' : 'people' });
   return (
     <>
       <Heading
         title={t('Who did what')}
         lead={checkpoint && t('The signed log has {n} event.|The signed log has {n} events.', { n: checkpoint.size })}
       >
-        <Action opens={filterEvents}>{t('Filter')}</Action>
-        {(kind ?? customerId ?? from ?? to) && <Action to="/audit">{t('Clear')}</Action>}
-        <Action run={download('csv')}>CSV</Action>
-        <Action run={download('ndjson')}>NDJSON</Action>
-        {checkpoint && (
-          <Action run={async () => save('checkpoint.json', { ...checkpoint, key: await umpire.audit.key() })}>
-            {t('Signature')}
-          </Action>
-        )}
+        <Action run={changeFilter}>{t('Filter')}</Action>
+        <Action run={async () => save('audit.csv', await exported('csv'))}>CSV</Action>
+        <Action run={async () => saveSignedExport(await exported('ndjson'))}>NDJSON</Action>
       </Heading>
+      <LastCheck />
       <div class="sheet section audit">
         <Chips name="by" options={{ '': t('People'), all: t('Everything') }} />
+        <ActiveFilter filter={filter} />
         {by === 'all' ? <Everything filter={filter} /> : <People filter={filter} />}
       </div>
       <Terminal args={['audit']} />

@@ -25,6 +25,8 @@ export interface Field {
   readonly options?: Options;
   readonly value?: string | number | boolean | readonly string[] | null | undefined;
   readonly hint?: string | undefined;
+  /** The record that a search field begins with. */
+  readonly chosen?: Named | undefined;
   /** For a name that may also be new. */
   readonly suggests?: Findable;
   readonly isOptional?: boolean;
@@ -48,12 +50,13 @@ const FINDERS = {
 type Findable = keyof typeof FINDERS;
 
 /** People type a name, and the form gets its id. The service does the searching. */
-const Picker = ({ name, isOptional, type, suggests }: Field & { type: Findable }) => {
-  const [text, setText] = useState('');
+const Picker = ({ name, isOptional, type, suggests, chosen: first }: Field & { type: Findable }) => {
+  const [text, setText] = useState(first?.name ?? '');
   const { value: found = [] } = useLive(() => FINDERS[type](text.trim()), [text]);
   const list = useId();
   const input = useRef<HTMLInputElement>(null);
-  const [chosen, namesake] = found.filter((one) => one.name.toLowerCase() === text.trim().toLowerCase());
+  const [chosen, namesake] =
+    text === first?.name ? [first] : found.filter((one) => one.name.toLowerCase() === text.trim().toLowerCase());
   const complaint = namesake
     ? t('Several have this name. Rename one of them.')
     : text && !chosen && !suggests
@@ -65,6 +68,7 @@ const Picker = ({ name, isOptional, type, suggests }: Field & { type: Findable }
       <input
         ref={input}
         list={list}
+        defaultValue={first?.name}
         required={!isOptional}
         autocomplete="off"
         onInput={(event) => setText(event.currentTarget.value)}

@@ -6,7 +6,7 @@ import { verifyExport, type Verified } from '../../audit/rules/check-export.ts';
 import { describeBad, type LogCheckOptions } from '../../audit/rules/check-log.ts';
 import { readGiven, type Cryptography } from '../../audit/rules/given-checkpoints.ts';
 import { rootsOfConsistency } from '../../audit/rules/merkle.ts';
-import type { TreeHead } from '../../audit/rules/signed-note.ts';
+import { vkeyText, type TreeHead } from '../../audit/rules/signed-note.ts';
 import { sha256Base64, sha256Bytes } from '../../platform/crypto/digest.ts';
 import { verifyEd25519 } from '../../platform/crypto/ed25519.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
@@ -85,9 +85,8 @@ const save = (url: string, checkpoint: SavedCheckpoint): string[] => {
 
 const verify = async ({ umpire, target: { url } }: Session, flags: VerifyFlags): Promise<Result> => {
   const saved = flags.startOver ? undefined : savedCheckpoint(url);
-  const vkey = flags.key === undefined ? (await umpire.audit.key()).vkey : textOrFile(flags.key).trim();
   const given = readGiven(CRYPTOGRAPHY, {
-    key: vkey,
+    key: flags.key === undefined ? (await umpire.audit.key()).vkey : textOrFile(flags.key),
     formerKeys: (flags.formerKey ?? []).map(textOrFile),
     checkpoints: (flags.checkpoint ?? []).map((path) => ({ path, text: readFileSync(path, 'utf8') })),
   });
@@ -100,6 +99,7 @@ const verify = async ({ umpire, target: { url } }: Session, flags: VerifyFlags):
     return tampered(log, note);
   }
   const { size, rootHash } = log;
+  const vkey = vkeyText(key);
   const lines = [
     ...whatIsProven(log, known, saved),
     ...(saved && saved.vkey !== vkey ? ['Another key signs the log now, as after "umpire lost-key reset".'] : []),

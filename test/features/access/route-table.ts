@@ -374,6 +374,8 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'delete /v1/report-schedules/{id}': report(({ reportScheduleId }) => `/v1/report-schedules/${reportScheduleId}`, {
     own: 204,
   }),
+  'get /v1/audit/check': read('/v1/audit/check'),
+  'post /v1/audit/check': operate('/v1/audit/check', { own: 403, msp: 200 }),
   'get /v1/audit/key': read('/v1/audit/key'),
   'get /v1/audit/checkpoint': read('/v1/audit/checkpoint'),
   'get /v1/audit/checkpoints': read('/v1/audit/checkpoints'),

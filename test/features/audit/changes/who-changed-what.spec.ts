@@ -24,6 +24,7 @@ const WITHOUT_CALL: Readonly<Record<string, readonly string[]>> = {
     'post /v1/clusters/{id}/conformance',
     'post /v1/arbiters/{id}/conformance',
   ],
+  'it only reads the audit log': ['post /v1/audit/check'],
   'they sign in or out, which changes no record': ['post /session', 'post /session/by-link', 'delete /session'],
   'only a node’s agent or a ticket system can call them': [
     'post /v1/clusters/{id}/readings',
