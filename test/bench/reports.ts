@@ -5,13 +5,12 @@ import { DAY_MS } from '../../src/kernel/time.ts';
 import { until } from '../lab/waiting.ts';
 import { ageDatabase } from './footprint/age-database.ts';
 import { NIGHTLY, readSample, subjectsIn } from './footprint/sample.ts';
-import type { Longest } from './footprint/timed-service.ts';
 import { optionsOf, PATIENTLY, record, RESULTS, shown, temporaryDirectory } from './harness/bench.ts';
 import { figureOf, MB, MeasuredService, processorMsOf } from './harness/measured-service.ts';
 import { seedFleet } from './harness/seed.ts';
 
 /*
- * What yearly reports as PDF and exports of the audit log cost, while the service watches its fleet. The history is that of `footprint`,
+ * What yearly reports as PDF and exports of the audit log cost, in a service that does nothing else. The history is that of `footprint`,
  * whose `--sample` it takes.
  */
 const options = optionsOf({
@@ -20,7 +19,7 @@ const options = optionsOf({
   kinds: 'certificates,rotations,availability,access,changes,conformance',
   sample: '',
 });
-const MAIN = join(import.meta.dirname, 'footprint/timed-service.ts');
+const MAIN = join(import.meta.dirname, 'reports/idle-service.ts');
 const MOST_MB = 150;
 const LONGEST_BLOCK_MS = 200;
 /** Writing this to `clear_refs` resets the peak of the resident memory (proc(5)). */
@@ -37,7 +36,7 @@ const measure = async (service: MeasuredService, about: object, work: () => Prom
   const kb = shown((await work()) / 1000);
   const processorS = shown((processorMsOf(pid) - before) / 1000);
   const moreMb = shown((figureOf(pid, 'status', 'VmHWM') * 1024) / MB - memoryMb);
-  const blockMs = shown((await service.ask<Longest>()).blockMs);
+  const blockMs = shown(await service.ask<number>());
   record({ ...about, kb, processorS, moreMb, blockMs }, [
     moreMb > MOST_MB && `it needs over ${MOST_MB} MB more`,
     blockMs > LONGEST_BLOCK_MS && `it blocks for over ${LONGEST_BLOCK_MS} ms`,
@@ -75,10 +74,9 @@ for (const clusters of options.clusters) {
   ageDatabase(directory.path, readSample(file), options.years);
   await using service = await MeasuredService.start({
     dataDirectory: directory.path,
-    env: { ...NIGHTLY, TIMES_BLOCKS: '1' },
+    env: NIGHTLY,
     main: MAIN,
   });
-  await until('every vote is ok', () => service.count("vote_states WHERE state = 'ok'") === clusters, PATIENTLY);
   const customerId = subjectsIn(service.file)[0]?.customerId ?? '';
   for (const query of [`from=${daysAgo(2)}`, `from=${daysAgo(20)}`, `from=${daysAgo(90)}&customerId=${customerId}`])
     await measure(service, { clusters, query }, () => exportLog(service, query));

@@ -1,16 +1,11 @@
 import Sqlite from 'better-sqlite3';
 import { loadService } from '../../e2e/internals.ts';
 
-/* The built service, which answers each message with its longest statement and block since the previous one. */
+/* The built service, which answers each message with its longest statement since the previous one. */
 
 export interface Statement {
   readonly sql: string;
   readonly ms: number;
-}
-
-export interface Longest extends Statement {
-  /** How long the main thread has worked without running a timer. */
-  readonly blockMs: number;
 }
 
 const NONE: Statement = { sql: '', ms: 0 };
@@ -34,17 +29,9 @@ for (const name of ['run', 'all', 'get'] as const) {
   });
 }
 
-let [blockMs, tickedAt] = [0, nowMs()];
-const tick = (): void => {
-  blockMs = Math.max(blockMs, nowMs() - tickedAt);
-  tickedAt = nowMs();
-};
-// `footprint` measures an idle service, which such a frequent timer would wake.
-if (process.env['TIMES_BLOCKS']) setInterval(tick, 5).unref();
-
 process.on('message', () => {
-  process.send?.({ ...longest, blockMs });
-  [longest, blockMs] = [NONE, 0];
+  process.send?.(longest);
+  longest = NONE;
 });
 await import(new URL('../../../dist/src/main.js', import.meta.url).href);
 // The service removes old rows only once its clock has been steady for a long time. A benchmark cannot wait for that.
