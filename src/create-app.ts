@@ -6,6 +6,7 @@ import { MIGRATIONS } from '../migrations/migrations.ts';
 import { sealClearUrls } from '../migrations/seal-clear-urls.ts';
 import { BootToken } from './access/boot-token.ts';
 import { IdempotencyInterceptor } from './access/idempotency.interceptor.ts';
+import { RecordRefusals } from './access/record-refusals.ts';
 import { ReplayFilter } from './access/replay.filter.ts';
 import { AppModule } from './app.module.ts';
 import { refuseFreshStart } from './backups/refuse-fresh-start.ts';
@@ -85,6 +86,7 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   if (warning !== null) logger.warn(warning);
   opened.adopt(app, () => closeApp(app));
   const anonymous = new ConnectionLimit(MAX_ANONYMOUS_CONNECTIONS);
+  const refusals = app.get(RecordRefusals);
   serveHttp(app, {
     role: config.role,
     logRequests: logger.requests,
@@ -93,6 +95,7 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
     anonymous,
     interceptors: [app.get(IdempotencyInterceptor), app.get(NamesInterceptor), app.get(AdviceInterceptor)],
     filter: new ReplayFilter(),
+    onError: (request, thrown) => refusals.run(request, thrown),
     detailedSchemas: () => new Map([[newJob, newJobOfKinds(app.get(JobKinds).all())]]),
   });
   await app.init();

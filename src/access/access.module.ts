@@ -12,6 +12,7 @@ import { IdempotentAnswers } from './idempotent-answers.ts';
 import { OidcTokens } from './oidc-tokens.ts';
 import { OpaqueTokens } from './opaque-tokens.ts';
 import { RateLimits } from './rate-limits.ts';
+import { RecordRefusals } from './record-refusals.ts';
 import { RefuseSubjects } from './refuse-subjects.ts';
 import { RefusedSubjectsController } from './refused-subjects.controller.ts';
 import { RefusedSubjectsStore } from './refused-subjects.store.ts';
@@ -39,6 +40,7 @@ import { MeController } from './me.controller.ts';
     OidcTokens,
     Lockout,
     RateLimits,
+    RecordRefusals,
     SessionsStore,
     Sessions,
     RefusedSubjectsStore,

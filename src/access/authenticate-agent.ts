@@ -2,10 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { hashToken, matchesTokenHash } from '../platform/crypto/token-hash.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Agent } from '../kernel/agent.ts';
+import type { Refused } from '../kernel/refusal.ts';
 import { AgentTokensStore } from './agent-tokens.store.ts';
 
 /** More agents than one installation supports. Beyond that, the cache is cleared. */
 const CACHED = 50_000;
+
+export const refusedAgent = ({ tokenId, customerId }: Agent): Refused => ({ tokenId, customerId, name: 'agent' });
 
 /**
  * Finds the agent that a token belongs to. This never changes, so it is cached. Whether the token is still valid is checked by

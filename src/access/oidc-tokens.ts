@@ -1,6 +1,6 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { grantedBy } from '../kernel/group-mapping.ts';
-import type { Person } from '../kernel/actor.ts';
+import { nameWithSubject, type Person } from '../kernel/actor.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
@@ -75,9 +75,10 @@ export class OidcTokens {
   async admit({ issuer, subject, userName, groups, expiresAt }: ProvenPerson): Promise<Identity> {
     const mapping = this.config.oidc?.issuer === issuer ? this.config.oidc.mapping : [];
     const id = idOfPerson({ issuer, subject });
-    if (await this.isRefused(id)) throw forbidden('subject_refused');
+    const who = { tokenId: null, customerId: null, name: nameWithSubject(subject, userName) };
+    if (await this.isRefused(id)) throw forbidden('subject_refused').of(who);
     const granted = grantedBy(groups, mapping, (group) => plainGroup(group, issuer));
-    if (!granted.ok) throw forbidden(granted.findings);
+    if (!granted.ok) throw forbidden(granted.findings).of(who);
     const { scopes, customerId } = granted.value;
     return {
       id,

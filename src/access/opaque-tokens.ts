@@ -8,7 +8,7 @@ import { EVERYTHING, onlyCustomer } from '../kernel/scope.ts';
 import type { Identity } from '../kernel/caller.ts';
 import { forbidden, unauthenticated } from '../kernel/refusal.ts';
 import { hasElapsed } from '../kernel/clock-change.ts';
-import { AuthenticateAgent } from './authenticate-agent.ts';
+import { AuthenticateAgent, refusedAgent } from './authenticate-agent.ts';
 import type { Token } from './token.entity.ts';
 import { TokensStore } from './tokens.store.ts';
 
@@ -36,11 +36,13 @@ export class OpaqueTokens implements BeforeApplicationShutdown {
     const now = this.clock.now();
     // The time of an index lookup depends on the hash, so the final comparison takes constant time.
     if (!token || !isShown(token, hash, now)) {
-      if (await this.agents.run(shown)) throw forbidden('agent_token');
+      const agent = await this.agents.run(shown);
+      if (agent) throw forbidden('agent_token').of(refusedAgent(agent));
       throw unauthenticated('token_invalid', { reason: 'unknown-or-revoked' });
     }
-    if (hasExpired(token, now)) throw unauthenticated('token_expired');
-    if (token.isSuspended) throw unauthenticated('token_suspended');
+    const who = { tokenId: token.id, customerId: token.customerId, name: token.name };
+    if (hasExpired(token, now)) throw unauthenticated('token_expired').of(who);
+    if (token.isSuspended) throw unauthenticated('token_suspended').of(who);
     return this.identityOf(token, hash, holder);
   }
 

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Actor } from '../kernel/actor.ts';
+import { iso } from '../kernel/time.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { AgentTokensStore } from './agent-tokens.store.ts';
@@ -24,11 +25,11 @@ export class RevokeAgentTokens {
   }
 
   private async revoke(tx: Transaction, actor: Actor, token: AgentToken): Promise<void> {
-    const { id: tokenId, clusterId, nodeId, customerId } = token;
+    const { id: tokenId, clusterId, nodeId, customerId, reportedAt } = token;
     await this.tokens.delete(tx, tokenId);
     await this.audit.record(tx, actor, customerId, {
       kind: 'agent-token.revoked',
-      data: { tokenId, clusterId, nodeId },
+      data: { tokenId, clusterId, nodeId, ...(reportedAt !== null && { lastUsedAt: iso(reportedAt) }) },
     });
   }
 }

@@ -36,19 +36,19 @@ export class TokenGuard implements CanActivate {
     if (this.metadata<boolean>(FOR_AGENTS, context)) return this.letAgentIn(request, response);
     const identity = await this.authenticate.run(request);
     this.limits.takeRequest(identity.id, response);
+    request.umpireCaller = callerOf(request, identity);
     const needed = this.metadata<NeededScope>(REQUIRED_SCOPE, context);
     if (needed === undefined)
       throw forbidden('forbidden', { detail: 'This route declares no required scope, so nobody can use it.' });
     if (needed !== 'any' && !mayDo(identity.scopes, needed)) throw forbidden('missing_scope', { scope: needed });
-    request.umpireCaller = callerOf(request, identity);
     return true;
   }
 
-  private async letAgentIn(request: FromAgent, response: Response): Promise<boolean> {
+  private async letAgentIn(request: Authenticated & FromAgent, response: Response): Promise<boolean> {
     const agent = await this.authenticate.agent(request);
     if (!agent) {
-      const { id } = await this.authenticate.run(request);
-      this.limits.takeRequest(id, response);
+      request.umpireCaller = callerOf(request, await this.authenticate.run(request));
+      this.limits.takeRequest(request.umpireCaller.tokenId, response);
       throw forbidden('agents_only');
     }
     this.limits.takeReport(agent.tokenId, response);

@@ -128,13 +128,10 @@ export class Tokens {
 
   /** The writing part of a revocation. */
   async end(tx: Transaction, actor: Actor, token: Token): Promise<void> {
-    const { id, name, customerId, version } = token;
+    const { id, name, customerId, lastUsedAt, version } = token;
     if (!(await this.tokens.delete(tx, id, version))) throw notFound('token');
-    await this.audit.record(tx, actor, customerId, {
-      kind: 'token.revoked',
-      data: { tokenId: id, name },
-      values: tokenValues(token, null),
-    });
+    const data = { tokenId: id, name, ...(lastUsedAt !== null && { lastUsedAt: iso(lastUsedAt) }) };
+    await this.audit.record(tx, actor, customerId, { kind: 'token.revoked', data, values: tokenValues(token, null) });
     await this.hooks.run(tx, actor, id);
   }
 

@@ -14,11 +14,21 @@ export type RefusalReason =
   | 'too-often'
   | 'unavailable';
 
+/** Whose request was refused, as far as that is known. */
+export interface Refused {
+  readonly tokenId: string | null;
+  readonly customerId: string | null;
+  readonly name: string | null;
+}
+
 /**
  * Thrown by a use case that refuses a request. It is an exception and not a `Result`, because most refusals happen inside a transaction, which
  * the exception rolls back. Over HTTP it becomes a problem document (`platform/http/problem.ts`).
  */
 export class Refusal extends Error {
+  /** Only for the audit log, and only if the request got no caller. */
+  who: Refused | null = null;
+
   constructor(
     readonly reason: RefusalReason,
     /** Stable, machine-readable, `snake_case`; callers may switch on it. */
@@ -29,6 +39,11 @@ export class Refusal extends Error {
     readonly retryAfter: number | null = null,
   ) {
     super(`${code}: ${detail}`);
+  }
+
+  of(who: Refused): this {
+    this.who = who;
+    return this;
   }
 
   withFindings(findings: readonly Finding[]): Refusal {

@@ -8,6 +8,8 @@ import type { Config } from '../../src/platform/config/config.ts';
 import { heartbeatOf } from '../../src/platform/config/heartbeat-config.ts';
 import { LocalQueue } from '../../src/platform/queue/memory-queue.ts';
 import { WorkQueue } from '../../src/platform/queue/queue.ts';
+import { RecordRefusals } from '../../src/access/record-refusals.ts';
+import { forbidden } from '../../src/kernel/refusal.ts';
 import { WatchClosely } from '../../src/votes/watch/watch-closely.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
 import { startWebServer } from '../unit/platform/webhook/web-server.ts';
@@ -17,7 +19,7 @@ import { MIGRATED } from './prepared-databases.ts';
 import { freePort } from '../machine/free-port.ts';
 
 /* The periods in seconds, written out so that a change of the registry shows here. */
-const EVERYWHERE = { 'start-overdue-checks': 1, 'watch-closely': 2, 'correct-times': 1 };
+const EVERYWHERE = { 'start-overdue-checks': 1, 'watch-closely': 2, 'correct-times': 1, 'count-refusals': 3_600 };
 const IN_WORKERS = {
   'store-checkpoints': 1,
   'scan-certificates': 60,
@@ -66,6 +68,8 @@ const timersOf = async (options: TestOptions): Promise<Record<string, number>> =
   const intervals = vi.spyOn(globalThis, 'setInterval');
   const app = await startApp(options);
   app.umpire.app.get(WatchClosely, { strict: false }).extend();
+  const request = { header: () => undefined, ip: '127.0.0.1' } as never;
+  await app.umpire.app.get(RecordRefusals).run(request, forbidden('cross_site'));
   await app.close();
   const periods = new Map(intervals.mock.results.map(({ value }, at) => [value, intervals.mock.calls[at]?.[1]]));
   const timers = (starts.mock.contexts as Repeat[]).flatMap((loop) => {

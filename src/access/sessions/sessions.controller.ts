@@ -15,6 +15,7 @@ import { newAttempt, type CodeFlow } from '../../platform/oidc/code-flow.ts';
 import { IssuerUnavailable } from '../../platform/oidc/ask-provider.ts';
 import { holderOf, shownIn } from '../authenticate.ts';
 import { OidcTokens } from '../oidc-tokens.ts';
+import { RecordRefusals } from '../record-refusals.ts';
 import { callerOf } from '../token.guard.ts';
 import { Sessions, type OpenedSession } from './sessions.ts';
 
@@ -47,6 +48,7 @@ export class SessionsController {
   constructor(
     private readonly sessions: Sessions,
     private readonly oidc: OidcTokens,
+    private readonly refusals: RecordRefusals,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -132,6 +134,7 @@ export class SessionsController {
       this.hand(request, response, await this.sessions.openAs(await this.oidc.signedIn(answer, attempt.nonce)));
       response.redirect(attempt.to);
     } catch (thrown) {
+      await this.refusals.run(request, thrown);
       if (thrown instanceof Refusal && thrown.code === 'oidc_no_group')
         this.tell(request, response, thrown.findings[0]?.params);
       response.redirect(this.failure(thrown, attempt?.to ?? '/'));

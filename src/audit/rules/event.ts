@@ -7,6 +7,8 @@ import { TUNNEL_EVENTS } from './tunnel-event.ts';
 import type { ChangedValues } from './values.ts';
 
 type Token = { tokenId: string; name: string };
+/** Of what is deleted; missing if it was never used, and in old events. */
+type LastUse = { lastUsedAt?: string };
 type Cluster = { clusterId: string; name: string };
 type Job = { jobId: string; jobKind: string };
 /** Marks a reason that a customer's token has written: see `withheld.ts`. */
@@ -30,7 +32,7 @@ const EVENTS = [
     }
   >(),
   events('token.created').with<Token & { scopes: readonly string[]; expiresAt: string | null }>(),
-  events('token.revoked').with<Token>(),
+  events('token.revoked').with<Token & LastUse>(),
   events('token.rotated').with<Token & { oldUntil: string }>(),
   /** `link` is the same in the two events of one link, and does not open it. */
   events('sign-in-link.created', 'sign-in-link.used').with<{ link: string }>(),
@@ -59,7 +61,9 @@ const EVENTS = [
       note?: string;
     }
   >(),
-  events('agent-token.created', 'agent-token.revoked').with<{ tokenId: string; clusterId: string; nodeId: string }>(),
+  events('agent-token.created', 'agent-token.revoked').with<
+    LastUse & { tokenId: string; clusterId: string; nodeId: string }
+  >(),
   events('ssh-credential.created').with<{
     credentialId: string;
     name: string;

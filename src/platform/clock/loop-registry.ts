@@ -85,6 +85,8 @@ export const OWNED_LOOPS = {
     log: 'tunnels',
   },
   'divide-arbiters': { stage: 'readings', every: SECOND_MS, runsIn: workersIf(onPostgres), log: 'votes' },
+  // Starts with the first refused request.
+  'count-refusals': { stage: null, every: HOUR_MS, runsIn: all, log: 'access' },
   'start-overdue-checks': { stage: null, every: SECOND_MS, runsIn: all, log: 'votes' },
   // Starts when somebody first follows the votes live.
   'watch-closely': { stage: null, every: (config) => 0.4 * arbiterCadence(config), runsIn: all, log: 'votes' },

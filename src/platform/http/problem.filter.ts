@@ -11,11 +11,15 @@ export const PROBLEM_JSON = 'application/problem+json';
 export class ProblemFilter implements ExceptionFilter {
   private readonly log = new Logger('http');
 
-  catch(thrown: unknown, host: ArgumentsHost): void {
+  /** @param beforeAnswer must not reject */
+  constructor(private readonly beforeAnswer: (request: Request, thrown: unknown) => Promise<void>) {}
+
+  async catch(thrown: unknown, host: ArgumentsHost): Promise<void> {
     const request = host.switchToHttp().getRequest<Request>();
     const response = host.switchToHttp().getResponse<Response>();
     const problem = problemOf(thrown) ?? this.unexpected(thrown);
     if (problem.code === 'database_unavailable') this.log.warn(thrown);
+    await this.beforeAnswer(request, thrown);
     if (response.headersSent) {
       response.end();
       return;

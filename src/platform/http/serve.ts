@@ -39,6 +39,8 @@ export interface Around {
   readonly interceptors: readonly NestInterceptor[];
   /** Runs before the problem filter. */
   readonly filter: ExceptionFilter;
+  /** Learns of every error before it is answered. */
+  readonly onError: (request: Request, thrown: unknown) => Promise<void>;
   readonly detailedSchemas: DetailedSchemas;
 }
 
@@ -93,6 +95,6 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
     new ResourceHeaders(reflector),
     new AnswerCheck(reflector),
   );
-  app.useGlobalFilters(new ProblemFilter(), filter);
+  app.useGlobalFilters(new ProblemFilter(around.onError), filter);
   if (role !== 'worker') serveOpenApi(app, detailedSchemas);
 };
