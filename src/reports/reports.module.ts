@@ -11,6 +11,8 @@ import { GuestsModule } from '../guests/guests.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { AttachReport, SendReportNotice } from './send-report-notice.ts';
+import { AccessSourcesStore } from './access-sources.store.ts';
+import { QnetdSourcesStore } from './qnetd-sources.store.ts';
 import { JobsOnRecord } from './jobs-on-record.ts';
 import { KnownActors } from './known-actors.ts';
 import { MakeArchive } from './archive/make-archive.ts';
@@ -46,6 +48,8 @@ import { ExposureModule } from './exposure/exposure.module.ts';
     ProofsStore,
     ReportsStore,
     ReportSourcesStore,
+    AccessSourcesStore,
+    QnetdSourcesStore,
     ReportSchedulesStore,
     KnownActors,
     JobsOnRecord,

@@ -1,9 +1,11 @@
 import type { SshLogin } from '../../../kernel/ssh-login.ts';
 import type { Instant } from '../../../kernel/time.ts';
 import type { Body, ReportFrame, Table } from '../document.ts';
+import { LISTED_ACCESS, UNLISTED_ACCESS, type Grant, type GrantKind } from '../grants.ts';
 import { figuresOf, sortedByName, tableOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { byTime, jobFields, type JobInReport } from './jobs.ts';
+import type { Refusals } from './refusals.ts';
 
 /** An API token, or a person who signed in through an identity provider. */
 export interface TokenInReport {
@@ -12,7 +14,9 @@ export interface TokenInReport {
   readonly scopes: readonly string[];
   /** The customer of a token, null for the MSP's tokens; the identity provider of a person. */
   readonly owner: string | null;
+  readonly createdAt: Instant | null;
   readonly expiresAt: Instant | null;
+  readonly revokedAt: Instant | null;
   readonly lastUsedAt: Instant | null;
   /** Audit events that it caused in the period. */
   readonly actions: number;
@@ -32,16 +36,32 @@ export interface SessionInReport {
   readonly lengthMs: number;
 }
 
+export interface GrantInReport extends Pick<Grant, 'name' | 'to' | 'lastUsedAt'> {
+  readonly kind: GrantKind;
+  /** null for a group, because settings have no history. */
+  readonly from: Instant | null;
+  readonly rights: string;
+  /** null for the MSP. */
+  readonly owner: string | null;
+}
+
 export interface AccessData {
   readonly tokens: readonly TokenInReport[];
+  readonly grants: readonly GrantInReport[];
+  readonly refusals: Refusals;
   readonly jobs: readonly JobInReport[];
   readonly sessions: readonly SessionInReport[];
 }
 
+type Unlisted = keyof typeof UNLISTED_ACCESS;
 type Frame = Pick<ReportFrame, 'customer'>;
 const ADDRESSES_SHOWN = 5;
 
-export const accessBody = ({ tokens, jobs, sessions }: AccessData, frame: Frame, words: Words): Body => {
+export const accessBody = (
+  { tokens, grants, refusals, jobs, sessions }: AccessData,
+  frame: Frame,
+  words: Words,
+): Body => {
   const figure = figuresOf(words.access.figures);
   const sum = (of: (session: SessionInReport) => number): number => sessions.reduce((all, one) => all + of(one), 0);
   const commands = sum((session) => session.commands);
@@ -50,6 +70,9 @@ export const accessBody = ({ tokens, jobs, sessions }: AccessData, frame: Frame,
     summary: [
       figure('tokens', tokens.length),
       figure('actingTokens', tokens.filter(({ actions }) => actions > 0).length),
+      figure('grants', grants.length),
+      figure('refusals', refusals.total),
+      figure('unlistedRefusals', refusals.unlisted),
       figure('jobs', jobs.length),
       figure('sessions', sessions.length),
       figure('hosts', new Set(sessions.map(({ host }) => host)).size),
@@ -57,8 +80,17 @@ export const accessBody = ({ tokens, jobs, sessions }: AccessData, frame: Frame,
       figure('failed', failed),
     ],
     chart: null,
-    tables: [tokensTable(tokens, words), jobsTable(jobs, frame, words), sessionsTable(sessions, words)],
-    notes: words.access.notes,
+    tables: [
+      tokensTable(tokens, words),
+      grantsTable(grants, words),
+      refusals.table(words),
+      jobsTable(jobs, frame, words),
+      sessionsTable(sessions, words),
+    ],
+    notes: [
+      ...words.access.notes,
+      ...(Object.keys(UNLISTED_ACCESS) as Unlisted[]).map((why) => words.access.unlisted[why]),
+    ],
   };
 };
 
@@ -68,11 +100,28 @@ const tokensTable = (tokens: readonly TokenInReport[], words: Words): Table => {
   return tableOf({ key: 'tokens', title, about, empty }, rows, words, (field) => [
     field('token', 'text', ({ name }) => name, { width: 24 }),
     field('scopes', 'text', ({ scopes }) => scopes.join(', '), { width: 14 }),
-    field('owner', 'text', ({ owner }) => owner ?? theMsp),
+    field('owner', 'text', ({ owner }) => owner ?? theMsp, { width: 18 }),
+    field('notBefore', 'time', ({ createdAt }) => createdAt),
     field('expiresAt', 'time', ({ expiresAt }) => expiresAt),
+    field('revokedAt', 'time', ({ revokedAt }) => revokedAt),
     field('lastUsedAt', 'time', ({ lastUsedAt }) => lastUsedAt),
     field('actions', 'count', ({ actions }) => actions, { width: 12 }),
-    field('addresses', 'text', ({ addresses }) => shownAddresses(addresses)),
+    field('addresses', 'text', ({ addresses }) => shownAddresses(addresses), { width: 17 }),
+  ]);
+};
+
+const grantsTable = (grants: readonly GrantInReport[], words: Words): Table => {
+  const { grants: title, grantsAbout: about, noGrants: empty, grantKinds, theMsp } = words.access;
+  const sorted = sortedByName(grants, ({ owner, name }) => [owner ?? '', name]);
+  const rows = Object.keys(LISTED_ACCESS).flatMap((kind) => sorted.filter((one) => one.kind === kind));
+  return tableOf({ key: 'grants', title, about, empty }, rows, words, (field) => [
+    field('kind', 'word', ({ kind }) => kind, { names: grantKinds, width: 15 }),
+    field('name', 'text', ({ name }) => name, { width: 46 }),
+    field('rights', 'text', ({ rights }) => rights, { width: 28 }),
+    field('owner', 'text', ({ owner }) => owner ?? theMsp, { width: 16 }),
+    field('notBefore', 'time', ({ from }) => from),
+    field('notAfter', 'time', ({ to }) => to),
+    field('lastUsedAt', 'time', ({ lastUsedAt }) => lastUsedAt),
   ]);
 };
 

@@ -1,3 +1,4 @@
+import { DE_ACCESS } from './de-access.ts';
 import { DE_AVAILABILITY } from './de-availability.ts';
 import { DE_CHANGES, DE_EVENTS } from './de-changes.ts';
 import { DE_GUESTS } from './de-guests.ts';
@@ -53,7 +54,7 @@ export const DE = {
     rotations: { title: 'Erneuerungen', about: 'Zertifikate, die ersetzt oder widerrufen wurden.' },
     access: {
       title: 'Privilegierte Zugriffe',
-      about: 'Wer was beauftragt hat und auf welche Hosts zugegriffen wurde.',
+      about: 'Wer Zugriff hatte, wer was beauftragt hat, was abgewiesen wurde und auf welche Hosts zugegriffen wurde.',
     },
     availability: { title: 'Verfügbarkeit der Stimme', about: 'Wie lange jeder Cluster seine externe Stimme hatte.' },
     conformance: {
@@ -108,6 +109,10 @@ export const DE = {
     scopes: 'Rechte',
     owner: 'Gehört zu',
     expiresAt: 'Läuft ab',
+    revokedAt: 'Widerrufen',
+    rights: 'Rechte',
+    route: 'Anfrage',
+    count: 'Anzahl',
     lastUsedAt: 'Zuletzt benutzt',
     actions: 'Erfasste Aktionen',
     addresses: 'Quelladressen',
@@ -178,7 +183,8 @@ export const DE = {
     },
     notes: [
       'In Gebrauch: in der NSS-Datenbank eines Knotens oder Arbiters installiert. Vorgefunden: dort installiert, aber nicht von Umpire ausgestellt.',
-      'Ersetzte und verworfene Zertifikate sind nicht aufgeführt.',
+      'Ersetzte und verworfene Zertifikate sind nicht aufgeführt. Das gilt auch für CAs, denen nicht mehr vertraut wird.',
+      'Der Bericht eines Kunden enthält die Serverzertifikate und CAs seiner eigenen qnetds sowie der gemeinsamen, auf die seine Cluster angewiesen sind.',
     ],
   },
   rotations: {
@@ -198,37 +204,12 @@ export const DE = {
       issued: 'Ausgestellte Zertifikate',
       longest: 'Längster Auftrag',
     },
-    notes: ['Ein rückgängig gemachter Auftrag hat alle seine Änderungen zurückgenommen.'],
-  },
-  access: {
-    tokens: 'Token und Personen',
-    tokensAbout:
-      'Token, die im Zeitraum gültig waren oder benutzt wurden, und aktive Personen, mit der Zahl ihrer Aktionen im Audit-Protokoll. Personen gehören zu ihrem Identitätsanbieter.',
-    jobs: 'Erteilte Aufträge',
-    jobsAbout: 'Nur Aufträge ändern Hosts.',
-    sessions: 'SSH-Sitzungen',
-    sessionsAbout: 'Jede Anmeldung eines Auftrags an einem Host, mit dem verwendeten Zugang.',
-    noTokens: 'Es gab keine Token.',
-    noJobs: 'Es wurden keine Aufträge erteilt.',
-    noSessions: 'Kein Auftrag hat sich an einem Host angemeldet.',
-    theMsp: 'Dienstleister',
-    theService: 'Umpire selbst',
-    firstAdminToken: 'erstes Admin-Token',
-    deletedToken: (name: string) => `${name} (gelöscht)`,
-    figures: {
-      tokens: 'Token und Personen',
-      actingTokens: 'Mit erfassten Aktionen',
-      jobs: 'Erteilte Aufträge',
-      sessions: 'SSH-Sitzungen',
-      hosts: 'Hosts mit Zugriff',
-      commands: 'Befehle',
-      failed: 'Fehlgeschlagene Befehle',
-    },
     notes: [
-      'Die Überwachung, die nichts ändert, ist nicht aufgeführt.',
-      'Zugänge sind durch den SHA-256-Fingerabdruck ihres öffentlichen Schlüssels bezeichnet.',
+      'Ein rückgängig gemachter Auftrag hat alle seine Änderungen zurückgenommen.',
+      'Der Bericht eines Kunden enthält die Serverzertifikate und CAs seiner eigenen qnetds sowie der gemeinsamen, auf die seine Cluster angewiesen sind.',
     ],
   },
+  access: DE_ACCESS,
   changes: DE_CHANGES,
   changeKinds: DE_EVENTS,
 } as const;

@@ -1,3 +1,4 @@
+import { EN_ACCESS } from './en-access.ts';
 import { EN_AVAILABILITY } from './en-availability.ts';
 import { EN_CHANGES, EN_EVENTS } from './en-changes.ts';
 import { EN_GUESTS } from './en-guests.ts';
@@ -51,7 +52,10 @@ export const EN = {
       about: 'The certificates behind the external votes, and when they expire.',
     },
     rotations: { title: 'Rotations', about: 'Certificates that were replaced or revoked.' },
-    access: { title: 'Privileged access', about: 'Who requested what, and which hosts were accessed.' },
+    access: {
+      title: 'Privileged access',
+      about: 'Who had access, who requested what, what was refused, and which hosts were accessed.',
+    },
     availability: { title: 'Vote availability', about: 'How long each cluster had its external vote.' },
     conformance: {
       title: 'Conformance',
@@ -105,6 +109,10 @@ export const EN = {
     scopes: 'Scopes',
     owner: 'Belongs to',
     expiresAt: 'Expires',
+    revokedAt: 'Revoked',
+    rights: 'Rights',
+    route: 'Request',
+    count: 'Count',
     lastUsedAt: 'Last used',
     actions: 'Recorded actions',
     addresses: 'Source addresses',
@@ -175,7 +183,8 @@ export const EN = {
     },
     notes: [
       'In use: installed in the NSS database of a node or an arbiter. Found: installed there, but not issued by Umpire.',
-      'Replaced and discarded certificates are not listed.',
+      'Replaced and discarded certificates are not listed. CAs that are no longer trusted are not listed either.',
+      'A customer’s report includes the server certificates and CAs of its own qnetds, and of the shared ones that its clusters rely on.',
     ],
   },
   rotations: {
@@ -195,37 +204,12 @@ export const EN = {
       issued: 'Certificates issued',
       longest: 'Longest job',
     },
-    notes: ['An undone job has reverted all of its changes.'],
-  },
-  access: {
-    tokens: 'Tokens and people',
-    tokensAbout:
-      'Tokens that were valid or used in the period and people who were active, with their number of actions in the audit log. People belong to their identity provider.',
-    jobs: 'Requested jobs',
-    jobsAbout: 'Only jobs change hosts.',
-    sessions: 'SSH sessions',
-    sessionsAbout: 'Each login of a job to a host, with the credential used.',
-    noTokens: 'There were no tokens.',
-    noJobs: 'No jobs were requested.',
-    noSessions: 'No job logged in to a host.',
-    theMsp: 'the MSP',
-    theService: 'Umpire itself',
-    firstAdminToken: 'first admin token',
-    deletedToken: (name: string) => `${name} (deleted)`,
-    figures: {
-      tokens: 'Tokens and people',
-      actingTokens: 'With recorded actions',
-      jobs: 'Requested jobs',
-      sessions: 'SSH sessions',
-      hosts: 'Hosts accessed',
-      commands: 'Commands',
-      failed: 'Failed commands',
-    },
     notes: [
-      'Monitoring, which changes nothing, is not listed.',
-      'Credentials are identified by the SHA-256 fingerprint of their public key.',
+      'An undone job has reverted all of its changes.',
+      'A customer’s report includes the server certificates and CAs of its own qnetds, and of the shared ones that its clusters rely on.',
     ],
   },
+  access: EN_ACCESS,
   changes: EN_CHANGES,
   changeKinds: EN_EVENTS,
 } as const;

@@ -1,3 +1,4 @@
+import { FR_ACCESS } from './fr-access.ts';
 import { FR_AVAILABILITY } from './fr-availability.ts';
 import { FR_CHANGES, FR_EVENTS } from './fr-changes.ts';
 import { FR_GUESTS } from './fr-guests.ts';
@@ -52,7 +53,10 @@ export const FR = {
       about: 'Les certificats des voix externes et leurs échéances.',
     },
     rotations: { title: 'Renouvellements', about: 'Certificats remplacés ou révoqués.' },
-    access: { title: 'Accès privilégiés', about: 'Qui a demandé quoi, et sur quels hôtes une session a été ouverte.' },
+    access: {
+      title: 'Accès privilégiés',
+      about: 'Qui avait accès, qui a demandé quoi, ce qui a été refusé, et sur quels hôtes une session a été ouverte.',
+    },
     availability: {
       title: 'Disponibilité de la voix',
       about: 'Combien de temps la voix externe de chaque cluster a été présente.',
@@ -109,6 +113,10 @@ export const FR = {
     scopes: 'Droits',
     owner: 'Appartient à',
     expiresAt: 'Expire',
+    revokedAt: 'Révoqué',
+    rights: 'Droits',
+    route: 'Requête',
+    count: 'Nombre',
     lastUsedAt: 'Dernier usage',
     actions: 'Actions consignées',
     addresses: 'Depuis les adresses',
@@ -180,7 +188,8 @@ export const FR = {
     },
     notes: [
       'En usage : installé dans la base NSS d’un nœud ou d’un arbitre. Trouvé : installé à cet endroit, mais non émis par Umpire.',
-      'Les certificats remplacés ou écartés ne sont pas listés.',
+      'Les certificats remplacés ou écartés ne sont pas listés. Les AC qui ne sont plus de confiance ne le sont pas non plus.',
+      'Le rapport d’un client comprend les certificats de serveur et les AC de ses propres qnetd, et des qnetd partagés dont dépendent ses clusters.',
     ],
   },
   rotations: {
@@ -200,37 +209,12 @@ export const FR = {
       issued: 'Certificats émis',
       longest: 'Plus longue tâche',
     },
-    notes: ['Une tâche annulée et rétablie a défait tous ses changements.'],
-  },
-  access: {
-    tokens: 'Jetons et personnes',
-    tokensAbout:
-      'Les jetons valides ou utilisés pendant la période et les personnes actives, avec le nombre de leurs actions dans le journal d’audit. Une personne relève de son fournisseur d’identité.',
-    jobs: 'Tâches demandées',
-    jobsAbout: 'Seules les tâches changent les hôtes.',
-    sessions: 'Sessions SSH',
-    sessionsAbout: 'Chaque connexion d’une tâche à un hôte, avec l’identifiant utilisé.',
-    noTokens: 'Il n’y a eu aucun jeton.',
-    noJobs: 'Aucune tâche n’a été demandée.',
-    noSessions: 'Aucune tâche ne s’est connectée à un hôte.',
-    theMsp: 'l’infogérant',
-    theService: 'Umpire lui-même',
-    firstAdminToken: 'premier jeton d’administration',
-    deletedToken: (name: string) => `${name} (supprimé)`,
-    figures: {
-      tokens: 'Jetons et personnes',
-      actingTokens: 'Avec actions consignées',
-      jobs: 'Tâches demandées',
-      sessions: 'Sessions SSH',
-      hosts: 'Hôtes visités',
-      commands: 'Commandes',
-      failed: 'Commandes en échec',
-    },
     notes: [
-      'La surveillance, qui ne change rien, n’est pas listée.',
-      'Un identifiant est désigné par l’empreinte SHA-256 de sa clé publique.',
+      'Une tâche annulée et rétablie a défait tous ses changements.',
+      'Le rapport d’un client comprend les certificats de serveur et les AC de ses propres qnetd, et des qnetd partagés dont dépendent ses clusters.',
     ],
   },
+  access: FR_ACCESS,
   changes: FR_CHANGES,
   changeKinds: FR_EVENTS,
 } as const;

@@ -1,6 +1,7 @@
 import type { CheckResult } from '../../../../src/conformance/rules/check.ts';
 import type { FindingCode } from '../../../../src/kernel/findings/catalogue.ts';
 import type { Body, ReportDocument, ReportFrame } from '../../../../src/reports/rules/document.ts';
+import { Refusals } from '../../../../src/reports/rules/kinds/refusals.ts';
 import { accessBody } from '../../../../src/reports/rules/kinds/access.ts';
 import { availabilityBody, type AvailabilityData } from '../../../../src/reports/rules/kinds/availability.ts';
 import { certificatesBody, type CertificateInReport } from '../../../../src/reports/rules/kinds/certificates.ts';
@@ -267,6 +268,8 @@ const bodyOf = (kind: ReportKind, frame: ReportFrame): Body => {
         scopes: ['operate'],
         owner: null,
         expiresAt: null,
+        createdAt: null,
+        revokedAt: null,
         lastUsedAt: at(29),
         addresses: ['192.0.2.17'],
       };
@@ -284,7 +287,7 @@ const bodyOf = (kind: ReportKind, frame: ReportFrame): Body => {
         failed: index === 3 ? 2 : 0,
         lengthMs: 41_000 + index * 900,
       }));
-      return accessBody({ tokens, jobs: jobs(), sessions }, frame, words);
+      return accessBody({ tokens, grants: [], refusals: new Refusals(), jobs: jobs(), sessions }, frame, words);
     }
   }
 };

@@ -1,0 +1,76 @@
+export const DE_ACCESS = {
+  tokens: 'Token und Personen',
+  tokensAbout:
+    'Token, die im Zeitraum gültig waren oder benutzt wurden, und aktive Personen, mit der Zahl ihrer Aktionen im Audit-Protokoll. Personen gehören zu ihrem Identitätsanbieter.',
+  jobs: 'Erteilte Aufträge',
+  jobsAbout: 'Nur Aufträge ändern Hosts.',
+  sessions: 'SSH-Sitzungen',
+  sessionsAbout: 'Jede Anmeldung eines Auftrags an einem Host, mit dem verwendeten Zugang.',
+  noTokens: 'Es gab keine Token.',
+  noJobs: 'Es wurden keine Aufträge erteilt.',
+  noSessions: 'Kein Auftrag hat sich an einem Host angemeldet.',
+  theMsp: 'Dienstleister',
+  theService: 'Umpire selbst',
+  firstAdminToken: 'erstes Admin-Token',
+  deletedToken: (name: string) => `${name} (gelöscht)`,
+  grants: 'Weitere Zugänge',
+  grantsAbout:
+    'Alles andere, was im Zeitraum Zugriff gab, auch wenn es inzwischen gelöscht ist. Ende und letzte Nutzung entsprechen dem Stand bei Erstellung des Berichts.',
+  noGrants: 'Es gab keine.',
+  refusals: 'Abgewiesene Anmeldungen und Anfragen',
+  refusalsAbout:
+    'Pro Stunde wird eine begrenzte Zahl verschiedener Abweisungen erfasst. Die übrigen werden nur gezählt, spätestens am Ende dieser Stunde.',
+  noRefusals: 'Es wurden keine erfasst.',
+  grantKinds: {
+    group: 'Anmeldegruppe',
+    sshKey: 'SSH-Schlüssel',
+    signer: 'Unterzeichner',
+    window: 'Zugriffsfenster',
+    invitation: 'Einladung',
+    tunnel: 'Tunnel',
+    jumpHost: 'Jump-Host',
+    agent: 'Agent-Token',
+    statusPage: 'Statuslink',
+  },
+  logsInAs: (user: string) => `als ${user} anmelden`,
+  rights: {
+    signer: 'Zugriffsfenster auf eingeschränkten Knoten öffnen',
+    window: 'lässt Umpire eingeschränkte Knoten ändern',
+    invitation: 'neue Hosts verbinden',
+    tunnel: 'lässt Umpire diesen Host erreichen',
+    jumpHost: 'leitet Umpires Anmeldungen weiter',
+    agent: 'den Zustand seines Knotens melden',
+    statusPage: 'den Zustand der Cluster sehen',
+  },
+  figures: {
+    grants: 'Weitere Zugänge',
+    refusals: 'Abgewiesene Anfragen',
+    unlistedRefusals: 'Davon nur gezählt',
+    tokens: 'Token und Personen',
+    actingTokens: 'Mit erfassten Aktionen',
+    jobs: 'Erteilte Aufträge',
+    sessions: 'SSH-Sitzungen',
+    hosts: 'Hosts mit Zugriff',
+    commands: 'Befehle',
+    failed: 'Fehlgeschlagene Befehle',
+  },
+  notes: [
+    'Die Überwachung, die nichts ändert, ist nicht aufgeführt.',
+    'Zugänge sind durch den SHA-256-Fingerabdruck ihres öffentlichen Schlüssels bezeichnet.',
+    'Die Anmeldegruppen entsprechen den heutigen Einstellungen. Frühere Einstellungen werden nicht erfasst, und die Mitglieder einer Gruppe kennt nur der Identitätsanbieter.',
+    'Die letzte Nutzung eines SSH-Schlüssels ist die letzte Anmeldung eines Auftrags im Zeitraum, die einer Person ihre letzte Aktion darin. Die Nutzung von Gruppen, Zugriffsfenstern, Tunneln, Jump-Hosts und Statuslinks wird nicht erfasst. Versionen bis 1.2.0 haben weder Abweisungen noch die letzte Nutzung eines gelöschten Tokens erfasst.',
+    'Der Bericht eines Kunden enthält einen SSH-Schlüssel des Dienstleisters, wenn die Hosts oder Arbiter des Kunden ihn heute verwenden oder ein Auftrag ihn im Zeitraum verwendet hat. Konten und Schlüssel, die ohne Umpire auf einen Host kamen, sind nicht bekannt. Ein eingeschränkter Knoten akzeptiert einen entfernten Unterzeichner, bis Umpire seine Einschränkung aktualisiert hat.',
+    'Der Bericht eines Kunden enthält auch die Abweisungen von Token des Dienstleisters und von unbekannten Absendern, gleich welchen Kunden sie betrafen. Namen und Adressen unbekannter Absender zeigt er nicht. Ein widerrufenes Token gilt als unbekannt.',
+  ],
+  unlisted: {
+    certificates: 'Zertifikate geben Zugriff auf die Stimme. Für sie gibt es einen eigenen Bericht.',
+    receivers:
+      'Webhooks und E-Mail-Empfänger sind nicht aufgeführt: Sie erhalten Meldungen und Berichte, können sich aber nicht anmelden.',
+    derived:
+      'Browser-Sitzungen, Freigaben und Sperren von Benutzern sind nicht aufgeführt: Sie geben keine Rechte über die eines Tokens oder einer Gruppe hinaus.',
+    inventory:
+      'Cluster, Arbiter, ihre Firewalls und ihre Host-Schlüssel sind nicht aufgeführt: Sie sind das Ziel der Zugriffe.',
+    standbys:
+      'Wer Umpires Server oder dessen Standby verwaltet oder eine Sicherung samt Schlüsseldatei besitzt, kann alle seine Schlüssel verwenden. Umpire kennt diese Personen nicht.',
+  },
+} as const;

@@ -1,0 +1,76 @@
+export const FR_ACCESS = {
+  tokens: 'Jetons et personnes',
+  tokensAbout:
+    'Les jetons valides ou utilisés pendant la période et les personnes actives, avec le nombre de leurs actions dans le journal d’audit. Une personne relève de son fournisseur d’identité.',
+  jobs: 'Tâches demandées',
+  jobsAbout: 'Seules les tâches changent les hôtes.',
+  sessions: 'Sessions SSH',
+  sessionsAbout: 'Chaque connexion d’une tâche à un hôte, avec l’identifiant utilisé.',
+  noTokens: 'Il n’y a eu aucun jeton.',
+  noJobs: 'Aucune tâche n’a été demandée.',
+  noSessions: 'Aucune tâche ne s’est connectée à un hôte.',
+  theMsp: 'l’infogérant',
+  theService: 'Umpire lui-même',
+  firstAdminToken: 'premier jeton d’administration',
+  deletedToken: (name: string) => `${name} (supprimé)`,
+  grants: 'Autres accès',
+  grantsAbout:
+    'Tout ce qui a aussi donné un accès pendant la période, même supprimé depuis. La fin et la dernière utilisation sont celles connues à la création du rapport.',
+  noGrants: 'Il n’y en a eu aucun.',
+  refusals: 'Connexions et requêtes refusées',
+  refusalsAbout:
+    'Chaque heure, un nombre limité de refus différents est consigné. Les autres sont seulement comptés, au plus tard à la fin de cette heure.',
+  noRefusals: 'Aucun refus n’a été consigné.',
+  grantKinds: {
+    group: 'groupe de connexion',
+    sshKey: 'clé SSH',
+    signer: 'signataire',
+    window: 'fenêtre d’accès',
+    invitation: 'invitation',
+    tunnel: 'tunnel',
+    jumpHost: 'hôte de rebond',
+    agent: 'jeton d’agent',
+    statusPage: 'lien d’état',
+  },
+  logsInAs: (user: string) => `se connecter en tant que ${user}`,
+  rights: {
+    signer: 'ouvrir des fenêtres d’accès aux nœuds restreints',
+    window: 'laisse Umpire modifier les nœuds restreints',
+    invitation: 'connecter de nouveaux hôtes',
+    tunnel: 'laisse Umpire joindre cet hôte',
+    jumpHost: 'relaie les connexions d’Umpire',
+    agent: 'signaler l’état de son nœud',
+    statusPage: 'voir l’état des clusters',
+  },
+  figures: {
+    grants: 'Autres accès',
+    refusals: 'Requêtes refusées',
+    unlistedRefusals: 'Dont seulement comptées',
+    tokens: 'Jetons et personnes',
+    actingTokens: 'Avec actions consignées',
+    jobs: 'Tâches demandées',
+    sessions: 'Sessions SSH',
+    hosts: 'Hôtes visités',
+    commands: 'Commandes',
+    failed: 'Commandes en échec',
+  },
+  notes: [
+    'La surveillance, qui ne change rien, n’est pas listée.',
+    'Un identifiant est désigné par l’empreinte SHA-256 de sa clé publique.',
+    'Les groupes de connexion sont ceux des réglages actuels. Les réglages antérieurs ne sont pas consignés, et seul le fournisseur d’identité connaît les membres d’un groupe.',
+    'La dernière utilisation d’une clé SSH est la dernière connexion d’une tâche pendant la période, et celle d’une personne sa dernière action dans la période. L’utilisation des groupes, fenêtres d’accès, tunnels, hôtes de rebond et liens d’état n’est pas consignée. Les versions jusqu’à 1.2.0 ne consignaient ni les refus ni la dernière utilisation d’un jeton supprimé.',
+    'Le rapport d’un client contient une clé SSH de l’infogérant si les hôtes ou les arbitres du client l’utilisent aujourd’hui, ou si une tâche l’a utilisée pendant la période. Les comptes et les clés placés sur un hôte sans Umpire ne sont pas connus. Un nœud restreint accepte un signataire retiré tant qu’Umpire n’a pas mis à jour sa restriction.',
+    'Le rapport d’un client contient aussi les refus opposés aux jetons de l’infogérant et aux expéditeurs inconnus, quel que soit le client visé. Il masque le nom et l’adresse des expéditeurs inconnus. Un jeton révoqué compte comme inconnu.',
+  ],
+  unlisted: {
+    certificates: 'Les certificats donnent accès à la voix. Ils ont leur propre rapport.',
+    receivers:
+      'Les webhooks et les destinataires d’e-mails ne sont pas listés : ils reçoivent des messages et des rapports, mais ne peuvent pas se connecter.',
+    derived:
+      'Les sessions de navigateur, les approbations et les blocages d’utilisateurs ne sont pas listés : ils ne donnent aucun droit au-delà de ceux d’un jeton ou d’un groupe.',
+    inventory:
+      'Les clusters, les arbitres, leurs pare-feu et leurs clés d’hôte ne sont pas listés : ils sont l’objet des accès.',
+    standbys:
+      'Quiconque administre le serveur d’Umpire ou son serveur de secours, ou détient une sauvegarde et son fichier de clé, peut utiliser toutes ses clés. Umpire ne connaît pas ces personnes.',
+  },
+} as const;
