@@ -12,6 +12,7 @@ import { unanswered, type AttemptOutcome } from './attempt-outcome.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Delivery } from './delivery.entity.ts';
 import { DeliveryMetrics } from './delivery-metrics.ts';
+import { DeliveryOutcomes } from './delivery-outcomes.ts';
 import { paceIdOf } from './pace.entity.ts';
 import { PacesStore } from './paces.store.ts';
 import { nextAttemptAt } from './rules/retry.ts';
@@ -35,6 +36,7 @@ export class AttemptDelivery {
     private readonly webhook: SendToWebhook,
     private readonly mailbox: SendToMailbox,
     private readonly audit: AuditStore,
+    private readonly outcomes: DeliveryOutcomes,
     private readonly metrics: DeliveryMetrics,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -87,6 +89,7 @@ export class AttemptDelivery {
         answer: outcome.answer.slice(0, KEPT_CHARACTERS).toWellFormed().replaceAll('\0', '\ufffd'),
         finding,
       });
+      await this.outcomes.tell(tx, delivery, finding === null);
       tx.afterCommit(() => {
         this.metrics.attempts.inc({ channel, outcome: finding === null ? 'delivered' : 'failed' });
         if (state !== 'pending') this.metrics.ended.inc({ channel, state });

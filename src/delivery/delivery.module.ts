@@ -10,6 +10,7 @@ import { MailDeliveriesController, WebhookDeliveriesController } from './deliver
 import { DeliveriesStore } from './deliveries.store.ts';
 import { Deliveries } from './deliveries.ts';
 import { DeliveryMetrics } from './delivery-metrics.ts';
+import { DeliveryOutcomes } from './delivery-outcomes.ts';
 import { EnqueueNotice } from './enqueue-notice.ts';
 import { ForgetReceiver } from './forget-receiver.ts';
 import { MailLimits } from './mail-limits.ts';
@@ -73,6 +74,7 @@ import { Webhooks } from './webhooks.ts';
     AuditFeed,
     SendAuditLog,
     NoticeAttachments,
+    DeliveryOutcomes,
     CallWebhook,
     TicketsStore,
     KeepTickets,
@@ -82,6 +84,6 @@ import { Webhooks } from './webhooks.ts';
     HearTickets,
     RepeatIncidents,
   ],
-  exports: [EnqueueNotice, NoticeAttachments, FindSilence, PacesStore],
+  exports: [EnqueueNotice, DeliveryOutcomes, NoticeAttachments, FindSilence, PacesStore],
 })
 export class DeliveryModule {}

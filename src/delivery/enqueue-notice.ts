@@ -2,13 +2,13 @@ import { Inject, Injectable } from '@nestjs/common';
 import { Outbox, type NoticeQueue } from '../alerts/outbox.ts';
 import type { Notice } from '../kernel/notice.ts';
 import { DeliverNotices } from './deliver-notices.ts';
-import { concernsAll, isFor, NOT_URGENT, withLink } from './rules/notice.ts';
+import { concernsAll, isFor, NOT_URGENT, withLink, type Addressed } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
 import { plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import type { Transaction } from '../platform/database/database.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Channel, Delivery } from './delivery.entity.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
@@ -39,19 +39,23 @@ export class EnqueueNotice implements NoticeQueue {
 
   /** To all targets that subscribe to it. Without any, nothing is stored. */
   async run(tx: Transaction, notice: Notice): Promise<boolean> {
-    const of = concernsAll(notice.event) ? 'anybody' : notice.customerId;
-    const webhooks = await this.webhooks.listeningTo(tx, of);
-    const recipients = await this.recipients.listeningTo(tx, of);
-    const listeners = [
-      ...webhooks.map((one) => ({ ...one, channel: 'webhook' as const })),
-      ...recipients.map((one) => ({ ...one, channel: 'mail' as const })),
-    ].filter((one) => isFor(notice, one) && (notice.channels?.includes(one.channel) ?? true));
+    const listeners = await this.listenersOf(tx, notice);
     // Two stored notices, because a customer's listeners may get other content.
     const ofCustomer = listeners.filter(({ customerId }) => customerId !== null);
     const ofProvider = listeners.filter(({ customerId }) => customerId === null);
     await this.store(tx, notice, ofProvider);
     await this.store(tx, { ...notice, ...notice.forCustomer }, ofCustomer);
     return listeners.length > 0;
+  }
+
+  async listenersOf(session: Session, notice: Addressed & Pick<Notice, 'channels'>) {
+    const of = concernsAll(notice.event) ? 'anybody' : notice.customerId;
+    const webhooks = await this.webhooks.listeningTo(session, of);
+    const recipients = await this.recipients.listeningTo(session, of);
+    return [
+      ...webhooks.map((one) => ({ ...one, channel: 'webhook' as const })),
+      ...recipients.map((one) => ({ ...one, channel: 'mail' as const })),
+    ].filter((one) => isFor(notice, one) && (notice.channels?.includes(one.channel) ?? true));
   }
 
   /** Whether any target listens to this customer alone. */

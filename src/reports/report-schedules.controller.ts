@@ -1,7 +1,6 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
-import { mapPage } from '../platform/database/page.ts';
 import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
@@ -13,6 +12,8 @@ import {
   reportScheduleSchema,
   type NewReportSchedule,
 } from './report-schedules.schema.ts';
+import type { ReportSchedule } from './report.entity.ts';
+import { ReportReach } from './report-reach.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { ReportSchedules } from './report-schedules.ts';
 
@@ -22,6 +23,7 @@ export class ReportSchedulesController {
     private readonly database: Database,
     private readonly store: ReportSchedulesStore,
     private readonly schedules: ReportSchedules,
+    private readonly reach: ReportReach,
   ) {}
 
   @Post()
@@ -31,7 +33,7 @@ export class ReportSchedulesController {
   @LocatedIn('/v1/report-schedules')
   async create(@TheCaller() caller: Caller, @Body({ schema: newReportSchedule }) body: NewReportSchedule) {
     const schedule = await this.schedules.create(caller, body);
-    return presentReportSchedule(schedule);
+    return this.present(schedule);
   }
 
   @Get()
@@ -43,7 +45,8 @@ export class ReportSchedulesController {
     @Query({ schema: reportScheduleQuery }) { customerId, ...query }: z.output<typeof reportScheduleQuery>,
   ) {
     const page = await this.store.page(this.database.read, scope, customerId, pageRequest(query));
-    return { ...presentPage(mapPage(page, presentReportSchedule)), provider: await this.schedules.provider() };
+    const items = await Array.fromAsync(page.items, (schedule) => this.present(schedule));
+    return { ...presentPage({ ...page, items }), provider: await this.schedules.provider() };
   }
 
   @Get(':id')
@@ -51,7 +54,7 @@ export class ReportSchedulesController {
   @Requires('report')
   @Answers(200, 'The schedule.', reportScheduleSchema)
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return presentReportSchedule(await this.schedules.get(caller, id));
+    return this.present(await this.schedules.get(caller, id));
   }
 
   @Delete(':id')
@@ -64,5 +67,9 @@ export class ReportSchedulesController {
     @Headers('if-match') ifMatch: string | undefined,
   ): Promise<void> {
     await this.schedules.delete(caller, id, ifMatch);
+  }
+
+  private async present(schedule: ReportSchedule) {
+    return { ...presentReportSchedule(schedule), warning: await this.reach.warningOf(this.database.read, schedule) };
   }
 }

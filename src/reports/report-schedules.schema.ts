@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { COVERED } from './rules/periods.ts';
 import { FILE_FORMATS, FRAMEWORKS, REPORT_LANGUAGES } from './rules/report-kind.ts';
 import { iso } from '../kernel/time.ts';
-import { label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { ReportSchedule } from './report.entity.ts';
 import { reportOptions } from './reports.schema.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
@@ -58,6 +58,7 @@ export const reportScheduleSchema = resource('ReportSchedule', {
   ...fields,
   deliver,
   forEachCustomer,
+  warning: findingSchema.nullable().describe('Why its next report will reach nobody, or its last one did not.'),
   nextAt: time.nullable().describe('When the next report is created.'),
   version: z.int(),
   createdAt: time,

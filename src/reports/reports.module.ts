@@ -17,6 +17,7 @@ import { JobsOnRecord } from './jobs-on-record.ts';
 import { KnownActors } from './known-actors.ts';
 import { MakeArchive } from './archive/make-archive.ts';
 import { MakeReport } from './make-report.ts';
+import { ReportReach } from './report-reach.ts';
 import { ReportSchedulesController } from './report-schedules.controller.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { ReportSchedules } from './report-schedules.ts';
@@ -57,6 +58,7 @@ import { ExposureModule } from './exposure/exposure.module.ts';
     Sources,
     Reports,
     ReportSchedules,
+    ReportReach,
     MakeReport,
     MakeArchive,
     RunReport,

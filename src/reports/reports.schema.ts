@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { FILE_FORMATS, FRAMEWORKS, ORDERED_KINDS, REPORT_LANGUAGES } from './rules/report-kind.ts';
+import { warning } from '../kernel/finding.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { FinishedReport, Report } from './report.entity.ts';
@@ -62,6 +63,7 @@ export const reportSchema = resource('Report', {
   timeZone: z.string().describe('In which the days of the period count: that of its schedule, or UTC.'),
   state,
   finding: findingSchema.nullable().describe('Why the report failed.'),
+  warning: findingSchema.nullable().describe('Why a scheduled report has reached nobody so far.'),
   fileName: z.string(),
   bytes: z.int().nullable().describe('The size of the file; null until it is done.'),
   sha256: z.string().nullable().describe('Hexadecimal hash of the file.'),
@@ -89,8 +91,9 @@ export const signatureSchema = resource('ReportSignature', {
   checkpoint: checkpoint.nullable().describe('The state of the audit log on which the report is based.'),
 });
 
-export const presentReport = ({ byteCount, ...report }: Report) => ({
+export const presentReport = ({ byteCount, undelivered: reason, ...report }: Report) => ({
   ...report,
+  warning: reason ? warning('report_undelivered', report.id, { reason }) : null,
   from: iso(report.from),
   to: iso(report.to),
   bytes: byteCount,

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThan, LessThanOrEqual, Not } from 'typeorm';
+import type { Undelivered } from '../kernel/findings/reports.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { definedOnly, findPage, type Page, type PageRequest } from '../platform/database/page.ts';
@@ -82,6 +83,22 @@ export class ReportsStore {
   async end(tx: Transaction, { id, run, version }: Report, outcome: Partial<Report>): Promise<boolean> {
     const change = { ...outcome, dueAt: null, version: version + 1 };
     return (await tx.manager.update(Report, { id, run: run ?? IsNull(), state: 'running' }, change)).affected === 1;
+  }
+
+  async noteUndelivered(tx: Transaction, id: string, undelivered: Undelivered): Promise<void> {
+    await tx.manager.update(Report, { id }, { undelivered });
+  }
+
+  /** One delivery that has arrived is enough, whatever becomes of the others. */
+  async noteDelivery(tx: Transaction, id: string, hasArrived: boolean): Promise<void> {
+    if (hasArrived) await tx.manager.update(Report, { id, undelivered: Not(IsNull()) }, { undelivered: null });
+    else await tx.manager.update(Report, { id, undelivered: 'pending' }, { undelivered: 'failed' });
+  }
+
+  /** Whether all deliveries of a report from the schedule's last run have failed. */
+  async hasLastRunFailed(session: Session, scheduleId: string): Promise<boolean> {
+    const last = await session.manager.findOne(Report, { where: { scheduleId }, order: { id: 'DESC' } });
+    return last !== null && session.manager.existsBy(Report, { scheduleId, to: last.to, undelivered: 'failed' });
   }
 
   async findPart(session: Session, run: string, position: number): Promise<string | null> {

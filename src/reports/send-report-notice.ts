@@ -10,6 +10,8 @@ import { localPeriod, writtenDays } from './rules/formats.ts';
 import { ARCHIVE_WORDS } from './rules/words/archive.ts';
 import { wordsIn, type Words } from './rules/words/words.ts';
 import type { Report } from './report.entity.ts';
+import { channelsOf, ReportReach } from './report-reach.ts';
+import { ReportsStore } from './reports.store.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import type { Body, Brief } from './rules/document.ts';
 import { MEDIA_TYPES } from './rules/report-kind.ts';
@@ -58,13 +60,20 @@ export class SendReportNotice {
     private readonly schedules: ReportSchedulesStore,
     private readonly customers: CustomersStore,
     private readonly outbox: EnqueueNotice,
+    private readonly reach: ReportReach,
+    private readonly reports: ReportsStore,
   ) {}
 
   async run(tx: Transaction, report: EndedReport, content: Content = {}): Promise<void> {
     const { id: reportId, scheduleId, customerId, kind, format, from, to, endedAt: occurredAt } = report;
     const schedule = scheduleId === null ? null : await this.schedules.find(tx, EVERYTHING, scheduleId);
     if (!schedule) return;
-    const { byWebhook, byMail, forEachCustomer } = schedule;
+    if (report.state === 'done')
+      await this.reports.noteUndelivered(
+        tx,
+        reportId,
+        (await this.reach.obstacleTo(tx, schedule, customerId)) ?? 'pending',
+      );
     const customer = customerId === null ? null : await this.customers.find(tx, EVERYTHING, customerId);
     const { data, ...notice } = noticeOf(report, customer?.name ?? null, content);
     await this.outbox.run(tx, {
@@ -72,8 +81,8 @@ export class SendReportNotice {
       customerId,
       occurredAt,
       page: '/reports',
-      isForCustomerOnly: forEachCustomer && report.state === 'done',
-      channels: [...(byWebhook ? (['webhook'] as const) : []), ...(byMail ? (['mail'] as const) : [])],
+      isForCustomerOnly: schedule.forEachCustomer && report.state === 'done',
+      channels: channelsOf(schedule),
       data: { reportId, scheduleId, customerId, kind, format, from: iso(from), to: iso(to), ...data },
     });
   }

@@ -9,7 +9,7 @@ import { State } from '../parts/state.tsx';
 import { List } from '../parts/table.tsx';
 import { isMsp, may } from '../service/session.ts';
 import { serviceNow } from '../service/time.ts';
-import { umpire, type NewReport, type NewReportSchedule } from '../service/umpire.ts';
+import { umpire, type NewReport, type NewReportSchedule, type ReportSchedule } from '../service/umpire.ts';
 import { dayIn } from '../words/format.ts';
 import { REPORT_KINDS } from '../words/terms.ts';
 import { language, LANGUAGES, locale, t } from '../words/translate.ts';
@@ -72,6 +72,30 @@ const createReport = (given: Partial<NewReport>, next?: string): void =>
 
 const COVERS = { month: t('the previous month'), week: t('the previous week'), day: t('the previous day') };
 
+const CHANNELS = { mail: t('E-mail'), webhook: t('Webhook') };
+
+const UNDELIVERED: Readonly<Record<string, string>> = {
+  'no-channel': t('it is sent neither by mail nor by webhook'),
+  'no-mail-server': t('no mail server is set'),
+  'no-receiver': t('no receiver gets it'),
+  pending: t('it has not been delivered yet'),
+  failed: t('every delivery has failed so far'),
+};
+
+const Undelivered = ({ of: { warning } }: { of: Pick<ReportSchedule, 'warning'> }) => {
+  if (!warning) return null;
+  const { reason: code, customers: count } = warning.params as { reason: string; customers?: number };
+  const reason = UNDELIVERED[code] ?? code;
+  return (
+    <p>
+      <State is="warning" />{' '}
+      {count === undefined
+        ? t('The report reaches nobody: {reason}.', { reason })
+        : t('The report does not reach {count} of the customers: {reason}.', { count, reason })}
+    </p>
+  );
+};
+
 const scheduleReport = (): void =>
   ask<NewReportSchedule>(t('Regular reports'), {
     fields: [
@@ -82,7 +106,7 @@ const scheduleReport = (): void =>
         name: 'deliver',
         label: t('Send it by'),
         type: 'several',
-        options: { mail: t('E-mail'), webhook: t('Webhook') },
+        options: CHANNELS,
         value: ['mail'],
       },
       isMsp() && {
@@ -114,7 +138,12 @@ export const Reports = ({ customerId }: { customerId?: string }) => (
         [t('State'), ({ state }) => <State is={state} />],
         [
           t('Report'),
-          ({ kind, format, finding }) => `${REPORT_KINDS[kind]} (${format.toUpperCase()}) ${finding?.message ?? ''}`,
+          (report) => (
+            <>
+              {`${REPORT_KINDS[report.kind]} (${report.format.toUpperCase()}) ${report.finding?.message ?? ''}`}
+              <Undelivered of={report} />
+            </>
+          ),
         ],
         [t('Period'), ({ from, to, timeZone }) => [from, Date.parse(to) - 1].map(dayIn(timeZone)).join(' – '), 'wide'],
         [
@@ -166,7 +195,16 @@ export const ReportsPage = () =>
               t('Customer'),
               (one) => one.customerName ?? (one.forEachCustomer ? t('each customer') : t('all customers')),
             ],
-            [t('Report'), ({ kind, covers }) => `${REPORT_KINDS[kind]}, ${COVERS[covers]}`],
+            [
+              t('Report'),
+              (one) => (
+                <>
+                  {`${REPORT_KINDS[one.kind]}, ${COVERS[one.covers]} (${one.format.toUpperCase()}, ${LANGUAGES[one.language]})`}
+                  <Undelivered of={one} />
+                </>
+              ),
+            ],
+            [t('Send it by'), ({ deliver }) => deliver.map((channel) => CHANNELS[channel]).join(', '), 'wide'],
             [t('Next'), ({ nextAt }) => <When at={nextAt} />, 'wide'],
             [
               t('Actions'),

@@ -117,6 +117,7 @@ const list = async (session: Session): Promise<void> => {
       format: ({ format }) => format,
       language: ({ language }) => language,
       next: ({ nextAt }) => nextAt,
+      problem: ({ warning }) => warning?.message,
     },
     forPeople: { next: ({ nextAt }) => nextAt && localTime(nextAt) },
     none: 'No report is scheduled. Add one with: umpire schedules add summary --each-customer',
@@ -162,6 +163,7 @@ const add = async (
   });
   const lines = [
     `Umpire sends ${nameOf(schedule)} on the first of each month.`,
+    ...(schedule.warning ? [schedule.warning.message] : []),
     `To add a recipient: umpire notify ADDRESS --reports-only${customerId || forEachCustomer ? ' --customer NAME' : ''}`,
   ];
   session.terminal.done(lines.join('\n'), schedule);

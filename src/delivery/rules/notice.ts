@@ -41,7 +41,10 @@ export interface Listener {
 /** Concerns all customers, but is sent only to those who have subscribed to it. */
 export const concernsAll = (event: NoticeEvent): boolean => event === 'audit.checkpoint';
 
-type Addressed = Pick<Notice, 'event' | 'customerId' | 'isForCustomerOnly' | 'isForProviderOnly' | 'onlyEndsAlarm'>;
+export type Addressed = Pick<
+  Notice,
+  'event' | 'customerId' | 'isForCustomerOnly' | 'isForProviderOnly' | 'onlyEndsAlarm'
+>;
 
 const includes = (events: readonly ChosenEvent[] | null, ...wanted: readonly string[]): boolean | undefined =>
   events?.some((event) => wanted.includes(event));

@@ -335,6 +335,10 @@ describe('the umpire command on a small fleet', () => {
     expect((await app.admin.get('/v1/report-schedules')).body.provider).toBe('Example IT');
     expect((await user.run(...add)).exitCode).toBe(1);
     expect((await user.run('schedules')).out).toMatch(/^summary +each customer +month/m);
+    const nobody = /The report reaches nobody: no (mail server is set|receiver gets it)\./;
+    expect((await user.run('schedules', 'add', 'changes')).out).toMatch(nobody);
+    expect((await user.run('schedules')).out).toMatch(nobody);
+    expect((await user.run('schedules', 'remove', 'changes', '--yes')).exitCode).toBe(0);
     expect((await user.run('schedules', 'remove', 'summary', '--yes')).exitCode).toBe(0);
     expect((await app.admin.get('/v1/report-schedules')).body.items).toEqual([]);
   });

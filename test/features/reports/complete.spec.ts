@@ -172,7 +172,7 @@ onEachDatabase('a customer’s report (invariant 54)', (start) => {
     await run({ kind: 'rotate', arbiterId });
     await run({ kind: 'rotate', arbiterId });
     const [server, replaced] = await listed('/v1/certificates?purpose=server');
-    const [ca] = await listed('/');
+    const [ca] = await listed('/v1/authorities');
     const to = later();
 
     const inventory = (await read('certificates', begun, to)).tables['certificates'];
