@@ -2160,6 +2160,10 @@ export type Availability = {
      */
     firstCheckAt: string | null;
     /**
+     * The time from an off-boarding until the next onboarding. It is in `seconds.unknown` too, and no interruption; leave it out of a percentage.
+     */
+    withoutVoteSeconds: number;
+    /**
      * True if the whole period is covered.
      */
     complete: boolean;
@@ -5885,6 +5889,10 @@ export type Report = {
      * Why the report failed.
      */
     finding: Finding | null;
+    /**
+     * Why a scheduled report has reached nobody so far.
+     */
+    warning: Finding | null;
     fileName: string;
     /**
      * The size of the file; null until it is done.
@@ -6016,6 +6024,10 @@ export type ReportSchedule = {
      * One report for each customer with an onboarded cluster, sent only to that customer’s own recipients. Skips customers who have their own schedule of this kind and period.
      */
     forEachCustomer: boolean;
+    /**
+     * Why its next report will reach nobody, or its last one did not.
+     */
+    warning: Finding | null;
     /**
      * When the next report is created.
      */

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { withoutVoteMs } from '../../votes/rules/availability.ts';
 import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
 import type { Stretch } from '../../votes/rules/stretches.ts';
 import {
@@ -56,6 +57,7 @@ export class AvailabilitySource implements ReportSource {
     const events = new Worst<EventInReport>(MAX_LISTED_EVENTS, rankOfEvent);
     let clusters: AvailabilityOfCluster[] = [];
     const unaccounted: ClusterInReport[] = [];
+    const offboarded = new Set<string>();
     let isPartial = false;
     let onboarded = 0;
     let listed = 0;
@@ -69,11 +71,15 @@ export class AvailabilitySource implements ReportSource {
       const own = new PresenceBars(frame.period);
       let isOnRecord = false;
       const onStretch = (stretch: Stretch, until: Instant): void => {
+        if (stretch.isWithoutVote) return;
         if (stretch.from !== null || stretch.to === null) own.add([stretch], until);
         isOnRecord ||= stretch.from !== null && stretch.from < until;
       };
       const account = await this.accounts.of(subject, period, { onStretch, onUnlisted: tell });
       const measured = measuredPartOf(account);
+      const wasRemoved = account.withoutVote.length > 0;
+      if (!hasDevice && (hadDevice || wasRemoved)) offboarded.add(clusterId);
+      if (wasRemoved && sumOf(measured.times) === 0) continue;
       const isUnknown = measured.times.unknown === sumOf(measured.times);
       const isLater = account.firstCheckAt !== null && account.firstCheckAt >= account.until;
       if (isUnknown && (!hasDevice || isLater) && !hadDevice) continue;
@@ -96,7 +102,7 @@ export class AvailabilitySource implements ReportSource {
       }
     }
     if (listed > MAX_LISTED_INTERRUPTIONS) clusters = withWorstInterruptions(clusters);
-    return { clusters, unaccounted, events, bars, isPartial, onboarded };
+    return { clusters, unaccounted, events, bars, isPartial, onboarded, offboarded };
   }
 
   private async *subjects({ session, scope, frame }: ReportQuestion): AsyncGenerator<Subject> {
@@ -122,15 +128,16 @@ export class AvailabilitySource implements ReportSource {
   }
 }
 
-/** Leaves out the time before the cluster's first check. */
+/** Leaves out the time before the cluster's first check, and that without a vote. */
 const measuredPartOf = (account: AvailabilityReport): Omit<AvailabilityOfCluster, keyof ClusterInReport> => {
   const { period, times, running, inMaintenance, interruptionCount, isProvisional } = account;
   const measuredSince = earlier(account.until, account.firstCheckAt ?? period.from);
-  const before = measuredSince - period.from;
+  const unmeasured = measuredSince - period.from + withoutVoteMs(account);
   return {
     measuredSince,
-    times: { ...times, unknown: times.unknown - before },
-    running: { ...running, unknown: running.unknown - before },
+    withoutVote: account.withoutVote,
+    times: { ...times, unknown: times.unknown - unmeasured },
+    running: { ...running, unknown: running.unknown - unmeasured },
     inMaintenance,
     isProvisional,
     stops: account.events.filter(({ kind }) => kind === 'no_quorum').length,

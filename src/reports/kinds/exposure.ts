@@ -32,10 +32,10 @@ export class ExposureSource implements ReportSource {
   async read({ scope, names, pace }: ReportQuestion): Promise<ExposedInReport[]> {
     const clusters = await this.exposed.run(scope);
     pace.take(clusters.length);
-    return clusters.map(({ clusterId, customerId, arbiterId, ...verdict }) => ({
+    return clusters.map(({ customerId, arbiterId, ...verdict }) => ({
       ...verdict,
-      nodes: verdict.nodes.map((subject) => names.node(clusterId, subject)),
-      cluster: names.cluster(clusterId),
+      nodes: verdict.nodes.map((subject) => names.node(verdict.clusterId, subject)),
+      cluster: names.cluster(verdict.clusterId),
       customer: names.customer(customerId),
       arbiter: names.arbiter(arbiterId),
     }));

@@ -1,5 +1,5 @@
 import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
-import type { Instant, Period } from '../../kernel/time.ts';
+import { plus, type Instant, type Period } from '../../kernel/time.ts';
 import { Interruptions, type Interruption, type Part } from './interruptions.ts';
 import type { Running } from './phases.ts';
 import type { Presence } from './vote-state.ts';
@@ -33,7 +33,12 @@ export interface Availability {
   readonly interruptions: readonly Interruption[];
   /** The number of all interruptions. */
   readonly interruptionCount: number;
+  /** The parts of the period from an off-boarding until the next onboarding. They are among the unknown times. */
+  readonly withoutVote: readonly Period[];
 }
+
+export const withoutVoteMs = ({ withoutVote }: Pick<Availability, 'withoutVote'>): number =>
+  withoutVote.reduce((sum, { from, to }) => sum + to - from, 0);
 
 const partOf = (stretch: Stretch, { period: { from, to }, windows }: AvailabilityQuestion): Part => {
   const begin = Math.max(stretch.from ?? from, from) as Instant;
@@ -58,6 +63,7 @@ export class AvailabilityTally {
   private readonly times = { present: 0, degraded: 0, absent: 0, unknown: 0 };
   private readonly inMaintenance = { ...this.times };
   private readonly running = { ran: 0, stopped: 0, unknown: 0 };
+  private readonly withoutVote: Period[] = [];
   private readonly interruptions: Interruptions;
   private readonly question: AvailabilityQuestion;
 
@@ -73,11 +79,15 @@ export class AvailabilityTally {
     this.inMaintenance[stretch.presence] += part.maintenanceMs;
     this.running[stretch.running] += part.lengthMs;
     this.interruptions.add(part);
+    if (!stretch.isWithoutVote || part.lengthMs === 0) return;
+    const from = Math.max(stretch.from ?? 0, this.question.period.from) as Instant;
+    const before = this.withoutVote.at(-1)?.to === from ? this.withoutVote.pop() : undefined;
+    this.withoutVote.push({ from: before?.from ?? from, to: plus(from, part.lengthMs) });
   }
 
   /** Call this after the last stretch. */
   total(): Availability {
-    const { times, running, inMaintenance } = this;
-    return { times, running, inMaintenance, ...this.interruptions.end() };
+    const { times, running, inMaintenance, withoutVote } = this;
+    return { times, running, inMaintenance, withoutVote, ...this.interruptions.end() };
   }
 }

@@ -1,4 +1,4 @@
-import type { Instant } from '../../kernel/time.ts';
+import { isWithin, type Instant, type Period } from '../../kernel/time.ts';
 import type { ClusterEvent } from './events/event.ts';
 import { phasesOf, type Phase, type Running } from './phases.ts';
 import type { Presence, State } from './vote-state.ts';
@@ -27,6 +27,8 @@ export interface Stretch {
   readonly events: readonly ClusterEvent[];
   /** Since when the vote has been at least this bad without interruption; null while it is present, and before the first change. */
   readonly badSince: Instant | null;
+  /** The vote was removed on purpose. Such time is unknown, but no interruption. */
+  readonly isWithoutVote?: true;
 }
 
 type Recorded = Pick<Stretch, 'presence' | 'state' | 'changeId'>;
@@ -35,6 +37,7 @@ type Recorded = Pick<Stretch, 'presence' | 'state' | 'changeId'>;
 const BADNESS: Readonly<Record<Presence, number>> = { present: 0, degraded: 1, unknown: 2, absent: 2 };
 
 const NOTHING_KNOWN = { presence: 'unknown', state: 'unknown', changeId: null } as const;
+const WITHOUT_VOTE = { ...NOTHING_KNOWN, running: 'unknown', events: [], isWithoutVote: true } as const;
 const NO_EVENTS = { events: [], running: 'ran', presence: 'present' } as const;
 
 /** The vote history can miss an event, and says only `unknown` while a vote keeps changing. Then the events decide. */
@@ -53,8 +56,11 @@ export class Stretches {
   private readonly phases: readonly Phase[];
   private nextPhase = 0;
   private readonly emit: (stretch: Stretch) => void;
+  private readonly offboardings: readonly Period[];
 
-  constructor(events: readonly ClusterEvent[], emit: (stretch: Stretch) => void) {
+  /** @param offboardings the times of the jobs that have removed the vote */
+  constructor(events: readonly ClusterEvent[], emit: (stretch: Stretch) => void, offboardings: readonly Period[] = []) {
+    this.offboardings = offboardings;
     this.phases = phasesOf(events);
     this.emit = emit;
   }
@@ -72,6 +78,7 @@ export class Stretches {
   end(evidenceUntil: Instant | null): void {
     const { last } = this;
     if (last === null) return this.cut(null);
+    if (last.endsWatch) return this.stretch({ from: last.at, to: null, ...WITHOUT_VOTE });
     const end = Math.max(last.at, evidenceUntil ?? last.at) as Instant;
     this.cut(end);
     const changeId = last.presence === 'unknown' ? last.id : null;
@@ -83,21 +90,29 @@ export class Stretches {
     if (this.last === null || to === null)
       return this.stretch({ from: null, to, ...NOTHING_KNOWN, running: 'unknown', events: [] });
     const { at, presence, state, id: changeId, endsWatch } = this.last;
+    if (endsWatch) return this.stretch({ from: at, to, ...WITHOUT_VOTE });
     let from = at;
     do {
       while ((this.phases[this.nextPhase]?.at ?? Infinity) <= from) this.nextPhase += 1;
       const phase = this.phases[this.nextPhase - 1] ?? NO_EVENTS;
       const end = Math.min(to, this.phases[this.nextPhase]?.at ?? to) as Instant;
-      const running = endsWatch ? 'unknown' : phase.running;
-      const { events } = phase;
-      this.stretch({ from, to: end, ...withEvents({ presence, state, changeId }, phase), running, events });
+      const { running, events } = phase;
+      const stretch = { from, to: end, ...withEvents({ presence, state, changeId }, phase), running, events };
+      this.stretch(this.isOffboarding(stretch) ? { ...stretch, ...WITHOUT_VOTE } : stretch);
       from = end;
     } while (from < to);
   }
 
+  /** The job removes the vote before it records that. A node that fails meanwhile, or a stop, still counts. */
+  private isOffboarding({ from, presence, events }: Pick<Stretch, 'presence' | 'events'> & { from: Instant }): boolean {
+    const isOnlyTheVote =
+      presence !== 'present' && events.every(({ kind }) => kind === 'no_vote' || kind === 'unchecked');
+    return isOnlyTheVote && this.offboardings.some((job) => isWithin(from, job));
+  }
+
   private stretch(bare: Omit<Stretch, 'badSince'>): void {
     const { since } = this;
-    const badness = bare.from === null ? 0 : BADNESS[bare.presence];
+    const badness = bare.from === null || bare.isWithoutVote ? 0 : BADNESS[bare.presence];
     for (const level of [1, 2]) since[level] = badness >= level ? (since[level] ?? bare.from) : null;
     this.emit({ ...bare, badSince: badness === 0 ? null : (since[badness] ?? null) });
   }

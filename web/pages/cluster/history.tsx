@@ -77,9 +77,10 @@ const incidentSpans = (rows: readonly HistoryRow[]): Span[] =>
     return spanOf(startOf(row), endOf(row), STATES[severity][0], sentencesOf(diagnosis).what);
   });
 
-const Figures = ({ of: { from, firstCheckAt, until, clusterSeconds, incidentCount } }: { of: Availability }) => {
+const Figures = ({ of }: { of: Availability }) => {
+  const { from, firstCheckAt, until, withoutVoteSeconds, clusterSeconds, incidentCount } = of;
   const since = firstCheckAt ?? from;
-  const watchedMs = Date.parse(until) - Date.parse(since);
+  const watchedMs = Date.parse(until) - Date.parse(since) - Math.round(1_000 * withoutVoteSeconds);
   if (watchedMs < 2_000) return null;
   return (
     <p class="soft">

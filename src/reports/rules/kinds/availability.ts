@@ -45,6 +45,8 @@ export interface AvailabilityData {
   readonly isPartial: boolean;
   /** How many clusters have a vote when the report is made. */
   readonly onboarded: number;
+  /** The ids of those that have none because it was removed. */
+  readonly offboarded: ReadonlySet<string>;
 }
 
 const CAUSES_SHOWN = 3;

@@ -6,6 +6,7 @@ import type { Words } from '../words/words.ts';
 import { guestFigures, guestTables, type GuestsInReport, type UnprotectedGuest } from './guests.ts';
 
 export interface ExposedInReport extends ExposureVerdict {
+  readonly clusterId: string;
   readonly cluster: string;
   readonly customer: string;
   readonly arbiter: string;

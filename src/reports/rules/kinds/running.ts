@@ -1,3 +1,4 @@
+import type { Instant, Period } from '../../../kernel/time.ts';
 import type { RunningTimes } from '../../../votes/rules/availability.ts';
 import type { Body, Figure, ReportFrame, Table } from '../document.ts';
 import { writtenCount } from '../formats.ts';
@@ -14,6 +15,8 @@ export interface RunningOfCluster {
   /** How often it lost quorum. */
   readonly stops: number;
   readonly isProvisional: boolean;
+  /** Not measured, and in none of its times. */
+  readonly withoutVote: readonly Period[];
 }
 
 type Clusters = readonly RunningOfCluster[];
@@ -39,7 +42,15 @@ export const runningFigures = (clusters: Clusters, { columns }: Words): Figure[]
   ];
 };
 
-export const runningTable = (clusters: Clusters, frame: Pick<ReportFrame, 'customer'>, words: Words): Table => {
+/** When its vote was last removed in the period. */
+export const removedAt = ({ withoutVote }: RunningOfCluster, period: Period): Instant | null =>
+  withoutVote.findLast(({ from }) => from > period.from)?.from ?? null;
+
+export const runningTable = (
+  clusters: Clusters,
+  frame: Pick<ReportFrame, 'customer' | 'period'>,
+  words: Words,
+): Table => {
   const { running: title, runningAbout: about, noClusters: empty } = words.availability;
   return tableOf({ key: 'running', title, about, empty }, clusters, words, (field) => [
     field('cluster', 'text', ({ cluster }) => cluster),
@@ -51,6 +62,7 @@ export const runningTable = (clusters: Clusters, frame: Pick<ReportFrame, 'custo
     field('provisional', 'word', ({ isProvisional }) => (isProvisional ? 'yes' : 'no'), {
       names: { yes: words.yes, no: words.no },
     }),
+    field('removedAt', 'time', (one) => removedAt(one, frame.period)),
   ]);
 };
 

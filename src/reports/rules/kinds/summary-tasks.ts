@@ -47,11 +47,12 @@ export interface Needs {
   /** Of the first few clusters that have any. */
   readonly unprotected: readonly UnprotectedGuest[];
   readonly down: readonly DownGuests[];
+  readonly offboarded: ReadonlySet<string>;
 }
 
 /** What needs doing, most urgent first. */
 export const tasksOf = (
-  { exposed, guests, unprotected, down }: Needs,
+  { exposed, guests, unprotected, down, offboarded }: Needs,
   hasSplit: boolean,
   frame: Telling,
   { summary: says }: Words,
@@ -79,7 +80,12 @@ export const tasksOf = (
   const tasks = [
     ...down.map((one) => about(one, says.startAgain(listed(one.guests.map(({ name }) => name))))),
     ...(hasSplit ? [says.tasks.checkData] : []),
-    ...exposed.map((one) => says.about(labelOf(one, frame), says.tasks[TASKS[one.fix] ?? 'repair'])),
+    ...exposed.map((one) =>
+      says.about(
+        labelOf(one, frame),
+        says.tasks[offboarded.has(one.clusterId) ? 'removed' : (TASKS[one.fix] ?? 'repair')],
+      ),
+    ),
     ...guests.filter(isOnlyGuestsIssue).flatMap((one) => ofGuests(one).map((text) => about(one, text))),
   ];
   const more = tasks.length > MOST_TASKS ? [says.more(writtenCount(tasks.length - MOST_TASKS, frame.language))] : [];

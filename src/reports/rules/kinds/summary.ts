@@ -12,12 +12,12 @@ import {
   writtenShortShare,
 } from '../formats.ts';
 import { BEST_FIRST, type Stories } from '../stories.ts';
-import { storyRows, writtenRange, type Telling } from '../story-sentences.ts';
+import { labelOf, storyRows, writtenRange, type Telling } from '../story-sentences.ts';
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { availabilityBody, measuredSince, type AvailabilityData } from './availability.ts';
 import { confirmedCountOf, guestFigures, unprotectedCountOf, type GuestsInReport } from './guests.ts';
-import { ranShareOf, runningOf } from './running.ts';
+import { ranShareOf, removedAt, runningOf } from './running.ts';
 import { tasksOf, type Needs } from './summary-tasks.ts';
 
 /** Taken from the availability report, so that the two always agree. */
@@ -25,7 +25,7 @@ const FIGURES = ['ranShare', 'stopped', 'unchecked', 'clusters', 'presentShare',
 /** With more unknown time than this, the headline is not shown as good news. */
 const WELL_KNOWN_SHARE = 0.99;
 
-export interface SummaryData extends Needs {
+export interface SummaryData extends Omit<Needs, 'offboarded'> {
   readonly past: AvailabilityData;
   readonly stories: Stories;
   /** How many incidents ended by themselves before anybody was told. */
@@ -45,8 +45,8 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
   const telling = { ...frame, notNeededIn, namesClusters: frame.customer === null || past.clusters.length > 1 };
   const paragraphs = [
     happenedIn(data, telling, words),
-    { title: says.vote, lines: [savesIn(data, frame, words)] },
-    { title: says.next, lines: tasksOf(data, stories.splits > 0, telling, words) },
+    { title: says.vote, lines: [savesIn(data, frame, words), ...removalsIn(past, telling, words)] },
+    { title: says.next, lines: tasksOf({ ...data, offboarded: past.offboarded }, stories.splits > 0, telling, words) },
     { title: says.background, lines: backgroundOf(past, frame, words) },
   ];
   return {
@@ -156,10 +156,17 @@ const daysOf = ({ past, stories, down }: SummaryData, { period, timeZone }: Fram
     series: tones.map((tone) => ({ key: tone, tone, label: labels[tone] })),
     bars: stories.days.map(({ from, to, tone: ofCluster }) => {
       const own = to > downSince ? 'bad' : ofCluster;
+      const isMeasured =
+        (to > since || to === end) &&
+        !past.clusters.every((one) =>
+          one.withoutVote.some(
+            (gap) => inZone(gap.from, timeZone) <= from && (gap.to === period.to || inZone(gap.to, timeZone) >= to),
+          ),
+        );
       return {
         from,
         to,
-        values: tones.map((tone) => (tone === own && (to > since || to === end) ? to - from : 0)),
+        values: tones.map((tone) => (tone === own && isMeasured ? to - from : 0)),
       };
     }),
   };
@@ -183,6 +190,16 @@ const savesIn = (
 ): string => {
   if (saves > 0) return says.saves(saves, writtenCount(saves, language));
   return ranShareOf(runningOf(past.clusters)) === 1 && count === 0 ? says.notNeeded : says.noSaves;
+};
+
+const removalsIn = ({ clusters }: AvailabilityData, telling: Telling, { summary: says }: Words): string[] => {
+  const { period, language, timeZone, namesClusters } = telling;
+  const removed = clusters.filter((one) => removedAt(one, period) !== null);
+  const [only] = removed;
+  if (!only) return [];
+  if (removed.length > 1) return [says.removedFrom(writtenCount(removed.length, language))];
+  const text = says.removedOn(writtenLongDay(inZone(removedAt(only, period) ?? period.from, timeZone), language));
+  return [namesClusters ? says.about(labelOf(only, telling), text) : text];
 };
 
 const backgroundOf = ({ clusters }: AvailabilityData, frame: Frame, { summary: says }: Words): string[] => {

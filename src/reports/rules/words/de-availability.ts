@@ -49,6 +49,7 @@ export const DE_AVAILABILITY = {
     stops: 'Stillstände',
     stopped: 'Stillstand',
     unchecked: 'Quorum unbekannt',
+    removedAt: 'Stimme entfernt',
     provisional: 'Vorläufig',
     node: 'Knoten',
     cause: 'Ursache',
@@ -73,7 +74,7 @@ export const DE_AVAILABILITY = {
   notes: [
     'Vorhanden: Jeder Knoten zählt die Stimme, und der Arbiter bestätigt sie. Eingeschränkt: Die Stimme zählt, aber der Cluster hat ein anderes Problem. Fehlend: Die Stimme zählt nicht, oder keine Partition hat das Quorum. Unbekannt: Es gab keinen verlässlichen Bericht.',
     'Prozentwerte sind abgerundet.',
-    'Jeder Cluster wird ab seiner ersten Prüfung nach der Anbindung gemessen. Gelöschte Cluster zählen bis zu ihrer Löschung.',
+    'Jeder Cluster wird ab seiner ersten Prüfung nach der Anbindung gemessen. Die Zeit vom Entfernen seiner Stimme bis zu einer neuen Anbindung zählt nicht, ebenso wenig die Zeit nach seiner Löschung.',
   ],
   capped:
     'Nicht alle Unterbrechungen sind aufgeführt: höchstens die letzten 500 eines Clusters und insgesamt die 50.000 schwersten.',

@@ -103,6 +103,9 @@ export const DE_SUMMARY = {
   restarted: (shown: string, all: string) =>
     `Systeme, die auf einem anderen Server wieder liefen: ${shown} von ${all}.`,
   notNeeded: 'Kein Server fehlte, deshalb wurde die Stimme nicht gebraucht. Sie stand die ganze Zeit bereit.',
+  removedOn: (day: string) => `Die Stimme wurde am ${day} entfernt. Die Zeit ohne sie wird nicht gezählt.`,
+  removedFrom: (shown: string) =>
+    `Die Stimme wurde bei ${shown} Clustern entfernt. Die Zeit ohne sie wird nicht gezählt.`,
   noSaves: 'Wir haben keinen Fall aufgezeichnet, in dem sie einen Cluster am Laufen hielt.',
   next: 'Was zu tun ist',
   nothingToDo: 'Nichts.',
@@ -124,6 +127,7 @@ export const DE_SUMMARY = {
     repair: 'Wir müssen den Schutz wiederherstellen.',
     server: 'Ein Server muss wieder in Betrieb gehen.',
     connection: 'Die Verbindung muss geprüft werden.',
+    removed: 'Die Stimme wurde entfernt und schützt ihn nicht mehr.',
     setUp: 'Der Schutz ist noch nicht eingerichtet.',
   },
   more: (shown: string) => `Und ${shown} weitere.`,

@@ -45,6 +45,7 @@ export const EN_AVAILABILITY = {
     stops: 'Stops',
     stopped: 'Stopped',
     unchecked: 'Quorum unknown',
+    removedAt: 'Vote removed',
     provisional: 'May still change',
     node: 'Node',
     cause: 'Cause',
@@ -69,7 +70,7 @@ export const EN_AVAILABILITY = {
   notes: [
     'Present: every node counts the vote and the arbiter confirms it. Degraded: the vote counts, but the cluster has another problem. Absent: the vote does not count, or no partition is quorate. Unknown: there was no reliable report.',
     'Percentages are rounded down.',
-    'Each cluster is measured from its first check after onboarding. Deleted clusters count until their deletion.',
+    'Each cluster is measured from its first check after onboarding. The time from the removal of its vote until a new onboarding does not count, and neither does the time after its deletion.',
   ],
   capped: 'Not all interruptions are listed: at most the last 500 of a cluster, and the 50,000 most serious in all.',
   partial: 'The data of some clusters ends a few seconds before the period, because their state was being evaluated.',

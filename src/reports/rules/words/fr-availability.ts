@@ -49,6 +49,7 @@ export const FR_AVAILABILITY = {
     stops: 'Arrêts',
     stopped: 'À l’arrêt',
     unchecked: 'Quorum inconnu',
+    removedAt: 'Voix retirée',
     provisional: 'Provisoire',
     node: 'Nœud',
     cause: 'Cause',
@@ -73,7 +74,7 @@ export const FR_AVAILABILITY = {
   notes: [
     'Présent : chaque nœud compte la voix et l’arbitre la confirme. Dégradé : la voix compte, mais le cluster a un autre problème. Absent : la voix ne compte pas, ou aucune partition n’a le quorum. Inconnu : il n’y avait aucune observation fiable.',
     'Les pourcentages sont arrondis vers le bas.',
-    'Chaque cluster est mesuré à partir de son premier contrôle après l’intégration. Les clusters supprimés comptent jusqu’à leur suppression.',
+    'Chaque cluster est mesuré à partir de son premier contrôle après l’intégration. Le temps entre le retrait de sa voix et une nouvelle intégration ne compte pas, ni celui qui suit sa suppression.',
   ],
   capped:
     'Toutes les interruptions ne sont pas listées : au plus les 500 dernières d’un cluster, et les 50 000 plus graves au total.',

@@ -104,6 +104,8 @@ export const FR_SUMMARY = {
   restarted: (shown: string, all: string) =>
     `Systèmes de nouveau en marche sur un autre serveur : ${shown} sur ${all}.`,
   notNeeded: 'Aucun serveur n’a manqué, la voix n’a donc pas été nécessaire. Elle était prête en permanence.',
+  removedOn: (day: string) => `La voix a été retirée le ${day}. Le temps sans elle n’est pas compté.`,
+  removedFrom: (shown: string) => `La voix a été retirée à ${shown} clusters. Le temps sans elle n’est pas compté.`,
   noSaves: 'Nous n’avons relevé aucun cas où elle a maintenu un cluster en marche.',
   next: 'Ce qu’il reste à faire',
   nothingToDo: 'Rien.',
@@ -125,6 +127,7 @@ export const FR_SUMMARY = {
     repair: 'Nous devons rétablir la protection.',
     server: 'Un serveur doit être remis en marche.',
     connection: 'La liaison doit être vérifiée.',
+    removed: 'La voix a été retirée et ne le protège plus.',
     setUp: 'La protection n’est pas encore en place.',
   },
   more: (shown: string) => `Et ${shown} de plus.`,

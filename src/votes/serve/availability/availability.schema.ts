@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { PresenceTimes } from '../../rules/availability.ts';
+import { withoutVoteMs, type PresenceTimes } from '../../rules/availability.ts';
 import { rankOfEvent } from '../../rules/interruptions.ts';
 import {
   DAY_MS,
@@ -58,6 +58,9 @@ export const availabilitySchema = resource('Availability', {
     .describe(
       'When the cluster was first checked, if that was after `from`. The time before is in `seconds.unknown`; leave it out of a percentage.',
     ),
+  withoutVoteSeconds: seconds.describe(
+    'The time from an off-boarding until the next onboarding. It is in `seconds.unknown` too, and no interruption; leave it out of a percentage.',
+  ),
   complete: z.boolean().describe('True if the whole period is covered.'),
   seconds: timesSchema.describe(
     'The time for each presence of the vote. They add up to the time from `from` to `until`.',
@@ -135,6 +138,7 @@ export const presentAvailability = (report: AvailabilityReport) => ({
   to: iso(report.period.to),
   until: iso(report.until),
   firstCheckAt: isoOrNull(report.firstCheckAt),
+  withoutVoteSeconds: inSeconds(withoutVoteMs(report)),
   complete: report.until === report.period.to,
   seconds: presentTimes(report.times),
   maintenanceSeconds: presentTimes(report.inMaintenance),

@@ -4,6 +4,7 @@ import type { Finding } from '../../../kernel/finding.ts';
 import type { PresenceChange } from '../../rules/stretches.ts';
 import { instant, type Instant, type Period } from '../../../kernel/time.ts';
 import type { Session } from '../../../platform/database/database.ts';
+import { plainRows } from '../../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../../kernel/scope.ts';
 import { VoteTransition } from '../../store/vote.entity.ts';
 
@@ -38,6 +39,16 @@ export class HistoryStore {
       last = batch.length < BATCH ? undefined : batch.at(-1);
     }
     yield changesOf(await this.of(session, scope, clusterId).andWhere('t.at >= :to', { to }).limit(1).getMany());
+  }
+
+  /** The times of the jobs that have removed the cluster's vote. */
+  async offboardings(session: Session, clusterId: string): Promise<Period[]> {
+    const sql = `SELECT started_at, ended_at FROM jobs WHERE cluster_id = ? AND kind = 'offboard' AND state || '' = 'done'`;
+    const jobs = await plainRows(session, sql, [clusterId]);
+    return jobs.map((job) => ({
+      from: instant(Number(job['started_at'] ?? job['ended_at'])),
+      to: instant(Number(job['ended_at'])),
+    }));
   }
 
   /** The findings of transitions, by their ids. */

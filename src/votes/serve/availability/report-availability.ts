@@ -98,11 +98,12 @@ export class ReportAvailability {
     });
     const events = await this.events.during(session, clusterId, reported);
     let firstCheckAt: Instant | null = null;
-    const stretches = new Stretches(events, (stretch) => {
+    const onNext = (stretch: Stretch): void => {
       if (stretch.from === null && stretch.to !== null && stretch.to > period.from) firstCheckAt = stretch.to;
       account.add(stretch);
       onStretch?.(stretch, until);
-    });
+    };
+    const stretches = new Stretches(events, onNext, await this.history.offboardings(session, clusterId));
     const yielder = new EventLoopYielder();
     for await (const piece of this.history.changes(session, scope, clusterId, reported)) {
       for (const change of piece) stretches.add(change);

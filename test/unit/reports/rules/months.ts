@@ -157,7 +157,7 @@ const crowded = (index: number): ClusterHistory => {
 };
 
 const needs = (cluster: string, exposure: ExposedInReport['exposure'], fix: ExposedInReport['fix']) => [
-  { cluster, customer: 'Bakery', arbiter: 'north', exposure, fix, since: null, nodes: [] },
+  { clusterId: cluster, cluster, customer: 'Bakery', arbiter: 'north', exposure, fix, since: null, nodes: [] },
 ];
 
 export const MONTHS = {

@@ -63,6 +63,14 @@ export const pastOf = (histories: readonly ClusterHistory[], timeZone: string): 
       })),
     };
   });
-  const past = { clusters, unaccounted: [], events: listed, bars, isPartial: false, onboarded: clusters.length };
+  const past = {
+    clusters,
+    unaccounted: [],
+    events: listed,
+    bars,
+    isPartial: false,
+    onboarded: clusters.length,
+    offboarded: new Set<string>(),
+  };
   return { past, stories };
 };

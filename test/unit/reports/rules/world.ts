@@ -228,6 +228,7 @@ export const conformance = (): ConformanceData => {
 
 export const exposed = (): ExposedInReport[] =>
   FIXES.map((fix, index) => ({
+    clusterId: String(index),
     cluster: CLUSTERS[index] ?? '',
     customer: CUSTOMERS[index % CUSTOMERS.length] ?? '',
     arbiter: 'arbitre-01',

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/rules/window.ts';
-import type { PresenceTimes } from '../../../../src/votes/rules/availability.ts';
-import { EVENT_KINDS } from '../../../../src/votes/rules/events/event.ts';
+import { AvailabilityTally, type PresenceTimes } from '../../../../src/votes/rules/availability.ts';
+import { EVENT_KINDS, type ClusterEvent } from '../../../../src/votes/rules/events/event.ts';
 import type { Presence, State } from '../../../../src/votes/rules/vote-state.ts';
-import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
+import { Stretches, type PresenceChange } from '../../../../src/votes/rules/stretches.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { availability, event } from './accounts.ts';
 
@@ -139,6 +139,22 @@ describe('whether a cluster ran', () => {
     const offboarded = { ...change(300, 'unknown'), endsWatch: true };
     const changes = [change(100, 'present'), offboarded, change(500, 'present'), change(700, 'unknown')];
     expect(asked({ changes, evidenceUntil: instant(800) }).running).toEqual({ ran: 500, stopped: 0, unknown: 500 });
+  });
+
+  it('has no interruption while a job removes the vote, unless the cluster stops', () => {
+    const changes = [change(0, 'present'), change(280, 'absent'), { ...change(300, 'unknown'), endsWatch: true }];
+    const after = (events: ClusterEvent[]) => {
+      const tally = new AvailabilityTally({ period: between(0, 1000), windows: [], mostInterruptions: 9 });
+      const stretches = new Stretches(events, (stretch) => tally.add(stretch), [between(250, 320)]);
+      for (const one of changes) stretches.add(one);
+      stretches.end(null);
+      return tally.total();
+    };
+    expect(after([event('no_vote', 270, 300)])).toMatchObject({ interruptions: [], withoutVote: [between(270, 1000)] });
+    expect(after([event('no_quorum', 280, 300)])).toMatchObject({
+      interruptions: [{ from: 280, to: 300, stoppedMs: 20 }],
+      withoutVote: [between(300, 1000)],
+    });
   });
 
   it('is not called stopped after the evidence of a stop expired', () => {
