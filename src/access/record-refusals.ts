@@ -39,7 +39,7 @@ export class RecordRefusals implements BeforeApplicationShutdown {
     if (!(thrown instanceof Refusal && isAboutAccess(thrown))) return;
     const route = `${request.method} ${String(request.route?.path).replace(/:(\w+)/g, '{$1}')}`;
     // This is how the dashboard asks whether anybody is signed in.
-    if (route === 'GET /v1/me' && isAnonymous(request)) return;
+    if (request.route?.path === '/v1/me' && isAnonymous(request)) return;
     const { umpireCaller: caller, umpireAgent: agent } = request;
     const who = thrown.who ?? (caller ? refusedCaller(caller) : agent ? refusedAgent(agent) : NOBODY);
     const { tokenId, customerId } = who;

@@ -88,6 +88,7 @@ const TYPEORM_TOO: Readonly<Record<string, string>> = {
 
 /** Where HTTP is known besides controllers and guards, and why. */
 const HTTP_TOO: Readonly<Record<string, string>> = {
+  'src/access/record-refusals.ts': 'the problem filter passes it each request that has failed',
   'src/create-app.ts': 'it starts the HTTP server',
   'src/access/authenticate.ts': 'it inspects a request for the token guard',
   'src/access/rate-limits.ts': 'it adds the limits to the response for the token guard',

@@ -269,7 +269,7 @@ export const KEYS: readonly SafetyPromise[] = [
       {
         what: 'revives a token that is suspended',
         file: 'src/access/opaque-tokens.ts',
-        from: "if (token.isSuspended) throw unauthenticated('token_suspended');",
+        from: "if (token.isSuspended) throw unauthenticated('token_suspended').of(who);",
         to: '',
         first: ['features/backups/revoked-tokens.spec.ts', 'gives a suspended token no way out'],
       },

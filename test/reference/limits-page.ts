@@ -76,6 +76,9 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'reports of an agent in a minute': count('rate-limits.ts', 'REPORTS_PER_MINUTE'),
     'time in which wrong tokens are counted': time('guesses.ts', 'WINDOW_MS'),
     'the lockout of their address (for IPv6, its /64)': time('guesses.ts', 'LOCKED_MS'),
+    'refusals with an audit event of their own, in each hour and process: for each customer, for your tokens, and for strangers':
+      count('refusal-budget.ts', 'REFUSALS_PER_OWNER'),
+    'of these, from one token or address': count('refusal-budget.ts', 'REFUSALS_PER_SENDER'),
     'the headers of a request': `${count('oversized-heads.ts', 'MAX_KIB')} KiB`,
     'a browser session': time('sessions/sessions.ts', 'LONGEST_MS'),
     'event streams of one of your tokens, in each process': `${streams['ofProviderToken']}`,

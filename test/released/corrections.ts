@@ -53,6 +53,18 @@ const CORRECTIONS: readonly Correction[] = [
   },
   {
     releases: ['v1.2.0'],
+    difference:
+      /^\.reports\.(certificates\..*(was "?13"? and is "?16"?|had 16 entries and has 19)|rotations\..*(was "?19"? and is "?22"?|had 19 entries and has 22))$/,
+    reason: 'The reports left out the three CAs. outputs.spec.ts finds each of their rows among today’s.',
+  },
+  {
+    releases: ['v1.2.0'],
+    difference:
+      /^\.reports\.access\.\w+\.(json\.tables\.tokens\[0\]\.lastUsedAt was null|csv\.tokens\.5 .*\[0\] was "") and is "/,
+    reason: 'A person or a deleted token had no last use, although it had acted.',
+  },
+  {
+    releases: ['v1.2.0'],
     difference: /^GET \/v1\/fleet\/summary: (body|response 200)\.hasUnannouncedTrouble is (missing|gone)$/,
     reason: '`needsAttention` has its meaning now.',
   },

@@ -19,5 +19,11 @@ describe.each(RELEASES_WITH_INTERFACES)('a program that reads the CSV and JSON o
       (reports['changes.en.json'] as { tables: { configuration: object[] } }).tables.configuration;
     for (const row of changesIn(inTodaysWords(outputsOf(release))))
       expect(changesIn(today)).toContainEqual(expect.objectContaining(row));
+    for (const [kind, table] of Object.entries({ certificates: 'certificates', rotations: 'issued' })) {
+      const rowsIn = ({ reports }: Outputs) =>
+        (reports[`${kind}.en.json`] as { tables: Record<string, object[]> }).tables[table] ?? [];
+      for (const row of rowsIn(inTodaysWords(outputsOf(release))))
+        expect(rowsIn(today)).toContainEqual(expect.objectContaining(row));
+    }
   });
 });

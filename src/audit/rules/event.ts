@@ -9,6 +9,7 @@ import type { ChangedValues } from './values.ts';
 type Token = { tokenId: string; name: string };
 /** Of what is deleted; missing if it was never used, and in old events. */
 type LastUse = { lastUsedAt?: string };
+type Refused = { code: string; route: string; address: string; tokenId: string | null; name: string | null };
 type Cluster = { clusterId: string; name: string };
 type Job = { jobId: string; jobKind: string };
 /** Marks a reason that a customer's token has written: see `withheld.ts`. */
@@ -37,13 +38,7 @@ const EVENTS = [
   /** `link` is the same in the two events of one link, and does not open it. */
   events('sign-in-link.created', 'sign-in-link.used').with<{ link: string }>(),
   /** `route` is the pattern, without ids. `name` is that of the token or person, if Umpire knows it. */
-  events('request.refused').with<{
-    code: string;
-    route: string;
-    address: string;
-    tokenId: string | null;
-    name: string | null;
-  }>(),
+  events('request.refused').with<Refused>(),
   events('request.refusals-counted').with<{ count: number }>(),
   events('subject.refused', 'subject.admitted').with<{
     tokenId: string;

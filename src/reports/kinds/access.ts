@@ -101,7 +101,7 @@ export class AccessSource implements ReportSource {
     for await (const { id, reportedAt } of this.access.agents(question)) grants.use('agent', id, reportedAt);
     const logins = new Map(sessions.toSorted(byTime).map(({ login, at }) => [login?.credential ?? '', at]));
     const inUse = scope.kind === 'all' ? null : await this.access.credentialsInUse(question, scope.customerId);
-    // The provider's other keys and its jump hosts do not lead to this customer.
+    // The provider's other keys and its jump hosts do not lead to this customer's hosts.
     const concerns = ({ kind, id, customerId, fingerprint = '' }: Grant): boolean =>
       inUse === null ||
       customerId !== null ||

@@ -79,7 +79,7 @@ export class AvailabilitySource implements ReportSource {
       const measured = measuredPartOf(account);
       const wasRemoved = account.withoutVote.length > 0;
       if (!hasDevice && (hadDevice || wasRemoved)) offboarded.add(clusterId);
-      if (wasRemoved && sumOf(measured.times) === 0) continue;
+      if (wasRemoved && withoutVoteMs(account) === account.until - period.from) continue;
       const isUnknown = measured.times.unknown === sumOf(measured.times);
       const isLater = account.firstCheckAt !== null && account.firstCheckAt >= account.until;
       if (isUnknown && (!hasDevice || isLater) && !hadDevice) continue;

@@ -96,7 +96,7 @@ export class Grants {
         this.use('signer', data.fingerprint, at);
         return hold('window', data.permitId, { name: data.signer, until: data.until });
       case 'access-window.closed':
-        if (isOfOneCustomer || this.open.get(`window ${data.permitId}`)?.[0]?.customerId === event.customerId)
+        if (isOfOneCustomer || this.heldBy('window', data.permitId)[0]?.customerId === event.customerId)
           hold('window', data.permitId);
         return;
       case 'invitation.created':
@@ -126,12 +126,16 @@ export class Grants {
   }
 
   use(kind: Grant['kind'], id: string, at: Instant | null): void {
-    for (const grant of this.open.get(`${kind} ${id}`) ?? []) grant.lastUsedAt = at;
+    for (const grant of this.heldBy(kind, id)) grant.lastUsedAt = at;
+  }
+
+  private heldBy(kind: Grant['kind'], id: string): Grant[] {
+    return this.open.get(`${kind} ${id}`) ?? [];
   }
 
   /** @param held all that gives access under this id from now on */
   private hold({ at, customerId }: GrantEvent, kind: Grant['kind'], id: string, held: readonly Held[]): void {
-    const before = this.open.get(`${kind} ${id}`) ?? [];
+    const before = this.heldBy(kind, id);
     const after = held.map(({ until, ...one }): Grant => {
       const kept = before.find(
         (old) => old.name === one.name && old.fingerprint === one.fingerprint && old.user === one.user,

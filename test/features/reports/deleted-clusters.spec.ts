@@ -11,7 +11,7 @@ import { readJson, type JsonReport } from './reports-app.ts';
 onEachDatabase('an availability report', (start) => {
   let app: JobsApp;
   let period: { from: string; to: string };
-  /** A cluster that lost its vote for an hour and has since been off-boarded. */
+  /** A cluster that lost its vote for an hour, was at risk during maintenance, and has since been off-boarded. */
   beforeEach(async () => {
     app = await startJobsApp({ start });
     const begun = plus(app.clock.now(), -2 * DAY_MS);
@@ -25,6 +25,7 @@ onEachDatabase('an availability report', (start) => {
       .expect(201);
     await app.ended(await app.onboard());
     await putState(app, app, 'ok');
+    await putTransition(app, app, plus(app.clock.now(), MINUTE_MS / 2), 'at-risk');
     app.clock.advance(MINUTE_MS);
     await app.ended(await app.offboard());
     app.clock.advance(MINUTE_MS);
@@ -51,7 +52,10 @@ onEachDatabase('an availability report', (start) => {
     const { agent } = await app.tokenFor({ scopes: ['report'], customerId: app.customerId });
     for (const after of [await read(), await read(agent)]) {
       expect(after.summary).toEqual(before.summary);
-      expect(after.tables['interruptions']).toMatchObject([{ worst: 'absent' }, { worst: 'unknown', to: null }]);
+      expect(after.tables['interruptions']).toMatchObject([
+        { worst: 'absent' },
+        { worst: 'degraded', lengthSeconds: 30 },
+      ]);
       const expected: Record<string, unknown> = { ...cluster, deletedAt };
       if (after.customer) delete expected['customer'];
       expect(after.tables['clusters']).toEqual([expected]);

@@ -89,11 +89,12 @@ onEachDatabase('a report', (start) => {
     expect(certificates.tables['certificates']).toMatchObject([
       { state: 'installed', purpose: 'client', origin: 'ours' },
       { state: 'installed', purpose: 'client', origin: 'ours' },
+      { state: 'installed', purpose: 'ca', origin: 'ours' },
     ]);
     const rotations = await read(owner, { kind: 'rotations' });
     expect(rotations.tables['rotations']).toMatchObject([{ kind: 'rotate', state: 'done', reason: 'asked' }]);
-    expect(rotations.tables['issued']).toHaveLength(4);
-    expect(rotations.summary).toMatchObject({ jobs: 1, done: 1, issued: 4 });
+    expect(rotations.tables['issued']).toHaveLength(5);
+    expect(rotations.summary).toMatchObject({ jobs: 1, done: 1, issued: 5 });
   });
 
   it('of access has all requests and logins', async () => {
@@ -111,7 +112,7 @@ onEachDatabase('a report', (start) => {
     expect(JSON.stringify(tables)).not.toContain('PRIVATE KEY');
   });
 
-  it('of access for one customer shows only tokens that affected it', async () => {
+  it('of access for one customer has no token that was created after the period', async () => {
     await app.tokenFor({ scopes: ['read'] });
     const { tables } = await read(owner, { kind: 'access' });
     expect(tables['tokens']?.length).toBe(2);

@@ -101,12 +101,12 @@ const tokensTable = (tokens: readonly TokenInReport[], words: Words): Table => {
     field('token', 'text', ({ name }) => name, { width: 24 }),
     field('scopes', 'text', ({ scopes }) => scopes.join(', '), { width: 14 }),
     field('owner', 'text', ({ owner }) => owner ?? theMsp, { width: 18 }),
-    field('notBefore', 'time', ({ createdAt }) => createdAt),
     field('expiresAt', 'time', ({ expiresAt }) => expiresAt),
-    field('revokedAt', 'time', ({ revokedAt }) => revokedAt),
     field('lastUsedAt', 'time', ({ lastUsedAt }) => lastUsedAt),
     field('actions', 'count', ({ actions }) => actions, { width: 12 }),
     field('addresses', 'text', ({ addresses }) => shownAddresses(addresses), { width: 17 }),
+    field('notBefore', 'time', ({ createdAt }) => createdAt),
+    field('revokedAt', 'time', ({ revokedAt }) => revokedAt),
   ]);
 };
 
@@ -116,8 +116,8 @@ const grantsTable = (grants: readonly GrantInReport[], words: Words): Table => {
   const rows = Object.keys(LISTED_ACCESS).flatMap((kind) => sorted.filter((one) => one.kind === kind));
   return tableOf({ key: 'grants', title, about, empty }, rows, words, (field) => [
     field('kind', 'word', ({ kind }) => kind, { names: grantKinds, width: 15 }),
-    field('name', 'text', ({ name }) => name, { width: 46 }),
-    field('rights', 'text', ({ rights }) => rights, { width: 28 }),
+    field('name', 'text', ({ name }) => name, { width: 54 }),
+    field('rights', 'text', ({ rights }) => rights, { width: 24 }),
     field('owner', 'text', ({ owner }) => owner ?? theMsp, { width: 16 }),
     field('notBefore', 'time', ({ from }) => from),
     field('notAfter', 'time', ({ to }) => to),

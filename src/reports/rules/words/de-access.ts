@@ -59,7 +59,7 @@ export const DE_ACCESS = {
     'Zugänge sind durch den SHA-256-Fingerabdruck ihres öffentlichen Schlüssels bezeichnet.',
     'Die Anmeldegruppen entsprechen den heutigen Einstellungen. Frühere Einstellungen werden nicht erfasst, und die Mitglieder einer Gruppe kennt nur der Identitätsanbieter.',
     'Die letzte Nutzung eines SSH-Schlüssels ist die letzte Anmeldung eines Auftrags im Zeitraum, die einer Person ihre letzte Aktion darin. Die Nutzung von Gruppen, Zugriffsfenstern, Tunneln, Jump-Hosts und Statuslinks wird nicht erfasst. Versionen bis 1.2.0 haben weder Abweisungen noch die letzte Nutzung eines gelöschten Tokens erfasst.',
-    'Der Bericht eines Kunden enthält einen SSH-Schlüssel des Dienstleisters, wenn die Hosts oder Arbiter des Kunden ihn heute verwenden oder ein Auftrag ihn im Zeitraum verwendet hat. Konten und Schlüssel, die ohne Umpire auf einen Host kamen, sind nicht bekannt. Ein eingeschränkter Knoten akzeptiert einen entfernten Unterzeichner, bis Umpire seine Einschränkung aktualisiert hat.',
+    'Der Bericht eines Kunden enthält einen SSH-Schlüssel des Dienstleisters, wenn die Hosts oder Arbiter des Kunden ihn heute verwenden oder ein Auftrag ihn im Zeitraum verwendet hat. Die Jump-Hosts der Arbiter enthält er nicht. Konten und Schlüssel, die ohne Umpire auf einen Host kamen, sind nicht bekannt. Ein eingeschränkter Knoten akzeptiert einen entfernten Unterzeichner, bis Umpire seine Einschränkung aktualisiert hat.',
     'Der Bericht eines Kunden enthält auch die Abweisungen von Token des Dienstleisters und von unbekannten Absendern, gleich welchen Kunden sie betrafen. Namen und Adressen unbekannter Absender zeigt er nicht. Ein widerrufenes Token gilt als unbekannt.',
   ],
   unlisted: {

@@ -59,7 +59,7 @@ export const FR_ACCESS = {
     'Un identifiant est désigné par l’empreinte SHA-256 de sa clé publique.',
     'Les groupes de connexion sont ceux des réglages actuels. Les réglages antérieurs ne sont pas consignés, et seul le fournisseur d’identité connaît les membres d’un groupe.',
     'La dernière utilisation d’une clé SSH est la dernière connexion d’une tâche pendant la période, et celle d’une personne sa dernière action dans la période. L’utilisation des groupes, fenêtres d’accès, tunnels, hôtes de rebond et liens d’état n’est pas consignée. Les versions jusqu’à 1.2.0 ne consignaient ni les refus ni la dernière utilisation d’un jeton supprimé.',
-    'Le rapport d’un client contient une clé SSH de l’infogérant si les hôtes ou les arbitres du client l’utilisent aujourd’hui, ou si une tâche l’a utilisée pendant la période. Les comptes et les clés placés sur un hôte sans Umpire ne sont pas connus. Un nœud restreint accepte un signataire retiré tant qu’Umpire n’a pas mis à jour sa restriction.',
+    'Le rapport d’un client contient une clé SSH de l’infogérant si les hôtes ou les arbitres du client l’utilisent aujourd’hui, ou si une tâche l’a utilisée pendant la période. Il omet les hôtes de rebond des arbitres. Les comptes et les clés placés sur un hôte sans Umpire ne sont pas connus. Un nœud restreint accepte un signataire retiré tant qu’Umpire n’a pas mis à jour sa restriction.',
     'Le rapport d’un client contient aussi les refus opposés aux jetons de l’infogérant et aux expéditeurs inconnus, quel que soit le client visé. Il masque le nom et l’adresse des expéditeurs inconnus. Un jeton révoqué compte comme inconnu.',
   ],
   unlisted: {

@@ -188,7 +188,7 @@ export const FR = {
     },
     notes: [
       'En usage : installé dans la base NSS d’un nœud ou d’un arbitre. Trouvé : installé à cet endroit, mais non émis par Umpire.',
-      'Les certificats remplacés ou écartés ne sont pas listés. Les AC qui ne sont plus de confiance ne le sont pas non plus.',
+      'Les certificats remplacés ou écartés ne sont pas listés. Il en va de même des AC dont la confiance a été retirée.',
       'Le rapport d’un client comprend les certificats de serveur et les AC de ses propres qnetd, et des qnetd partagés dont dépendent ses clusters.',
     ],
   },
