@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { campaignDone, untilVoted } from './arbiter-life.ts';
@@ -22,6 +23,9 @@ interface Certificate {
   readonly serial: string;
   readonly purpose: string;
   readonly caId: string;
+}
+interface Report {
+  readonly tables: Readonly<Record<string, readonly Readonly<Record<string, string | number | null>>[]>>;
 }
 
 /** The service dies in its first onboarding. Starting it that way saves a restart. */
@@ -156,6 +160,37 @@ describeWorld('The lifecycle of a cluster', options, (world) => {
     await offboardCleanly(world(), 'duo', clusterId);
     for (const node of nodes()) expect(await node.readFile(CONF)).not.toMatch(/device \{/);
     expect(await installed('client')).toEqual([]);
+  });
+
+  it('reports all access and certificates, and no outage for the off-boarding (invariant 54)', async () => {
+    const { client } = world();
+    const { customerId } = await client.get<{ customerId: string }>(`/v1/clusters/${clusterId}`);
+    await client.post('/v1/tokens', { name: 'an idle admin', scopes: ['admin'] });
+    const period = { from: new Date(Date.now() - 86_400_000).toISOString(), to: new Date().toISOString() };
+    const report = async (kind: string): Promise<Report['tables']> => {
+      const { id } = await client.post<{ id: string }>('/v1/reports', { kind, format: 'json', customerId, ...period });
+      await expect.poll(async () => (await client.get(`/v1/reports/${id}`))['state'], { timeout: 90_000 }).toBe('done');
+      return (await client.get<Report>(`/v1/reports/${id}/file`)).tables;
+    };
+    const has = (row: object): unknown => expect.objectContaining(row);
+
+    const { tokens, grants = [], sessions = [] } = await report('access');
+    expect(tokens).toContainEqual(has({ token: 'an idle admin', scopes: 'admin' }));
+    expect(sessions).not.toEqual([]);
+    for (const { credential } of sessions) expect(grants.map(({ name }) => name).join()).toContain(credential);
+
+    const onArbiter = await world().lab.arbiter.run('certutil -L -d sql:/etc/corosync/qnetd/nssdb -n "QNetd Cert" -a');
+    const { issued = [], rotations } = await report('rotations');
+    const serials = issued.map(({ serial }) => BigInt(`0x${String(serial)}`));
+    expect(serials).toContain(BigInt(`0x${new X509Certificate(onArbiter.stdout).serialNumber}`));
+    expect(issued).toContainEqual(has({ purpose: 'ca' }));
+    expect(rotations).toContainEqual(has({ kind: 'rotate', state: 'done' }));
+
+    const { items } = await client.get<{ items: { startedAt: string }[] }>('/v1/jobs?kind=offboard&state=done');
+    const { interruptions = [], running } = await report('availability');
+    const startedAt = items[0]?.startedAt ?? '';
+    expect(interruptions.filter(({ from, to }) => to === null || String(from) >= startedAt)).toEqual([]);
+    expect(running).toContainEqual(has({ removedAt: expect.any(String) as unknown }));
   });
 
   it(

@@ -6,6 +6,7 @@ import { PLANS } from './plans.ts';
 import { PRIVACY } from './privacy.ts';
 import { QUORUM } from './quorum.ts';
 import { RECOVERY } from './recovery.ts';
+import { REPORTS } from './reports.ts';
 import { SAFEGUARDS } from './safeguards.ts';
 import { VOTES } from './votes.ts';
 
@@ -17,4 +18,5 @@ export const PROMISES_BY_SUBJECT = {
   'Keys and certificates': KEYS,
   Votes: VOTES,
   Privacy: PRIVACY,
+  Reports: REPORTS,
 };
