@@ -93,8 +93,8 @@ import { ScheduledTests1764000122200 } from './1764000122200-scheduled-tests.ts'
 import { WaitingGuests1764000122300 } from './1764000122300-waiting-guests.ts';
 import { SharedEvents1764000123000 } from './1764000123000-shared-events.ts';
 import { ReportZones1764000124000 } from './1764000124000-report-zones.ts';
-import { LastLogCheck1764000125000 } from './1764000125000-last-log-check.ts';
 import { UndeliveredReports1764000124100 } from './1764000124100-undelivered-reports.ts';
+import { LastLogCheck1764000125000 } from './1764000125000-last-log-check.ts';
 import { AuditFeeds1764000126000 } from './1764000126000-audit-feeds.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
@@ -194,7 +194,7 @@ export const MIGRATIONS = [
   WaitingGuests1764000122300,
   SharedEvents1764000123000,
   ReportZones1764000124000,
-  LastLogCheck1764000125000,
   UndeliveredReports1764000124100,
+  LastLogCheck1764000125000,
   AuditFeeds1764000126000,
 ];
