@@ -13,6 +13,8 @@ export interface Failures {
   /** By the reason that the summary gives. */
   readonly byReason: Readonly<Record<string, Spans>>;
   readonly arbiterAway: Spans;
+  /** No node reaches the arbiter, although that is up. */
+  readonly withoutLine: Spans;
   /** The arbiter has failed while a node would have had quorum with its vote. */
   readonly costlyArbiter: Spans;
   /** The site is offline while its nodes run, and while Umpire can see that. */
@@ -39,6 +41,7 @@ export const watchFailures = (site: Site, model: ModelSite, sampler: Sampler): F
       device_stopped: sampler.watch(() => nodes.some((node) => node.isOn && node.device === null)),
     },
     arbiterAway: sampler.watch(() => !arbiter.isOnline),
+    withoutLine: sampler.watch(() => arbiter.isOnline && !nodes.some((node) => node.reaches(arbiter))),
     costlyArbiter: sampler.watch(
       () => hasArbiterFailed() && canBeSeen() && !sight.hasQuorum(model) && nodes.some(({ device }) => device),
     ),
@@ -58,7 +61,7 @@ const spanOf = ({ from, to }: { readonly from: string; readonly to: string | nul
 });
 
 export const wrongReasons = (failures: Failures, truth: readonly TrueEvent[], record: RunRecord): Violation[] => {
-  const { site, byReason, arbiterAway, costlyArbiter, visiblyOffline } = failures;
+  const { site, byReason, arbiterAway, withoutLine, costlyArbiter, visiblyOffline } = failures;
   const { events = [], summaryReport } = record.answers[site.cluster] ?? {};
   const rows = summaryReport?.tables.events ?? [];
   const violation = (text: string): Violation => ({
@@ -72,7 +75,8 @@ export const wrongReasons = (failures: Failures, truth: readonly TrueEvent[], re
   ];
   // The nodes need a while to find an arbiter that has returned, and that is no failure of their site.
   const isReconnecting = ({ from, to }: Span): boolean =>
-    arbiterAway.some((away) => away.from <= from && to <= away.to + LAG_MS);
+    arbiterAway.some((away) => away.from <= from && to <= away.to + LAG_MS) &&
+    msWithin(withoutLine, { from, to }) === 0;
   const failedBy = (reason: string): Spans =>
     (byReason[reason] ?? []).filter((span) => reason !== 'site_offline' || !isReconnecting(span));
   const blamed = given.filter(({ kind, reason, ...event }) => {
