@@ -53,7 +53,7 @@ const IN_SUITES = Object.entries({
   'life/events.ts': 'rename_pending',
   'named-arbiter.spec.ts': 'arbiter_address_loopback',
   'new-connections.spec.ts': 'vote_not_restored can_reconnect',
-  'next-start.spec.ts': 'state_not_writable corosync_keys_alike',
+  'next-start.spec.ts': 'state_not_writable corosync_keys_alike might_not_start',
   'login-rules.spec.ts': 'ssh_password_expired',
   'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',
   'packages.spec.ts': 'packages_would_change',

@@ -4,9 +4,11 @@ import { User } from '../cli/user.ts';
 import { untilFormed } from '../lab/formation.ts';
 import type { LabHost } from '../lab/host.ts';
 import { expectAdvice } from './advice.ts';
+import type { Finding } from './client.ts';
 import { shortenDelays } from './fault-table/fleet.ts';
 import { runAdvised } from './restoring.ts';
 import { TOKEN } from './service.ts';
+import { CONF, OF_COROSYNC, OF_QNETD, OF_THE_DEVICE } from './start-faults.ts';
 import { describeWorld, stepsOf, type WorldOptions } from './world.ts';
 
 const OPTIONS: WorldOptions = { env: { UMPIRE_NODES_EVERY_SECONDS: '10' }, isolation: 'per-customer' };
@@ -51,6 +53,16 @@ describeWorld('What runs now must also work next time (invariant 52)', OPTIONS, 
       ({ code, result }) => code === wanted && result !== 'met',
     );
   const ofDevice = (): Promise<CheckView[]> => unmet('device_starts_at_boot');
+  const rotation = (): Promise<{ allowed: boolean; findings: Finding[] }> => {
+    const { arbiterId, customerId } = world().inventory;
+    return world().client.post('/v1/jobs', { kind: 'rotate', arbiterId, options: { customerId }, dryRun: true });
+  };
+  const restartNode = async (): Promise<void> => {
+    expect(await ofDevice()).toEqual([]);
+    await node.run('systemctl reset-failed; systemctl restart corosync corosync-qdevice');
+    await untilFormed([node, peer]);
+    await untilWell();
+  };
   const copyKey = async () =>
     node.run(`umask 077 && echo ${(await peer.run(`base64 -w0 ${KEY}`)).stdout.trim()} | base64 -d >${KEY}`);
 
@@ -95,6 +107,48 @@ describeWorld('What runs now must also work next time (invariant 52)', OPTIONS, 
     await untilWell();
   });
 
+  it('finds two_node beside the device, with a cure after which corosync starts', THOROUGH, async () => {
+    for (const one of [node, peer]) await one.run(`sed -i 's/^quorum {/&\\n  two_node: 1/' ${CONF}`);
+    const found = await ofDevice();
+    expect(found).toMatchObject([node, peer].map(() => ({ evidence: { conflicts: ['quorum.two_node'] } })));
+    await runAdvised(world().service, found[0]?.mend ?? '');
+    await restartNode();
+  });
+
+  it('finds changed options of a device, and does not end it for a hand-over', THOROUGH, async () => {
+    const { cause, says, cure } = OF_THE_DEVICE;
+    await node.run(cause);
+    const [found, plan] = [await ofDevice(), await rotation()];
+    await node.run(cure);
+    expect(found).toMatchObject([{ result: 'failed', mend: expect.stringMatching(says) }]);
+    expect(plan.allowed).toBe(false);
+    expectAdvice(plan.findings, { might_not_start: says });
+    await restartNode();
+  });
+
+  it.for(OF_QNETD)('finds $name of qnetd, does not restart it, and quotes that', THOROUGH, async (fault) => {
+    const { arbiter } = world().lab;
+    await arbiter.run(fault.cause);
+    expect(await failedChecks()).toMatchObject([{ result: 'failed', mend: expect.stringMatching(fault.says) }]);
+    const plan = await rotation();
+    expect(plan.allowed).toBe(false);
+    expectAdvice(plan.findings, { might_not_start: fault.says });
+    await arbiter.run(`systemctl restart ${UNIT}; ! systemctl is-active ${UNIT}`);
+    await untilDiagnosed({ reason: 'qnetd_fails', what: expect.stringMatching(fault.says) });
+    await arbiter.run(`${fault.cure} && systemctl restart ${UNIT} && systemctl is-active ${UNIT}`);
+    expect(await failedChecks()).toEqual([]);
+    await untilWell();
+  });
+
+  it.for(OF_COROSYNC)('finds $name under a running corosync, which starts after the cure', THOROUGH, async (fault) => {
+    await node.run(fault.cause);
+    const [found, keys] = [await ofDevice(), await unmet('corosync_keys_alike')];
+    await node.run(fault.cure);
+    expect(found).toMatchObject([{ result: 'failed', mend: expect.stringMatching(fault.says) }]);
+    expect(keys.map(({ result }) => result)).not.toContain('failed');
+    await restartNode();
+  });
+
   it('quotes the error of a qnetd that keeps failing, and offers a command that works', THOROUGH, async () => {
     const { lab, service } = world();
     await lab.arbiter.run(`${RESTORE_AS_ROOT} && ! systemctl restart ${UNIT}`);
@@ -119,9 +173,7 @@ describeWorld('What runs now must also work next time (invariant 52)', OPTIONS, 
     await node.run(`rm ${KEY}`);
     expect(await ofDevice()).toMatchObject([{ mend: expect.stringContaining(`Copy ${KEY}`) }]);
     await copyKey();
-    expect(await ofDevice()).toEqual([]);
-    await node.run('systemctl restart corosync corosync-qdevice');
-    await untilWell();
+    await restartNode();
   });
 
   it('finds a node with another key, with a cure after which it joins', THOROUGH, async () => {
@@ -129,8 +181,7 @@ describeWorld('What runs now must also work next time (invariant 52)', OPTIONS, 
     expect(await unmet('corosync_keys_alike')).toMatchObject([{ mend: expect.stringContaining('copy that file') }]);
     await copyKey();
     expect(await unmet('corosync_keys_alike')).toEqual([]);
-    await node.run('systemctl restart corosync corosync-qdevice');
-    await untilWell();
+    await restartNode();
   });
 
   it('finds a corosync that could not open its log file, with a cure after which it starts', THOROUGH, async () => {
@@ -142,9 +193,9 @@ describeWorld('What runs now must also work next time (invariant 52)', OPTIONS, 
     const found = await ofDevice();
     expect(found).toMatchObject([{ evidence: { obstacles: ['log-denied'] } }]);
     await node.run(/"(mkdir .*)"/.exec(found[0]?.mend ?? '')?.[1] ?? 'false');
-    expect(await ofDevice()).toEqual([]);
-    await node.run('systemctl restart corosync corosync-qdevice');
-    await untilWell();
+    await restartNode();
+    // The peer has never started with that file, and the checks have left no trace there.
+    expect((await peer.run('ls /var/log/corosync; journalctl -q -t corosync | grep exiting; true')).stdout).toBe('');
   });
 
   it('finds a damaged database under a running device, with a cure after which it starts', THOROUGH, async () => {

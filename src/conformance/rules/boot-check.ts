@@ -1,27 +1,52 @@
+import { CONFLICTING } from '../../corosync/conf/converge.ts';
+import type { ConfView } from '../../corosync/conf/read.ts';
 import { answer, type Sections } from '../../corosync/facts/sections.ts';
+import {
+  describeUnitObstacle,
+  DEVICE_UNIT,
+  startObstaclesIn,
+  type StartObstacle,
+} from '../../corosync/facts/start-needs.ts';
 import type { InstancePlace } from '../../corosync/qnetd/instance-place.ts';
 import type { Action } from '../../kernel/action.ts';
 import { unlessQnetdIsNeeded } from '../../kernel/guarded-commands.ts';
 import { failed, met, unknown, type Check, type CheckVerdict } from './check.ts';
-import { commands } from './fixes.ts';
+import { byRunning, commands } from './fixes.ts';
 
 const OF_UNITS = ['disabled', 'masked', 'missing', 'requirement-masked', 'condition-failed'] as const;
-/** From `start-needs.sh`. */
-const OF_FILES = ['database-denied', 'database-damaged', 'key-missing', 'log-denied'] as const;
-const OBSTACLES = [...OF_UNITS, ...OF_FILES];
-export type BootObstacle = (typeof OBSTACLES)[number];
+/** From `unit-needs.sh` and `start-needs.sh`. */
+const OF_FILES = [
+  'program-missing',
+  'environment-missing',
+  'options-changed',
+  'database-denied',
+  'database-damaged',
+  'config-refused',
+  'key-missing',
+  'log-denied',
+] as const;
+const KINDS = [...OF_UNITS, ...OF_FILES];
+type Kind = (typeof KINDS)[number];
 
-const isObstacle = (word: string): word is BootObstacle => OBSTACLES.some((known) => known === word);
+export interface BootObstacle extends StartObstacle {
+  readonly kind: Kind;
+  /** If it is the obstacle of another unit, which the daemon needs. */
+  readonly unit?: string;
+}
 
-/** The output of `boot_obstacles` and of the daemon's needs; null if it is not understood. */
+const isKnown = (obstacle: StartObstacle): obstacle is BootObstacle => KINDS.some((kind) => kind === obstacle.kind);
+
+/** A restricted node runs the script without some of these sections until the new one is signed. */
+const NEEDS = [['corosyncNeeds', 'corosync.service'], ['unitNeeds'], ['needs']] as const;
+
+/** The output of `boot_obstacles` and of the daemon's needs; null if it is not understood, or if it is incomplete and shows no obstacle. */
 export const bootObstaclesOf = (sections: Sections): readonly BootObstacle[] | null => {
   const text = answer(sections, 'boot')?.trim() ?? '';
-  // A restricted node runs the script without this section until the new one is signed.
-  const needs = sections.has('needs') ? answer(sections, 'needs') : '';
-  if (needs === null) return null;
-  const ofUnits = text === 'ready' ? [] : text.split(' ', OF_UNITS.length);
-  const words = [...ofUnits, ...needs.split('\n', OF_FILES.length).filter(Boolean)];
-  return words.every(isObstacle) ? words : null;
+  const ofUnits = text === 'ready' ? [] : text.split(' ', OF_UNITS.length).map((kind) => ({ kind, detail: '' }));
+  const ofNeeds = NEEDS.flatMap(([name, unit]) => startObstaclesIn(sections, name).map((one) => ({ ...one, unit })));
+  const found: readonly StartObstacle[] = [...ofUnits, ...ofNeeds];
+  const isComplete = NEEDS.every(([name]) => !sections.has(name) || answer(sections, name) !== null);
+  return found.every(isKnown) && (isComplete || found.length > 0) ? found : null;
 };
 
 interface Daemon {
@@ -30,10 +55,10 @@ interface Daemon {
   /** The job that enables it. */
   readonly repair: Action;
   /** For the files that it reads at its start. */
-  readonly cures: Readonly<Partial<Record<BootObstacle, string>>>;
+  readonly cures: Readonly<Partial<Record<Kind, string>>>;
 }
 
-const adviceOn = (obstacle: BootObstacle, { unit, packageName, repair, cures }: Daemon): string | undefined =>
+const adviceOn = (kind: Kind, { unit, packageName, repair, cures }: Daemon): string | undefined =>
   ({
     disabled: `${unit} is not enabled. Run "${repair.command}", which enables it without a restart.`,
     masked: `${unit} is masked. Run "${repair.command}", which unmasks and enables it without a restart.`,
@@ -41,15 +66,22 @@ const adviceOn = (obstacle: BootObstacle, { unit, packageName, repair, cures }: 
     'requirement-masked': `${unit} requires corosync.service, which is masked. Run "systemctl unmask corosync.service" on the node.`,
     'condition-failed': `A condition of ${unit} is not met. "systemctl cat ${unit}" on the host lists its conditions.`,
     ...cures,
-  })[obstacle];
+  })[kind];
+
+const cureOfFile = (obstacle: BootObstacle, { unit, cures }: Daemon): string | undefined => {
+  const cure = cures[obstacle.kind];
+  if (!cure) return describeUnitObstacle(obstacle.unit ?? unit, obstacle) ?? undefined;
+  return obstacle.detail ? `${cure} "corosync -t" says: “${obstacle.detail}”` : cure;
+};
 
 /** Whether a daemon that runs now would also run after a reboot. */
-const bootVerdict = (obstacles: readonly BootObstacle[] | null, daemon: Daemon): CheckVerdict => {
+const bootVerdict = (found: readonly BootObstacle[] | null, daemon: Daemon): CheckVerdict => {
   const { unit } = daemon;
-  if (obstacles === null) return unknown({ unit, why: 'the state of the unit could not be read' });
-  if (obstacles.length === 0) return met({ unit });
+  if (found === null) return unknown({ unit, why: 'the unit could not be read, or its files could not be tested' });
+  if (found.length === 0) return met({ unit });
+  const obstacles = found.map(({ kind }) => kind);
   // The fix for a file may be a script, so it cannot be joined with other advice. The next check names the other obstacles.
-  const fileFix = obstacles.map((obstacle) => daemon.cures[obstacle]).find(Boolean);
+  const fileFix = found.map((obstacle) => cureOfFile(obstacle, daemon)).find(Boolean);
   const advice = fileFix ?? obstacles.map((obstacle) => adviceOn(obstacle, daemon)).join(' ');
   const isRepairable = obstacles.every((obstacle) => obstacle === 'disabled' || obstacle === 'masked');
   return failed(isRepairable ? { mend: advice, action: daemon.repair } : advice, { unit, obstacles });
@@ -90,6 +122,8 @@ export const QNETD_STARTS_AT_BOOT: Check<QnetdSeen> = {
 };
 
 const deviceCures = (repair: Action): Daemon['cures'] => ({
+  'config-refused':
+    'corosync would not start, because it refuses its configuration. Do not restart or reload it until you have corrected that.',
   'key-missing':
     'corosync would not start, because its key is missing or too short. Copy /etc/corosync/authkey, or the file that totem.keyfile names, from another node. Do not generate a new one.',
   'log-denied':
@@ -97,13 +131,36 @@ const deviceCures = (repair: Action): Daemon['cures'] => ({
   'database-damaged': `The device would not start, because its database is damaged. Run "${repair.command}", which builds a new one.`,
 });
 
-export const DEVICE_STARTS_AT_BOOT: Check<{ probe: Probed; repair: Action }> = {
+/** What votequorum refuses beside a device when it starts (votequorum_readconfig). `corosync -t` does not load it. */
+const conflictsIn = ({ quorum }: ConfView): string[] => {
+  if (!quorum.device) return [];
+  const conflicts = {
+    two_node: quorum.twoNode,
+    expected_votes: quorum.expectedVotes !== null && quorum.expectedVotes - (quorum.device.votes ?? 1) < 2,
+    auto_tie_breaker: quorum.autoTieBreaker,
+    last_man_standing: quorum.lastManStanding,
+    allow_downscale: quorum.allowDownscale,
+  };
+  return Object.entries(conflicts).flatMap(([key, isSet]) => (isSet ? `quorum.${key}` : []));
+};
+
+const conflictVerdict = (conflicts: readonly string[], repair: Action): CheckVerdict => {
+  const why = `corosync would not start, because corosync.conf has ${conflicts.join(' and ')} beside the device.`;
+  const isRepairable = conflicts.every((key) => CONFLICTING.includes(key));
+  const fix = isRepairable ? byRunning(repair, why) : `${why} Remove that from the file on every node.`;
+  return failed(fix, { unit: 'corosync.service', conflicts });
+};
+
+export const DEVICE_STARTS_AT_BOOT: Check<{ probe: Probed & { readonly config: ConfView | null }; repair: Action }> = {
   code: 'device_starts_at_boot',
-  check: ({ probe, repair }) =>
-    bootVerdict(probe.bootObstacles, {
-      unit: 'corosync-qdevice.service',
+  check: ({ probe: { config, bootObstacles }, repair }) => {
+    const conflicts = config ? conflictsIn(config) : [];
+    if (conflicts.length > 0 && !bootObstacles?.length) return conflictVerdict(conflicts, repair);
+    return bootVerdict(bootObstacles, {
+      unit: DEVICE_UNIT,
       packageName: 'corosync-qdevice',
       repair,
       cures: deviceCures(repair),
-    }),
+    });
+  },
 };

@@ -13,7 +13,7 @@ export const hasSettingsOf = ({ net, votes }: ConfDevice, wanted: NetDevice): bo
   net.algorithm === wanted.algorithm;
 
 /** corosync tolerates these beside a device until its next start. */
-const CONFLICTING = ['quorum.two_node', 'quorum.expected_votes'];
+export const CONFLICTING: readonly string[] = ['quorum.two_node', 'quorum.expected_votes'];
 
 /** Gives the existing device these settings and removes options that conflict with it. Every other line stays. */
 export const withSettingsOf = (conf: CorosyncConf, { host, port, tls, algorithm, votes }: NetDevice): CorosyncConf => {

@@ -2,6 +2,7 @@ import type { Instant } from '../../kernel/time.ts';
 import { clockIn } from './clock.ts';
 import { answer, listing, type Sections } from './sections.ts';
 import { signsOf, type Sign } from './signs.ts';
+import { startObstaclesIn, type StartObstacle } from './start-needs.ts';
 
 /** What is read on every host, be it a node or an arbiter. */
 export interface HostFacts {
@@ -19,6 +20,8 @@ export interface HostFacts {
   readonly freeKiB: number | null;
   /** Other reasons not to change this host now; null if unknown. */
   readonly signs: readonly Sign[] | null;
+  /** What would keep its device or its qnetd from starting again. */
+  readonly startObstacles?: readonly StartObstacle[];
 }
 
 export interface Unit {
@@ -45,6 +48,7 @@ export const hostFacts = (
     units: unitsOf(listing(sections, 'units')),
     freeKiB: freeOf(listing(sections, 'space')),
     signs: signsOf(sections, tools),
+    startObstacles: startObstaclesIn(sections, 'unitNeeds'),
   };
 };
 

@@ -20,6 +20,7 @@ section hardware cat /sys/class/net/*/address /sys/class/dmi/id/product_uuid
 section addresses ip -o addr show scope global
 section packages packages corosync corosync-qnetd libnss3-tools nftables
 section units units
+section unitNeeds unit_needs "$qnetd_unit"
 section database nss_database "$qnetd_database"
 section certified find "$qnetd_database/" -maxdepth 1 -name 'cluster-*.crt' -printf '%f\n'
 section openFiles systemctl show -p LimitNOFILESoft --value "$qnetd_unit"

@@ -25,6 +25,7 @@ section machine machine
 section addresses ip -o addr show scope global
 section packages packages corosync corosync-qdevice corosync-qnetd libnss3-tools curl
 section units units
+section unitNeeds unit_needs corosync-qdevice.service
 section config base64 -w0 /etc/corosync/corosync.conf
 section runningVersion corosync-cmapctl totem.config_version totem.cluster_name nodelist.
 section quorum corosync-quorumtool -s

@@ -17,6 +17,8 @@ report_failure() {
   logged=$(timeout -s KILL 1 journalctl -q -b -o cat -n 10 -u "$qnetd_unit" 2>/dev/null) || journals_left=0
   logged=$(printf '%s\n' "$logged" |
     grep -E "^(NSS error|Can't (open NSS DB|acquire lock|create unix socket|initialize qnetd)|Another instance is running)" | tail -n 1)
+  # qnetd logs nothing if systemd cannot run it.
+  [ -n "$logged" ] || [ "$journals_left" = 0 ] || logged=$(unit_needs "$qnetd_unit" | sed -n '1s/^[a-z]*-missing //p')
   [ -z "$logged" ] || section "failure.$qnetd_key" echo "$logged"
 }
 

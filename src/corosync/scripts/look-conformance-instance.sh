@@ -23,6 +23,7 @@ section restarts systemctl show -p NRestarts --value "$qnetd_unit"
 section age age
 section boot boot_obstacles "$qnetd_unit"
 section needs qnetd_needs "$pid"
+section unitNeeds unit_needs "$qnetd_unit"
 section arguments arguments
 section environment environment
 section packages packages libnss3

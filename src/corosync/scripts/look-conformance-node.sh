@@ -14,6 +14,7 @@ section side test -e /etc/corosync/qdevice/umpire-side
 section modes modes
 section boot boot_obstacles corosync-qdevice.service corosync.service
 section needs node_needs "$database"
+section corosyncNeeds corosync_needs
 section keyDigest key_digest
 section support support_state
 section sbd sbd_state

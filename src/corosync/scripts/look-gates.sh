@@ -8,6 +8,7 @@ signs() {
   foreign_edits
   other_umpire "$installation"
 }
+section unitNeeds unit_needs corosync-qdevice.service
 section quorum timeout -s KILL 3 corosync-quorumtool -s
 section hash sum
 section signs signs

@@ -39,7 +39,8 @@ find_key() {
     }' /etc/corosync/corosync.conf 2>/dev/null)
 }
 
-# corosync opens each log file that is named, even with `to_logfile: no`. systemd creates the unit's LogsDirectory before that.
+# Not left to `corosync -t`, which would write to them. corosync opens each log file that is named, even with `to_logfile: no`.
+# systemd creates the unit's LogsDirectory before that.
 logs_open() {
   sed -n 's/^[[:space:]]*logfile[[:space:]]*:[[:space:]]*\(\/.*[^[:space:]]\).*/\1/p' /etc/corosync/corosync.conf | while read -r log; do
     if [ -e "$log" ]; then
@@ -50,17 +51,42 @@ logs_open() {
   done
 }
 
+# Has corosync test its files. With -t it exits before it takes its lock, opens a socket or writes its state (main in main.c). But it
+# does log, so it gets mounts of its own: without syslog, with a /dev/shm for its black box, and with a copy of corosync.conf that
+# logs only to standard error. Sets `accepted`.
+config_needs() {
+  # shellcheck disable=SC2016 # for the inner shell
+  said=$(timeout -s KILL 5 unshare --mount sh -ec '
+    mount -n -t tmpfs test /dev/shm
+    [ ! -e /dev/log ] || mount -n --bind /dev/null /dev/log
+    if [ -e "$1" ]; then
+      sed -E "s,^(\s*logfile\s*:).*,\1 /dev/null,; s,^(\s*to_stderr\s*:\s*)no\s*$,\1yes," "$1" >/dev/shm/copy
+      mount -n --bind /dev/shm/copy "$1"
+    fi
+    exec corosync -t' sh /etc/corosync/corosync.conf 2>&1 </dev/null 4>&-)
+  # COROSYNC_DONE_LOGCONFIGREAD and COROSYNC_DONE_MAINCONFIGREAD in util.h.
+  case $? in 0) accepted=yes && return 0 ;; 7 | 8) ;; *) return 1 ;; esac
+  said=$(printf '%s\n' "$said" | sed '/exiting with status/d; s/.*\[MAIN *\] //; /^[[:space:]]*$/d' | tail -n 1)
+  case $said in *'Could not open /'* | *'Could only read'*) echo "key-missing $said" ;; *) echo "config-refused $said" ;; esac
+}
+
+corosync_needs() {
+  unit_needs corosync.service || return
+  logs_open || echo log-denied
+  config_needs
+}
+
 # Arguments: DATABASE-OF-THE-DEVICE
 node_needs() {
-  find_key
-  case $key in /*) [ "$(stat -L -c %s "$key" 2>/dev/null || echo 0)" -ge 128 ] || echo key-missing ;; esac
-  logs_open || echo log-denied
+  unit_needs corosync-qdevice.service || return
   [ -e "$1/cert9.db" ] || return 0
   database_opens "$1" 'Cluster Cert'
   case $? in 1) echo database-damaged ;; 2) return 1 ;; esac
 }
 
-# After `node_needs`. The key cannot be worked out from this.
+# After `corosync_needs`: a file that corosync refuses does not tell which key it uses. The key cannot be worked out from this.
 key_digest() {
+  [ "${accepted:-}" = yes ] || return 1
+  find_key
   case $key in /*) { echo umpire && cat "$key"; } | sha256sum ;; *) echo none ;; esac
 }

@@ -29,7 +29,7 @@ export const CONFORMANCE = {
   qnetd_starts_at_boot: {
     title: 'qnetd would start after a reboot',
     remedy:
-      'The vote would be gone after a reboot of the arbiter. Run `umpire prepare` for that qnetd. It unmasks and enables the unit, and restarts nothing. Remove a failed condition by hand. If qnetd cannot open its database, run the commands that the check prints.',
+      'The vote would be gone after a reboot of the arbiter. Run `umpire prepare` for that qnetd. It unmasks and enables the unit, and restarts nothing. For a failed condition, a missing file, changed options or its database, do what the check says.',
   },
   runs_steadily: {
     title: 'qnetd does not keep crashing',
@@ -167,7 +167,7 @@ export const CONFORMANCE = {
   device_starts_at_boot: {
     title: 'The device would start after a reboot',
     remedy:
-      'The node would be without the vote after its reboot. Run `umpire reconcile`. Its step `enable-qdevice` unmasks and enables the unit, and restarts nothing. Remove a failed condition, or a mask of corosync, by hand. Copy a missing `authkey` from another node.',
+      'The node would be without the vote after its reboot. Run `umpire reconcile`. Its step `enable-qdevice` unmasks and enables the unit, and restarts nothing. For a failed condition, a mask of corosync, a missing file or a setting that would be refused, do what the check says.',
   },
   ...sharing(
     {

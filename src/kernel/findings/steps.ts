@@ -74,6 +74,10 @@ export const STEPS = {
     remedy: 'See `journalctl -u corosync-qdevice` on that node. If it could not be enabled, check `df -i /etc`.',
     action: onNode('journalctl -u corosync-qdevice'),
   },
+  might_not_start: {
+    message: (subject, { detail }: Detail) => `On ${subject}, ${detail}`,
+    remedy: 'The job would end a daemon that might not start again. Do what the message says, then try again.',
+  },
   qdevice_not_stopped: {
     script: quoteScript,
     remedy: '`systemctl stop corosync-qdevice` failed during an undo. Stop it by hand only if all nodes are online.',

@@ -27,6 +27,32 @@ const probe = () => vi.spyOn(app.umpire.app.get(Steps, { strict: false }).named(
 
 beforeEach(() => void probe().mockResolvedValue(null));
 
+describe('a daemon that might not start again (invariant 52)', () => {
+  const lacksProgram = (address: string): void =>
+    void app.hosts.printed.set(address, { unitNeeds: told('program-missing its program /gone is missing\n') });
+
+  it.each([ARBITER_ADDRESS, addressOf(2)])('on %s is not ended for the rotation of the arbiter', async (address) => {
+    lacksProgram(address);
+    const findings = [{ code: 'might_not_start', message: expect.stringContaining('/gone is missing. Put') }];
+    expect(await plan()).toMatchObject({ allowed: false, findings });
+  });
+
+  it('is not held if that happens after the plan', async () => {
+    app.hosts.before('build-database.sh', () => lacksProgram(addressOf(2)));
+    expect(await rotate()).toMatchObject({ state: 'done' });
+    expect(scripts()).not.toContain('hold-device.sh');
+  });
+
+  it.each([
+    ['restart', false],
+    ['handshake', true],
+  ])('allows a rotation of its cluster by %s: %s', async (proof, allowed) => {
+    lacksProgram(addressOf(2));
+    const request = { kind: 'rotate', clusterId: app.clusterId, options: { proof }, dryRun: true };
+    expect((await app.admin.post('/v1/jobs').send(request)).body).toMatchObject({ allowed });
+  });
+});
+
 describe('a restart of qnetd (invariant 52)', () => {
   it('is refused, with the node and the port, if a new connection is dropped', async () => {
     trialSays(DROPPED);

@@ -2,6 +2,7 @@ import { quorumtool, type QuorumStatus } from '../../../corosync/tools/quorumtoo
 import type { ToolReading } from '../../../corosync/tools/tool.ts';
 import { answer, section, type Sections } from '../../../corosync/facts/sections.ts';
 import { signOf, signsOf, type Sign } from '../../../corosync/facts/signs.ts';
+import { startObstaclesIn, type StartObstacle } from '../../../corosync/facts/start-needs.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { viewsDiffer } from './cluster-gates.ts';
 import { NO_FINDINGS, withoutNulls, type Gate } from './gate.ts';
@@ -16,6 +17,8 @@ export interface NodeGlance {
   /** SHA-256 of corosync.conf in hexadecimal; null if it cannot be read. */
   readonly config: string | null;
   readonly signs: readonly Sign[] | null;
+  /** What would keep the device from starting again. */
+  readonly startObstacles?: readonly StartObstacle[];
 }
 
 export interface GlancedNode {
@@ -29,6 +32,7 @@ export const nodeGlance = (sections: Sections, subject: string): NodeGlance => (
   quorum: quorumtool.parse(section(sections, 'quorum'), subject),
   config: /^([0-9a-f]{64}) /.exec(answer(sections, 'hash') ?? '')?.[1] ?? null,
   signs: signsOf(sections, { quorum: 'corosync' }),
+  startObstacles: startObstaclesIn(sections, 'unitNeeds'),
 });
 
 /** Whether corosync on the node counts the vote of the device. */

@@ -9,7 +9,7 @@ import type { HandedNode } from '../hand-over/node-orders.ts';
 import type { QnetdAddress } from '../hand-over/rules/sides.ts';
 import { tryReconnection } from './new-connections.ts';
 import { clientLines, connectedNodes } from './rules/clients.ts';
-import { allowsHandOver, type ConnectedCluster } from './rules/restart.ts';
+import { allowsHandOver, deviceStartFindings, type ConnectedCluster } from './rules/restart.ts';
 import { section, type Sections } from '../../../corosync/facts/sections.ts';
 import { placeOf, type InstanceIdentity } from '../../../corosync/qnetd/instance-place.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
@@ -148,7 +148,7 @@ export class ConnectedClients {
    * @throws StepFailure if a node could not connect again
    */
   async readyForHandOver(sessionOf: SessionOf, instanceId: string, probe: ClientsProbe): Promise<HeldClients | null> {
-    if (!allowsHandOver(probe.connected)) return null;
+    if (!allowsHandOver(probe.connected) || deviceStartFindings(probe.connected).length > 0) return null;
     const { served, qnetd } = await this.recordsOf(instanceId);
     const held = served.filter((cluster) => probe.connected.some(({ name }) => name === cluster.name));
     if ((await this.permits.windows(held, minutesForJob(2))).length > 0) return null;

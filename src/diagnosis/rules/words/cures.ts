@@ -73,14 +73,14 @@ export const CURES: Readonly<Record<CheckCode, Cure>> = {
   can_run_alone: RECONCILE,
   support_files_current: RECONCILE,
   device_starts_at_boot: {
-    en: 'Reconcile the cluster. Remove a failed condition, or a mask of corosync, by hand. Copy a missing key of corosync from another node.',
-    de: 'Gleichen Sie den Cluster ab. Eine unerfüllte Bedingung oder eine Maskierung von corosync entfernen Sie von Hand. Einen fehlenden Schlüssel von corosync kopieren Sie von einem anderen Knoten.',
-    fr: 'Réconciliez le cluster. Retirez à la main une condition non remplie ou un masquage de corosync. Copiez depuis un autre nœud une clé de corosync manquante.',
+    en: 'Reconcile the cluster, unless the check says what to correct by hand. Until then, do not reboot that node.',
+    de: 'Gleichen Sie den Cluster ab, sofern die Prüfung nicht nennt, was von Hand zu korrigieren ist. Starten Sie diesen Knoten bis dahin nicht neu.',
+    fr: 'Réconciliez le cluster, sauf si le contrôle indique quoi corriger à la main. D’ici là, ne redémarrez pas ce nœud.',
   },
   qnetd_starts_at_boot: {
-    en: 'Prepare that qnetd again. Remove a failed condition by hand. For its database, run the commands that the check gives.',
-    de: 'Bereiten Sie diesen qnetd erneut vor. Eine unerfüllte Bedingung entfernen Sie von Hand. Führen Sie für seine Datenbank die Befehle aus, die die Prüfung nennt.',
-    fr: 'Préparez de nouveau ce qnetd. Retirez à la main une condition non remplie. Pour sa base, exécutez les commandes que donne le contrôle.',
+    en: 'Prepare that qnetd again, unless the check says what to correct by hand. Until then, do not reboot the arbiter.',
+    de: 'Bereiten Sie diesen qnetd erneut vor, sofern die Prüfung nicht nennt, was von Hand zu korrigieren ist. Starten Sie den Arbiter bis dahin nicht neu.',
+    fr: 'Préparez de nouveau ce qnetd, sauf si le contrôle indique quoi corriger à la main. D’ici là, ne redémarrez pas l’arbitre.',
   },
   room_left: {
     en: 'Raise the LimitNOFILE of that qnetd, or move clusters to another.',

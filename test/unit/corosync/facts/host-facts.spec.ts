@@ -51,6 +51,7 @@ describe('the facts of a host', () => {
       units: new Map(),
       freeKiB: null,
       signs: null,
+      startObstacles: [],
     });
   });
 

@@ -1,7 +1,13 @@
 import type { ProofOption } from './proof.ts';
 import { qnetdFindings } from '../../../rules/gates/database-gates.ts';
-import type { ArbiterFound } from '../../../rules/gates/situation.ts';
-import { restartFindings, type ConnectedCluster } from '../../../steps/qnetd/rules/restart.ts';
+import { seenArbiter, type ArbiterFound } from '../../../rules/gates/situation.ts';
+import {
+  allowsHandOver,
+  deviceStartFindings,
+  restartFindings,
+  type ConnectedCluster,
+} from '../../../steps/qnetd/rules/restart.ts';
+import { startFindings } from '../../../../corosync/facts/start-needs.ts';
 import { error, hasError, type Finding } from '../../../../kernel/finding.ts';
 
 export interface ServerSituation {
@@ -13,8 +19,16 @@ export interface ServerSituation {
 /** Why an arbiter cannot get a new server certificate now, with a finding for each cluster that it has to wait for. */
 export const serverFindings = ({ arbiter, connected, proof }: ServerSituation): Finding[] => {
   if (proof === 'handshake') return [startOnly(arbiter.name)];
-  const findings = qnetdFindings(arbiter);
-  return hasError(findings) ? findings : [...findings, ...restartFindings(connected)];
+  const findings = [
+    ...qnetdFindings(arbiter),
+    ...startFindings(arbiter.name, arbiter.place.unit, seenArbiter(arbiter)?.startObstacles),
+  ];
+  if (hasError(findings)) return findings;
+  return [
+    ...findings,
+    ...restartFindings(connected),
+    ...(allowsHandOver(connected) ? deviceStartFindings(connected) : []),
+  ];
 };
 
 const startOnly = (subject: string): Finding => error('proof_not_possible', subject, { target: 'arbiter' });

@@ -1,6 +1,7 @@
 import { databaseFindings, votesWithoutDevices, forecastOf } from '../../../rules/gates/database-gates.ts';
 import { seenNodes, type DeviceSituation } from '../../../rules/gates/situation.ts';
 import type { PlanResult } from '../../../rules/jobs/plan.ts';
+import { DEVICE_UNIT, startFindings } from '../../../../corosync/facts/start-needs.ts';
 import { hasError } from '../../../../kernel/finding.ts';
 import { proofFor, type RotationProof, type ProofOption } from './proof.ts';
 
@@ -19,7 +20,14 @@ export interface RotationSituation extends DeviceSituation {
 export const decideRotation = (situation: RotationSituation): PlanResult<RotationDecision> => {
   const nodes = seenNodes(situation.nodes);
   const proofs = nodes.map((node) => [node.id, proofFor(situation.proof, node)] as const);
-  const findings = [...databaseFindings(situation), ...proofs.flatMap(([, proof]) => proof.findings)];
+  const restarted = nodes.filter(({ id }) =>
+    proofs.some(([of, proof]) => of === id && proof.ok && proof.value === 'restart'),
+  );
+  const findings = [
+    ...databaseFindings(situation),
+    ...proofs.flatMap(([, proof]) => proof.findings),
+    ...restarted.flatMap(({ address, facts }) => startFindings(address, DEVICE_UNIT, facts.startObstacles)),
+  ];
   const quorum = forecastOf(situation);
   if (hasError(findings)) return { decision: null, findings, quorum };
   const chosen = new Map(proofs.flatMap(([id, proof]) => (proof.ok ? [[id, proof.value] as const] : [])));

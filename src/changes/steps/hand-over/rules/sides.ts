@@ -2,6 +2,7 @@ import type { SeenNode } from '../../../rules/gates/situation.ts';
 import type { Side } from './protocol.ts';
 import type { DeviceNet } from '../../../../corosync/conf/read-device.ts';
 import type { DeviceStatus } from '../../../../corosync/tools/umpire-device.ts';
+import { DEVICE_UNIT, startFindings } from '../../../../corosync/facts/start-needs.ts';
 import { error, type Finding } from '../../../../kernel/finding.ts';
 
 /** Where a device connects, and how. */
@@ -60,7 +61,10 @@ export const sideOf = (
 const MIN_TIMEOUT_MS = 10_000;
 
 export const handOverObstacles = (nodes: readonly SeenNode[]): Finding[] =>
-  nodes.flatMap(({ address, facts: { device } }) => {
-    if (device.kind !== 'known' || device.value.heartbeatMs >= MIN_TIMEOUT_MS) return [];
+  nodes.flatMap(({ address, facts: { device, startObstacles } }) => {
+    // A device that is down has no vote to lose, and the job may be what installs it again.
+    if (device.kind === 'down') return [];
+    if (device.kind !== 'known' || device.value.heartbeatMs >= MIN_TIMEOUT_MS)
+      return startFindings(address, DEVICE_UNIT, startObstacles);
     return error('device_timeout_too_short', address, { timeoutMs: device.value.heartbeatMs });
   });

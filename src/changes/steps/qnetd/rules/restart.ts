@@ -1,4 +1,5 @@
 import { error, type Finding } from '../../../../kernel/finding.ts';
+import { DEVICE_UNIT, startFindings } from '../../../../corosync/facts/start-needs.ts';
 import type { QuorumStatus } from '../../../../corosync/tools/quorumtool.ts';
 import { ownVotes } from '../../../../votes/rules/opinion.ts';
 import { alreadyLost, byVotes, notKnown, type RestartImpact } from '../../../../votes/rules/restart-impact.ts';
@@ -53,3 +54,11 @@ const MAX_HANDED_NODES = 16;
 export const allowsHandOver = (connected: readonly ConnectedCluster[]): boolean =>
   connected.flatMap(({ nodes }) => nodes ?? []).length <= MAX_HANDED_NODES &&
   connected.every(({ nodes }) => nodes !== null && stepFindings(nodes).length === 0 && nodes.every(hasVote));
+
+/** Why the devices must not be ended for a hand-over. */
+export const deviceStartFindings = (connected: readonly ConnectedCluster[]): Finding[] =>
+  connected
+    .flatMap(({ nodes }) => nodes ?? [])
+    .flatMap(({ address, found }) =>
+      'facts' in found ? startFindings(address, DEVICE_UNIT, found.facts.startObstacles) : [],
+    );
