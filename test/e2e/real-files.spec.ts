@@ -66,6 +66,18 @@ describeWorld('Clusters as other tools and people set them up', {}, (world) => {
     await thereAndBack(fixture('crmsh-4.4'));
   });
 
+  it('names an edit that was not loaded, and none of the settings that corosync stores otherwise (invariant 53)', async () => {
+    const old = `  rrp_mode: passive\n  interface {\n    ringnumber: 0\n    bindnetaddr: 10.77.1.0\n    knet_link_priority: 05\n  }\n`;
+    const text = PCS.replace('totem {\n', `$&${old}`).replace(
+      'logging {\n',
+      '$&  logger_subsys {\n subsys: QUORUM\n debug: off\n }\n',
+    );
+    await formWith(text);
+    expect(await refusals()).toEqual([]);
+    await rewrite(nodes(), () => text.replace('totem {\n', '$&  token: 60000\n  netmtu: 1400\n'));
+    expect(await refusals()).toMatchObject([saying('runs in: totem.token.')]);
+  });
+
   it('onboards and off-boards the file of pcs through a symbolic link (invariants 1, 9)', async () => {
     await formWith(PCS);
     await onNodes(`mv ${CONF} /root/kept.conf && ln -s /root/kept.conf ${CONF}`);

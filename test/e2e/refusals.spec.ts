@@ -194,7 +194,11 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
       if (corrected === text) return;
       await write(corrected);
       await firstOf(nodes).run('corosync -t');
+      // This correction adds a setting, and no job loads one for somebody else.
+      const addsSetting = code === 'logger_subsys_missing';
+      if (addsSetting) await firstOf(nodes).run('corosync-cfgtool -R');
       await allowedAgain(world(), 'duo', clusterId);
+      if (addsSetting) await write(text).then(() => firstOf(nodes).run('corosync-cfgtool -R'));
     });
   });
 

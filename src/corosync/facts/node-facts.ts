@@ -1,4 +1,5 @@
 import type { RunningNode } from '../conf/read-nodes.ts';
+import type { RunningSettings } from '../conf/running-settings.ts';
 import { qdeviceTool, type QdeviceStatus } from '../tools/qdevice-tool.ts';
 import { quorumtool, type QuorumStatus } from '../tools/quorumtool.ts';
 import type { ToolReading } from '../tools/tool.ts';
@@ -12,7 +13,7 @@ import { forcedVotesOf, type ForcedVotes } from './forced-votes.ts';
 import { guestsOf, routerGuestsOf, type Guest } from './guests.ts';
 import { hostFacts, type HostFacts } from './host-facts.ts';
 import { isPveClusterStopped } from './pve-cluster.ts';
-import { runningNodesOf } from './running-nodes.ts';
+import { runningNodesOf, runningSettingsOf } from './running-nodes.ts';
 import { answer, base64Answer, listing, section, type Sections } from './sections.ts';
 import { supportState, type SupportState } from './support-state.ts';
 import { clockIn } from './clock.ts';
@@ -29,6 +30,8 @@ export interface NodeFacts extends HostFacts {
   readonly runningName: string | null;
   /** The nodelist of the running corosync; empty if unknown. */
   readonly runningNodes: readonly RunningNode[];
+  /** Missing if unknown. */
+  readonly runningSettings?: RunningSettings;
   /** The guests of the whole Proxmox VE cluster; null if they could not be read. */
   readonly guests: readonly Guest[] | null;
   /** Those of them through which this node reaches the arbiter; missing if that is not known. */
@@ -61,6 +64,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   versionExit: versionExitIn(section(sections, 'versionExit')) ?? undefined,
   runningName: runningNameOf(answer(sections, 'runningVersion')),
   runningNodes: runningNodesOf(listing(sections, 'runningVersion')),
+  runningSettings: runningSettingsOf(answer(sections, 'cmap')) ?? undefined,
   guests: guestsOf(sections),
   routers: routerGuestsOf(sections) ?? undefined,
   quorum: quorumtool.parse(section(sections, 'quorum'), subject),

@@ -30,7 +30,11 @@ section config base64 -w0 /etc/corosync/corosync.conf
 section runningVersion corosync-cmapctl totem.config_version totem.cluster_name nodelist.
 section quorum corosync-quorumtool -s
 # shellcheck disable=SC2154
-case $code in 0 | 2) section voteSettings vote_settings ;; esac
+case $code in 0 | 2)
+  section voteSettings vote_settings
+  section cmap corosync-cmapctl quorum. nodelist. totem. logging. nozzle.
+  ;;
+esac
 corosync_has_lasted || has_all_members || section versionExit version_exit
 # A device that qnetd refuses sleeps for up to 4.5 s before each new attempt, and does not answer meanwhile (qdevice-model-net.c).
 # The watchdog could take that for a hang, and so block the rotation that repairs it.

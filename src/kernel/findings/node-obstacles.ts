@@ -38,12 +38,14 @@ export const DEVICE_NOT_IN_FILE =
 
 const MOST_KEYS = 8;
 
+const listOfKeys = (keys: readonly string[]): string =>
+  [...keys.slice(0, MOST_KEYS), ...(keys.length > MOST_KEYS ? ['more'] : [])].join(', ');
+
 /** For a file into which Umpire does not write the device back. */
 export const describeDifferences = (keys: readonly string[]): string => {
-  const named = [...keys.slice(0, MOST_KEYS), ...(keys.length > MOST_KEYS ? ['more'] : [])].join(', ');
   const cure =
     keys.length > 0
-      ? `It also differs from what runs in: ${named}. corosync-cmapctl shows the running values. Write them into the file`
+      ? `It also differs from what runs in: ${listOfKeys(keys)}. corosync-cmapctl shows the running values. Write them into the file`
       : 'The copies of the file also differ in comments or layout. Make them the same';
   return `${DEVICE_NOT_IN_FILE} ${cure}, then reconcile the cluster.`;
 };
@@ -51,6 +53,8 @@ export const describeDifferences = (keys: readonly string[]): string => {
 export const configNotRunning = messageByReason({
   device: `${DEVICE_NOT_IN_FILE} Reconcile the cluster first, with no other change.`,
   replaced: (_subject, { differences }: { differences: readonly string[] }) => describeDifferences(differences),
+  edited: (_subject, { differences }: { differences: readonly string[] }) =>
+    `corosync.conf differs from what corosync runs in: ${listOfKeys(differences)}. The job reloads the file, so it would apply that too. Write the running values, which corosync-cmapctl shows, back into the file. If the edit is wanted, apply it first with "corosync-cfgtool -R".`,
   version: (_subject, { running, configured }: { running: string; configured: string }) =>
     `corosync runs version ${running} of its configuration, but the file has version ${configured}: reload or repair it first.`,
   name: 'corosync still runs under another cluster name than the file has, and a device would use that name. Restart corosync on one node at a time.',

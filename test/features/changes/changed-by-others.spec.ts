@@ -20,12 +20,53 @@ beforeEach(async () => {
   app.hosts.calls.length = 0;
 });
 
+const cmapLinesOf = (text: string): string[] => {
+  const conf = parse(text);
+  return [...cmapOf(conf.ok ? conf.value : expect.fail())].map(([key, value]) => `${key} (str) = ${value.text}\n`);
+};
+
+describe('an edit of corosync.conf that corosync has not loaded (invariant 53)', () => {
+  const TOKEN = '  token: 60000\n';
+  const edit = (totem: string, quorum = ''): void => {
+    for (const node of [first, second]) {
+      app.hosts.printed.set(node.address, { cmap: told(cmapLinesOf(node.config).join('')) });
+      node.config = node.config.replace('totem {\n', `$&${totem}`).replace('quorum {\n', `$&${quorum}`);
+    }
+  };
+  const REFUSED = {
+    allowed: false,
+    findings: expect.arrayContaining([
+      expect.objectContaining({ code: 'config_not_running', message: expect.stringContaining('in: totem.token.') }),
+    ]),
+  };
+
+  it('is named by each job that would reload it', async () => {
+    edit(TOKEN, '  two_node: 1\n');
+    expect(await planOf()).toMatchObject(REFUSED);
+    expect(await dryRun(app, { ...request(), kind: 'offboard' })).toMatchObject(REFUSED);
+  });
+
+  it('is named by an onboarding', async () => {
+    await app.ended(await created(app.admin, '/v1/jobs', { ...request(), kind: 'offboard' }, 202));
+    edit(TOKEN);
+    expect(await dryRun(app, { ...request(), kind: 'onboard' })).toMatchObject(REFUSED);
+  });
+
+  it('stops no job that reloads nothing', async () => {
+    edit(TOKEN);
+    expect(await planOf()).toMatchObject({ allowed: true });
+    expect(await dryRun(app, { ...request(), kind: 'rotate' })).toMatchObject({ allowed: true });
+  });
+
+  it('stops no job that changes this very setting', async () => {
+    edit('', '  two_node: 1\n');
+    expect(await reconcile()).toMatchObject({ state: 'done' });
+  });
+});
+
 describe('a corosync.conf that a tool has put back', () => {
   beforeEach(() => {
-    const conf = parse(onboarded);
-    const running = [...cmapOf(conf.ok ? conf.value : expect.fail())].map(
-      ([key, { text }]) => `${key} (str) = ${text}\n`,
-    );
+    const running = cmapLinesOf(onboarded);
     const linesOf = (prefix: string): string => running.filter((line) => line.startsWith(prefix)).join('');
     for (const node of [first, second]) {
       node.config = template;

@@ -1,5 +1,8 @@
+import type { ConfTexts } from '../../../corosync/conf/change.ts';
 import { cmapOf } from '../../../corosync/conf/cmap.ts';
+import { parse } from '../../../corosync/conf/parse.ts';
 import { pveObstacles } from '../../../corosync/conf/pve.ts';
+import { unloadedEdits } from '../../../corosync/conf/running-settings.ts';
 import { error, hasError, type Finding, type Result } from '../../../kernel/finding.ts';
 import { isAmong } from '../../../kernel/ip-address.ts';
 import type { QuorumForecast, PlanResult } from '../jobs/plan.ts';
@@ -117,12 +120,28 @@ const distinct = (findings: readonly Finding[]): Finding[] => [
   ...new Map(findings.map((finding) => [JSON.stringify(finding), finding])).values(),
 ];
 
+/** What a job writes. That of a reconciliation may be nothing. */
+type Writing = ConfTexts | { readonly edit: ConfTexts | null };
+
+const textsIn = (decision: Writing): ConfTexts | null => ('edit' in decision ? decision.edit : decision);
+
+/** A job that writes corosync.conf also reloads it, and with it whatever somebody else has left there (invariant 53). */
+const otherEdits = ({ conf }: ReadConfig, texts: ConfTexts | null, { cluster, nodes }: ClusterSituation): Finding[] => {
+  const after = texts && parse(texts.after.text);
+  if (!after?.ok) return [];
+  const keys = seenNodes(nodes).flatMap(({ facts: { runningSettings } }) =>
+    runningSettings ? unloadedEdits(conf, after.value, runningSettings) : [],
+  );
+  const differences = [...new Set(keys)];
+  return keys.length > 0 ? [error('config_not_running', cluster.name, { reason: 'edited', differences })] : [];
+};
+
 /** Decides a change of corosync.conf: what to write, or why it is refused. */
-export const decideConfig = <Decision>(
-  { nodes }: ClusterSituation,
+export const decideConfig = <Decision extends Writing>(
+  situation: ClusterSituation,
   { obstacles, check, forecast, edit }: ConfigChangeRules<Decision>,
 ): PlanResult<Decision> => {
-  const files = seenNodes(nodes).map((node) => ({ address: node.address, config: configOf(node) }));
+  const files = seenNodes(situation.nodes).map((node) => ({ address: node.address, config: configOf(node) }));
   const broken = files.filter(({ config }) => config?.ok === false);
   if (broken.length > 0) {
     const causes = broken.flatMap(({ address, config }) =>
@@ -137,5 +156,7 @@ export const decideConfig = <Decision>(
   const quorum = forecast(config.value);
   if (hasError(findings)) return { decision: null, findings, quorum };
   const edited = edit(config.value);
-  return { decision: edited.ok ? edited.value : null, findings: [...findings, ...edited.findings], quorum };
+  const texts = edited.ok ? textsIn(edited.value) : null;
+  const all = [...findings, ...edited.findings, ...otherEdits(config.value, texts, situation)];
+  return { decision: edited.ok && !hasError(all) ? edited.value : null, findings: all, quorum };
 };
