@@ -92,6 +92,7 @@ const IN_SUITES = Object.entries({
   'stranded.spec.ts': 'previous_qnetd_away move_unfinished',
   'vote-address.spec.ts': 'vote_address_taken rebuild_needed vote_address_unclear vote_path_closed vote_path_unproven',
   'support-files.spec.ts': 'device_restarts vote_without_dns can_run_alone support_files_current',
+  '../features/conformance/restart-impact.spec.ts': 'restart_loses_vote',
   '../features/conformance/without-alert.spec.ts': 'support_files_due',
   'strangers.spec.ts': 'not_one_cluster membership_not_tested stranger_at_address node_not_vouched not_a_member',
 });

@@ -4,6 +4,7 @@ import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
+import { RiskModule } from '../votes/serve/risk/risk.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { ConformanceController } from './conformance.controller.ts';
@@ -12,6 +13,7 @@ import { InstalledCertificates } from './installed-certificates.ts';
 import { CheckArbiter } from './check-arbiter.ts';
 import { CheckCluster } from './check-cluster.ts';
 import { CompareRevocations } from './compare-revocations.ts';
+import { RestartImpactController } from './restart-impact.controller.ts';
 import { RestoreRevocations } from './restore-revocations.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
 import { WatchConformance } from './watch-conformance.ts';
@@ -20,8 +22,17 @@ import { CheckInstance } from './check-instance.ts';
 import { EarlyChecks } from './early-checks.ts';
 
 @Module({
-  imports: [HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule, JobsModule, FailoverModule],
-  controllers: [ConformanceController],
+  imports: [
+    HostsModule,
+    ArbitersModule,
+    ClustersModule,
+    CertificatesModule,
+    VotesModule,
+    RiskModule,
+    JobsModule,
+    FailoverModule,
+  ],
+  controllers: [ConformanceController, RestartImpactController],
   providers: [
     ConformanceStore,
     ServingQnetd,

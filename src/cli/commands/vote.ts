@@ -116,7 +116,7 @@ export const addVote = (program: Command): void => {
     .command('restart-safe <arbiter>')
     .summary('whether an arbiter may be restarted now')
     .description(
-      'Says whether every cluster would keep quorum without this arbiter. Exits with 1 if not, and with 3 if that is unknown.',
+      'Says whether every cluster would keep quorum without this arbiter, and get its vote back. Exits with 1 if not, and with 3 if that is unknown.',
     )
     .action(action(restartSafe));
 };

@@ -18,6 +18,16 @@ export const RESTARTS = {
       "The cluster needs the arbiter's vote. Bring its nodes back before you stop qnetd. A rotation of the arbiter waits for that.",
     see: ['how-to/arbiters.md#restart-it'],
   },
+  restart_loses_vote: {
+    message: (
+      _subject: string,
+      { place, detail, command }: Detail & { check: string; place: string; command: string },
+    ) =>
+      `The vote would not return after a restart, because a check of ${place} has failed. ${detail} Then check again with "${command}".`,
+    remedy:
+      'qnetd would not start, or a node could not connect again. Fix that first, and repeat the check with `umpire conformance --now`.',
+    see: ['how-to/arbiters.md#restart-it'],
+  },
   restart_impact_unknown: {
     message: messageByReason({
       'not-onboarded': (subject) =>

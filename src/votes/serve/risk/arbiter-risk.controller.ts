@@ -4,14 +4,7 @@ import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../../platform/http/decorators.ts';
 import { type Caller } from '../../../kernel/caller.ts';
 import { idParam } from '../../../platform/http/schemas.ts';
-import {
-  clientPageSchema,
-  clientQuery,
-  presentClients,
-  presentRestartImpact,
-  restartImpactSchema,
-  type ClientQuery,
-} from './risk.schema.ts';
+import { clientPageSchema, clientQuery, presentClients, type ClientQuery } from './risk.schema.ts';
 import { ArbiterRisk } from './arbiter-risk.ts';
 
 @Controller('v1/arbiters/:id')
@@ -20,18 +13,6 @@ export class ArbiterRiskController {
     private readonly risk: ArbiterRisk,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
-
-  @Get('restart-impact')
-  @Operation(
-    'arbiters.restartImpact',
-    'Ask whether an arbiter may be restarted',
-    'Check this before each reboot. A cluster whose state is unknown counts as unsafe.',
-  )
-  @Requires('read')
-  @Answers(200, 'Which clusters would lose quorum if qnetd stopped now.', restartImpactSchema)
-  async impact(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return presentRestartImpact(await this.risk.restartImpact(caller, id));
-  }
 
   @Get('clients')
   @Operation(

@@ -60,7 +60,7 @@ export interface InstanceImpact {
   readonly instance: QnetdInstance;
   readonly safe: boolean;
   readonly clusters: readonly ClusterImpact[];
-  /** Why the list of connected clusters may be incomplete. */
+  /** Why a vote would not return, or the list of connected clusters may be incomplete. */
   readonly findings: readonly Finding[];
 }
 

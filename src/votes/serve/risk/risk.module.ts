@@ -11,6 +11,6 @@ import { RiskStore } from './risk.store.ts';
   imports: [ArbitersModule, ClustersModule, VotesModule],
   controllers: [ArbiterRiskController],
   providers: [RiskStore, InstanceViews, AnswerWhatIf, ArbiterRisk],
-  exports: [AnswerWhatIf],
+  exports: [AnswerWhatIf, ArbiterRisk],
 })
 export class RiskModule {}

@@ -101,10 +101,12 @@ export const presentClients = (listed: ListedClients, { limit, cursor }: ClientQ
 export const restartImpactSchema = resource('RestartImpact', {
   arbiterId: uuid,
   at: time,
-  safe: z.boolean().describe('True only if every cluster is known to keep quorum.'),
+  safe: z
+    .boolean()
+    .describe('True only if every cluster is known to keep quorum, and no check says that its vote would not return.'),
   verdict: z
     .enum(['safe', 'unsafe', 'unknown'])
-    .describe('`unsafe`: a cluster is known to lose quorum. Do not restart on `unknown` either.'),
+    .describe('`unsafe`: a cluster is known to lose quorum, or its vote for good. Do not restart on `unknown` either.'),
   instances: z.array(
     z.object({
       instanceId: uuid,
@@ -113,7 +115,9 @@ export const restartImpactSchema = resource('RestartImpact', {
       safe: z.boolean(),
       findings: z
         .array(findingSchema)
-        .describe('Why the list of connected clusters may be incomplete. If there are any, `safe` is false.'),
+        .describe(
+          'Why a vote would not return, or the list of connected clusters may be incomplete. If there are any, `safe` is false.',
+        ),
       staysQuorate: z.int().describe('The number of clusters that would stay quorate.'),
       wouldLose: z.array(impactSchema),
       notKnown: z.array(impactSchema).describe('Treated as clusters that would lose quorum.'),

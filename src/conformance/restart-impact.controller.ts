@@ -1,0 +1,33 @@
+import { Controller, Get, Param } from '@nestjs/common';
+import type { Caller } from '../kernel/caller.ts';
+import { Database } from '../platform/database/database.ts';
+import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { idParam } from '../platform/http/schemas.ts';
+import { ArbiterRisk } from '../votes/serve/risk/arbiter-risk.ts';
+import { presentRestartImpact, restartImpactSchema } from '../votes/serve/risk/risk.schema.ts';
+import { ConformanceStore } from './conformance.store.ts';
+import { withFailedChecks } from './restart-obstacles.ts';
+
+/** The votes say who needs qnetd during a restart, and the checks whether the vote would return after it. */
+@Controller('v1/arbiters/:id')
+export class RestartImpactController {
+  constructor(
+    private readonly database: Database,
+    private readonly risk: ArbiterRisk,
+    private readonly results: ConformanceStore,
+  ) {}
+
+  @Get('restart-impact')
+  @Operation(
+    'arbiters.restartImpact',
+    'Ask whether an arbiter may be restarted',
+    'Check this before each reboot. A cluster whose state is unknown counts as unsafe.',
+  )
+  @Requires('read')
+  @Answers(200, 'Which clusters would lose quorum if qnetd stopped now.', restartImpactSchema)
+  async impact(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    const impact = await this.risk.restartImpact(caller, id);
+    const failing = await this.results.failingOn(this.database.read, caller.scope, id);
+    return presentRestartImpact(withFailedChecks(impact, failing));
+  }
+}
