@@ -44,6 +44,12 @@ export const RESTARTS = {
     remedy:
       'Do not stop qnetd yet, because unknown clusters may depend on it. Check that Umpire reaches the arbiter, and run `umpire restart-safe` again.',
   },
+  devices_restart_too: {
+    message: (_subject: string, { clusters }: { clusters: readonly string[] }) =>
+      `The job also ends and restarts corosync-qdevice on the nodes of ${clusters.join(', ')}, so that they keep their vote while qnetd restarts.`,
+    remedy: 'Nothing to do. corosync itself keeps running.',
+    see: ['explanation/safety.md#the-hand-over'],
+  },
   restart_keeps_quorum: {
     message: (_subject: string, params: OwnVotes | { allOnline: true }) =>
       'allOnline' in params

@@ -10,7 +10,7 @@ import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { addressOf, ARBITER_ADDRESS } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
-import { startJobsApp, type JobsApp, type Wishes } from './jobs-app.ts';
+import { dryRun, startJobsApp, type JobsApp, type Wishes } from './jobs-app.ts';
 
 let app: JobsApp;
 afterEach(() => app.close());
@@ -46,6 +46,15 @@ const switchOff = (id: number): void => {
 };
 
 describe('a rotation of an arbiter’s server certificate', () => {
+  it('says in its plan that it restarts the devices (invariant 53)', async () => {
+    await onboarded();
+    const { findings, steps } = await dryRun(app, { kind: 'rotate', arbiterId: app.arbiterId });
+    expect(findings).toMatchObject([
+      { code: 'devices_restart_too', message: expect.stringMatching(/corosync-qdevice on the nodes of c1/) },
+    ]);
+    expect(steps).toContainEqual(expect.objectContaining({ title: expect.stringContaining('corosync-qdevice') }));
+  });
+
   it.each([2, 3, 4])(
     'with a cluster of %i nodes connected probes each of them, restarts qnetd once, and waits for all',
     async (nodeCount) => {
@@ -123,7 +132,10 @@ describe('a rotation of an arbiter’s server certificate', () => {
     );
     probe.mockImplementation(() => Promise.resolve(app.hosts.cluster.disconnected.add(1)).then(() => null));
     const job = await app.ended(await app.rotateServer());
-    expect(job).toMatchObject({ state: 'done', findings: [{ code: 'revoked_client_connected', subject: 'c1' }] });
+    expect(job).toMatchObject({
+      state: 'done',
+      findings: [{ code: 'revoked_client_connected', subject: 'c1' }, { code: 'devices_restart_too' }],
+    });
     expect(app.hosts.cluster.qnetd.restarts).toBe(1);
   });
 

@@ -24,7 +24,7 @@ const PAUSE_MS = 250;
  */
 export const endConnection = hostStep({
   name: 'end-connection',
-  title: 'End the connection that uses the certificate',
+  title: 'Restart corosync-qdevice, whose connection uses the certificate',
   needsNoWindow: true,
   touchesQuorum: (direction) => direction === 'do',
   /** If a stolen node is unplugged now, that must not undo the revocation of its certificate. */

@@ -117,7 +117,7 @@ const succeeds = async (work: Promise<unknown>): Promise<boolean> => {
  */
 export const replaceServerCertificate = hostStep({
   name: 'replace-server-certificate',
-  title: 'Restart qnetd with the new certificate',
+  title: 'Restart qnetd with the new certificate, and corosync-qdevice on its nodes',
   undoTitle: 'Restart it with the old one',
   uses: USES,
 

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { SERVER_COMMON_NAME } from '../../../certificates/rules/subject.ts';
-import { hasError, error, type Finding } from '../../../kernel/finding.ts';
+import { hasError, error, warning, type Finding } from '../../../kernel/finding.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import {
   isConnected,
@@ -10,6 +10,7 @@ import {
   nodesWithoutVote,
   type NotedClient,
 } from '../../steps/qnetd/rules/clients.ts';
+import { allowsHandOver } from '../../steps/qnetd/rules/restart.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
@@ -63,9 +64,10 @@ export class PlanServerRotation {
     const all = [...findings, ...refusedFindings(refused.filter((client) => isConnected(client, clusters)))];
     if (hasError(all)) return refusal(all);
     const { obstacles } = await this.clients.tryAll(openHost, target.instance.id, clients.value);
-    return obstacles.length > 0
-      ? refusal([...obstacles, ...all])
-      : { steps: stepsFor(request), findings: all, quorum: null };
+    if (obstacles.length > 0) return refusal([...obstacles, ...all]);
+    const held = allowsHandOver(connected) ? connected.map(({ name }) => name) : [];
+    const restarts = held.length > 0 ? [warning('devices_restart_too', arbiter.name, { clusters: held })] : [];
+    return { steps: stepsFor(request), findings: [...all, ...restarts], quorum: null };
   }
 }
 

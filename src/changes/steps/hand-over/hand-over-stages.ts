@@ -76,7 +76,7 @@ const loadConfig = async (hostOf: (hostId: string) => HostSession, change: Confi
  */
 const handOverDevices = jobStep({
   name: 'hand-over-devices',
-  title: 'Hand the vote over to the new devices',
+  title: 'Restart corosync-qdevice on the nodes, and hand the vote over',
   undoTitle: 'Hand it back',
   /** Once it has begun, a closed gate must not keep the held devices from being released. Each hold checks the votes itself. */
   touchesQuorum: (direction, _: Input, stored: Order | null) => direction === 'do' && stored === null,
