@@ -16,6 +16,7 @@ import { counted, fullName } from '../terminal/text.ts';
 import { aFewAtOnce, IN_BULK } from './a-few-at-once.ts';
 import { awaitRestriction } from './await-restriction.ts';
 import { closePort, withoutFirewall } from './close-ports.ts';
+import { QnetdWarnings } from './qnetd-warnings.ts';
 import { RecordedAccess } from './recorded-access.ts';
 import type { Voter } from './voter.ts';
 
@@ -142,26 +143,31 @@ export class GiveVotes {
     const started = new Set<Voter>();
     const label = ({ arbiter, instance }: Voter): string =>
       `qnetd${instance.customerName ? ` for ${instance.customerName}` : ''} on ${arbiter.name}, port ${instance.port}`;
+    const warnings = new QnetdWarnings(this.session);
+    const byArbiter = [...Map.groupBy(missing, ({ arbiter }) => arbiter).values()];
+    // A failure is reported when the qnetd is started.
+    for (const [first] of byArbiter) if (first) await warnings.show(first).catch(() => null);
     if (missing.length > 0 && !mayPrepare)
       await this.session.confirm(
         `${missing.map((voter) => `There is no ${label(voter)}.\n`).join('')}Start ${missing.length > 1 ? 'them' : 'it'}?`,
       );
     const start = async (voter: Voter): Promise<void> => {
       terminal.say(`Starting ${label(voter)}…`);
-      const [job] = await this.run(() => this.startQnetd(voter), true);
+      const [job] = await this.run(() => this.startQnetd(voter, warnings), true);
       if (job?.state === 'done') started.add(voter);
       else if (job) terminal.say(outcomeOf(job));
     };
-    for (const ofArbiter of new Set(missing.map(({ arbiter }) => arbiter))) {
-      const all = missing.filter(({ arbiter }) => arbiter === ofArbiter);
+    for (const all of byArbiter) {
       await aFewAtOnce(all.slice(0, 1), start);
       await aFewAtOnce(all.slice(1), start, IN_BULK.qnetds);
     }
     return voters.filter((voter) => !missing.includes(voter) || started.has(voter));
   }
 
-  private async startQnetd({ arbiter, clusters }: Voter): Promise<Job> {
+  private async startQnetd(voter: Voter, warnings: QnetdWarnings): Promise<Job> {
+    const { arbiter, clusters } = voter;
     const { umpire } = this.session;
+    await this.access.to([arbiter], () => warnings.show(voter));
     const begun = await umpire.onboardings.create(this.requestFor(clusters[0] as Cluster));
     const { jobId, findings } = await this.access.to([arbiter], () => umpire.onboardings.continue(begun, {}));
     if (jobId === null) throw new Stop(EXIT.no, 'refused', findingsText(findings) || 'Run the same command again.');

@@ -13,6 +13,8 @@ export interface ArbiterFacts extends HostFacts {
   readonly database: string;
   /** The clusters for which `corosync-qnetd-certutil` has left a file in that database. They need this qnetd even while switched off. */
   readonly certifiedByStockTools: readonly string[];
+  /** Set if Debian's own qnetd runs or is enabled beside that of a customer, and no job has stopped it before. */
+  readonly stockRuns?: true;
   /** The open file limit of qnetd's unit; each client needs one. Null if unknown or unlimited. */
   readonly openFiles: number | null;
   /** The MAC addresses and the machine UUID of the host. */
@@ -31,6 +33,7 @@ export const arbiterFacts = (sections: Sections, askedAt: Instant, subject: stri
   lacking: answer(sections, 'lacking')?.match(/^(?:apt|systemd)$/gm) ?? [],
   database: answer(sections, 'database') ?? 'unknown',
   certifiedByStockTools: answer(sections, 'certified')?.match(/(?<=^cluster-).+(?=\.crt$)/gm) ?? [],
+  stockRuns: section(sections, 'stockRuns').exitCode === 0 || undefined,
   openFiles: openFilesIn(sections),
   hardwareIds: hardwareIdsOf(sections),
   status: qnetdStatusTool.parse(section(sections, 'status'), subject),

@@ -12,6 +12,11 @@ lacking() {
   command -v apt-get >/dev/null || echo apt
   { command -v systemctl >/dev/null && [ -d /run/systemd/system ]; } || echo systemd
 }
+# Whether `quiet_stock` has anything to stop or disable.
+stock_runs() {
+  [ ! -e /var/lib/umpire/stock-qnetd ] || return
+  [ -L /etc/systemd/system/multi-user.target.wants/corosync-qnetd.service ] || systemctl -q is-active corosync-qnetd.service
+}
 section lacking lacking
 section user id -u
 section clock date +%s%N
@@ -21,6 +26,7 @@ section addresses ip -o addr show scope global
 section packages packages corosync corosync-qnetd libnss3-tools nftables
 section units units
 section unitNeeds unit_needs "$qnetd_unit"
+[ "${2:-stock}" = stock ] || section stockRuns stock_runs
 section database nss_database "$qnetd_database"
 section certified find "$qnetd_database/" -maxdepth 1 -name 'cluster-*.crt' -printf '%f\n'
 section openFiles systemctl show -p LimitNOFILESoft --value "$qnetd_unit"

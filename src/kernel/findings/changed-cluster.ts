@@ -172,6 +172,11 @@ export const CHANGED_CLUSTER = {
       `The device on ${subject} has a timeout of ${timeoutMs} ms, too short to replace it without losing its vote. Remove quorum.device.timeout from corosync.conf, reload it, and restart corosync-qdevice on one node after the other.`,
     remedy: 'Remove `quorum.device.timeout`, reload, and restart corosync-qdevice on one node after the other.',
   },
+  stock_qnetd_stops: {
+    message: (subject: string) =>
+      `Umpire stops and disables Debian's own corosync-qnetd on "${subject}", unless a cluster is connected to it or has a certificate from it.`,
+    remedy: 'Nothing to do. By default, that qnetd is open to everybody and needs no TLS.',
+  },
   stock_qnetd_kept: {
     message: messageByReason({
       'in-use':

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { go, link, query } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
-import { Blocked, Waiting } from '../../parts/findings.tsx';
+import { Blocked, Findings, Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
 import { GuestsHeadline } from '../../parts/guests.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -60,11 +60,19 @@ const plannerFor = (
 /** The customer's qnetd must run before a plan can be made. */
 const StartQnetd = ({ cluster, instance }: { cluster: Cluster; instance: Instance }) => {
   const names = { customer: cluster.customerName, arbiter: cluster.arbiterName, port: String(instance.port) };
+  const options = instance.customerId ? { customerId: instance.customerId } : {};
+  const { value: plan, error } = useLive(
+    (call) => umpire.jobs.plan({ kind: 'prepare-arbiter', arbiterId: cluster.arbiterId, options }, call),
+    [instance.id],
+  );
+  // If there is no plan, the button says why.
+  if (!plan && !error) return <Waiting error={error} />;
   return (
     <>
       <Heading customer={cluster} name={cluster.name} title={t('First, the arbiter needs a qnetd for this customer')} />
       <Way at={2} />
       <div class="sheet section form">
+        <Findings of={plan?.findings.filter(({ severity }) => severity === 'warning') ?? []} />
         <Form
           intro={t(
             'Umpire installs corosync-qnetd on {arbiter} if necessary, and starts it on port {port}, which the nodes must be able to reach. This can take a minute. The cluster is not changed yet.',

@@ -26,7 +26,7 @@ import type { Arbiter } from '../../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { awaitsNewHost } from '../../../inventory/arbiters/rules/former-host.ts';
 import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
-import { hasError, info, type Finding } from '../../../kernel/finding.ts';
+import { hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
@@ -79,7 +79,9 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     const steps = await (unrecorded
       ? this.adopt(request, facts, unrecorded.id, stage)
       : this.stepsFor(request, facts, stage));
-    return { steps, findings, quorum: null, otherHost };
+    const stopsStock = facts.stockRuns && steps.some(({ input }) => input['quietStock'] === true);
+    const warnings = stopsStock ? [warning('stock_qnetd_stops', arbiter.name)] : [];
+    return { steps, findings: [...findings, ...warnings], quorum: null, otherHost };
   }
 
   /** A job that was given up, or that a restore has forgotten, has started this qnetd. It keeps running with its certificate. */
