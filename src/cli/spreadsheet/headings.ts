@@ -54,11 +54,20 @@ const HEADINGS: readonly (readonly [Field, string])[] = [
 
 const PATTERNS = HEADINGS.map(([field, pattern]) => [field, new RegExp(`^(?:${pattern})$`)] as const);
 
+const OTHER_DEVICES = [
+  'ilo|idrac|drac|ipmi|bmc|imm|irmc|xcc|cimc|ilom|oob|lom|kvm|redfish|console|konsole',
+  'switch|switchport|router|gateway|gw|firewall|fw|ups|usv|pdu|printer|drucker',
+];
+
+/** Unlike a web interface or a ring, these never have the address of a node. */
+const NEVER_A_NODE = new RegExp(
+  `^(?:${OTHER_DEVICES.join('|')}|(?:default|standard)gateway|passerelle|(?:net|subnet|netz)?maske?|subnet|nameserver|ntp)\\d*$`,
+);
+
 /** Other things that have an address, a port or a user. */
 const OTHER_THING = new RegExp(
   `^(?:${[
-    'ilo|idrac|drac|ipmi|bmc|imm|irmc|xcc|cimc|ilom|oob|lom|kvm|redfish|console|konsole',
-    'switch|switchport|router|gateway|gw|firewall|fw|ups|usv|pdu|printer|drucker',
+    ...OTHER_DEVICES,
     'backup|pbs|nas|san|storage|ceph|iscsi|nfs|corosync|ring|link|migration|vm|vms',
     'web|webui|gui|ui|api|snmp|rdp|vnc|smtp|mail|email|billing|postal|rechnung|contact|kontakt|ansprechpartner',
     'old|former|previous|alt|alte|alter|ancien|ancienne',
@@ -88,6 +97,14 @@ export const withoutBrackets = (text: string): string => text.replace(BRACKETS, 
 
 /** Whether a text speaks of something other than the SSH login of a node: "iLO", "Switch", "old". */
 export const namesOtherThing = (text: string): boolean => wordsOf(text).some((word) => OTHER_THING.test(word));
+
+export const isNeverANode = (heading: string): boolean => wordsOf(heading).some((word) => NEVER_A_NODE.test(word));
+
+/** "IP" or "Node 1 address", but not "Hostname or IP". */
+export const asksForAddress = (heading: string): boolean => {
+  const key = headingKey(withoutBrackets(heading));
+  return /ip|addr|adresse/.test(key) && !/name|fqdn/.test(headingKey(heading));
+};
 
 export interface Meaning {
   readonly field: Field;

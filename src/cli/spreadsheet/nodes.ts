@@ -1,7 +1,7 @@
 import { wrongUsage } from '../exit.ts';
 import { loginIn, partsIn, type HostLogin } from '../hosts/login.ts';
 import { columnOption, type SheetColumn } from './columns.ts';
-import { namesOtherThing, nodeNumberOf } from './headings.ts';
+import { asksForAddress, isNeverANode, namesOtherThing, nodeNumberOf } from './headings.ts';
 import type { Remark } from './remarks.ts';
 import { hasIpAddress, type Cell } from './table.ts';
 
@@ -18,6 +18,10 @@ const ALMOST_IP_ADDRESS = /^(\d+\.){3}(?!\d+$)([^.]*|[\d.-]*)$/;
 const NUMBERED_NAME = /^[a-z][a-z\d-]*\d$/i;
 const RANGE = /(?<![\w.-])((?:\d+\.){3})(\d+) ?[-–] ?(?:\1|\.)?(\d+)(?![\w.-])/g;
 
+/** Every site may have a host of that name. */
+const LOCAL_NAME = /^[^.:]+(\.(local|localdomain|lan|home|home\.arpa|internal|intern))?$/i;
+const DOMAIN_HEADING = /dom(ai|ä|ae|a)n|suffix/i;
+
 const rankOf = (text: string): number => {
   if (IP_ADDRESS.test(text) || SSH_LOGIN.test(text)) return RANK.address;
   if (/[\p{L}\d]\.\p{L}/u.test(text)) return RANK.fullName;
@@ -26,7 +30,16 @@ const rankOf = (text: string): number => {
 
 const highestRank = (texts: readonly string[]): number => Math.max(RANK.nothing, ...texts.map(rankOf));
 
+/** "192.0.2.11/24" is a host in its network, but "192.0.2.0/24" is the network itself. */
+const isNetwork = (text: string): boolean => {
+  const [, address, bits] = /^((?:\d+\.){3}\d+)\/(\d+)$/.exec(text) ?? [];
+  if (address === undefined) return /::\/\d\d$/.test(text);
+  const number = address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+  return Number(bits) < 31 && number % 2 ** (32 - Number(bits)) === 0;
+};
+
 const loginOf = (text: string): HostLogin => {
+  if (isNetwork(text)) throw wrongUsage(`"${text}" is a network. Write the address of one node.`);
   const login = loginIn(text);
   if (!login || ALMOST_IP_ADDRESS.test(login.address)) throw wrongUsage(`"${text}" is not an address or a host name.`);
   return login;
@@ -122,6 +135,13 @@ export const nodesIn = (shown: readonly AddressCell[], remark: Remark): HostLogi
     throw wrongUsage(
       `It has only the name "${first.text}", and nothing in "${missing.column.heading}". Fill that in, or use the names with ${columnOption('address', first.column)}.`,
     );
+  const word = used.find(
+    ({ text, column }) => /^[\p{L}-]+$/u.test(text) && !column.isChosen && asksForAddress(column.heading),
+  );
+  if (word)
+    throw wrongUsage(
+      `"${word.text}" is only a word. Write the address, or use the names with ${columnOption('address', word.column)}.`,
+    );
   for (const { column, text } of cells.filter((cell) => !used.includes(cell)))
     if (text !== '') remark(`"${column.heading}" is only a label, because another column has the address.`);
   const nodes = used.flatMap(({ text }) => nodesInCell(text, remark));
@@ -131,23 +151,34 @@ export const nodesIn = (shown: readonly AddressCell[], remark: Remark): HostLogi
 
 /**
  * A name such as "pve1" may lead to any host of that name, also to the provider's own. So it counts only if nothing else in its row can say
- * where the node is. Which column does is for the user to say, because a gateway or an iLO has an address too.
+ * where the node is. Which column does is for the user to say, because other machines have an address too.
  */
 export const requireNoBetterAddress = (
   nodes: readonly HostLogin[],
   cells: readonly Cell[],
   columns: readonly SheetColumn[],
 ): void => {
-  const name = nodes.find(({ address }) => !/[.:]/.test(address))?.address;
+  const name = nodes.find(({ address }) => LOCAL_NAME.test(address))?.address;
   const used = columns.filter(({ field }) => field === 'address');
   if (name === undefined || used.every(({ isChosen }) => isChosen)) return;
   const saysMore = (cell: Cell | undefined): boolean =>
     cell !== undefined &&
     (hasIpAddress({ cells: [cell] }) || cell.text.toLowerCase().startsWith(`${name.toLowerCase()}.`));
-  const ignored = columns.filter(({ field, isChosen }, at) => !field && !isChosen && saysMore(cells[at]));
+  const others = columns
+    .map((column, at) => ({ column, cell: cells[at] }))
+    .filter(({ column: { field, isChosen, heading } }) => !field && !isChosen && !isNeverANode(heading));
+  const ignored = others.filter(({ cell }) => saysMore(cell)).map(({ column }) => column);
+  const asNames = used.map((column) => columnOption('address', column)).join(' ');
+  const domain = others.find(
+    ({ column, cell }) => DOMAIN_HEADING.test(column.heading) && /^[\w-]+(\.[\w-]+)+$/.test(cell?.text ?? ''),
+  )?.cell?.text;
+  // The domain may be that of the customer's mail, so it is not simply appended.
+  if (ignored.length === 0 && domain && !name.includes('.'))
+    throw wrongUsage(
+      `"${name}" is only a name, and another column has a domain. Write "${name}.${domain}" or the address, or use the names with ${asNames}.`,
+    );
   if (ignored.length === 0) return;
   const choices = ignored.map((column) => (column.heading ? columnOption('address', column) : 'a heading above it'));
-  const asNames = used.map((column) => columnOption('address', column)).join(' ');
   throw wrongUsage(
     `"${name}" is only a name, and another column has an address. Choose that with ${choices.join(' or ')}, or use the names with ${asNames}.`,
   );

@@ -9,7 +9,7 @@ describe('a name without a domain', () => {
 
   it('is not taken for the address while an ignored column has one', () =>
     expect(read(EXPORT)).rejects.toThrow(
-      /--column address="primary_ip" or --column address="default_gateway", or use the names with --column address="hostname"/,
+      /--column address="primary_ip", or use the names with --column address="hostname"/,
     ));
 
   it('gives way to the column that the user chooses, or counts if the user says so', async () => {
@@ -27,6 +27,8 @@ describe('a name without a domain', () => {
     ['pve1:2222', '10.0.0.1'],
     ['https://pve1:8006', '10.0.0.1'],
     ['pve1 pve2', '10.0.0.1'],
+    ['pve1.local', '10.0.0.1'],
+    ['pve1.home.arpa', '10.0.0.1'],
   ])('is asked about under any heading: %s beside %s', (host, other) =>
     expect(read(`Customer;Host;Whatever\nA;${host};${other}`)).rejects.toThrow('--column address="Whatever"'),
   );
@@ -43,4 +45,32 @@ describe('a name without a domain', () => {
     'is refused among other words: %s',
     (cell) => expect(read(`Customer;Address\nA;192.0.2.11\nB;${cell}`)).rejects.toThrow(/line 3.* has several words/),
   );
+});
+
+describe('a doubtful address', () => {
+  it.each([
+    ['Hostname;Domain', 'pve1;stone.example', 'Write "pve1.stone.example"'],
+    ['Host;iLO IP;Web UI', 'pve1;10.0.0.9;https://10.0.0.1:8006', 'with --column address="Web UI", or use'],
+    ['Address', '198.51.100.0/24', 'is a network'],
+    ['Address', '198.51.100.16/28', 'is a network'],
+    ['Address', '2001:db8::/64', 'is a network'],
+    ['Address', 'pending', 'Write the address, or use the names with --column address="Address"'],
+    ['IP', 'offline', 'is only a word'],
+  ])('is asked about: %s with %s', (headings, cells, says) =>
+    expect(read(`Customer;${headings}\nA;${cells}`)).rejects.toThrow(says),
+  );
+
+  it.each([
+    ['Address', '198.51.100.11/24', '198.51.100.11'],
+    ['Address', '198.51.101.0/23', '198.51.101.0'],
+    ['Address', '198.51.100.0/32', '198.51.100.0'],
+    ['Hostname', 'zeus', 'zeus'],
+    ['Host;Domain', 'pve1.local;stone.example', 'pve1.local'],
+    ['Host;Gateway;Netmask', 'pve1;10.0.0.1;255.255.255.0', 'pve1'],
+  ])('is not one: %s with %s', async (headings, cells, address) =>
+    expect(await read(`Customer;${headings}\nA;${cells}`)).toEqual([`A | @${address}:22`]),
+  );
+
+  it('counts if the user says so', async () =>
+    expect(await read('Customer;Address\nA;zeus', choosing('address', 'address'))).toEqual(['A | @zeus:22']));
 });
