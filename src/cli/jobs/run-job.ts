@@ -174,7 +174,8 @@ const isGivenUp = ({ finding }: JobSummary): boolean =>
 export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string => {
   const name = quoted(pathOf(targetOf(job)));
   const theJob = `The ${jobName(job)} job`;
-  const aftermath = job.isVoteMissing ? 'and the vote is not confirmed after the undo' : 'and everything was restored';
+  const undone = job.kind === 'verify' ? 'and nothing was changed' : 'and everything was restored';
+  const aftermath = job.isVoteMissing ? 'and the vote is not confirmed after the undo' : undone;
   const words = {
     queued: `${theJob} has started. Follow it with "umpire watch ${name}"`,
     running: `${theJob} is running. Follow it with "umpire watch ${name}"`,

@@ -90,12 +90,12 @@ export const ARBITER = {
       'This name, in any letter case, is already used on this arbiter. Rename one cluster, or use another arbiter. For an arbiter: choose another name.',
   },
   qnetd_restarting: {
-    message: (subject: string, params: { ageMs: number } | { unitState: string }) =>
+    message: (subject: string, params: { unit: string } & ({ ageMs: number } | { unitState: string })) =>
       'ageMs' in params
-        ? `qnetd on "${subject}" was started only ${params.ageMs / SECOND_MS} s ago. Check its journal for the reason, and try again once it has run for a minute.`
-        : `The unit of qnetd on "${subject}" is "${params.unitState}". Check its journal for the reason, and try again when it is running.`,
+        ? `qnetd on "${subject}" was started only ${params.ageMs / SECOND_MS} s ago. Check "journalctl -u ${params.unit}" for the reason, and try again once it has run for a minute.`
+        : `The unit of qnetd on "${subject}" is "${params.unitState}". Check "journalctl -u ${params.unit}" for the reason, and try again when it is running.`,
     remedy:
-      'qnetd crashed or was restarted a moment ago. See `journalctl -u corosync-qnetd -t corosync-qnetd`, and try again after it has run for a minute.',
+      'qnetd crashed or was restarted a moment ago. See the journal that the message names, and try again after it has run for a minute.',
   },
   qnetd_hung: {
     script: quoteScript,

@@ -28,6 +28,7 @@ const titleOfJob = ({ state, finding, isVoteMissing, steps, kind, quorum, cluste
   if (finding?.code === 'job_abandoned' || finding?.code === 'job_from_backup')
     return t('given up, nothing was undone');
   if (isVoteMissing) return t('the vote is not confirmed after the undo');
+  if (kind === 'verify' && (state === 'undone' || state === 'cancelled')) return t('nothing was changed');
   const failed = steps.find(hasFailed);
   if (state === 'undone' && failed)
     return t('“{title}” did not work, and everything was restored', { title: say(failed.title) });

@@ -109,9 +109,12 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
     check: ({ arbiter }) => {
       const facts = seenArbiter(arbiter);
       const young = signOf(facts?.signs ?? null, 'young-qnetd');
-      const active = facts?.units.get(arbiter.place.unit)?.active ?? '';
-      if (young) return [error('qnetd_restarting', arbiter.name, { ageMs: Number(young.detail) * SECOND_MS })];
-      return CHANGING.includes(active) ? [error('qnetd_restarting', arbiter.name, { unitState: active })] : NO_FINDINGS;
+      const { unit } = arbiter.place;
+      const active = facts?.units.get(unit)?.active ?? '';
+      if (young) return [error('qnetd_restarting', arbiter.name, { unit, ageMs: Number(young.detail) * SECOND_MS })];
+      return CHANGING.includes(active)
+        ? [error('qnetd_restarting', arbiter.name, { unit, unitState: active })]
+        : NO_FINDINGS;
     },
   },
   {
