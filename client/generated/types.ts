@@ -2023,64 +2023,6 @@ export type MaintenanceWindowPage = {
     nextCursor: string | null;
 };
 
-export type RestartImpact = {
-    arbiterId: string;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    arbiterName: string | null;
-    at: string;
-    /**
-     * True only if every cluster is known to keep quorum.
-     */
-    safe: boolean;
-    /**
-     * `unsafe`: a cluster is known to lose quorum. Do not restart on `unknown` either.
-     */
-    verdict: 'safe' | 'unsafe' | 'unknown';
-    instances: Array<{
-        instanceId: string;
-        name: string;
-        port: number;
-        safe: boolean;
-        /**
-         * Why the list of connected clusters may be incomplete. If there are any, `safe` is false.
-         */
-        findings: Array<Finding>;
-        /**
-         * The number of clusters that would stay quorate.
-         */
-        staysQuorate: number;
-        wouldLose: Array<ClusterImpact>;
-        /**
-         * Treated as clusters that would lose quorum.
-         */
-        notKnown: Array<ClusterImpact>;
-        /**
-         * Clusters that have already lost quorum; they do not affect `safe`.
-         */
-        lost: Array<ClusterImpact>;
-    }>;
-};
-
-export type ClusterImpact = {
-    /**
-     * null for a connected cluster that is not registered.
-     */
-    clusterId: string | null;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    clusterName: string | null;
-    customerId: string | null;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    customerName: string | null;
-    name: string;
-    reason: Finding;
-};
-
 export type ArbiterClientPage = {
     items: Array<ArbiterClient>;
     /**
@@ -4467,6 +4409,64 @@ export type Check = {
      * Since when the check has had this result.
      */
     since: string;
+};
+
+export type RestartImpact = {
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    at: string;
+    /**
+     * True only if every cluster is known to keep quorum, and no check says that its vote would not return.
+     */
+    safe: boolean;
+    /**
+     * `unsafe`: a cluster is known to lose quorum, or its vote for good. Do not restart on `unknown` either.
+     */
+    verdict: 'safe' | 'unsafe' | 'unknown';
+    instances: Array<{
+        instanceId: string;
+        name: string;
+        port: number;
+        safe: boolean;
+        /**
+         * Why a vote would not return, or the list of connected clusters may be incomplete. If there are any, `safe` is false.
+         */
+        findings: Array<Finding>;
+        /**
+         * The number of clusters that would stay quorate.
+         */
+        staysQuorate: number;
+        wouldLose: Array<ClusterImpact>;
+        /**
+         * Treated as clusters that would lose quorum.
+         */
+        notKnown: Array<ClusterImpact>;
+        /**
+         * Clusters that have already lost quorum; they do not affect `safe`.
+         */
+        lost: Array<ClusterImpact>;
+    }>;
+};
+
+export type ClusterImpact = {
+    /**
+     * null for a connected cluster that is not registered.
+     */
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    name: string;
+    reason: Finding;
 };
 
 export type Vote = {
