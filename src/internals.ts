@@ -18,6 +18,7 @@ export { readConfig } from './platform/config/config.ts';
 export { Database } from './platform/database/database.ts';
 export { describeError } from './platform/log/error-line.ts';
 export { Mailer } from './platform/mail/mailer.ts';
+export { Metrics } from './platform/metrics/metrics.ts';
 export { WorkQueue } from './platform/queue/queue.ts';
 export { PacedSsh } from './platform/ssh/paced-ssh.ts';
 export { DIRECT } from './platform/ssh/route.ts';
