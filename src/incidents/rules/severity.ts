@@ -28,6 +28,8 @@ const ruleOf = (sighting: Sighting, facts: Facts): AlertRuleName | null => {
   const timers = runningTimers(sighting).filter((timer) => !isAnnounced(timer, sighting, facts));
   if (sighting.clusterId === null || timers.length === 0) return null;
   if (timers.some(({ code }) => code === 'qnetd_stopped' || code === 'qnetd_fails')) return 'vote_absent';
+  if (sighting.assessment.meaning === 'votes_missing' && timers.some(({ code }) => code === 'arbiter_down'))
+    return 'vote_absent';
   const isFatal = isAboutNodes(sighting) && SURVIVES_NO_FAILURE.includes(sighting.assessment.meaning);
   return isFatal ? 'next_failure_fatal' : null;
 };
