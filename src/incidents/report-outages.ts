@@ -98,9 +98,8 @@ export class ReportOutages {
     const toldUntil = cursor ? completeUntil(cursor) : Infinity;
     const isGuessed = ({ to }: Period): boolean => to >= toldUntil;
     const counts = (event: PastEvent): boolean =>
-      event.node === null
-        ? event.to - event.from >= rule.afterSeconds * SECOND_MS && !hasUnseenEnd(event, around, toldUntil)
-        : event.to - event.from >= SHORTEST_BOOT_MS;
+      event.to - event.from >= (event.node === null ? rule.afterSeconds * SECOND_MS : SHORTEST_BOOT_MS) &&
+      !hasUnseenEnd(event, around, toldUntil);
     const news = unreported(
       past,
       clusterId,

@@ -31,7 +31,7 @@ export const pastEventsIn = (events: readonly ClusterEvent[]): PastEvent[] =>
     return counts && to !== null ? { id, from, fromLatest, to, node: nodeOf(event) } : [];
   });
 
-/** It ends where Umpire has lost sight of the cluster, or has found it stopped. A stop may then still last. */
+/** It ends where Umpire has lost sight of the cluster, or has found it stopped. It may then still last. */
 export const hasUnseenEnd = ({ to }: PastEvent, around: readonly ClusterEvent[], toldUntil: number): boolean =>
   to === toldUntil ||
   around.some(
