@@ -37,9 +37,10 @@ export class RecordRefusals implements BeforeApplicationShutdown {
   /** Ignores errors that are not about access, and never rejects. */
   async run(request: Authenticated & FromAgent, thrown: unknown): Promise<void> {
     if (!(thrown instanceof Refusal && isAboutAccess(thrown))) return;
-    const route = `${request.method} ${String(request.route?.path).replace(/:(\w+)/g, '{$1}')}`;
+    const { path = '' } = (request.route ?? {}) as { path?: string };
+    const route = `${request.method} ${path.replace(/:(\w+)/g, '{$1}')}`;
     // This is how the dashboard asks whether anybody is signed in.
-    if (request.route?.path === '/v1/me' && isAnonymous(request)) return;
+    if (path === '/v1/me' && isAnonymous(request)) return;
     const { umpireCaller: caller, umpireAgent: agent } = request;
     const who = thrown.who ?? (caller ? refusedCaller(caller) : agent ? refusedAgent(agent) : NOBODY);
     const { tokenId, customerId } = who;

@@ -14,7 +14,7 @@ const NAMING = /^(name|address|rule|certificates|reason)$/;
 /** null means something only here. */
 const WHEN_REMOVED: Readonly<Record<string, string>> = { 'muted.until': 'off', 'ticket-changed.ticket': 'none' };
 
-const textOf = (value: unknown): string => (Array.isArray(value) ? value.join(', ') : String(value ?? ''));
+const textOf = (value: unknown): string => [value].flat().join(', ');
 
 const changeText = (change: Change): string =>
   (['from', 'to'] as const)

@@ -20,7 +20,9 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 /** Each plain value or list of plain values, with its path. Objects in a list count from 1. */
 export const flattened = (value: unknown, path = ''): [path: string, value: unknown][] => {
   if (!isObject(value) || (Array.isArray(value) && !value.some(isObject))) return [[path, value]];
-  const entries = Array.isArray(value) ? value.map((one, at) => [at + 1, one]) : Object.entries(value);
+  const entries = Array.isArray(value)
+    ? value.map((one: unknown, at) => [at + 1, one] as const)
+    : Object.entries(value);
   return entries.flatMap(([key, inner]) => flattened(inner, path === '' ? String(key) : `${path}.${key}`));
 };
 

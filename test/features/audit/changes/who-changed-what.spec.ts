@@ -60,7 +60,7 @@ onEachDatabase('who changed what (invariants 51 and 54)', (start) => {
     await stage.tick('reports');
     const report = (await fileOf(agent, `/v1/reports/${id}`)).bytes.toString();
     const filter = customerId ? `&customerId=${customerId}` : '';
-    const [csv = '', ...others] = [
+    const [csv, ...others] = [
       await exported(agent, `format=csv${filter}`),
       await exported(agent, `format=cef${filter}`),
       await exported(agent, `format=ndjson${filter}`),
