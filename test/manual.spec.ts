@@ -66,7 +66,7 @@ describe('the links to the manual', () => {
   });
 
   it('of all other texts do too', () => {
-    const links = PRODUCT.flatMap(({ text }) => all(text, /(?<![\w.])(\/manual\/[\w/#-]*)/g));
+    const links = PRODUCT.flatMap(({ text }) => all(text, /(?<![\w.])(\/manual\/[\w/#-]*(?:\.py)?)/g));
     expect(links.length).toBeGreaterThan(15);
     expect(links.filter((link) => !exists(link))).toEqual([]);
   });

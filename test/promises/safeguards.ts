@@ -161,7 +161,10 @@ export const SAFEGUARDS: readonly SafetyPromise[] = [
       ],
       ['e2e/sbd.spec.ts', 'is not onboarded with the settings that Debian ships'],
     ],
-    more: [['e2e/watchdogs.spec.ts', 'No change resets a node']],
+    more: [
+      ['e2e/watchdogs.spec.ts', 'No change resets a node'],
+      ['e2e/sbd-disk.spec.ts', 'is not onboarded with the timeout that sbd writes to a disk by default'],
+    ],
     mutations: [
       {
         what: 'only warns of the short timeout',

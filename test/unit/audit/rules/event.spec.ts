@@ -1,15 +1,17 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { theJob, THE_SERVICE } from '../../../../src/kernel/actor.ts';
 import { AUDIT_KINDS, type AuditEvent } from '../../../../src/audit/rules/event.ts';
 
-const textOf = (file: string): string =>
-  readFileSync(new URL(`../../../../src/audit/rules/${file}`, import.meta.url), 'utf8');
+const RULES = new URL('../../../../src/audit/rules/', import.meta.url);
+const textOf = (file: string): string => readFileSync(new URL(file, RULES), 'utf8');
 const source = textOf('event.ts');
 /** The source of all event declarations. */
 const union = [
   source.slice(source.indexOf('const EVENTS'), source.indexOf('export type AuditKind')),
-  ...['arbiter-event.ts', 'certificate-event.ts', 'report-event.ts', 'rotation-event.ts'].map(textOf),
+  ...readdirSync(RULES)
+    .filter((file) => file.endsWith('-event.ts'))
+    .map(textOf),
 ].join('');
 
 describe('the kinds of audit events', () => {

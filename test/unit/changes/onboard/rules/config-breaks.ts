@@ -133,5 +133,10 @@ export const CONFIGS: readonly Row[] = [
     breaks: onNode(2, { sbd: { watchdogSeconds: 35, isChangedSinceStart: true } }),
     code: 'sbd_settings_not_applied',
   },
+  {
+    what: 'an sbd with a disk whose watchdog waits 5 s',
+    breaks: onNode(2, { sbdDisk: { watchdogSeconds: 5, isReopened: false } }),
+    code: 'sbd_would_need_its_disk',
+  },
   { what: 'a file that cannot be parsed', breaks: withConfig(() => 'totem {\n'), code: 'closing_brace_missing' },
 ];
