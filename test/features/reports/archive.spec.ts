@@ -81,7 +81,7 @@ describe('the archive for an auditor', () => {
     expect(tables.flat(2)).toContain(`'${FORMULA}`);
     expect(tables.flat(2).filter((field) => field.startsWith('='))).toEqual([]);
     const certificates = parse(textOf('tables/certificates-certificates.csv'), { bom: true, columns: true });
-    expect(certificates).toMatchObject([{ Host: '10.77.1.1' }, { Host: '10.77.1.2' }]);
+    expect(certificates).toMatchObject([{ Host: '10.77.1.1' }, { Host: '10.77.1.2' }, { Zweck: 'CA' }]);
   });
 
   it('has the events of its customer and period, and nothing that the customer may not read', async () => {
