@@ -15,7 +15,9 @@ const COMPARED = 'it compares the times that it holds with hasElapsed or isInFut
 
 /** Each file that repeats or delays work, or holds a time in memory, and why a clock that was ahead puts nothing off there. */
 const SCHEDULES: Readonly<Record<string, string>> = {
+  'access/record-refusals.ts': INTERVAL,
   'access/sealing/shared-keys.ts': STORED,
+  'reports/rules/kinds/refusals.ts': 'it holds only the times of past events, for one report',
   'delivery/deliver-notices.ts': STORED,
   'delivery/prune-notices.ts': COMPARED,
   'delivery/repeat-incidents.ts': INTERVAL,
