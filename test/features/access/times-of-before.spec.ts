@@ -31,6 +31,9 @@ onEachDatabase('times beyond the years 0 to 9999 that a release has stored', (st
       const data = { reportId, reportKind: 'changes', from, to: FIRST, format: 'json', scheduleId: null } as const;
       const audit = world.umpire.app.get(AuditStore, { strict: false });
       await audit.record(tx, THE_SERVICE, customerId, { kind: 'report.requested', data });
+      // Releases logged the time as it was sent.
+      const actor = { kind: 'token', tokenId: reportId, requestId: '', remoteAddress: '192.0.2.1' } as const;
+      await audit.record(tx, actor, customerId, { kind: 'incident.muted', data: { incidentId, until: NEVER } });
     });
     await world.stop();
 

@@ -46,8 +46,8 @@ onEachDatabase('a conformance report', (start) => {
       await app.tick('evaluate-alerts', 'update-incidents');
 
       const own = await read(owner);
-      expect(own.summary).toMatchObject({ subjects: 2, notConformant: 1, failed: 1, met: 45, deviations: 1 });
-      expect(own.tables['checks']).toHaveLength(46);
+      expect(own.summary).toMatchObject({ subjects: 2, notConformant: 1, failed: 1, met: 48, deviations: 1 });
+      expect(own.tables['checks']).toHaveLength(49);
       expect(own.tables['notMet']).toEqual([
         expect.objectContaining({ host: addressOf(2), check: 'clock_right', result: 'failed', since: iso(since) }),
       ]);
