@@ -93,8 +93,14 @@ const CORRECTIONS: readonly Correction[] = [
   },
   {
     releases: ['v1.2.0'],
-    difference: /^GET \/v1\/restrictions: body\.routine\.unsigned had 7 entries and has 8$/,
-    reason: 'Its data was signed for older scripts already, and one more script has changed since.',
+    difference: /^GET \/v1\/restrictions: body\.routine\.unsigned had 7 entries and has 9$/,
+    reason: 'Its data was signed for older scripts already, and two more scripts have changed since.',
+  },
+  {
+    releases: ['v1.0.0'],
+    difference:
+      /^GET \/v1\/clusters\/01a2c59c-(7ecb|401b)-[\w-]+\/availability\S*: body\.(seconds\.(absent|degraded|unknown) was |incidentCount was (3 and is 2|7 and is 6)$|incidents had (3 entries and has 2|7 entries and has 6)$)/,
+    reason: 'These two clusters were off-boarded, and the time after that counted as an interruption.',
   },
   {
     releases: 'all',
