@@ -69,6 +69,7 @@ export const SCRIPTS = {
   gatherNode: gathering(
     'gather-node',
     'support-state',
+    'running-settings',
     'vote-settings',
     'guests',
     'router-guests',
@@ -124,6 +125,7 @@ export const SCRIPTS = {
   lookConformanceNode: reading(
     'look-conformance-node',
     'support-state',
+    'running-settings',
     'boot-obstacles',
     'guests',
     'router-guests',

@@ -15,7 +15,7 @@ import { BAD_WORLDS, duo, type BadWorld } from './bad-worlds.ts';
 import type { Client } from './client.ts';
 import { DEGRADED_ARBITERS, DEGRADED_WORLDS } from './degraded-worlds.ts';
 import { FAULTY_FILES } from './faulty-files.ts';
-import { addLine, CONF, firstOf, onEach, removeLine, rename, rewrite } from './hand-edits.ts';
+import { addLine, CONF, firstOf, onEach, reload, removeLine, rename, rewrite } from './hand-edits.ts';
 import {
   allowedAgain,
   differences,
@@ -220,6 +220,24 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
       }
     } finally {
       await rewrite(duo(world()), removeLine(`key: ${key}`));
+    }
+    await allowedAgain(world(), 'duo');
+  });
+
+  it('if the key has left the file, but corosync still runs with it: until a reload (invariant 53)', async () => {
+    const nodes = duo(world());
+    const key = randomBytes(128).toString('base64');
+    await reload(nodes, addLine('totem', `key: ${key}`));
+    await rewrite(nodes, removeLine(`key: ${key}`));
+    try {
+      const { stdout } = await firstOf(nodes).run('corosync-cmapctl totem.');
+      expect(stdout).toContain(`totem.key (str) = ${key}\n`);
+      const clusterId = await registered(world(), 'duo');
+      const findings = JSON.stringify(await refused(world(), { kind: 'onboard', clusterId }, nodes));
+      expect(findings).toContain('differs from what corosync runs in: totem.key.');
+      expect(findings + world().service.log).not.toContain(key.slice(0, 40));
+    } finally {
+      await firstOf(nodes).run('corosync-cfgtool -R');
     }
     await allowedAgain(world(), 'duo');
   });

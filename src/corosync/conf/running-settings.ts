@@ -31,6 +31,8 @@ export const differingKeys = (conf: CorosyncConf, running: RunningSettings): str
   const differs = (key: string): boolean => {
     const [inFile, inMap] = [written.get(key)?.text, running.get(key)];
     if (inFile === undefined) return !FILLED_IN.test(key);
+    // Nodes send this key without its value (running-settings.sh).
+    if (key === 'totem.key') return inMap === undefined;
     return inFile !== inMap && Number(inFile) !== Number(inMap);
   };
   const keys = new Set([...written.keys(), ...running.keys()]);

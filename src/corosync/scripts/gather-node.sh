@@ -32,7 +32,7 @@ section quorum corosync-quorumtool -s
 # shellcheck disable=SC2154
 case $code in 0 | 2)
   section voteSettings vote_settings
-  section cmap corosync-cmapctl quorum. nodelist. totem. logging. nozzle.
+  section cmap running_settings quorum. nodelist. totem. logging. nozzle.
   ;;
 esac
 corosync_has_lasted || has_all_members || section versionExit version_exit

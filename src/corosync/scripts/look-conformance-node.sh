@@ -8,7 +8,7 @@ section machine machine
 section addresses ip -o addr show scope global
 section packages packages corosync corosync-qdevice
 section config base64 -w0 /etc/corosync/corosync.conf
-section cmap corosync-cmapctl quorum. nodelist. totem. logging. system. nozzle.
+section cmap running_settings quorum. nodelist. totem. logging. system. nozzle.
 section runningVersion corosync-cmapctl totem.config_version totem.cluster_name
 section side test -e /etc/corosync/qdevice/umpire-side
 section modes modes

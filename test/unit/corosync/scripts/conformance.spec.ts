@@ -235,4 +235,15 @@ describe('inspecting a node', () => {
     expect(look.running?.get('quorum.device.net.tls')).toBe('required');
     expect(look.keyMode).toMatch(/^6[0-6]0$/);
   });
+
+  it.each([SCRIPTS.lookConformanceNode, SCRIPTS.gatherNode])(
+    '$name says that corosync runs with totem.key, but not its value (invariant 16)',
+    async (script) => {
+      await host.program('corosync-quorumtool', 'true');
+      await host.program('corosync-cmapctl', `case "$* " in *'totem. '*) echo 'totem.key (str) = c2VjcmV0' ;; esac`);
+      const printed = JSON.stringify([...(await sections(script, []))]);
+      expect(printed).toContain('totem.key (str) = ');
+      expect(printed).not.toContain('c2VjcmV0');
+    },
+  );
 });
