@@ -211,4 +211,8 @@ const withInput = (given: Given, { nodes, hostKeys = [], options = given.options
   options,
 });
 
-const askedIn = ({ arbiterId, clusterId, given }: Onboarding): object => ({ arbiterId, clusterId, ...given });
+/** The options are not validated until the job is planned, and the log can never be erased. No valid option is text. */
+const askedIn = ({ arbiterId, clusterId, given }: Onboarding): object => {
+  const options = Object.entries(given.options).filter(([, value]) => ['boolean', 'number'].includes(typeof value));
+  return { arbiterId, clusterId, ...given, options: Object.fromEntries(options) };
+};

@@ -10,7 +10,7 @@ import { SettingsFiles } from '../../../../src/standby/settings-files.ts';
 import { created, eventually, takeForPrepared } from '../../changes/jobs-app.ts';
 import { jobRow } from '../../stored-rows.ts';
 import { part } from '../../windows/restricted-app.ts';
-import { ALL, call, CIRRUS, fingerprint, madeAt, NOBODY, PROVIDERS, type Call, type Stage } from './call.ts';
+import { ALL, call, CIRRUS, fingerprint, madeAt, NOBODY, PRIVATE, PROVIDERS, type Call, type Stage } from './call.ts';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
 import { WatchVotes } from '../../../../src/votes/watch/watch-votes.ts';
 import { Site } from '../../../unit/guests/site.ts';
@@ -34,7 +34,7 @@ const aboutJob = (action: string, state: Job['state']): Partial<Call> => ({
 const JOBS = [
   call('post /v1/onboardings', 'onboarding.created', 'restricted: false', {
     ...CIRRUS,
-    body: ({ cirrus: { clusterId } }) => ({ clusterId }),
+    body: ({ cirrus: { clusterId } }) => ({ clusterId, options: { password: PRIVATE } }),
   }),
   call('post /v1/onboardings/{id}/continue', 'onboarding.changed', 'options.acceptOddNodeRisk: – → true', {
     ...CIRRUS,
