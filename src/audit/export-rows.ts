@@ -1,4 +1,5 @@
 import type { Actor, TokenActor } from '../kernel/actor.ts';
+import { withoutMapping } from '../kernel/ip-address.ts';
 import { instant, iso } from '../kernel/time.ts';
 import { cefLine } from './rules/export/cef.ts';
 import { csvRecord } from './rules/export/csv.ts';
@@ -45,7 +46,7 @@ export interface NamedEvent extends StoredEvent {
 const actorOf = ({ by }: NamedEvent): Partial<Record<Exclude<keyof TokenActor, 'kind'> | 'jobId', string>> & Actor =>
   by;
 
-const addressOf = (event: NamedEvent): string => (actorOf(event).remoteAddress ?? '').replace(/^::ffff:(?=\d+\.)/, '');
+const addressOf = (event: NamedEvent): string => withoutMapping(actorOf(event).remoteAddress ?? '');
 
 const dataOf = ({ data }: StoredEvent): Record<string, unknown> => JSON.parse(data) as Record<string, unknown>;
 

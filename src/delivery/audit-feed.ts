@@ -10,7 +10,7 @@ import type { Webhook } from './webhook.entity.ts';
 import { WebhooksStore } from './webhooks.store.ts';
 
 /** About 150 kB, which is well below what web servers accept by default. */
-export const EVENTS_PER_MESSAGE = 200;
+const EVENTS_PER_MESSAGE = 200;
 
 const scopeOf = ({ customerId }: Webhook): Scope => (customerId === null ? EVERYTHING : onlyCustomer(customerId));
 

@@ -32,7 +32,7 @@ const BY_DATA: Readonly<Record<string, (data: Data) => number | undefined>> = {
 } satisfies Partial<Record<AuditKind, unknown>>;
 
 /** How much an event matters to those who watch a SIEM. */
-export const severityOf = (kind: string, actor: Actor['kind'] | undefined, data: Data): number => {
+export const severityOf = (kind: string, actor: Actor['kind'], data: Data): number => {
   if (SENSITIVE.includes(kind)) return HIGH;
   if (kind.endsWith('.refused')) return NOTABLE;
   return BY_DATA[kind]?.(data) ?? (actor === 'token' ? CHANGE : ROUTINE);
