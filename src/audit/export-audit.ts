@@ -113,7 +113,7 @@ export class ExportAudit {
     }
   }
 
-  /** Has the stored checkpoints from the last one before its events on, because a verifier can compare only those. */
+  /** The stored checkpoints start with the last one before the first exported event: a verifier cannot compare earlier ones. */
   private async *ndjson({ size, text }: SignedHead, shown: Shown): AsyncGenerator<string> {
     const headOf = this.tree.heads(this.database.read, this.inTurn);
     let done = 0;

@@ -6,9 +6,9 @@ import type { StoredCheck } from './rules/judge.ts';
 /** The stored checks, by the id of their cluster or arbiter. */
 type Results = ReadonlyMap<string, readonly StoredCheck[]>;
 
-const obstacle = (name: string, id: string, { code, subject, mend }: StoredCheck): Finding => {
+const findingOf = (name: string, id: string, { code, subject, mend: advice }: StoredCheck): Finding => {
   const { command } = umpireCommand(['conformance', id, '--now']);
-  return error('restart_loses_vote', name, { check: code, place: subject, detail: mend ?? '', command });
+  return error('restart_loses_vote', name, { check: code, checked: subject, detail: advice ?? '', command });
 };
 
 const obstaclesOf = ({ instance, clusters }: InstanceImpact, results: Results): Finding[] => {
@@ -17,9 +17,9 @@ const obstaclesOf = ({ instance, clusters }: InstanceImpact, results: Results): 
   const { arbiterId, port, name } = instance;
   const ofQnetd = failed(arbiterId, 'qnetd_starts_at_boot').filter(({ subject }) => subject.endsWith(`:${port}`));
   return [
-    ...(clusters.length > 0 ? ofQnetd.map((check) => obstacle(name, arbiterId, check)) : []),
+    ...(clusters.length > 0 ? ofQnetd.map((check) => findingOf(name, arbiterId, check)) : []),
     ...clusters.flatMap(({ clusterId: id, name: cluster }) =>
-      id === null ? [] : failed(id, 'can_reconnect').map((check) => obstacle(cluster, id, check)),
+      id === null ? [] : failed(id, 'can_reconnect').map((check) => findingOf(cluster, id, check)),
     ),
   ];
 };

@@ -45,7 +45,7 @@ export class QnetdSourcesStore {
     return all.filter(({ state }) => state !== 'reserved' && state !== 'discarded');
   }
 
-  /** The same. */
+  /** Only for a customer's report, like `serverCertificates`. */
   async *jobs(
     question: ReportQuestion,
     cas: readonly AuthorityOfQnetd[],

@@ -68,10 +68,10 @@ const adviceOn = (kind: Kind, { unit, packageName, repair, cures }: Daemon): str
     ...cures,
   })[kind];
 
-const cureOfFile = (obstacle: BootObstacle, { unit, cures }: Daemon): string | undefined => {
-  const cure = cures[obstacle.kind];
-  if (!cure) return describeUnitObstacle(obstacle.unit ?? unit, obstacle) ?? undefined;
-  return obstacle.detail ? `${cure} "corosync -t" says: “${obstacle.detail}”` : cure;
+const fileAdviceOn = (obstacle: BootObstacle, { unit, cures }: Daemon): string | undefined => {
+  const advice = cures[obstacle.kind];
+  if (!advice) return describeUnitObstacle(obstacle.unit ?? unit, obstacle) ?? undefined;
+  return obstacle.detail ? `${advice} "corosync -t" says: “${obstacle.detail}”` : advice;
 };
 
 /** Whether a daemon that runs now would also run after a reboot. */
@@ -81,7 +81,7 @@ const bootVerdict = (found: readonly BootObstacle[] | null, daemon: Daemon): Che
   if (found.length === 0) return met({ unit });
   const obstacles = found.map(({ kind }) => kind);
   // The fix for a file may be a script, so it cannot be joined with other advice. The next check names the other obstacles.
-  const fileFix = found.map((obstacle) => cureOfFile(obstacle, daemon)).find(Boolean);
+  const fileFix = found.map((obstacle) => fileAdviceOn(obstacle, daemon)).find(Boolean);
   const advice = fileFix ?? obstacles.map((obstacle) => adviceOn(obstacle, daemon)).join(' ');
   const isRepairable = obstacles.every((obstacle) => obstacle === 'disabled' || obstacle === 'masked');
   return failed(isRepairable ? { mend: advice, action: daemon.repair } : advice, { unit, obstacles });

@@ -43,11 +43,11 @@ const listOfKeys = (keys: readonly string[]): string =>
 
 /** For a file into which Umpire does not write the device back. */
 export const describeDifferences = (keys: readonly string[]): string => {
-  const cure =
+  const advice =
     keys.length > 0
       ? `It also differs from what runs in: ${listOfKeys(keys)}. corosync-cmapctl shows the running values. Write them into the file`
       : 'The copies of the file also differ in comments or layout. Make them the same';
-  return `${DEVICE_NOT_IN_FILE} ${cure}, then reconcile the cluster.`;
+  return `${DEVICE_NOT_IN_FILE} ${advice}, then reconcile the cluster.`;
 };
 
 export const configNotRunning = messageByReason({

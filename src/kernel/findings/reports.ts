@@ -4,15 +4,16 @@ const UNDELIVERED = {
   'no-channel': 'it is sent neither by mail nor by webhook',
   'no-mail-server': 'no mail server is set',
   'no-receiver': 'no receiver gets it',
-  pending: 'it has not been delivered yet',
   failed: 'every delivery has failed so far',
 };
-export type Undelivered = keyof typeof UNDELIVERED;
+export type Undelivered = keyof typeof UNDELIVERED | 'pending';
 
 export const REPORTS = {
   report_undelivered: {
     message: (_subject: string, { reason, customers }: { reason: Undelivered; customers?: number }) =>
-      `The report ${customers === undefined ? 'reaches nobody' : `does not reach ${customers} of the customers`}: ${UNDELIVERED[reason]}.`,
+      reason === 'pending'
+        ? 'The report has not been delivered yet.'
+        : `The report ${customers === undefined ? 'reaches nobody' : `does not reach ${customers} of the customers`}: ${UNDELIVERED[reason]}.`,
     remedy:
       '`umpire notify list` shows the receivers and why they fail. Add one with `umpire notify ADDRESS --reports-only`, and with `--customer NAME` for a report that only that customer gets. Mail needs `UMPIRE_SMTP_URL`. The report can still be downloaded.',
   },

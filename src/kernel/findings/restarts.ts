@@ -1,3 +1,4 @@
+import { listOfNames } from '../in-order.ts';
 import { type Declarations } from './declaration.ts';
 import { messageByReason, type Detail } from './sentences.ts';
 
@@ -21,9 +22,9 @@ export const RESTARTS = {
   restart_loses_vote: {
     message: (
       _subject: string,
-      { place, detail, command }: Detail & { check: string; place: string; command: string },
+      { checked, detail, command }: Detail & { check: string; checked: string; command: string },
     ) =>
-      `The vote would not return after a restart, because a check of ${place} has failed. ${detail} Then check again with "${command}".`,
+      `The vote would not return after a restart, because a check of ${checked} has failed. ${detail} Then check again with "${command}".`,
     remedy:
       'qnetd would not start, or a node could not connect again. Fix that first, and repeat the check with `umpire conformance --now`.',
     see: ['how-to/arbiters.md#restart-it'],
@@ -46,7 +47,7 @@ export const RESTARTS = {
   },
   devices_restart_too: {
     message: (_subject: string, { clusters }: { clusters: readonly string[] }) =>
-      `The job also ends and restarts corosync-qdevice on the nodes of ${clusters.join(', ')}, so that they keep their vote while qnetd restarts.`,
+      `The job also ends and restarts corosync-qdevice on the nodes of ${listOfNames(clusters)}, so that they keep their vote while qnetd restarts.`,
     remedy: 'Nothing to do. corosync itself keeps running.',
     see: ['explanation/safety.md#the-hand-over'],
   },

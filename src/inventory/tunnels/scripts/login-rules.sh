@@ -1,14 +1,14 @@
 # shellcheck shell=sh disable=SC2154
-# The part of enrol.sh that names a rule by which this host would reject Umpire's logins, and the lines that mend it.
+# The part of enrol.sh that names a rule by which this host would reject Umpire's logins, and the lines that fix it.
 
-# Arguments: what is wrong, and the setting that mends it for the tunnel's logins.
+# Arguments: what is wrong, and the setting that fixes it for the tunnel's logins.
 fail_with_setting() {
   fail "$1 Add these lines to the end of its configuration, reload it, and run the command again:
   Match Address $source
     $2"
 }
 
-# Arguments: what is wrong, and the command that mends it.
+# Arguments: what is wrong, and the command that fixes it.
 fail_with_command() {
   fail "$1 Run this line, and then the command again:
   $2"
