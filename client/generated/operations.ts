@@ -132,7 +132,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the last check of the audit log. Umpire checks all of it about once a day. Needs the scope `read`. */
     lastCheck: (options?: CallOptions) =>
       connection.json<T.AuditCheck>('GET', '/v1/audit/check', { ...options }),
-    /** List audit events. Who did what, and when. Each event is recorded in the transaction that makes it. Needs the scope `read`. */
+    /** List audit events. Who did what, and when. Each event is recorded in the transaction that makes it. A customer’s events include the provider’s changes that concern it. Needs the scope `read`. */
     list: (query?: T.AuditListData['query'], options?: CallOptions) =>
       connection.json<T.AuditEventPage>('GET', '/v1/audit/events', { ...options, query }),
     /** The items of all pages of `list`. */

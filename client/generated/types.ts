@@ -6805,10 +6805,6 @@ export type AuditExportData = {
          */
         by?: 'people' | 'all';
         /**
-         * own: without the provider’s changes that concern the customer, as in the list of events.
-         */
-        ofCustomer?: 'own' | 'all';
-        /**
          * Only the events with a higher `seq`.
          */
         after?: number;

@@ -19,7 +19,7 @@ export class AuditController {
   @Operation(
     'audit.list',
     'List audit events',
-    'Who did what, and when. Each event is recorded in the transaction that makes it.',
+    'Who did what, and when. Each event is recorded in the transaction that makes it. A customer’s events include the provider’s changes that concern it.',
   )
   @Requires('read')
   @Answers(200, 'The events, newest first.', auditPageSchema)

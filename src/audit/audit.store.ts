@@ -11,10 +11,10 @@ import type { Session, Transaction } from '../platform/database/database.ts';
 import { insertMany } from '../platform/database/each-row.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
 import { plainRows } from '../platform/database/rows.ts';
-import { customerOf, narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
+import { customerOf, narrowed, type Scope } from '../kernel/scope.ts';
 import { AuditEventRow } from './audit-event.entity.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';
-import { findEvents, type AuditFilter } from './event-pages.store.ts';
+import { findEvents, sharedWith, type AuditFilter } from './event-pages.store.ts';
 import { concernedBy, withNamesOfIds } from './event-context.store.ts';
 
 /** Plain SQL for speed: an event on one arbiter can affect hundreds of clusters at once. */
@@ -77,8 +77,8 @@ export class AuditStore {
     const pending = this.pending.get(tx) ?? this.begin(tx);
     for (const { customerId, event } of events) {
       const data = canonicalJson({ ...event.data, values: event.values && (await withNamesOfIds(tx, event.values)) });
-      const sharedWith = customerId === null ? await concernedBy(tx, event) : [];
-      pending.push({ at, actor: by, customerId, kind: event.kind, data, sharedWith });
+      const concerned = customerId === null ? await concernedBy(tx, event) : [];
+      pending.push({ at, actor: by, customerId, kind: event.kind, data, sharedWith: concerned });
     }
   }
 
@@ -98,13 +98,18 @@ export class AuditStore {
       return [event.id, at, kind, customerId, actor, event.data, event.seq, hash];
     });
     await insertMany(tx, INSERT, rows);
-    const shares = pending.flatMap(({ sharedWith }, index) => sharedWith.map((id) => [id, first + index]));
+    const shares = pending.flatMap((event, index) => event.sharedWith.map((id) => [id, first + index]));
     if (shares.length > 0) await insertMany(tx, SHARE, shares);
     await this.tree.complete(tx, first, first + pending.length);
   }
 
   find(session: Session, scope: Scope, id: string): Promise<AuditEventRow | null> {
-    return session.manager.findOneBy(AuditEventRow, { id, ...ownedBy(scope) });
+    const customerId = customerOf(scope);
+    const whose = customerId === null ? [{}] : [{ customerId }, sharedWith(customerId)];
+    return session.manager.findOneBy(
+      AuditEventRow,
+      whose.map((where) => ({ id, ...where })),
+    );
   }
 
   async newest(session: Session): Promise<AuditEventRow | null> {

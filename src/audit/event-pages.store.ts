@@ -1,9 +1,9 @@
 import { Between, LessThanOrEqual, MoreThanOrEqual, Raw, type FindOptionsWhere } from 'typeorm';
 import { theJob } from '../kernel/actor.ts';
-import { ownedBy, type Scope } from '../kernel/scope.ts';
+import { customerOf, type Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
-import { definedOnly, findPage, pageFrom, type Page, type PageRequest } from '../platform/database/page.ts';
+import { definedOnly, findPage, mergedPage, pageFrom, type Page, type PageRequest } from '../platform/database/page.ts';
 import { plainRows } from '../platform/database/rows.ts';
 import { indexed } from '../platform/database/index-choice.ts';
 import { AuditEventRow, byAJob, byAPerson, byAToken } from './audit-event.entity.ts';
@@ -63,19 +63,27 @@ const pageByTime = async (
   return pageFrom(await query.getMany(), limit);
 };
 
+/** The provider's events that concern this customer. */
+export const sharedWith = (customerId: string): Where => ({
+  seq: Raw((seq) => `${seq} IN (SELECT seq FROM audit_shared_events WHERE customer_id = :customerId)`, { customerId }),
+});
+
 /** One page of events, newest first. An actor or a customer has far fewer events than a period or a common kind, so its index is used. */
-export const findEvents = (
+export const findEvents = async (
   session: Session,
   scope: Scope,
   filter: AuditFilter,
   request: PageRequest,
 ): Promise<Page<AuditEventRow>> => {
   const { kind, from, to } = filter;
-  const origin = { ...byActor(filter), ...ownedBy(scope) };
-  if (Object.keys(origin).length === 0 && (kind ?? from ?? to) !== undefined)
-    return pageByTime(session, filter, request);
-  const where = { ...withinUnindexed(filter), ...definedOnly({ kind }), ...origin };
-  return findPage(session.manager, AuditEventRow, where, request);
+  const customerId = customerOf(scope);
+  const matching = { ...withinUnindexed(filter), ...definedOnly({ kind }), ...byActor(filter) };
+  const pageOf = (whose: Where): Promise<Page<AuditEventRow>> =>
+    findPage(session.manager, AuditEventRow, { ...matching, ...whose }, request);
+  if (customerId !== null)
+    return mergedPage(await pageOf({ customerId }), await pageOf(sharedWith(customerId)), request);
+  const isByTime = matching.actor === undefined && (kind ?? from ?? to) !== undefined;
+  return isByTime ? pageByTime(session, filter, request) : pageOf({});
 };
 
 const END_OF_PIECE = 'SELECT at FROM audit_events WHERE at >= ? AND at <= ? ORDER BY at LIMIT 1 OFFSET 5000';

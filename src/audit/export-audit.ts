@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { printLine } from './rules/export-line.ts';
 import { leavesOf, subtreesOf, type LeafRange } from './rules/merkle.ts';
 import { Database } from '../platform/database/database.ts';
-import { covers, narrowed, type Scope } from '../kernel/scope.ts';
+import { narrowed, type Scope } from '../kernel/scope.ts';
 import { notFound } from '../kernel/refusal.ts';
 import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
 import { isByAPerson } from './audit-event.entity.ts';
@@ -22,8 +22,6 @@ export interface ExportAsked extends Omit<AuditFilter, 'jobId'> {
   readonly format: ExportFormat;
   /** Only the events with a higher `seq`. */
   readonly after?: number | undefined;
-  /** `own` leaves out the provider's events that concern the customer. */
-  readonly ofCustomer?: 'own' | 'all';
 }
 
 export interface Export {
@@ -80,7 +78,7 @@ export class ExportAudit {
       reader: scope,
       scope: visible,
       range: await this.rangeOf(asked, head),
-      includes: matches(asked, visible),
+      includes: matches(asked),
     };
     return { size: head.size, chunks: this.chunks(asked.format, head, shown) };
   }
@@ -163,12 +161,11 @@ export class ExportAudit {
 }
 
 const matches =
-  ({ from, to, kind, tokenId, onlyPeople, ofCustomer }: ExportAsked, scope: Scope) =>
+  ({ from, to, kind, tokenId, onlyPeople }: ExportAsked) =>
   (event: StoredEvent): boolean =>
     Number(event.at) >= (from ?? -Infinity) &&
     Number(event.at) <= (to ?? Infinity) &&
     event.kind === (kind ?? event.kind) &&
-    (ofCustomer !== 'own' || covers(scope, event.customer_id)) &&
     (!onlyPeople || isByAPerson(event.actor)) &&
     (tokenId === undefined || event.actor.includes(`"tokenId":"${tokenId}"`));
 

@@ -13,10 +13,6 @@ import { EXPORT_FORMATS, ExportAudit, type ExportFormat } from './export-audit.t
 const exportQuery = auditQuery.omit({ limit: true, cursor: true, jobId: true }).extend({
   format: z.enum(EXPORT_FORMATS).default('ndjson'),
   by: z.enum(['people', 'all']).default('all').describe('people: without what jobs, campaigns and Umpire did.'),
-  ofCustomer: z
-    .enum(['own', 'all'])
-    .default('all')
-    .describe('own: without the provider’s changes that concern the customer, as in the list of events.'),
   after: z.coerce.number().int().min(0).optional().describe('Only the events with a higher `seq`.'),
 });
 

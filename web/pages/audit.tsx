@@ -133,7 +133,7 @@ export const AuditPage = () => {
   const filter = auditFilter();
   const { value: checkpoint } = useLive(() => umpire.audit.checkpoint(), []);
   const exported = (format: 'csv' | 'ndjson') =>
-    umpire.audit.export({ format, ...filter, ofCustomer: 'own', by: by === 'all' ? 'all' : 'people' });
+    umpire.audit.export({ format, ...filter, by: by === 'all' ? 'all' : 'people' });
   return (
     <>
       <Heading

@@ -74,8 +74,10 @@ describe('the page of the audit log', () => {
     await admin.page.locator('dialog[open]').waitFor();
     await submit('Filter');
     expect(admin.page.url()).toBe(url);
-    await expect.poll(rows).toBe(1);
-    expect(await exported()).toMatchObject([{ data: expect.stringContaining('by anna') }]);
+    await expect.poll(rows).toBe(2);
+    expect(await exported()).toMatchObject(
+      ['by anna', 'for all'].map((name) => ({ data: expect.stringContaining(name) })),
+    );
     expect(await admin.inspect('audit-filter')).toEqual([]);
   });
 
@@ -86,13 +88,13 @@ describe('the page of the audit log', () => {
     const verifier = await download('Verifier');
     expect(await runVerify([log, '--key', signature, '--checkpoint', signature])).toEqual({
       exitCode: 0,
-      lines: [expect.stringMatching(/^good: \d+ entries, 1 of them shown/)],
+      lines: [expect.stringMatching(/^good: \d+ entries, 2 of them shown/)],
     });
     const command = await admin.page.locator('dialog code').first().innerText();
     expect(verifier).toMatch(/verify-audit\.py$/);
     expect(spawnSync('sh', ['-c', command], { cwd: folder, encoding: 'utf8' })).toMatchObject({
       status: 0,
-      stdout: expect.stringMatching(/^good: \d+ entries, 1 of them shown.*\n$/),
+      stdout: expect.stringMatching(/^good: \d+ entries, 2 of them shown.*\n$/),
     });
     expect(await admin.inspect('audit-export')).toEqual([]);
     await admin.page.keyboard.press('Escape');

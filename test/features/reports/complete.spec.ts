@@ -8,6 +8,7 @@ import { freePort } from '../../machine/free-port.ts';
 import { TestIssuer } from '../access/issuer.ts';
 import { TestClock } from '../app.ts';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { takeOwnForPrepared } from '../changes/own-instance.ts';
 import { ANNA, BEN, fingerprintOf } from '../changes/restrictable.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { CallingNode, logInToCallingNode } from '../inventory/tunnels/calling-node.ts';
@@ -187,5 +188,25 @@ onEachDatabase('a customer’s report (invariant 54)', (start) => {
       expect(tables['issued']).toContainEqual(expect.objectContaining({ serial: one?.serial }));
     expect((await read('certificates', begun, to, otherId)).tables).toEqual({ certificates: [] });
     expect((await read('rotations', begun, to, otherId)).tables).toEqual({ rotations: [], issued: [] });
+  });
+
+  it('has the customer’s own qnetd, with its CA and its renewal, and no other customer’s report does', async () => {
+    const { arbiterId } = app;
+    const own = await takeOwnForPrepared(app, arbiterId, otherId);
+    await run({ kind: 'rotate', arbiterId, options: { customerId: otherId } });
+    const [server] = (await app.admin.get('/v1/certificates?purpose=server').expect(200)).body.items;
+    const { items: cas } = (await app.admin.get('/v1/authorities').expect(200)).body;
+    const ca = (cas as { instanceId: string; serial: string }[]).find(({ instanceId }) => instanceId === own.id);
+    const to = later();
+
+    expect((await read('certificates', begun, to, otherId)).tables['certificates']).toMatchObject([
+      { purpose: 'server', serial: server.serial, state: 'installed' },
+      { purpose: 'ca', serial: ca?.serial, state: 'installed' },
+    ]);
+    const { tables } = await read('rotations', begun, to, otherId);
+    expect(tables['rotations']).toMatchObject([{ kind: 'rotate', state: 'done' }]);
+    expect(tables['issued']).toContainEqual(expect.objectContaining({ serial: server.serial }));
+    for (const kind of ['certificates', 'rotations'])
+      expect(JSON.stringify(await read(kind, begun, to))).not.toMatch(new RegExp(`${server.serial}|${ca?.serial}`));
   });
 });

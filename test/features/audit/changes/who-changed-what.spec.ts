@@ -144,6 +144,24 @@ onEachDatabase('who changed what (invariants 51 and 54)', (start) => {
     expect(papers.get('provider')?.text).toContain(PROVIDERS);
   });
 
+  it('lists for a customer exactly what it exports, page by page, and proves the provider’s events too', async () => {
+    const { agent } = await stage.tokenFor({ scopes: ['read'], customerId: stage.ours.customerId });
+    const listed: AuditEvent[] = [];
+    for (let cursor = ''; ;) {
+      const { body } = await agent.get(`/v1/audit/events?limit=7${cursor}`).expect(200);
+      listed.push(...body.items);
+      if (body.nextCursor === null) break;
+      cursor = `&cursor=${body.nextCursor}`;
+    }
+    const own = parse<Line>(await exported(agent, 'format=csv'), { columns: true, bom: true });
+    expect(listed.map(({ id }) => id).toReversed()).toEqual(own.map((line) => line['id']));
+    expect(JSON.stringify(listed)).not.toContain(PROVIDERS);
+    const rule = listed.find(({ kind, customerId }) => kind === 'alert-rule.set' && customerId === null);
+    await agent.get(`/v1/audit/proofs/inclusion?eventId=${rule?.id}`).expect(200);
+    const [backup] = (await stage.admin.get('/v1/audit/events?kind=backup.requested').expect(200)).body.items;
+    await agent.get(`/v1/audit/proofs/inclusion?eventId=${backup.id}`).expect(404);
+  });
+
   it('gives a customer’s own token what the provider exports for it, and a later customer none of it', async () => {
     const { agent } = await stage.tokenFor({ scopes: ['read'], customerId: stage.ours.customerId });
     const idsIn = (lines: readonly Line[] = []) => lines.map((line) => line['id']);
