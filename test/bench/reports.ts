@@ -66,7 +66,9 @@ const exportLog = async ({ client: { url, token } }: MeasuredService, query: str
 const file = resolve(options.sample || `${RESULTS}/footprint.sample`);
 mkdirSync(RESULTS, { recursive: true });
 if (!existsSync(file))
-  execFileSync(process.execPath, [...process.execArgv, join(import.meta.dirname, 'footprint/record-sample.ts'), file]);
+  execFileSync(process.execPath, [...process.execArgv, join(import.meta.dirname, 'footprint/record-sample.ts'), file], {
+    stdio: 'inherit',
+  });
 
 for (const clusters of options.clusters) {
   using directory = temporaryDirectory();
