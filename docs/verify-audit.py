@@ -35,6 +35,8 @@ def unbase64(text):
 
 
 def read_vkey(text):
+    if text.count("+") < 2:
+        raise ValueError("the key is neither a file nor a verifier key (NAME+ID+KEY)")
     name, key_id, encoded = text.strip().split("+", 2)
     key = unbase64(encoded)
     if len(key) != 33 or key[0] != 1 or sha256(name.encode() + b"\n" + key)[:4].hex() != key_id:
@@ -135,7 +137,9 @@ def verify(lines, vkey, known):
     tree, proven, shown, kept, over, number = Tree(), 0, 0, 0, False, 0
     try:
         for number, line in enumerate(lines, 1):
-            if over or not line.endswith(b"\n"):
+            if over:
+                raise Bad("there are more lines after the last checkpoint")
+            if not line.endswith(b"\n"):
                 raise Bad("the line is not one of an export")
             line = line[:-1].decode()
             event, hidden, checkpoint = EVENT.fullmatch(line), HIDDEN.fullmatch(line), CHECKPOINT.fullmatch(line)

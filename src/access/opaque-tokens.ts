@@ -10,6 +10,7 @@ import { forbidden, unauthenticated } from '../kernel/refusal.ts';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { AuthenticateAgent, refusedAgent } from './authenticate-agent.ts';
 import type { Token } from './token.entity.ts';
+import { idInToken } from './token-text.ts';
 import { TokensStore } from './tokens.store.ts';
 
 /** Tokens issued by this service. They are looked up for each request, so revoking one takes effect at once in every process. */
@@ -38,7 +39,10 @@ export class OpaqueTokens implements BeforeApplicationShutdown {
     if (!token || !isShown(token, hash, now)) {
       const agent = await this.agents.run(shown);
       if (agent) throw forbidden('agent_token').of(refusedAgent(agent));
-      throw unauthenticated('token_invalid', { reason: 'unknown-or-revoked' });
+      const refusal = unauthenticated('token_invalid', { reason: 'unknown-or-revoked' });
+      const id = idInToken(shown);
+      const revoked = id === null ? null : await this.tokens.findRevoked(this.database.read, id);
+      throw revoked ? refusal.of({ tokenId: revoked.id, customerId: revoked.customerId, name: revoked.name }) : refusal;
     }
     const who = { tokenId: token.id, customerId: token.customerId, name: token.name };
     if (hasExpired(token, now)) throw unauthenticated('token_expired').of(who);

@@ -45,8 +45,10 @@ export class RecordRefusals implements BeforeApplicationShutdown {
     const who = thrown.who ?? (caller ? refusedCaller(caller) : agent ? refusedAgent(agent) : NOBODY);
     const { tokenId, customerId } = who;
     const address = remoteAddressOf(request).slice(0, LONGEST_ADDRESS);
-    const owner = customerId ?? (tokenId === null ? 'strangers' : 'provider');
-    const budget = this.budgets.getOrInsertComputed(owner, () => new RefusalBudget(customerId));
+    // Anybody can present the id of a revoked token, and must not use up its owner's budget with that.
+    const isStranger = thrown.code === 'token_invalid' || (customerId ?? tokenId) === null;
+    const owner = isStranger ? 'strangers' : (customerId ?? 'provider');
+    const budget = this.budgets.getOrInsertComputed(owner, () => new RefusalBudget(isStranger ? null : customerId));
     this.hourly.start();
     const sender = tokenId ?? who.name ?? networkOf(address);
     if (!budget.admits(sender, `${networkOf(address)} ${route} ${thrown.code}`))

@@ -10,6 +10,9 @@ export interface MintedToken {
   readonly hash: string;
 }
 
+/** The id that a token claims to have. @returns null for any other text */
+export const idInToken = (text: string): string | null => /^ump_([0-9a-f-]{36})_[0-9a-f]{64}$/.exec(text)?.[1] ?? null;
+
 /** @param id of an existing token that gets a new secret */
 export const mintToken = (id: string = randomUUIDv7()): MintedToken => {
   const text = new Secret(`ump_${id}_${randomTokenSecret().reveal()}`);

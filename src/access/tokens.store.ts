@@ -76,6 +76,10 @@ export class TokensStore {
     return (await tx.manager.update(Token, { id, version: expectedVersion }, change)).affected === 1;
   }
 
+  findRevoked(session: Session, id: string): Promise<RevokedToken | null> {
+    return session.manager.findOneBy(RevokedToken, { id });
+  }
+
   /** Deletes a token and its stored answers, and keeps its name. @returns false when the row no longer has the version that was read */
   async delete(tx: Transaction, id: string, expectedVersion: number): Promise<boolean> {
     await tx.manager.delete(IdempotentAnswer, { tokenId: id });

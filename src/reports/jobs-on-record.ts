@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { ProofsStore } from '../changes/engine/proofs/proofs.store.ts';
 import { TEST_KINDS } from '../changes/rules/jobs/proof.ts';
 import type { Actor } from '../kernel/actor.ts';
+import { withoutMapping } from '../kernel/ip-address.ts';
 import type { Body } from './rules/document.ts';
 import type { JobInReport } from './rules/kinds/jobs.ts';
 import { proofsLine } from './rules/words/proofs.ts';
@@ -43,7 +44,7 @@ export class JobsOnRecord {
         about: names.subject(head),
         customer: names.customer(head.customerId),
         askedBy: nameOf(actor),
-        address: actor?.kind === 'token' ? actor.remoteAddress : null,
+        address: actor?.kind === 'token' ? withoutMapping(actor.remoteAddress) : null,
         approvedBy: approver ? nameOf(approver) : null,
         finding: head.state === 'done' ? null : (head.finding?.code ?? null),
       };

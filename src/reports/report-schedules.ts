@@ -154,10 +154,18 @@ const requireRecurrence = (read: Result<Recurrence>): Recurrence => {
   throw invalid(read.findings);
 };
 
-const auditedSchedule = ({ id: scheduleId, kind: reportKind, format, cron, timeZone }: ReportSchedule) => ({
+const auditedSchedule = ({
+  id: scheduleId,
+  kind: reportKind,
+  format,
+  cron,
+  timeZone,
+  forEachCustomer,
+}: ReportSchedule) => ({
   scheduleId,
   reportKind,
   format,
   cron,
   timeZone,
+  forEachCustomer,
 });

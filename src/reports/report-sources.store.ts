@@ -69,24 +69,28 @@ export class ReportSourcesStore {
     return query.getCount();
   }
 
-  /** @param kinds `of tokens`: all actions of tokens */
   events(
     question: ReportQuestion,
-    kinds: readonly string[] | 'of tokens',
+    kinds: readonly string[],
     period = question.frame.period,
   ): AsyncGenerator<AuditEventRow> {
     const query = question.session.manager.createQueryBuilder(AuditEventRow, 'row');
-    // Not at the start: keys are sorted, so for a person `issuer` comes first.
-    if (kinds === 'of tokens') query.andWhere('row.actor LIKE :tokens', { tokens: '%"kind":"token"%' });
-    else query.andWhere('row.kind IN (:...kinds)', { kinds });
-    return walkOwned(question, 'at', period, query);
+    return walkOwned(question, 'at', period, query.where('row.kind IN (:...kinds)', { kinds }));
   }
 
-  /** All events but those of these kinds that no person did. For a customer, the provider's that concern it come last. */
-  async *changes(question: ReportQuestion, leftOut: readonly string[]): AsyncGenerator<AuditEventRow> {
-    const query = question.session.manager
-      .createQueryBuilder(AuditEventRow, 'row')
-      .where(`(row.kind NOT IN (:...leftOut) OR ${byAPerson('row.actor')})`, { leftOut });
+  actionsOfTokens(question: ReportQuestion): AsyncGenerator<AuditEventRow> {
+    // Not at the start: keys are sorted, so for a person `issuer` comes first.
+    return this.concerning(question, 'row.actor LIKE :tokens', { tokens: '%"kind":"token"%' });
+  }
+
+  /** All events but those of these kinds that no person did. */
+  changes(question: ReportQuestion, leftOut: readonly string[]): AsyncGenerator<AuditEventRow> {
+    return this.concerning(question, `(row.kind NOT IN (:...leftOut) OR ${byAPerson('row.actor')})`, { leftOut });
+  }
+
+  /** For a customer, the provider's events that concern it come last. */
+  private async *concerning(question: ReportQuestion, where: string, values: object): AsyncGenerator<AuditEventRow> {
+    const query = question.session.manager.createQueryBuilder(AuditEventRow, 'row').where(where, values);
     yield* walkOwned(question, 'at', question.frame.period, query.clone());
     const { scope, pace, frame } = question;
     if (scope.kind === 'all') return;

@@ -89,6 +89,11 @@ export class ReportsStore {
     await tx.manager.update(Report, { id }, { undelivered });
   }
 
+  /** Whether a report from this run of a schedule had nobody to go to. */
+  hasUnsent(session: Session, scheduleId: string, to: Instant): Promise<boolean> {
+    return session.manager.existsBy(Report, { scheduleId, to, undelivered: Not(In(['pending', 'failed'])) });
+  }
+
   /** One delivery that has arrived is enough, whatever becomes of the others. */
   async noteDelivery(tx: Transaction, id: string, hasArrived: boolean): Promise<void> {
     if (hasArrived) await tx.manager.update(Report, { id, undelivered: Not(IsNull()) }, { undelivered: null });

@@ -9,7 +9,8 @@ import { NoticeAttachments, type Attachment } from '../delivery/notice-attachmen
 import { localPeriod, writtenDays } from './rules/formats.ts';
 import { ARCHIVE_WORDS } from './rules/words/archive.ts';
 import { wordsIn, type Words } from './rules/words/words.ts';
-import type { Report } from './report.entity.ts';
+import type { Notice } from '../kernel/notice.ts';
+import type { Report, ReportSchedule } from './report.entity.ts';
 import { channelsOf, ReportReach } from './report-reach.ts';
 import { ReportsStore } from './reports.store.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
@@ -65,26 +66,40 @@ export class SendReportNotice {
   ) {}
 
   async run(tx: Transaction, report: EndedReport, content: Content = {}): Promise<void> {
-    const { id: reportId, scheduleId, customerId, kind, format, from, to, endedAt: occurredAt } = report;
+    const { scheduleId, customerId } = report;
     const schedule = scheduleId === null ? null : await this.schedules.find(tx, EVERYTHING, scheduleId);
     if (!schedule) return;
-    if (report.state === 'done')
-      await this.reports.noteUndelivered(
-        tx,
-        reportId,
-        (await this.reach.obstacleTo(tx, schedule, customerId)) ?? 'pending',
-      );
+    if (report.state === 'done') {
+      const obstacle = await this.reach.obstacleTo(tx, schedule, customerId);
+      if (obstacle && obstacle !== 'no-channel') await this.tellProvider(tx, report, schedule);
+      await this.reports.noteUndelivered(tx, report.id, obstacle ?? 'pending');
+    }
+    await this.outbox.run(tx, {
+      ...(await this.noticeAbout(tx, report, content)),
+      isForCustomerOnly: schedule.forEachCustomer && report.state === 'done',
+      channels: channelsOf(schedule),
+    });
+  }
+
+  /** That a report has nobody to go to. One message is for all reports of a run, and uses every channel. */
+  private async tellProvider(tx: Transaction, report: EndedReport, schedule: ReportSchedule): Promise<void> {
+    if (await this.reports.hasUnsent(tx, schedule.id, report.to)) return;
+    const finding = await this.reach.warningOf(tx, schedule);
+    const notice = await this.noticeAbout(tx, { ...report, customerId: schedule.customerId, finding }, {});
+    await this.outbox.run(tx, { ...notice, isForProviderOnly: true });
+  }
+
+  private async noticeAbout(tx: Transaction, report: EndedReport, content: Content): Promise<Notice> {
+    const { id: reportId, scheduleId, customerId, kind, format, from, to, endedAt: occurredAt } = report;
     const customer = customerId === null ? null : await this.customers.find(tx, EVERYTHING, customerId);
     const { data, ...notice } = noticeOf(report, customer?.name ?? null, content);
-    await this.outbox.run(tx, {
+    return {
       ...notice,
       customerId,
       occurredAt,
       page: '/reports',
-      isForCustomerOnly: schedule.forEachCustomer && report.state === 'done',
-      channels: channelsOf(schedule),
       data: { reportId, scheduleId, customerId, kind, format, from: iso(from), to: iso(to), ...data },
-    });
+    };
   }
 }
 
@@ -98,12 +113,15 @@ const noticeOf = (report: Report, customer: string | null, { brief, caveat }: Co
   const subjectOf = (topic: string): string => `${owner}: ${topic}, ${days}`;
   const text = (...lines: readonly string[]) =>
     [`${title} – ${owner}`, `${days} (${period.timeZone})`, '', ...lines, ''].join('\n');
-  if (state === 'failed')
+  if (state === 'failed' || finding)
     return {
       event: 'report.failed' as const,
       data: { finding },
-      subject: subjectOf(words.mail.failed(title)),
-      text: text(words.mail.notMade, finding?.message ?? ''),
+      subject: subjectOf(state === 'failed' ? words.mail.failed(title) : words.mail.notSent(title)),
+      text:
+        state === 'failed'
+          ? text(words.mail.notMade, finding?.message ?? '')
+          : text(finding?.message ?? '', words.mail.addReceiver),
     };
   const { fileName, byteCount: bytes, sha256, signature } = report;
   const data = { fileName, bytes, sha256, file: `/v1/reports/${id}/file`, signature };

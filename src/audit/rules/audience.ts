@@ -13,7 +13,7 @@ type IdField =
 
 /**
  * The events without a customer that are part of customers' reports and exports. A customer's own token can read those, so no other
- * kind is (invariant 51): not the provider's receivers, reports, backups and blocked people, nor the jobs on an arbiter and its
+ * kind is (invariant 51): not the provider's receivers, own reports, backups and blocked people, nor the jobs on an arbiter and its
  * redirects, whose options have the addresses of other customers. `withheld.ts` removes the provider's words.
  */
 const CONCERNING: Readonly<Record<Audience, readonly AuditKind[]>> = {
@@ -52,6 +52,7 @@ const AUDIENCES = new Map(
 
 /** @returns null if the event is only the provider's */
 export const audienceOf = ({ kind, data }: AuditEvent): { audience: Audience; id: string } | null => {
+  if ('forEachCustomer' in data && data.forEachCustomer) return { audience: 'everybody', id: '' };
   const audience = AUDIENCES.get(kind);
   if (audience === undefined) return null;
   const id = (data as Readonly<Record<string, string | null | undefined>>)[audience];

@@ -16,5 +16,6 @@ export const REPORT_EVENTS = [
     format: string;
     cron: string;
     timeZone: string;
+    forEachCustomer?: boolean;
   }>(),
 ];

@@ -17,6 +17,8 @@ const BOOKKEEPING = new Set([
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
+const isEmpty = (value: unknown): boolean => value === null || (Array.isArray(value) && value.length === 0);
+
 /** Each plain value or list of plain values, with its path. Objects in a list count from 1. */
 export const flattened = (value: unknown, path = ''): [path: string, value: unknown][] => {
   if (!isObject(value) || (Array.isArray(value) && !value.some(isObject))) return [[path, value]];
@@ -40,7 +42,8 @@ export const valuesOf = (
   const values: Record<string, Change | 'changed'> = {};
   for (const path of new Set([...was.keys(), ...is.keys()])) {
     const [from, to] = [was.get(path) ?? null, is.get(path) ?? null];
-    if (JSON.stringify(from) === JSON.stringify(to)) continue;
+    // An empty list that gets objects is no longer a value of its own.
+    if (JSON.stringify(from) === JSON.stringify(to) || (isEmpty(from) && isEmpty(to))) continue;
     const [field = ''] = path.split('.');
     if (!hidden.includes(field)) values[path] = { ...(before && { from }), ...(after && { to }) };
     else if (after) values[field] = 'changed';

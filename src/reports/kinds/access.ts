@@ -61,12 +61,14 @@ export class AccessSource implements ReportSource {
           activities.has(id) || (createdAt < to && (expiresAt === null || expiresAt > from)),
       )
       .map((token) => ({
+        id: token.id,
         name: nameOf(token, words),
         scopes: token.scopes,
         createdAt: token.createdAt,
         expiresAt: token.expiresAt,
         revokedAt: revoked.get(token.id)?.revokedAt ?? null,
-        lastUsedAt: token.lastUsedAt ?? revoked.get(token.id)?.lastUsedAt ?? activities.get(token.id)?.lastAt ?? null,
+        // The stored time of a token's last use is not updated at every request.
+        lastUsedAt: latest(token.lastUsedAt, revoked.get(token.id)?.lastUsedAt, activities.get(token.id)?.lastAt),
         owner: token.customerId === null ? null : names.customer(token.customerId),
         ...doneBy(activities.get(token.id)),
       }));
@@ -125,7 +127,7 @@ export class AccessSource implements ReportSource {
     for await (const { at, data } of this.access.events(question, 'request.refused', frame.period)) {
       const { route, code, tokenId } = data;
       const name = data.name === FIRST_ADMIN_TOKEN ? words.access.firstAdminToken : data.name;
-      // A stranger may be a person or a revoked token of another customer.
+      // A stranger may be a person of another customer.
       const isHidden = tokenId === null && scope.kind === 'customer';
       refusals.add({ route, code, name: isHidden ? null : name, address: isHidden ? null : data.address }, at);
     }
@@ -136,11 +138,11 @@ export class AccessSource implements ReportSource {
 
   private async activities(question: ReportQuestion): Promise<ReadonlyMap<string, Activity>> {
     const activities = new Map<string, Activity>();
-    for await (const { actor, at } of this.sources.events(question, 'of tokens')) {
+    for await (const { actor, at } of this.sources.actionsOfTokens(question)) {
       if (actor.kind !== 'token') continue;
       const activity = activities.get(actor.tokenId) ?? { actor, actions: 0, lastAt: at, addresses: new Set() };
       activity.actions += 1;
-      activity.lastAt = at;
+      activity.lastAt = instant(Math.max(activity.lastAt, at));
       activity.addresses.add(withoutMapping(actor.remoteAddress));
       activities.set(actor.tokenId, activity);
     }
@@ -160,6 +162,11 @@ export class AccessSource implements ReportSource {
   }
 }
 
+const latest = (...times: readonly (Instant | null | undefined)[]): Instant | null => {
+  const known = times.filter((time) => typeof time === 'number');
+  return known.length > 0 ? instant(Math.max(...known)) : null;
+};
+
 const doneBy = (activity: Activity | undefined): Pick<TokenInReport, 'actions' | 'addresses'> => ({
   actions: activity?.actions ?? 0,
   addresses: [...(activity?.addresses ?? [])].toSorted(),
@@ -169,6 +176,7 @@ const peopleIn = (activities: ReadonlyMap<string, Activity>): TokenInReport[] =>
   [...activities.values()].flatMap((activity) =>
     isPerson(activity.actor)
       ? {
+          id: activity.actor.tokenId,
           name: nameWithSubject(activity.actor.subject, activity.actor.userName),
           owner: activity.actor.issuer,
           scopes: [],

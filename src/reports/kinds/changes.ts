@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import { FIRST_ADMIN_TOKEN } from '../../kernel/bearer.ts';
+import { WITHHELD } from '../../kernel/own-words.ts';
 import type { Body } from '../rules/document.ts';
 import { changesBody, LEFT_OUT_KINDS, type ChangeInReport } from '../rules/kinds/changes.ts';
 import { JobsOnRecord } from '../jobs-on-record.ts';
@@ -29,18 +30,24 @@ export class ChangesSource implements ReportSource {
     }
     const actors = events.map(({ actor }) => actor);
     const nameOf = await this.actors.namesOf(question, actors);
-    const configuration = events.map(({ at, kind, customerId, actor, data }): ChangeInReport => ({
-      at,
-      kind,
-      about: isAboutFirstToken(data) ? words.access.firstAdminToken : aboutOf(data, names),
-      values: detailsOf(kind, data)
-        .map(({ field, text }) => `${field}: ${text ?? words.changes.changed}`)
-        .join('; '),
-      customer: names.customer(customerId),
-      by: nameOf(actor),
-      tokenId: actor.kind === 'token' ? actor.tokenId : null,
-      address: actor.kind === 'token' ? withoutMapping(actor.remoteAddress) : null,
-    }));
+    const jobsById = new Map(jobs.map((job) => [job.id, job]));
+    const translated = (text: string): string => text.replace(WITHHELD, words.changes.withheld);
+    const configuration = events.map(({ at, kind, customerId, actor, data }): ChangeInReport => {
+      const job = jobsById.get(actor.kind === 'job' ? actor.jobId : String(data['jobId']));
+      const about = isAboutFirstToken(data) ? words.access.firstAdminToken : aboutOf(data, names);
+      return {
+        at,
+        kind,
+        about: translated(about) || (job?.about ?? ''),
+        values: detailsOf(kind, data)
+          .map(({ field, text }) => `${field}: ${translated(text ?? words.changes.changed)}`)
+          .join('; '),
+        customer: names.customer(customerId),
+        by: actor.kind === 'job' && job ? job.askedBy : nameOf(actor),
+        tokenId: actor.kind === 'token' ? actor.tokenId : null,
+        address: actor.kind === 'token' ? withoutMapping(actor.remoteAddress) : null,
+      };
+    });
     return this.jobs.withProofs(question, changesBody({ jobs, configuration }, frame, words));
   }
 }

@@ -62,7 +62,7 @@ describe('a refused request (invariant 54)', () => {
     for (const secret of secrets) expect(JSON.stringify(events)).not.toContain(secret);
     expect((await reportOf(app)).tables['refusals']).toHaveLength(4);
     const { tables, summary } = await reportOf(app, ours);
-    // An unknown token may be a revoked one of another customer, so its address is not for this one.
+    // An unknown sender may belong to another customer, so its address is not for this one.
     expect(tables['refusals']).toMatchObject([
       { token: 'viewer', route: viewer.route, address: '127.0.0.1', reason: 'missing_scope', count: 1 },
       { token: 'our portal', reason: 'token_expired' },
@@ -70,6 +70,19 @@ describe('a refused request (invariant 54)', () => {
     ]);
     expect(summary).toMatchObject({ refusals: 3, actingTokens: 1 });
     expect(JSON.stringify(tables)).not.toMatch(new RegExp(`their|${theirs}|192\\.0\\.2`));
+  });
+
+  it('names a revoked token, in the report of its customer alone', async () => {
+    const app = await started();
+    const [ours, theirs] = [await app.customer('Ours'), await app.customer('Theirs')];
+    const { id, agent } = await app.tokenFor({ name: 'leaver', scopes: ['read'], customerId: ours });
+    await app.admin.delete(`/v1/tokens/${id}`).set('If-Match', '*').expect(204);
+    const { text } = await agent.get('/v1/clusters').expect(401);
+    expect(text).not.toContain('leaver');
+    expect((await reportOf(app, ours)).tables['refusals']).toMatchObject([
+      { token: 'leaver', reason: 'token_invalid' },
+    ]);
+    expect((await reportOf(app, theirs)).tables['refusals']).toEqual([]);
   });
 
   it('names a person without rights, and includes failed sign-ins', async () => {

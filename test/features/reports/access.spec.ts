@@ -83,6 +83,26 @@ onEachDatabase('an access report', (start) => {
       ]);
   });
 
+  it('counts the same people as the report on changes, which names who asked for the change of a job', async () => {
+    const { id, agent } = await app.tokenFor({ name: 'for all', scopes: ['admin'] });
+    await agent.get('/v1/customers').expect(200);
+    app.clock.advance(1_000);
+    await agent
+      .post('/v1/tokens')
+      .send({ name: 'another', scopes: ['read'] })
+      .expect(201);
+    const lastUsedAt = iso(app.clock.now());
+    app.clock.advance(1_000);
+    const asked = { customerId: app.customerId, from: iso(begun), to: iso(app.clock.now()) };
+    const changes = await readJson(app.admin, { kind: 'changes', ...asked });
+    const access = await readJson(app.admin, { kind: 'access', ...asked });
+    expect(access.summary['actingTokens']).toBe(changes.summary['people']);
+    expect(access.tables['tokens']).toContainEqual(expect.objectContaining({ tokenId: id, actions: 1, lastUsedAt }));
+    const rows = changes.tables['configuration'] ?? [];
+    expect(rows.find(({ what }) => what === 'cluster.onboarded')).toMatchObject({ by: `anna (${issuer.url})` });
+    expect(rows.filter(({ what, about }) => what === 'job.requested' && about === '')).toEqual([]);
+  });
+
   it('has all logins, including those of older jobs and deleted clusters', async () => {
     const { body: credential } = await app.admin.get(`/v1/ssh-credentials/${app.credentialId}`).expect(200);
     const { fingerprint } = credential as { fingerprint: string };

@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DAY_MS } from '../../../src/kernel/time.ts';
 import { Mailer } from '../../../src/platform/mail/mailer.ts';
+import { ReportSchedulesStore } from '../../../src/reports/report-schedules.store.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { created, startOnboardedApp } from '../changes/jobs-app.ts';
 import { ended, PATH } from './reports-app.ts';
@@ -68,6 +69,25 @@ describe('a scheduled report that reaches nobody', () => {
       .toEqual(['delivered', 'failed']);
     expect(await listed(app, PATH)).toMatchObject({ warning: null });
     expect(await listed(app, SCHEDULES)).toMatchObject({ warning: null });
+  });
+
+  it('tells the provider’s receivers once in each run', async () => {
+    const app = closed(await startOnboardedApp({ app: { config: { smtp } } }));
+    const send = vi.spyOn(Mailer.prototype, 'send').mockResolvedValue({ kind: 'taken', reply: '250 ok' });
+    const customers = [app.customerId, await app.customer('Another')];
+    vi.spyOn(ReportSchedulesStore.prototype, 'customersFor').mockResolvedValue(customers);
+    const id = await created(app.admin, '/v1/mail-recipients', {
+      address: 'noc@msp.example',
+      events: ['report.ready'],
+    });
+    await save(app, { forEachCustomer: true });
+    const told = async () => (await app.admin.get(`/v1/mail-recipients/${id}/deliveries`).expect(200)).body.items;
+    for (const runs of [1, 2]) {
+      await runOnce(app);
+      await expect.poll(async () => (await app.admin.get(`${PATH}?state=done`)).body.items.length).toBe(2 * runs);
+      expect(await told()).toMatchObject(Array.from({ length: runs }, () => ({ event: 'report.failed' })));
+    }
+    await expect.poll(() => JSON.stringify(send.mock.calls)).toMatch(/not sent.*does not reach 2 of the customers/);
   });
 
   it('counts the customers who have no receiver of their own', async () => {

@@ -9,6 +9,8 @@ import type { Refusals } from './refusals.ts';
 
 /** An API token, or a person who signed in through an identity provider. */
 export interface TokenInReport {
+  /** As in the audit log. */
+  readonly id: string;
   readonly name: string;
   /** Empty for a person, whose groups decide at each sign-in. */
   readonly scopes: readonly string[];
@@ -107,6 +109,7 @@ const tokensTable = (tokens: readonly TokenInReport[], words: Words): Table => {
     field('addresses', 'text', ({ addresses }) => shownAddresses(addresses), { width: 17 }),
     field('notBefore', 'time', ({ createdAt }) => createdAt),
     field('revokedAt', 'time', ({ revokedAt }) => revokedAt),
+    field('tokenId', 'text', ({ id }) => id, { width: 21 }),
   ]);
 };
 

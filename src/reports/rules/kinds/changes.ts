@@ -92,8 +92,8 @@ const configurationTable = (changes: readonly ChangeInReport[], frame: Frame, wo
     field('what', 'word', ({ kind }) => kind, { names: words.changeKinds, width: 22 }),
     field('about', 'text', (change) => change.about, { width: 26 }),
     ...customerField(frame, words),
-    field('by', 'text', ({ by }) => by),
-    field('address', 'text', ({ address }) => address),
-    field('values', 'text', ({ values }) => values, { width: 50 }),
+    field('by', 'text', ({ by }) => by, { width: 18 }),
+    field('address', 'text', ({ address }) => address, { width: 16 }),
+    field('values', 'text', ({ values }) => values, { width: 60 }),
   ]);
 };

@@ -42,7 +42,7 @@ export class Refusals {
       field('address', 'text', ({ address }) => address, { width: 17 }),
       field('route', 'text', ({ route }) => route, { width: 34 }),
       field('reason', 'text', ({ code }) => code, { width: 18 }),
-      field('count', 'count', ({ count }) => count),
+      field('count', 'count', ({ count }) => count, { width: 12 }),
     ]);
   }
 }

@@ -9,7 +9,7 @@ export const DE_ACCESS = {
   noTokens: 'Es gab keine Token.',
   noJobs: 'Es wurden keine Aufträge erteilt.',
   noSessions: 'Kein Auftrag hat sich an einem Host angemeldet.',
-  theMsp: 'Dienstleister',
+  theMsp: 'Anbieter',
   theService: 'Umpire selbst',
   firstAdminToken: 'erstes Admin-Token',
   deletedToken: (name: string) => `${name} (gelöscht)`,
@@ -19,7 +19,7 @@ export const DE_ACCESS = {
   noGrants: 'Es gab keine.',
   refusals: 'Abgewiesene Anmeldungen und Anfragen',
   refusalsAbout:
-    'Pro Stunde wird eine begrenzte Zahl verschiedener Abweisungen erfasst. Die übrigen werden nur gezählt, spätestens am Ende dieser Stunde.',
+    'Pro Stunde wird eine begrenzte Zahl verschiedener Abweisungen erfasst. Wiederholungen und die übrigen werden nur gezählt, spätestens am Ende dieser Stunde; aus der letzten Stunde können in der Summe also einige fehlen.',
   noRefusals: 'Es wurden keine erfasst.',
   grantKinds: {
     group: 'Anmeldegruppe',
@@ -59,8 +59,8 @@ export const DE_ACCESS = {
     'Zugänge sind durch den SHA-256-Fingerabdruck ihres öffentlichen Schlüssels bezeichnet.',
     'Die Anmeldegruppen entsprechen den heutigen Einstellungen. Frühere Einstellungen werden nicht erfasst, und die Mitglieder einer Gruppe kennt nur der Identitätsanbieter.',
     'Die letzte Nutzung eines SSH-Schlüssels ist die letzte Anmeldung eines Auftrags im Zeitraum, die einer Person ihre letzte Aktion darin. Die Nutzung von Gruppen, Zugriffsfenstern, Tunneln, Jump-Hosts und Statuslinks wird nicht erfasst. Versionen bis 1.2.0 haben weder Abweisungen noch die letzte Nutzung eines gelöschten Tokens erfasst.',
-    'Der Bericht eines Kunden enthält einen SSH-Schlüssel des Dienstleisters, wenn die Hosts oder Arbiter des Kunden ihn heute verwenden oder ein Auftrag ihn im Zeitraum verwendet hat. Die Jump-Hosts der Arbiter enthält er nicht. Konten und Schlüssel, die ohne Umpire auf einen Host kamen, sind nicht bekannt. Ein eingeschränkter Knoten akzeptiert einen entfernten Unterzeichner, bis Umpire seine Einschränkung aktualisiert hat.',
-    'Der Bericht eines Kunden enthält auch die Abweisungen von Token des Dienstleisters und von unbekannten Absendern, gleich welchen Kunden sie betrafen. Namen und Adressen unbekannter Absender zeigt er nicht. Ein widerrufenes Token gilt als unbekannt.',
+    'Der Bericht eines Kunden enthält einen SSH-Schlüssel des Anbieters, wenn die Hosts oder Arbiter des Kunden ihn heute verwenden oder ein Auftrag ihn im Zeitraum verwendet hat. Die Jump-Hosts der Arbiter enthält er nicht. Konten und Schlüssel, die ohne Umpire auf einen Host kamen, sind nicht bekannt. Ein eingeschränkter Knoten akzeptiert einen entfernten Unterzeichner, bis Umpire seine Einschränkung aktualisiert hat.',
+    'Der Bericht eines Kunden enthält auch die Abweisungen von Token des Anbieters und von unbekannten Absendern, gleich welchen Kunden sie betrafen. Namen und Adressen unbekannter Absender zeigt er nicht. Ein widerrufenes Token wird nur an seiner ID erkannt, die nicht geheim ist.',
   ],
   unlisted: {
     certificates: 'Zertifikate geben Zugriff auf die Stimme. Für sie gibt es einen eigenen Bericht.',

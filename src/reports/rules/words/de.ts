@@ -34,6 +34,9 @@ export const DE = {
     tooLarge: (name: string) =>
       `Der Bericht ist für einen Anhang zu groß. Sie finden ihn im Dashboard unter Berichte: ${name}`,
     failed: (title: string) => `Bericht fehlgeschlagen – ${title}`,
+    notSent: (title: string) => `Bericht nicht versandt – ${title}`,
+    addReceiver:
+      'Sie können ihn im Dashboard herunterladen. Empfänger hinzufügen: umpire notify ADRESSE --reports-only [--customer NAME]',
     notMade: 'Der Bericht konnte nicht erstellt werden:',
   },
   frameworks: {
@@ -112,7 +115,8 @@ export const DE = {
     revokedAt: 'Widerrufen',
     rights: 'Rechte',
     route: 'Anfrage',
-    count: 'Anzahl',
+    count: 'Erfasst',
+    tokenId: 'ID im Protokoll',
     lastUsedAt: 'Zuletzt benutzt',
     actions: 'Erfasste Aktionen',
     addresses: 'Quelladressen',

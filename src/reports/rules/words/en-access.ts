@@ -19,7 +19,7 @@ export const EN_ACCESS = {
   noGrants: 'There was none.',
   refusals: 'Refused sign-ins and requests',
   refusalsAbout:
-    'Each hour, a limited number of different refusals is recorded. The others are only counted, at the end of that hour at the latest.',
+    'Each hour, a limited number of different refusals is recorded. Repeats and the rest are only counted, at the end of that hour at the latest, so the total may lack some from the last hour.',
   noRefusals: 'None were recorded.',
   grantKinds: {
     group: 'sign-in group',
@@ -60,7 +60,7 @@ export const EN_ACCESS = {
     'Sign-in groups are those of the present settings. Earlier settings are not recorded, and only the identity provider knows the members of a group.',
     'The last use of an SSH key is the last login of a job in the period, and that of a person the last action in it. Uses of groups, access windows, tunnels, jump hosts and status links are not recorded. Versions up to 1.2.0 recorded neither refusals nor the last use of a deleted token.',
     'A customer’s report has an SSH key of the provider if the customer’s hosts or arbiters use it now, or a job used it in the period. It leaves out the jump hosts of arbiters. Accounts and keys that were put on a host without Umpire are not known. A restricted node accepts a removed signer until Umpire has updated its restriction.',
-    'A customer’s report also has the refusals of the provider’s tokens and of unknown senders, whichever customer they were about. It hides the names and addresses of unknown senders. A revoked token counts as unknown.',
+    'A customer’s report also has the refusals of the provider’s tokens and of unknown senders, whichever customer they were about. It hides the names and addresses of unknown senders. A revoked token is recognised by its ID alone, which is no secret.',
   ],
   unlisted: {
     certificates: 'Certificates give access to the vote. They have a report of their own.',

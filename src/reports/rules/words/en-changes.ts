@@ -14,13 +14,14 @@ export const EN_CHANGES = {
     people: 'Tokens that made changes',
   },
   changed: 'changed',
+  withheld: 'Set by the provider',
   notes: [
     'An undone job has reverted all of its changes.',
     'Values are given as old → new, with the field names of the API. For secrets, notes and other free text, the log records only that they changed. A PDF shortens very long values; CSV and JSON have them whole.',
     'Events that Umpire 1.2.0 or earlier recorded have no old values, and only some of the new ones.',
   ],
   ofProvider:
-    'The provider’s changes are included if they concerned this customer: those for all customers, and those to the arbiters, jump hosts and SSH keys that it used. The latter are missing if Umpire 1.2.0 or earlier recorded them. Left out are the provider’s own receivers, reports, backups, encryption keys and blocked people, and the jobs and redirects on its arbiters, because they can tell of other customers.',
+    'The provider’s changes are included if they concerned this customer: those for all customers, and those to the arbiters, jump hosts and SSH keys that it used. The latter are missing if Umpire 1.2.0 or earlier recorded them. Left out are the provider’s own receivers (also those that get this customer’s messages), reports, backups, encryption keys and blocked people, and the jobs and redirects on its arbiters, because they can tell of other customers.',
   leftOut: (why: string, kinds: string) => `Left out unless a person did it, because ${why}: ${kinds}.`,
   whyLeftOut: {
     jobs: 'they belong to a job or a scheduled test',

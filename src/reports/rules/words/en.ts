@@ -35,6 +35,9 @@ export const EN = {
     tooLarge: (name: string) =>
       `The report is too large to attach. Download it from the dashboard, under Reports: ${name}`,
     failed: (title: string) => `Report failed – ${title}`,
+    notSent: (title: string) => `Report not sent – ${title}`,
+    addReceiver:
+      'You can download it in the dashboard. To add a recipient: umpire notify ADDRESS --reports-only [--customer NAME]',
     notMade: 'The report could not be created:',
   },
   frameworks: {
@@ -112,7 +115,8 @@ export const EN = {
     revokedAt: 'Revoked',
     rights: 'Rights',
     route: 'Request',
-    count: 'Count',
+    count: 'Recorded',
+    tokenId: 'ID in the log',
     lastUsedAt: 'Last used',
     actions: 'Recorded actions',
     addresses: 'Source addresses',

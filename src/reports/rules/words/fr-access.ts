@@ -9,7 +9,7 @@ export const FR_ACCESS = {
   noTokens: 'Il n’y a eu aucun jeton.',
   noJobs: 'Aucune tâche n’a été demandée.',
   noSessions: 'Aucune tâche ne s’est connectée à un hôte.',
-  theMsp: 'l’infogérant',
+  theMsp: 'le prestataire',
   theService: 'Umpire lui-même',
   firstAdminToken: 'premier jeton d’administration',
   deletedToken: (name: string) => `${name} (supprimé)`,
@@ -19,7 +19,7 @@ export const FR_ACCESS = {
   noGrants: 'Il n’y en a eu aucun.',
   refusals: 'Connexions et requêtes refusées',
   refusalsAbout:
-    'Chaque heure, un nombre limité de refus différents est consigné. Les autres sont seulement comptés, au plus tard à la fin de cette heure.',
+    'Chaque heure, un nombre limité de refus différents est consigné. Les répétitions et les autres sont seulement comptés, au plus tard à la fin de cette heure : le total peut donc en omettre de la dernière heure.',
   noRefusals: 'Aucun refus n’a été consigné.',
   grantKinds: {
     group: 'groupe de connexion',
@@ -59,8 +59,8 @@ export const FR_ACCESS = {
     'Un identifiant est désigné par l’empreinte SHA-256 de sa clé publique.',
     'Les groupes de connexion sont ceux des réglages actuels. Les réglages antérieurs ne sont pas consignés, et seul le fournisseur d’identité connaît les membres d’un groupe.',
     'La dernière utilisation d’une clé SSH est la dernière connexion d’une tâche pendant la période, et celle d’une personne sa dernière action dans la période. L’utilisation des groupes, fenêtres d’accès, tunnels, hôtes de rebond et liens d’état n’est pas consignée. Les versions jusqu’à 1.2.0 ne consignaient ni les refus ni la dernière utilisation d’un jeton supprimé.',
-    'Le rapport d’un client contient une clé SSH de l’infogérant si les hôtes ou les arbitres du client l’utilisent aujourd’hui, ou si une tâche l’a utilisée pendant la période. Il omet les hôtes de rebond des arbitres. Les comptes et les clés placés sur un hôte sans Umpire ne sont pas connus. Un nœud restreint accepte un signataire retiré tant qu’Umpire n’a pas mis à jour sa restriction.',
-    'Le rapport d’un client contient aussi les refus opposés aux jetons de l’infogérant et aux expéditeurs inconnus, quel que soit le client visé. Il masque le nom et l’adresse des expéditeurs inconnus. Un jeton révoqué compte comme inconnu.',
+    'Le rapport d’un client contient une clé SSH du prestataire si les hôtes ou les arbitres du client l’utilisent aujourd’hui, ou si une tâche l’a utilisée pendant la période. Il omet les hôtes de rebond des arbitres. Les comptes et les clés placés sur un hôte sans Umpire ne sont pas connus. Un nœud restreint accepte un signataire retiré tant qu’Umpire n’a pas mis à jour sa restriction.',
+    'Le rapport d’un client contient aussi les refus opposés aux jetons du prestataire et aux expéditeurs inconnus, quel que soit le client visé. Il masque le nom et l’adresse des expéditeurs inconnus. Un jeton révoqué n’est reconnu qu’à son identifiant, qui n’est pas secret.',
   ],
   unlisted: {
     certificates: 'Les certificats donnent accès à la voix. Ils ont leur propre rapport.',

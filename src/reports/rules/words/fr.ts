@@ -35,6 +35,9 @@ export const FR = {
     tooLarge: (name: string) =>
       `Le rapport est trop volumineux pour un courriel. Téléchargez-le depuis le tableau de bord, sous Rapports : ${name}`,
     failed: (title: string) => `Échec du rapport – ${title}`,
+    notSent: (title: string) => `Rapport non envoyé – ${title}`,
+    addReceiver:
+      'Vous pouvez le télécharger dans le tableau de bord. Pour ajouter un destinataire : umpire notify ADRESSE --reports-only [--customer NOM]',
     notMade: 'Le rapport n’a pas pu être établi :',
   },
   frameworks: {
@@ -116,7 +119,8 @@ export const FR = {
     revokedAt: 'Révoqué',
     rights: 'Droits',
     route: 'Requête',
-    count: 'Nombre',
+    count: 'Consignés',
+    tokenId: 'ID dans le journal',
     lastUsedAt: 'Dernier usage',
     actions: 'Actions consignées',
     addresses: 'Depuis les adresses',

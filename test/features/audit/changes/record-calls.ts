@@ -148,6 +148,18 @@ const SETTINGS = [
   call('post /v1/reports', 'report.requested', 'reportKind: changes'),
   call('delete /v1/reports/{id}', 'report.deleted', 'format: json'),
   call('post /v1/report-schedules', 'report-schedule.created', ['covers: month', 'deliver: mail']),
+  call('post /v1/report-schedules', 'report-schedule.created', 'forEachCustomer: true', {
+    ...ALL,
+    body: {
+      kind: 'summary',
+      format: 'pdf',
+      covers: 'month',
+      cron: '0 6 1 * *',
+      timeZone: 'UTC',
+      deliver: ['mail'],
+      forEachCustomer: true,
+    },
+  }),
   call('delete /v1/report-schedules/{id}', 'report-schedule.deleted', 'format: csv'),
 ];
 

@@ -266,6 +266,7 @@ const bodyOf = (kind: ReportKind, frame: ReportFrame): Body => {
       return changesBody({ jobs: jobs(), configuration: configuration() }, frame, words);
     case 'access': {
       const token = {
+        id: '019d3c6e-5d4f-7c3a-9a55-0d6a4d3c1b2b',
         scopes: ['operate'],
         owner: null,
         expiresAt: null,
