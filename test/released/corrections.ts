@@ -65,6 +65,12 @@ const CORRECTIONS: readonly Correction[] = [
   },
   {
     releases: ['v1.2.0'],
+    difference:
+      /^\.reports\.access\.\w+\.(json\.tables\.tokens\[[23]\]\.lastUsedAt|csv\.tokens\.5 .*\[[23]\]) was "2027-01-02T11:58:[^"]+" and is "2027-01-02T11:59:/,
+    reason: 'The last use of two tokens was earlier than their last action in the log.',
+  },
+  {
+    releases: ['v1.2.0'],
     difference: /^GET \/v1\/fleet\/summary: (body|response 200)\.hasUnannouncedTrouble is (missing|gone)$/,
     reason: '`needsAttention` has its meaning now.',
   },

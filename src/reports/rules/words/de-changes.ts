@@ -14,14 +14,14 @@ export const DE_CHANGES = {
     people: 'Token mit Änderungen',
   },
   changed: 'geändert',
-  withheld: 'Vom Anbieter festgelegt',
+  withheld: 'Vom Dienstleister festgelegt',
   notes: [
     'Ein rückgängig gemachter Auftrag hat alle seine Änderungen zurückgenommen.',
     'Werte stehen als alt → neu, mit den Feldnamen der API. Bei Geheimnissen, Notizen und anderem freien Text hält das Protokoll nur fest, dass sie geändert wurden. Ein PDF kürzt sehr lange Werte; CSV und JSON enthalten sie ganz.',
     'Ereignisse, die Umpire 1.2.0 oder älter aufgezeichnet hat, haben keine alten Werte und nur einen Teil der neuen.',
   ],
   ofProvider:
-    'Änderungen des Anbieters sind enthalten, wenn sie diesen Kunden betrafen: solche für alle Kunden und solche an den Arbitern, Jump-Hosts und SSH-Schlüsseln, die er nutzte. Letztere fehlen, wenn Umpire 1.2.0 oder älter sie aufgezeichnet hat. Nicht enthalten sind die eigenen Empfänger (auch solche, die Meldungen dieses Kunden erhalten), Berichte, Sicherungen, Verschlüsselungsschlüssel und gesperrten Personen des Anbieters sowie Aufträge und Umleitungen auf seinen Arbitern, weil sie andere Kunden nennen können.',
+    'Änderungen des Dienstleisters sind enthalten, wenn sie diesen Kunden betrafen: solche für alle Kunden und solche an den Arbitern, Jump-Hosts und SSH-Schlüsseln, die er nutzte. Letztere fehlen, wenn Umpire 1.2.0 oder älter sie aufgezeichnet hat. Nicht enthalten sind die eigenen Empfänger (auch solche, die Meldungen dieses Kunden erhalten), Berichte, Sicherungen, Verschlüsselungsschlüssel und gesperrten Personen des Dienstleisters sowie Aufträge und Umleitungen auf seinen Arbitern, weil sie andere Kunden nennen können.',
   leftOut: (why: string, kinds: string) =>
     `Diese Ereignisse fehlen, sofern keine Person sie ausgelöst hat, weil ${why}: ${kinds}.`,
   whyLeftOut: {

@@ -14,14 +14,14 @@ export const FR_CHANGES = {
     people: 'Jetons à l’origine de changements',
   },
   changed: 'modifié',
-  withheld: 'Décision du prestataire',
+  withheld: 'Décision de l’infogérant',
   notes: [
     'Une tâche annulée et rétablie a défait tous ses changements.',
     'Les valeurs se lisent ancienne → nouvelle, avec les noms de champs de l’API. Pour les secrets, les notes et les autres textes libres, le journal indique seulement qu’ils ont changé. Un PDF abrège les valeurs très longues ; le CSV et le JSON les donnent en entier.',
     'Les événements enregistrés par Umpire 1.2.0 ou une version antérieure n’ont pas d’anciennes valeurs, et seulement une partie des nouvelles.',
   ],
   ofProvider:
-    'Les changements du prestataire sont inclus s’ils concernaient ce client : ceux qui valent pour tous les clients, et ceux des arbitres, hôtes de rebond et clés SSH qu’il utilisait. Ces derniers manquent s’ils ont été enregistrés par Umpire 1.2.0 ou une version antérieure. Sont omis les destinataires (même ceux qui reçoivent les messages de ce client), rapports, sauvegardes, clés de chiffrement et personnes bloquées du prestataire, ainsi que les tâches et redirections sur ses arbitres, car ils peuvent révéler d’autres clients.',
+    'Les changements de l’infogérant sont inclus s’ils concernaient ce client : ceux qui valent pour tous les clients, et ceux des arbitres, hôtes de rebond et clés SSH qu’il utilisait. Ces derniers manquent s’ils ont été enregistrés par Umpire 1.2.0 ou une version antérieure. Sont omis les destinataires (même ceux qui reçoivent les messages de ce client), rapports, sauvegardes, clés de chiffrement et personnes bloquées de l’infogérant, ainsi que les tâches et redirections sur ses arbitres, car ils peuvent révéler d’autres clients.',
   leftOut: (why: string, kinds: string) =>
     `Ces événements sont omis, sauf s’ils sont le fait d’une personne, car ${why} : ${kinds}.`,
   whyLeftOut: {
