@@ -153,11 +153,13 @@ export class AccessSource implements ReportSource {
   private async sessions(question: ReportQuestion): Promise<SessionInReport[]> {
     const { session, names, frame, pace } = question;
     const sessions: SessionInReport[] = [];
-    for await (const job of this.sources.jobsUnderWay(question, around(frame.period)))
+    for await (const job of this.sources.jobsUnderWay(question, around(frame.period))) {
+      await pace.between();
       for (const one of sessionsIn(await this.commands.evidenceOf(session, job.id), frame.period)) {
         pace.take(1);
         sessions.push({ ...one, kind: job.kind, about: names.subject(job) });
       }
+    }
     return sessions;
   }
 }

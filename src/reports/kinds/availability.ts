@@ -8,10 +8,11 @@ import {
   type ClusterWithHistory,
 } from '../../votes/serve/availability/report-availability.ts';
 import { PresenceBars } from '../rules/chart-bars.ts';
-import type { Body } from '../rules/document.ts';
+import type { Body, Table } from '../rules/document.ts';
 import { MAX_LISTED_EVENTS, type EventInReport } from '../rules/events-table.ts';
 import {
-  availabilityBody,
+  availabilityOverview,
+  availabilityTables,
   sumOf,
   type AvailabilityData,
   type AvailabilityOfCluster,
@@ -43,7 +44,14 @@ export class AvailabilitySource implements ReportSource {
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
-    return availabilityBody(await this.read(question), question.frame, question.words);
+    const { frame, words, pace } = question;
+    const data = await this.read(question);
+    const tables: Table[] = [];
+    for (const table of availabilityTables(data, frame, words)) {
+      tables.push(table);
+      await pace.between();
+    }
+    return { ...availabilityOverview(data, frame, words), tables };
   }
 
   /**

@@ -8,10 +8,12 @@ import { certificatesBody, type CertificateInReport } from '../rules/kinds/certi
 import { parseInstant, plus, type Instant } from '../../kernel/time.ts';
 import { QnetdSourcesStore, type AuthorityOfQnetd } from '../qnetd-sources.store.ts';
 import type { ReportQuestion, ReportSource, Names } from '../report-source.ts';
-import { ROWS_PER_QUERY } from '../walk-rows.store.ts';
 
 /** Leaves out replaced and discarded certificates. */
 const STATES = ['installed', 'issued', 'revoked', 'found'] as const;
+
+/** Parsing a certificate takes up to a millisecond, and a page is parsed at once. */
+const PAGE_SIZE = 50;
 
 type Shown = Awaited<ReturnType<ListCertificates['run']>>['items'][number];
 
@@ -29,7 +31,7 @@ export class CertificatesSource implements ReportSource {
       let after: string | null = null;
       do {
         await pace.between();
-        const page: Page<Shown> = await this.certificates.run(scope, { state }, { limit: ROWS_PER_QUERY, after });
+        const page: Page<Shown> = await this.certificates.run(scope, { state }, { limit: PAGE_SIZE, after });
         pace.take(page.items.length);
         all.push(...page.items.map((shown) => inReport(shown, names)));
         after = page.next;

@@ -73,12 +73,25 @@ export const sharesOf = (times: PresenceTimes, inMaintenance: PresenceTimes) => 
   outsideMaintenance: shareOf(times.present, sumOf(times) - sumOf(inMaintenance)),
 });
 
-export const availabilityBody = (
+const inOrder = <T extends ClusterInReport>(clusters: readonly T[]): T[] =>
+  sortedByName(clusters, ({ customer, cluster }) => [customer, cluster]);
+
+/** One at a time, because together they would block the thread for too long. */
+export const availabilityTables = function* (data: AvailabilityData, frame: Frame, words: Words): Generator<Table> {
+  const clusters = inOrder(data.clusters);
+  yield clustersTable(clusters, frame, words);
+  yield interruptionsTable(clusters, frame, words);
+  yield runningTable(clusters, frame, words);
+  yield eventsTable(data.events, frame, words);
+  yield unaccountedTable(data.unaccounted, frame, words);
+};
+
+export const availabilityOverview = (
   data: AvailabilityData,
   frame: Pick<ReportFrame, 'customer' | 'language' | 'period'>,
   words: Words,
-): Body => {
-  const clusters = sortedByName(data.clusters, ({ customer, cluster }) => [customer, cluster]);
+): Omit<Body, 'tables'> => {
+  const clusters = inOrder(data.clusters);
   const says = words.availability;
   const since = measuredSince(clusters);
   const isCapped = clusters.some(({ interruptionCount, interruptions }) => interruptionCount > interruptions.length);
@@ -90,13 +103,6 @@ export const availabilityBody = (
       ...(since !== null && since > frame.period.from ? [figuresOf(says.figures)('measuredSince', since, 'time')] : []),
     ],
     chart: clusters.length === 0 ? null : chartOf(data, frame, words),
-    tables: [
-      clustersTable(clusters, frame, words),
-      interruptionsTable(clusters, frame, words),
-      runningTable(clusters, frame, words),
-      eventsTable(data.events, frame, words),
-      unaccountedTable(data.unaccounted, frame, words),
-    ],
     notes: [
       ...says.notes,
       ...(isCapped ? [says.capped] : []),
@@ -206,8 +212,7 @@ const interruptionsTable = (clusters: readonly AvailabilityOfCluster[], frame: F
 
 const unaccountedTable = (clusters: readonly ClusterInReport[], frame: Frame, words: Words): Table => {
   const { unaccounted: title, unaccountedAbout: about, allAccounted: empty } = words.availability;
-  const rows = sortedByName(clusters, ({ customer, cluster }) => [customer, cluster]);
-  return tableOf({ key: 'unaccounted', title, about, empty }, rows, words, (field) => [
+  return tableOf({ key: 'unaccounted', title, about, empty }, inOrder(clusters), words, (field) => [
     ...clusterFields(frame, words),
     field('deletedAt', 'time', ({ deletedAt }) => deletedAt),
   ]);

@@ -44,54 +44,84 @@ type Frame = Pick<ReportFrame, 'customer' | 'period' | 'language'>;
 /** Longer instructions do not fit on a page; the API has all of them. */
 const MAX_FIX_LENGTH = 400;
 
-export const conformanceBody = ({ subjects, deviations }: ConformanceData, frame: Frame, words: Words): Body => ({
-  summary: summaryOf({ subjects, deviations }, frame.period, words),
-  chart: null,
-  tables: [
-    subjectsTable(subjects, frame, words),
-    notMetTable(subjects, frame, words),
-    rulesTable(subjects, words),
-    deviationsTable(deviations, frame, words),
-    // For all customers there would be hundreds of thousands; the table of rules counts them.
-    ...(frame.customer === null ? [] : [checksTable(subjects, words)]),
-  ],
-  notes: words.conformance.notes,
-});
+type Counts = Record<CheckOutcome, number>;
 
-const summaryOf = ({ subjects, deviations }: ConformanceData, period: Period, words: Words): Figure[] => {
+interface Tally {
+  readonly all: Counts;
+  readonly byRule: ReadonlyMap<string, Counts>;
+  readonly bySubject: ReadonlyMap<SubjectInReport, Counts>;
+  /** Results that are from the period. */
+  readonly changed: number;
+}
+
+const noCounts = (): Counts => ({ met: 0, failed: 0, unknown: 0, due: 0 });
+
+/** In one pass, because a large fleet has hundreds of thousands of checks. */
+const tallyOf = (subjects: readonly SubjectInReport[], period: Period): Tally => {
+  const tally = {
+    all: noCounts(),
+    byRule: new Map<string, Counts>(),
+    bySubject: new Map<SubjectInReport, Counts>(),
+    changed: 0,
+  };
+  for (const subject of subjects) {
+    const own = tally.bySubject.getOrInsertComputed(subject, noCounts);
+    for (const { code, result, since } of subject.checks) {
+      for (const counts of [tally.all, own, tally.byRule.getOrInsertComputed(code, noCounts)]) counts[result] += 1;
+      if (isWithin(since, period)) tally.changed += 1;
+    }
+  }
+  return tally;
+};
+
+export const conformanceBody = ({ subjects, deviations }: ConformanceData, frame: Frame, words: Words): Body => {
+  const tally = tallyOf(subjects, frame.period);
+  return {
+    summary: summaryOf({ subjects, deviations }, tally, words),
+    chart: null,
+    tables: [
+      subjectsTable(tally, frame, words),
+      notMetTable(subjects, frame, words),
+      rulesTable(tally, words),
+      deviationsTable(deviations, frame, words),
+      // For all customers there would be hundreds of thousands; the table of rules counts them.
+      ...(frame.customer === null ? [] : [checksTable(subjects, words)]),
+    ],
+    notes: words.conformance.notes,
+  };
+};
+
+const summaryOf = ({ subjects, deviations }: ConformanceData, { all, changed }: Tally, words: Words): Figure[] => {
   const figure = figuresOf(words.conformance.figures);
   const inState = (state: ConformanceState): number => subjects.filter((one) => one.state === state).length;
-  const checks = subjects.flatMap((one) => one.checks);
   return [
     figure('subjects', subjects.length),
     figure('conformant', inState('conformant')),
     figure('notConformant', inState('not-conformant')),
     figure('unknown', inState('unknown')),
-    figure('met', counted(checks, 'met')),
-    figure('failed', counted(checks, 'failed')),
-    figure('unseen', counted(checks, 'unknown')),
-    figure('due', counted(checks, 'due')),
-    figure('changed', checks.filter(({ since }) => isWithin(since, period)).length),
+    figure('met', all.met),
+    figure('failed', all.failed),
+    figure('unseen', all.unknown),
+    figure('due', all.due),
+    figure('changed', changed),
     figure('deviations', deviations.length),
   ];
 };
 
-const counted = (checks: readonly CheckInReport[], result: CheckOutcome): number =>
-  checks.filter((check) => check.result === result).length;
-
-const subjectsTable = (subjects: readonly SubjectInReport[], frame: Frame, words: Words): Table => {
+const subjectsTable = ({ bySubject }: Tally, frame: Frame, words: Words): Table => {
   const { subjects: title, subjectsAbout: about, noSubjects: empty } = words.conformance;
+  const subjects = Array.from(bySubject, ([subject, counts]) => ({ ...subject, counts }));
   const rows = sortedByName(subjects, (one) => [one.kind, one.about]);
   return tableOf({ key: 'subjects', title, about, empty }, rows, words, (field) => [
     field('about', 'text', (one) => one.about),
     ...customerField(frame, words),
     field('kind', 'word', ({ kind }) => kind, { names: words.subjectKinds }),
     field('state', 'word', ({ state }) => state, { names: words.conformanceStates }),
-    field('met', 'count', ({ checks }) => counted(checks, 'met')),
-    field('failed', 'count', ({ checks }) => counted(checks, 'failed')),
-    field('unknown', 'count', ({ checks }) => counted(checks, 'unknown')),
+    field('met', 'count', ({ counts }) => counts.met),
+    field('failed', 'count', ({ counts }) => counts.failed),
+    field('unknown', 'count', ({ counts }) => counts.unknown),
     field('checkedAt', 'time', ({ checkedAt }) => checkedAt),
-    field('due', 'count', ({ checks }) => counted(checks, 'due')),
+    field('due', 'count', ({ counts }) => counts.due),
   ]);
 };
 
@@ -122,16 +152,15 @@ const notMetTable = (subjects: readonly SubjectInReport[], frame: Frame, words: 
   ]);
 };
 
-const rulesTable = (subjects: readonly SubjectInReport[], words: Words): Table => {
+const rulesTable = ({ byRule }: Tally, words: Words): Table => {
   const { rules: title, rulesAbout: about, noSubjects: empty } = words.conformance;
-  const checks = subjects.flatMap((one) => one.checks);
-  const rows = [...Map.groupBy(checks, ({ code }) => code)].sort(([a], [b]) => (a < b ? -1 : 1));
+  const rows = [...byRule].sort(([a], [b]) => (a < b ? -1 : 1));
   return tableOf({ key: 'rules', title, about, empty }, rows, words, (field) => [
     field('check', 'word', ([code]) => code, { names: words.checks, width: 50 }),
-    field('met', 'count', ([, own]) => counted(own, 'met')),
-    field('failed', 'count', ([, own]) => counted(own, 'failed')),
-    field('unknown', 'count', ([, own]) => counted(own, 'unknown')),
-    field('due', 'count', ([, own]) => counted(own, 'due')),
+    field('met', 'count', ([, counts]) => counts.met),
+    field('failed', 'count', ([, counts]) => counts.failed),
+    field('unknown', 'count', ([, counts]) => counts.unknown),
+    field('due', 'count', ([, counts]) => counts.due),
   ]);
 };
 

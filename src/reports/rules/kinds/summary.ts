@@ -15,7 +15,7 @@ import { BEST_FIRST, type Stories } from '../stories.ts';
 import { labelOf, storyRows, writtenRange, type Telling } from '../story-sentences.ts';
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
-import { availabilityBody, measuredSince, type AvailabilityData } from './availability.ts';
+import { availabilityOverview, measuredSince, type AvailabilityData } from './availability.ts';
 import { confirmedCountOf, guestFigures, unprotectedCountOf, type GuestsInReport } from './guests.ts';
 import { ranShareOf, removedAt, runningOf } from './running.ts';
 import { tasksOf, type Needs } from './summary-tasks.ts';
@@ -38,7 +38,7 @@ type Headline = Pick<Brief, 'tone' | 'headline'>;
 /** One page for the owner of a business: did the cluster run, what happened, what did the vote do, and what needs doing? */
 export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body => {
   const { past, stories, exposed, guests, down } = data;
-  const { summary, chart, caveat } = availabilityBody(past, frame, words);
+  const { summary, chart, caveat } = availabilityOverview(past, frame, words);
   const says = words.summary;
   const notNeeded = new Map(guests.map((one) => [one.clusterId, one.notNeeded]));
   const notNeededIn = (clusterId: string): readonly number[] => notNeeded.get(clusterId) ?? [];

@@ -19,7 +19,7 @@ export const FR_ACCESS = {
   noGrants: 'Il n’y en a eu aucun.',
   refusals: 'Connexions et requêtes refusées',
   refusalsAbout:
-    'Chaque heure, un nombre limité de refus différents est consigné. Les répétitions et les autres sont seulement comptés, au plus tard à la fin de cette heure : le total peut donc en omettre de la dernière heure.',
+    'Chaque heure, un nombre limité de refus différents est consigné. Les répétitions et les autres sont seulement comptés, au plus tard à la fin de cette heure. Le total peut donc en omettre de la dernière heure.',
   noRefusals: 'Aucun refus n’a été consigné.',
   grantKinds: {
     group: 'groupe de connexion',

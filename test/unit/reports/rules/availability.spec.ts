@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import * as fc from 'fast-check';
 import { barsOf, PresenceBars } from '../../../../src/reports/rules/chart-bars.ts';
 import {
-  availabilityBody,
   sharesOf,
   sumOf,
   type AvailabilityData,
@@ -15,7 +14,7 @@ import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
 import { DAY_MS, instant, plus } from '../../../../src/kernel/time.ts';
 import { availability, stretchesOf } from '../../votes/rules/accounts.ts';
 import { pastOf } from './past.ts';
-import { availabilityData, CLUSTERS, DECEMBER, NOVEMBER, PERIOD, report } from './world.ts';
+import { availabilityBody, availabilityData, CLUSTERS, DECEMBER, NOVEMBER, PERIOD, report } from './world.ts';
 import { repeats } from '../../../runner/selection.ts';
 
 const PRESENCES: readonly Presence[] = ['present', 'degraded', 'absent', 'unknown'];

@@ -3,7 +3,11 @@ import type { FindingCode } from '../../../../src/kernel/findings/catalogue.ts';
 import type { Body, ReportDocument, ReportFrame } from '../../../../src/reports/rules/document.ts';
 import { Refusals } from '../../../../src/reports/rules/kinds/refusals.ts';
 import { accessBody } from '../../../../src/reports/rules/kinds/access.ts';
-import { availabilityBody, type AvailabilityData } from '../../../../src/reports/rules/kinds/availability.ts';
+import {
+  availabilityOverview,
+  availabilityTables,
+  type AvailabilityData,
+} from '../../../../src/reports/rules/kinds/availability.ts';
 import { certificatesBody, type CertificateInReport } from '../../../../src/reports/rules/kinds/certificates.ts';
 import {
   conformanceBody,
@@ -293,6 +297,11 @@ const bodyOf = (kind: ReportKind, frame: ReportFrame): Body => {
     }
   }
 };
+
+export const availabilityBody = (...about: Parameters<typeof availabilityOverview>) => ({
+  ...availabilityOverview(...about),
+  tables: [...availabilityTables(...about)],
+});
 
 const CHECKPOINT = {
   text: 'umpire/019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17\n184332\nmV3yq2O1m8v0w0rXl3aVb1m8wP0c5lqZk6m0w2Qz1aE=\n\n— umpire/019ab2c0 Az3grlgtzPICa5OS8npVmf1Myq/5IZniMp+ZJurmRDeOoRDe4URYN7u5/Zhcyv2q1gGzGku9nTo+zyWE+xeMcTOAYQ8=\n',
