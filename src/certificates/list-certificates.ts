@@ -7,6 +7,7 @@ import type { Scope } from '../kernel/scope.ts';
 import type { Certificate } from './certificate.entity.ts';
 import { presentCertificate, presentFound, type CertificateQuery, presentAuthority } from './certificates.schema.ts';
 import { CertificatesStore } from './certificates.store.ts';
+import { customersOfOwnQnetds } from './own-qnetds.store.ts';
 import { RevocationListsStore } from './revocation-lists.store.ts';
 import type { SightedCertificate } from './sighted-certificate.entity.ts';
 import { SightingsStore } from './sightings.store.ts';
@@ -59,7 +60,12 @@ export class ListCertificates {
     const filter = { ...criteria, state, purpose, expiresBefore: instantOf(criteria) };
     const { items, next } = await this.certificates.page(this.database.read, scope, filter, request);
     const seen = await this.sightings.ofCertificates(this.database.read, scope, idsOf(items));
-    return { items: items.map((item) => presentCertificate(item, seenOf(item, seen))), next };
+    const customers = await customersOfOwnQnetds(this.database.read, items);
+    const named = items.map((item) => ({
+      ...item,
+      customerId: item.customerId ?? customers.get(item.caId)?.id ?? null,
+    }));
+    return { items: named.map((item) => presentCertificate(item, seenOf(item, seen))), next };
   }
 
   private async found(scope: Scope, { origin, state, ...criteria }: Criteria, request: PageRequest) {

@@ -30,7 +30,7 @@ export const TASKS: Readonly<Record<string, Tasks>> = {
     firewall: ['redirect'],
     'test-arbiter': ['test-standby', 'proofs'],
     rebuild: ['promote'],
-    certificates: ['rotate', 'revoke'],
+    renewals: ['certificates', 'rotate', 'revoke'],
   },
   'Follow and steer jobs': {
     jobs: ['watch', 'log', 'stop', 'retry', 'undo', 'abandon'],

@@ -7,7 +7,6 @@ import { addArbiterJobs } from './commands/arbiter-jobs.ts';
 import { addAudit } from './commands/audit.ts';
 import { addBackups, addLostKey } from './commands/backups.ts';
 import { addCampaign } from './commands/campaign.ts';
-import { addCertificates } from './commands/certificates.ts';
 import { addCheck } from './commands/check.ts';
 import { addCertificateJobs, addClusterJobs } from './commands/cluster-jobs.ts';
 import { addColleagues } from './commands/colleagues.ts';
@@ -30,6 +29,7 @@ import { addOpen } from './commands/open.ts';
 import { addRecords } from './commands/records.ts';
 import { addRemove } from './commands/remove.ts';
 import { addRename } from './commands/rename.ts';
+import { addRenewals } from './commands/renewals.ts';
 import { addReplaceArbiter } from './commands/replace-arbiter.ts';
 import { addReport, addReportSchedules } from './commands/report.ts';
 import { addRestrict } from './commands/restrict.ts';
@@ -57,7 +57,6 @@ const ADDERS: readonly ((program: Command) => void)[] = [
   addBackups,
   addCampaign,
   addCertificateJobs,
-  addCertificates,
   addCheck,
   addClusterJobs,
   addColleagues,
@@ -84,6 +83,7 @@ const ADDERS: readonly ((program: Command) => void)[] = [
   addRecords,
   addRemove,
   addRename,
+  addRenewals,
   addReplaceArbiter,
   addReport,
   addReportSchedules,

@@ -119,7 +119,7 @@ export class EvaluateRenewal {
       hosts: new Map([[arbiter.id, arbiter.name]]),
       connected: new Map<string, null>(),
     };
-    const hours = await this.schedules.hoursOf(session, { arbiterId: arbiter.id });
+    const hours = await this.schedules.hoursOf(session, { arbiterId: arbiter.id, customerId: instance.customerId });
     return { inputs: await this.inputs(session, 'instance', id, target), hours, vote: '' };
   }
 

@@ -49,7 +49,7 @@ const renewalSchema = resource('Renewal', {
   id: uuid.describe('The id of the cluster or of the qnetd.'),
   subject: z.object({ kind: z.enum(['cluster', 'instance']), id: uuid }),
   clusterId: uuid.nullable().describe('null for a qnetd.'),
-  customerId: uuid.nullable(),
+  customerId: uuid.nullable().describe('null for a shared qnetd.'),
   arbiterId: uuid,
   state,
   reason: reason.nullable().describe('Why it is due; while it rests, why it will be.'),

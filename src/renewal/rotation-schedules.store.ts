@@ -7,7 +7,7 @@ import { insertRows } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { count, flag, id, instant, table, text, word, type Row } from '../platform/database/table.ts';
 
-/** When automatic rotations may begin: for one cluster, one arbiter, all clusters of a customer, or everything. */
+/** When automatic rotations may begin: for one cluster, one arbiter, all clusters and own qnetds of a customer, or everything. */
 export const RotationSchedule = table('rotation_schedules', {
   id: id().primary(),
   /** The customer that it is for, or whose cluster it is for; null for an arbiter and for everything. */
@@ -27,6 +27,10 @@ export type RotationSchedule = Row<typeof RotationSchedule>;
 
 type ScheduleFilter = Filter<RotationSchedule, 'customerId' | 'clusterId' | 'arbiterId'>;
 
+/** A cluster or a qnetd. A shared qnetd has no customer. */
+export type Target = WindowSubject & { readonly customerId: string | null };
+
+const PRECEDENCE = ['clusterId', 'customerId', 'arbiterId'] as const;
 const FOR_EVERYBODY = { customerId: IsNull(), clusterId: IsNull(), arbiterId: IsNull() };
 
 @Injectable()
@@ -39,19 +43,17 @@ export class RotationSchedulesStore {
     return pageInScope(session, RotationSchedule, scope, filter, request);
   }
 
-  /** The most specific schedules that exist: the cluster’s or arbiter’s own, then those of the cluster’s customer, then the general ones. */
-  async inForce(session: Session, subject: WindowSubject): Promise<RotationSchedule[]> {
-    const specific =
-      'clusterId' in subject
-        ? [{ clusterId: subject.clusterId }, { customerId: subject.customerId, clusterId: IsNull() }]
-        : [{ arbiterId: subject.arbiterId }];
+  /** The most specific schedules that exist: the cluster’s, then the customer’s, then for a qnetd its arbiter’s, then the general ones. */
+  async inForce(session: Session, target: Target): Promise<RotationSchedule[]> {
+    const { customerId, arbiterId } = target;
+    const own = 'clusterId' in target ? { clusterId: target.clusterId } : { arbiterId };
+    const ofCustomer = customerId === null ? [] : [{ customerId, clusterId: IsNull() }];
     const all = await session.manager.find(RotationSchedule, {
-      where: [...specific, FOR_EVERYBODY],
+      where: [own, ...ofCustomer, FOR_EVERYBODY],
       order: { id: 'ASC' },
     });
-    const own = all.filter(({ clusterId, arbiterId }) => clusterId !== null || arbiterId !== null);
-    const customers = all.filter(({ customerId }) => customerId !== null);
-    return [own, customers].find((some) => some.length > 0) ?? all;
+    const levels = PRECEDENCE.map((field) => all.filter((schedule) => schedule[field] !== null));
+    return levels.find((some) => some.length > 0) ?? all;
   }
 
   async insert(tx: Transaction, schedule: RotationSchedule): Promise<void> {

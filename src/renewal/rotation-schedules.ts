@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { FindSubject } from '../inventory/maintenance/find-subject.ts';
-import { MaintenanceStore, type WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
+import { MaintenanceStore } from '../inventory/maintenance/maintenance.store.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { invalid, notFound } from '../kernel/refusal.ts';
@@ -12,7 +12,7 @@ import { readSchedule } from '../platform/clock/cron.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import { RenewalsStore } from './renewals.store.ts';
-import { RotationSchedulesStore, type RotationSchedule } from './rotation-schedules.store.ts';
+import { RotationSchedulesStore, type RotationSchedule, type Target } from './rotation-schedules.store.ts';
 import { scheduleValues, type NewSchedule } from './rotation-schedules.schema.ts';
 import type { Hours } from './rules/begin.ts';
 import { authorIn } from '../kernel/own-words.ts';
@@ -82,7 +82,7 @@ export class RotationSchedules {
   }
 
   /** Schedules and maintenance windows together. For a cluster, its own and its customer's windows count, but not its arbiter's. */
-  async hoursOf(session: Session, subject: WindowSubject): Promise<Hours> {
+  async hoursOf(session: Session, subject: Target): Promise<Hours> {
     const now = this.clock.now();
     const isCluster = 'clusterId' in subject;
     const schedules = await this.schedules.inForce(session, subject);

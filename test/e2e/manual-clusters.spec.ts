@@ -96,6 +96,7 @@ describeManual('manual-clusters', 'server', (manual) => {
 
   it('renews certificates', async () => {
     const { reader } = manual;
+    expect(await reader.follows('certificates', 'umpire renewals')).toContain('by itself');
     expect(await reader.follows('certificates', 'umpire certificates')).not.toContain('expired');
     const before = await certificateOf('pve-1');
     await reader.follows('certificates', 'umpire rotate acme-pve');
@@ -150,7 +151,9 @@ describeManual('manual-clusters', 'server', (manual) => {
 
   it('chooses lifetimes and hours', async () => {
     const { reader } = manual;
-    expect(await reader.follows('certificates', 'umpire api PUT')).toContain('"validityMinutes": 129600');
-    expect(await reader.follows('certificates', 'umpire api POST rotation-schedules')).toContain('Europe/Paris');
+    expect(await reader.follows('certificates', 'umpire renewals set --lifetime')).toMatch(
+      /last 90 days.*Europe\/Paris/s,
+    );
+    expect(await reader.follows('certificates', 'umpire renewals set --customer')).toContain('weekdays 22:00-01:00');
   });
 });

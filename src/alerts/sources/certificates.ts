@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { customersOfOwnQnetds } from '../../certificates/own-qnetds.store.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { RefusedClients } from '../../certificates/refused-clients.ts';
@@ -52,7 +53,8 @@ export class CertificatesSource implements AlertSource {
     const cluster = await this.clusters.find(session, EVERYTHING, subject.id);
     if (!cluster) return null;
     const hosts = subjectsOf(cluster.nodes);
-    const installed = installedOf(await this.watched.installedCertificates(session, subject), hosts);
+    const certificates = await this.watched.installedCertificates(session, subject);
+    const installed = installedOf(certificates, (one) => hosts.get(one.nodeId ?? '') ?? one.subject);
     const vote = await this.watched.vote(session, cluster.id);
     const renewal = renewalOf(await this.watched.renewal(session, subject));
     const refused = await this.refusedOf(session, cluster);
@@ -79,8 +81,12 @@ export class CertificatesSource implements AlertSource {
   private async ofArbiter(session: Session, subject: AlertSubject, now: Instant): Promise<SubjectStatus | null> {
     const arbiter = await this.arbiters.find(session, EVERYTHING, subject.id);
     if (!arbiter) return null;
-    const hosts = new Map([[arbiter.id, arbiter.name]]);
-    const installed = installedOf(await this.watched.installedCertificates(session, subject), hosts);
+    const certificates = await this.watched.installedCertificates(session, subject);
+    const customers = await customersOfOwnQnetds(session, certificates);
+    const installed = installedOf(certificates, ({ caId }) => {
+      const customer = customers.get(caId);
+      return customer ? `${arbiter.name} (qnetd of ${customer.name})` : arbiter.name;
+    });
     const renewal = renewalOf(await this.watched.renewal(session, subject));
     const owner = `Arbiter ${arbiter.name}`;
     const symptoms = certificateSymptoms({ owner, installed, hasVote: null, renewal, refused: [] }, now);
@@ -100,10 +106,9 @@ const renewalOf = (row: Renewal | null): KnownRenewal | null => {
 
 const installedOf = (
   certificates: readonly Certificate[],
-  hosts: ReadonlyMap<string, string>,
+  hostOf: (certificate: Certificate) => string,
 ): InstalledCertificate[] =>
-  certificates.flatMap(({ serial, subject, nodeId, notBefore, notAfter }) =>
-    notBefore === null || notAfter === null
-      ? []
-      : [{ serial, notBefore, notAfter, host: hosts.get(nodeId ?? '') ?? subject }],
-  );
+  certificates.flatMap((certificate) => {
+    const { serial, notBefore, notAfter } = certificate;
+    return notBefore === null || notAfter === null ? [] : [{ serial, notBefore, notAfter, host: hostOf(certificate) }];
+  });

@@ -1,13 +1,13 @@
+import { MINUTE_MS } from '../time.ts';
+import { inUnits } from '../written-span.ts';
 import { command } from './actions.ts';
 import { each, reportBug, sharing, type Declarations } from './declaration.ts';
 import { quoteScript, type Detail } from './sentences.ts';
 
 const WILL_BE_REFUSED = 'qnetd will refuse it at the next handshake.';
 
-const HOUR = 60;
-const DAY = 24 * HOUR;
-
-const inWords = (minutes: number): string => (minutes < DAY ? `${minutes / HOUR} hour` : `${minutes / DAY} days`);
+const inWords = (minutes: number): string =>
+  inUnits(minutes * MINUTE_MS, ['day', 'hour', 'minute'], { language: 'en' });
 
 interface RenewalWindow {
   readonly validityMinutes: number;
@@ -17,7 +17,7 @@ interface RenewalWindow {
 }
 
 const allowedWindow = ({ validityMinutes, min, max }: RenewalWindow): string =>
-  `For a validity of ${validityMinutes} minutes, set renewBeforeMinutes to ${min} to ${max}, or to null for a third of it.`;
+  `With a lifetime of ${inWords(validityMinutes)}, renew ${inWords(min)} to ${inWords(max)} before the end. The default is a third of the lifetime.`;
 
 export const CERTIFICATES = {
   issuer_not_valid: {

@@ -1,0 +1,137 @@
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import type { RenewalPolicy, RotationSchedule } from '../../../client/umpire.ts';
+import { MINUTE_MS } from '../../kernel/time.ts';
+import { inUnits } from '../../kernel/written-span.ts';
+import { action, milliseconds } from '../command.ts';
+import { wrongUsage } from '../exit.ts';
+import { idOf } from '../find.ts';
+import type { Session } from '../session.ts';
+import { counted } from '../terminal/text.ts';
+import { hoursText, parseHours, type WeeklyHours } from '../weekly-hours.ts';
+
+interface Flags {
+  readonly customer?: string;
+  readonly lifetime?: number | 'default';
+  readonly renewBefore?: number;
+  readonly arbiters?: boolean;
+  /** Empty for "default". */
+  readonly hours?: readonly WeeklyHours[];
+  readonly zone?: string;
+}
+
+const OWNERS = { client: 'Nodes’', server: 'Arbiters’' };
+
+const span = (minutes: number): string => inUnits(minutes * MINUTE_MS, ['day', 'hour', 'minute'], { language: 'en' });
+
+const policyText = ({ certificates, validityMinutes, windowMinutes }: RenewalPolicy): string =>
+  `${OWNERS[certificates]} certificates last ${span(validityMinutes)}, and renew ${span(windowMinutes)} before they end, or a little earlier.`;
+
+const allSchedules = ({ umpire }: Session): Promise<RotationSchedule[]> =>
+  Array.fromAsync(umpire.rotationSchedules.all({ limit: 500 }));
+
+/** Those of this customer as a whole, or without one those of the fleet. */
+const schedulesOf = (all: readonly RotationSchedule[], customerId: string | undefined): RotationSchedule[] =>
+  all.filter((one) => one.customerId === (customerId ?? null) && (one.clusterId ?? one.arbiterId) === null);
+
+const hoursLines = (all: readonly RotationSchedule[], customerId: string | undefined): string[] => {
+  const own = schedulesOf(all, customerId);
+  const shown = own.length > 0 ? own : schedulesOf(all, undefined);
+  const hours = shown.toReversed().map((one) => `${hoursText(one)} (${one.timeZone})`);
+  const others = all.filter((one) => !shown.includes(one) && (!customerId || one.customerId === customerId));
+  return [
+    `Renewals may begin: ${hours.join('; ') || 'at any time'}.`,
+    ...(others.length > 0
+      ? [
+          `Exceptions: ${counted(others.length, 'schedule')} for single customers, clusters or arbiters. To list them: umpire api GET rotation-schedules`,
+        ]
+      : []),
+  ];
+};
+
+const settingsOf = async (session: Session, customerId: string | undefined) => {
+  const [{ items: policies }, schedules] = await Promise.all([
+    session.umpire.renewalPolicies.list({ customerId }),
+    allSchedules(session),
+  ]);
+  const text = [...policies.map(policyText), ...hoursLines(schedules, customerId)].join('\n');
+  return { text, json: { policies, schedules: schedulesOf(schedules, customerId) } };
+};
+
+export const settingsText = async (session: Session, customerId: string | undefined): Promise<string> =>
+  (await settingsOf(session, customerId)).text;
+
+const setLifetime = async ({ umpire }: Session, customerId: string | undefined, flags: Flags): Promise<void> => {
+  const { lifetime, renewBefore } = flags;
+  const kind = flags.arbiters ? 'server' : 'client';
+  const before = await umpire.renewalPolicies.get(kind, { customerId });
+  const policy = { id: kind, version: before.version };
+  if (lifetime === 'default') return umpire.renewalPolicies.reset(policy, { customerId });
+  // A window that was chosen for another lifetime may not fit the new one.
+  const wanted = { validityMinutes: lifetime ?? before.validityMinutes, renewBeforeMinutes: renewBefore ?? null };
+  const isSame =
+    wanted.validityMinutes === before.validityMinutes && wanted.renewBeforeMinutes === before.renewBeforeMinutes;
+  if (!isSame || before.version === 0) await umpire.renewalPolicies.set(policy, wanted, { customerId });
+};
+
+const setHours = async (session: Session, customerId: string | undefined, flags: Flags): Promise<void> => {
+  const { rotationSchedules } = session.umpire;
+  const timeZone = flags.zone ?? Temporal.Now.timeZoneId();
+  const keyOf = (one: WeeklyHours & { timeZone: string }): string =>
+    `${one.cron} ${one.durationMinutes} ${one.timeZone}`;
+  const wanted = new Map(flags.hours?.map((hours) => [keyOf({ ...hours, timeZone }), hours]));
+  const present = schedulesOf(await allSchedules(session), customerId);
+  // The new ones come first: without any schedule, every due renewal would begin.
+  for (const [key, hours] of wanted)
+    if (!present.some((one) => keyOf(one) === key))
+      await rotationSchedules.create({ ...hours, timeZone, customerId, reason: hoursText(hours) });
+  for (const one of present) if (!wanted.has(keyOf(one))) await rotationSchedules.delete(one);
+};
+
+const set = async (session: Session, flags: Flags): Promise<void> => {
+  const setsLifetime = (flags.lifetime ?? flags.renewBefore) !== undefined;
+  if (!setsLifetime && !flags.hours)
+    throw wrongUsage('Say what to set, such as: --lifetime 90d --hours "Saturdays 02:30"');
+  if (flags.lifetime === 'default' && flags.renewBefore)
+    throw wrongUsage('With --lifetime default, leave out --renew-before.');
+  if (flags.zone && !flags.hours) throw wrongUsage('--zone is the time zone of --hours. Give both.');
+  const customerId = await idOf(session, flags.customer, 'customer');
+  if (setsLifetime) await setLifetime(session, customerId, flags);
+  if (flags.hours) await setHours(session, customerId, flags);
+  const { text, json } = await settingsOf(session, customerId);
+  session.terminal.done(text, json);
+};
+
+const minutes = (text: string): number => Math.round(milliseconds(text) / MINUTE_MS);
+
+const moreHours = (text: string, earlier: readonly WeeklyHours[] = []): readonly WeeklyHours[] => {
+  if (text === 'default') return earlier;
+  const hours = parseHours(text);
+  if (!hours)
+    throw new InvalidArgumentError('Write it like "Saturdays 02:30", "Mon-Fri 22:00-01:00" or "daily 03:00".');
+  return [...earlier, hours];
+};
+
+export const addRenewalSettings = (renewals: Command): void => {
+  renewals
+    .command('set')
+    .summary('set lifetimes and hours')
+    .description('Sets how long certificates last, and when renewals may begin. "default" removes a setting.')
+    .option('--customer <name>', 'only for this customer; by default for the fleet')
+    .option('--lifetime <duration>', 'of the nodes’ certificates, such as 90d', (text) =>
+      text === 'default' ? text : minutes(text),
+    )
+    .option('--renew-before <duration>', 'how long before their end; by default a third of the lifetime', minutes)
+    .addOption(
+      new Option('--arbiters', 'set the lifetime of the arbiters’ certificates instead').conflicts([
+        'customer',
+        'hours',
+      ]),
+    )
+    .option(
+      '--hours <when>',
+      'such as "Saturdays 02:30", for three hours, or "Mon-Fri 22:00-01:00". Can be repeated',
+      moreHours,
+    )
+    .option('--zone <name>', 'the time zone of the hours, such as Europe/Paris; by default that of this machine')
+    .action(action(set));
+};
