@@ -156,7 +156,7 @@ export class Connection {
         redirect: 'manual',
       });
       if (!response.ok) return await failureIn(response, service);
-      this.#noteVersion(url, response);
+      this.#noteVersion(url, response, method);
       return response;
     } catch (cause) {
       signal?.throwIfAborted();
@@ -196,9 +196,9 @@ export class Connection {
     return headers;
   }
 
-  #noteVersion(url: string, { headers, status }: Response): void {
+  #noteVersion(url: string, { headers }: Response, method: string): void {
     const version = headers.get('ETag');
-    const location = status === 201 ? headers.get('Location') : null;
+    const location = method === 'POST' ? headers.get('Location') : null;
     if (version === null) return;
     if (this.#versions.size >= VERSIONS_KEPT) this.#versions.delete(this.#versions.keys().next().value ?? '');
     this.#versions.set(

@@ -1,8 +1,17 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import {
+  Answers,
+  AnswersRepeat,
+  LocatedIn,
+  Operation,
+  Requires,
+  statusOf,
+  TheCaller,
+} from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
@@ -35,9 +44,15 @@ export class CustomersController {
   )
   @Requires('admin')
   @Answers(201, 'The customer.', customerSchema)
+  @AnswersRepeat('name, and no references that tell them apart,', customerSchema)
   @LocatedIn('/v1/customers')
-  async create(@TheCaller() caller: Caller, @Body({ schema: newCustomer }) body: NewCustomer) {
+  async create(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newCustomer }) body: NewCustomer,
+    @Res({ passthrough: true }) response: Response,
+  ) {
     const customer = await this.customers.register(caller, body);
+    response.status(statusOf(customer));
     return this.present(caller, customer);
   }
 

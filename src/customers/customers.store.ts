@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { insertRows, lockIfShared, plainRows, rowsWhere, rowWhere } from '../platform/database/rows.ts';
+import { entityRows, insertRows, lockIfShared, plainRows, rowsWhere, rowWhere } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import type { ColumnsExcept } from '../platform/database/table.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
@@ -51,14 +51,12 @@ export class CustomersStore {
     return plainRows(session, `SELECT id, name FROM customers WHERE LOWER(name) IN (${lowered}) ORDER BY id`, names);
   }
 
-  /** The customers that a person means by this name. */
-  async called(session: Session, scope: Scope, name: string): Promise<Pick<Customer, 'id' | 'name'>[]> {
-    const all = await plainRows<{ id: string; name: string }>(
-      session,
-      'SELECT id, name FROM customers ORDER BY id',
-      [],
-    );
-    return all.filter((one) => covers(scope, one.id) && nameKey(one.name) === nameKey(name));
+  /** The customers that a person means by this name, oldest first. */
+  async called(session: Session, scope: Scope, name: string): Promise<CustomerWithRefs[]> {
+    const tail = `WHERE REPLACE(folded_name, ' ', '') = ? ORDER BY id`;
+    const similar = await entityRows(session, Customer, tail, [folded(name).replaceAll(' ', '')]);
+    const same = similar.filter((one) => covers(scope, one.id) && nameKey(one.name) === nameKey(name));
+    return this.withRefs(session, same);
   }
 
   async namesOfOthers(session: Session, id: string): Promise<string[]> {

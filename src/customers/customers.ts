@@ -4,20 +4,21 @@ import type { Actor } from '../kernel/actor.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../kernel/finding.ts';
-import { nameKey } from '../kernel/folded.ts';
 import { conflict, forbidden, invalid, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isForeignKeyViolation, isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { lockNameIfShared } from '../platform/database/rows.ts';
+import { alreadyExists, createOnce, lockCreation, type Created } from '../platform/database/create-once.ts';
 import type { Customer } from './customer.entity.ts';
 import { customerValues, type CustomerChange, type NewCustomer } from './customers.schema.ts';
 import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
 import { requireApprovalsWaived } from './requires-approval.ts';
 import { isMistakable } from './rules/mistakable-name.ts';
+import { areOne } from './rules/same-customer.ts';
 
+type Identity = Pick<CustomerWithRefs, 'name' | 'externalRefs'>;
 type CleanUp = (tx: Transaction, actor: Actor, customerId: string) => Promise<void>;
 
 const requireProvider = ({ scope }: Caller): void => {
@@ -36,14 +37,25 @@ export class Customers {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @throws a problem: 403 for a customer's own token, 409 `external_ref_taken` */
-  async register(caller: Caller, asked: NewCustomer): Promise<CustomerWithRefs> {
+  /** @throws a problem: 403 for a customer's own token, 409 `already_exists` or `external_ref_taken` */
+  async register(caller: Caller, asked: NewCustomer): Promise<Created<CustomerWithRefs>> {
     requireProvider(caller);
     const before = await findFromEarlierAttempt(caller, (scope, id) =>
       this.customers.find(this.database.read, scope, id),
     );
-    if (before) return before;
-    return this.database.write((tx) => this.insert(tx, caller, asked)).catch(explainTakenRef);
+    if (before) return { ...before, isNew: true };
+    const { externalRefs, requiresApproval, notes } = asked;
+    const registering = this.database.write((tx) =>
+      createOnce(tx, {
+        noun: 'customer',
+        twins: () => this.twinsOf(tx, caller, asked),
+        asked: { externalRefs, requiresApproval, notes },
+        // A name alone is enough, if it leaves no doubt about who is meant.
+        settingsOf: (twin, all) => (externalRefs.length === 0 && all.length === 1 ? { ...twin, externalRefs } : twin),
+        insert: () => this.insert(tx, caller, asked),
+      }),
+    );
+    return registering.catch(explainTakenRef);
   }
 
   /**
@@ -52,7 +64,7 @@ export class Customers {
    */
   findOrAdd(caller: Caller, name: string): Promise<string> {
     return this.database.write(async (tx) => {
-      await lockNameIfShared(tx, `customer ${nameKey(name)}`);
+      await lockCreation(tx, 'customer');
       const [named, namesake] = await this.customers.called(tx, caller.scope, name);
       if (namesake) throw invalid(error('onboarding_unclear', 'customer', { reason: 'namesakes' }));
       if (named) return named.id;
@@ -87,6 +99,7 @@ export class Customers {
     change: CustomerChange,
   ): Promise<CustomerWithRefs> {
     const changing = this.database.write(async (tx) => {
+      await lockCreation(tx, 'customer');
       const before = await this.customers.find(tx, caller.scope, id);
       if (!before) throw notFound('customer');
       if (caller.scope.kind === 'customer') await this.requireAllowedForCustomer(tx, before, change);
@@ -97,6 +110,7 @@ export class Customers {
       await this.requireFreeRefs(tx, externalRefs, id);
       const version = before.version + 1;
       const after = { ...before, name, requiresApproval, externalRefs, notes, version, updatedAt: this.clock.now() };
+      await this.requireNoNewTwin(tx, caller, before, after);
       requireWritten(await this.customers.update(tx, after, before.version));
       await this.customers.replaceRefs(tx, id, externalRefs);
       const data = { customerId: id, name, requiresApproval };
@@ -149,6 +163,17 @@ export class Customers {
       if (customerId === undefined) return [];
       return [warning('customer_name_repeated', name, { customerId })];
     };
+  }
+
+  private async twinsOf(tx: Transaction, { scope }: Caller, customer: Identity): Promise<CustomerWithRefs[]> {
+    return (await this.customers.called(tx, scope, customer.name)).filter((other) => areOne(customer, other));
+  }
+
+  /** Duplicates that are stored already can still be edited. */
+  private async requireNoNewTwin(tx: Transaction, caller: Caller, before: CustomerWithRefs, after: Identity) {
+    const known = new Set((await this.twinsOf(tx, caller, before)).map(({ id }) => id)).add(before.id);
+    const twin = (await this.twinsOf(tx, caller, after)).find(({ id }) => !known.has(id));
+    if (twin) throw alreadyExists('customer', twin, []);
   }
 
   /** The provider finds a customer by its name or a reference, so a customer must not get those of another. */

@@ -1,8 +1,17 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import {
+  Answers,
+  AnswersRepeat,
+  LocatedIn,
+  Operation,
+  Requires,
+  statusOf,
+  TheCaller,
+} from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
@@ -31,9 +40,15 @@ export class MailRecipientsController {
   @Post()
   @Operation('mailRecipients.create', 'Add a mail recipient', 'Needs a mail server in `UMPIRE_SMTP_URL`.')
   @Answers(201, 'The recipient.', mailRecipientSchema)
+  @AnswersRepeat('address and customer', mailRecipientSchema)
   @LocatedIn('/v1/mail-recipients')
-  async add(@TheCaller() caller: Caller, @Body({ schema: newMailRecipient }) body: NewMailRecipient) {
+  async add(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newMailRecipient }) body: NewMailRecipient,
+    @Res({ passthrough: true }) response: Response,
+  ) {
     const recipient = await this.recipients.create(caller, body);
+    response.status(statusOf(recipient));
     return presentMailRecipient(recipient);
   }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Transaction } from '../platform/database/database.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
 import { MailRecipient } from './mail-recipient.entity.ts';
 import { SubscribersStore } from './subscribers.store.ts';
 
@@ -7,6 +7,10 @@ import { SubscribersStore } from './subscribers.store.ts';
 export class MailRecipientsStore extends SubscribersStore<MailRecipient> {
   protected readonly entity = MailRecipient;
   protected readonly active = 'TRUE';
+
+  async twinsOf(session: Session, { customerId, address }: MailRecipient): Promise<MailRecipient[]> {
+    return (await this.of(session, customerId)).filter((one) => one.address.toLowerCase() === address.toLowerCase());
+  }
 
   /** @returns false when the row no longer has the expected version */
   async update(

@@ -7,12 +7,18 @@ import { conflict, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { createOnce, type Created } from '../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { Mailer } from '../platform/mail/mailer.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import { MailLimits } from './mail-limits.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
-import { recipientValues, type MailRecipientChange, type NewMailRecipient } from './mail-recipients.schema.ts';
+import {
+  presentMailRecipient,
+  recipientValues,
+  type MailRecipientChange,
+  type NewMailRecipient,
+} from './mail-recipients.schema.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { MAX_RECIPIENTS } from './rules/mail-limits.ts';
 
@@ -39,12 +45,12 @@ export class MailRecipients {
   /** @throws Refusal when no mail server is configured, the customer does not exist, or it has reached a limit */
   async create(
     caller: Caller,
-    { address, events, language, monthlyTest = false, customerId: asked }: NewMailRecipient,
-  ): Promise<MailRecipient> {
+    { address, events, language, monthlyTest, customerId: asked }: NewMailRecipient,
+  ): Promise<Created<MailRecipient>> {
     const before = await findFromEarlierAttempt(caller, (scope, id) =>
       this.recipients.find(this.database.read, scope, id),
     );
-    if (before) return before;
+    if (before) return { ...before, isNew: true };
     const customerId = ownerFor(caller, asked);
     if (!this.mailer.isConfigured) throw conflict('mail_not_configured');
     const recipient: MailRecipient = {
@@ -54,21 +60,30 @@ export class MailRecipients {
       byCustomer: caller.scope.kind === 'customer',
       events: events ?? null,
       language: language ?? null,
-      monthlyTest,
+      monthlyTest: monthlyTest ?? false,
       lastSequence: 0,
       version: 1,
       createdAt: this.clock.now(),
     };
-    await this.database.write(async (tx) => {
+    return this.database.write(async (tx) => {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
-      await this.requireRoom(tx, caller);
-      await this.recipients.insert(tx, recipient);
-      const data = { recipientId: recipient.id, address };
-      await this.audit.record(tx, caller.actor, customerId, {
-        kind: 'mail-recipient.created',
-        data,
-        values: recipientValues(null, recipient),
+      return createOnce(tx, {
+        noun: 'mail recipient',
+        twins: () => this.recipients.twinsOf(tx, recipient),
+        asked: { events: recipient.events, language: language ?? 'en', monthlyTest },
+        settingsOf: presentMailRecipient,
+        insert: () => this.insert(tx, caller, recipient),
       });
+    });
+  }
+
+  private async insert(tx: Transaction, caller: Caller, recipient: MailRecipient): Promise<MailRecipient> {
+    await this.requireRoom(tx, caller);
+    await this.recipients.insert(tx, recipient);
+    await this.audit.record(tx, caller.actor, recipient.customerId, {
+      kind: 'mail-recipient.created',
+      data: { recipientId: recipient.id, address: recipient.address },
+      values: recipientValues(null, recipient),
     });
     return recipient;
   }

@@ -1,4 +1,4 @@
-import type { FindOptionsWhere } from 'typeorm';
+import { IsNull, type FindOptionsWhere } from 'typeorm';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, insertRows } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
@@ -23,6 +23,12 @@ export abstract class SubscribersStore<T extends Subscriber> {
 
   page(session: Session, scope: Scope, request: PageRequest): Promise<Page<T>> {
     return findPage(session.manager, this.entity, this.visibleIn(scope), request);
+  }
+
+  /** Those that listen to just this customer, or with null to all, oldest first. */
+  of(session: Session, customerId: string | null): Promise<T[]> {
+    const where = { customerId: customerId ?? IsNull() };
+    return session.manager.find<Subscriber>(this.entity, { where, order: { id: 'ASC' } }) as Promise<T[]>;
   }
 
   countOf(session: Session, customerId: string): Promise<number> {

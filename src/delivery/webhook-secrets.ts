@@ -4,7 +4,7 @@ import { HOUR_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Keyring, seal, unseal, type SealedField } from '../platform/crypto/sealing.ts';
 import { Secret } from '../platform/crypto/secret.ts';
-import type { Webhook } from './webhook.entity.ts';
+import type { Webhook, WebhookWithUrl } from './webhook.entity.ts';
 
 type SecretColumns = Pick<Webhook, 'sealedSecret' | 'sealedOldSecret' | 'oldSecretUntil'>;
 
@@ -42,6 +42,17 @@ export class WebhookSecrets {
 
   urlOf({ id, sealedUrl }: Webhook): Result<Secret> {
     return unseal(sealedUrl ?? '', urlPlace(id), this.keyring);
+  }
+
+  withUrl(webhook: Webhook): WebhookWithUrl {
+    const url = this.urlOf(webhook);
+    return { ...webhook, url: url.ok ? url.value.reveal() : '' };
+  }
+
+  /** For comparing: every change seals the credential anew, so the sealed texts cannot be compared. */
+  withCredential(webhook: WebhookWithUrl): WebhookWithUrl & { credential: string | null } {
+    const opened = this.credentialOf(webhook);
+    return { ...webhook, credential: opened.ok ? (opened.value?.reveal() ?? null) : null };
   }
 
   sealCredential(id: string, credential: string | null): string | null {

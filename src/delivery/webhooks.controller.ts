@@ -1,13 +1,23 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import {
+  Answers,
+  AnswersRepeat,
+  LocatedIn,
+  Operation,
+  Requires,
+  statusOf,
+  TheCaller,
+} from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { Deliveries } from './deliveries.ts';
 import {
   newWebhook,
   presentWebhook,
+  repeatedWebhookSchema,
   secretRotation,
   webhookChange,
   webhookPageSchema,
@@ -31,10 +41,16 @@ export class WebhooksController {
   @Post()
   @Operation('webhooks.create', 'Add a webhook', 'Its requests are signed as Standard Webhooks describes.')
   @Answers(201, 'The webhook with its signing secret, which is shown only once.', webhookWithSecretSchema)
+  @AnswersRepeat('name and customer', repeatedWebhookSchema)
   @LocatedIn('/v1/webhooks')
-  async create(@TheCaller() caller: Caller, @Body({ schema: newWebhook }) body: NewWebhook) {
+  async create(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newWebhook }) body: NewWebhook,
+    @Res({ passthrough: true }) response: Response,
+  ) {
     const { webhook, secret } = await this.webhooks.create(caller, body);
-    return { ...presentWebhook(webhook), secret: secret.reveal() };
+    response.status(statusOf(webhook));
+    return { ...presentWebhook(webhook), secret: secret?.reveal() ?? null };
   }
 
   @Get()

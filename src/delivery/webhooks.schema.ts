@@ -126,6 +126,11 @@ export const webhookWithSecretSchema = webhookSchema
     secret: z.string().describe('whsec_…, for checking signatures. Shown only once.'),
   })
   .meta({ id: 'WebhookWithSecret' });
+export const repeatedWebhookSchema = webhookSchema
+  .extend({
+    secret: z.string().nullable().describe('Always null. If you have lost it, call `webhooks.rotateSecret`.'),
+  })
+  .meta({ id: 'RepeatedWebhook' });
 export const webhookPageSchema = pageOf(webhookSchema);
 
 /** Leaves out the sealed secrets. */

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { LessThan, type FindOptionsWhere } from 'typeorm';
+import { nameKey } from '../kernel/folded.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, updateRow } from '../platform/database/rows.ts';
@@ -14,6 +15,12 @@ export class WebhooksStore extends SubscribersStore<Webhook> {
   /** A webhook that the provider has created may lead into its network, or carry its credentials, even if it is about one customer. */
   protected override visibleIn(scope: Scope): FindOptionsWhere<Webhook> {
     return scope.kind === 'all' ? {} : { customerId: scope.customerId, mayBeInside: false };
+  }
+
+  /** The provider's webhooks for a customer and the customer's own never count as the same, or one side would get the other's. */
+  async twinsOf(session: Session, { customerId, mayBeInside, name }: Webhook): Promise<Webhook[]> {
+    const all = await this.of(session, customerId);
+    return all.filter((one) => one.mayBeInside === mayBeInside && nameKey(one.name) === nameKey(name));
   }
 
   activeIn(session: Session, format: Webhook['format']): Promise<Webhook[]> {

@@ -10,6 +10,7 @@ import { shownUrl, webhookUrl } from '../kernel/webhook-url.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7, randomWebhookSecret } from '../platform/crypto/random.ts';
 import type { Secret } from '../platform/crypto/secret.ts';
+import { alreadyExists, createOnce, lockCreation, type Created } from '../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { mapPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { WebhookTargets } from '../platform/webhook/webhook-target.ts';
@@ -20,7 +21,8 @@ import { webhookValues, type NewWebhook, type WebhookChange } from './webhooks.s
 import { WebhooksStore } from './webhooks.store.ts';
 import { ForgetReceiver } from './forget-receiver.ts';
 import { ALARMS } from './rules/notice.ts';
-import { flawIn, FORMATS } from './rules/receivers/formats.ts';
+import { FORMATS } from './rules/receivers/formats.ts';
+import { isSameReceiver, requireWorkable, type Receiver } from './receiver-settings.ts';
 
 export interface WebhookWithSecret {
   readonly webhook: WebhookWithUrl;
@@ -49,20 +51,31 @@ export class Webhooks {
   async get({ scope }: Caller, id: string, session: Session = this.database.read): Promise<WebhookWithUrl> {
     const webhook = await this.webhooks.find(session, scope, id);
     if (!webhook) throw notFound('webhook');
-    return this.withUrl(webhook);
+    return this.secrets.withUrl(webhook);
   }
 
   async page({ scope }: Caller, request: PageRequest): Promise<Page<WebhookWithUrl>> {
-    return mapPage(await this.webhooks.page(this.database.read, scope, request), (webhook) => this.withUrl(webhook));
+    return mapPage(await this.webhooks.page(this.database.read, scope, request), (webhook) =>
+      this.secrets.withUrl(webhook),
+    );
   }
 
-  /** @throws Refusal when the URL cannot be used, the customer does not exist, or it has too many webhooks */
-  async create(caller: Caller, asked: NewWebhook): Promise<WebhookWithSecret> {
+  /**
+   * @returns no secret for a repeat
+   * @throws Refusal when the URL cannot be used, the customer does not exist, or it has too many webhooks
+   */
+  async create(
+    caller: Caller,
+    asked: NewWebhook,
+  ): Promise<{ webhook: Created<WebhookWithUrl>; secret: Secret | null }> {
     const before = await findFromEarlierAttempt(caller, (scope, id) =>
       this.webhooks.find(this.database.read, scope, id),
     );
-    // Nobody has seen its secret.
-    if (before) return this.rotateSecret(caller, before.id, 0);
+    if (before) {
+      // Nobody has seen its secret.
+      const { webhook, secret } = await this.rotateSecret(caller, before.id, 0);
+      return { webhook: { ...webhook, isNew: true }, secret };
+    }
     // Microsoft may switch off a workflow of Teams that gets no message for 90 days.
     const { name, events, format, options = {}, credential = null, monthlyTest = format === 'teams' } = asked;
     const customerId = ownerFor(caller, asked.customerId);
@@ -93,12 +106,22 @@ export class Webhooks {
       createdAt: now,
       updatedAt: now,
     };
-    await this.database.write(async (tx) => {
-      if (customerId !== null) await this.requireRoom(tx, caller, customerId);
-      await this.webhooks.insert(tx, webhook);
-      await this.record(tx, caller, 'webhook.created', { ...webhook, url });
-    });
-    return { webhook: { ...webhook, url }, secret };
+    const settings = { url, format, options, credential, events: webhook.events, state: webhook.state };
+    const created = await this.database.write((tx) =>
+      createOnce(tx, {
+        noun: 'webhook',
+        twins: async () => (await this.webhooks.twinsOf(tx, webhook)).map((twin) => this.secrets.withUrl(twin)),
+        asked: { ...settings, monthlyTest: asked.monthlyTest },
+        settingsOf: (twin) => this.secrets.withCredential(twin),
+        insert: async () => {
+          if (customerId !== null) await this.requireRoom(tx, caller, customerId);
+          await this.webhooks.insert(tx, webhook);
+          await this.record(tx, caller, 'webhook.created', { ...webhook, url });
+          return { ...webhook, url };
+        },
+      }),
+    );
+    return { webhook: created, secret: created.isNew ? secret : null };
   }
 
   /**
@@ -117,9 +140,13 @@ export class Webhooks {
     // Outside the transaction, because it waits for DNS.
     const newUrl = given === shownUrl(url) ? null : await this.checkUrl(given, mayBeInside);
     return this.database.write(async (tx) => {
+      await lockCreation(tx, 'webhook');
       const before = await this.get(caller, id, tx);
       requireMatch(ifMatch, before.version);
       const { name = before.name, events = before.events, state = before.state } = change;
+      const twins = await this.webhooks.twinsOf(tx, { ...before, name });
+      // Duplicates that are stored already can still be edited.
+      if (twins[0] && twins.every((twin) => twin.id !== id)) throw alreadyExists('webhook', twins[0], []);
       const { format = before.format, options = format === before.format ? before.options : {} } = change;
       const receiver = { url: newUrl ?? before.url, format, options };
       if (receiver.url === '') throw invalid('invalid_webhook_url');
@@ -175,11 +202,6 @@ export class Webhooks {
     return { webhook, secret };
   }
 
-  private withUrl(webhook: Webhook): WebhookWithUrl {
-    const url = this.secrets.urlOf(webhook);
-    return { ...webhook, url: url.ok ? url.value.reveal() : '' };
-  }
-
   /** Otherwise an administrator could learn a stored credential by changing the URL or the template. */
   private keptCredential(before: WebhookWithUrl, after: Receiver): string | null {
     const kept = this.secrets.credentialOf(before);
@@ -210,29 +232,13 @@ export class Webhooks {
     webhook: WebhookWithUrl,
     before?: WebhookWithUrl,
   ): Promise<void> {
-    const [was, is] = [before ? this.withCredential(before) : null, this.withCredential(webhook)];
+    const [was, is] = [before ? this.secrets.withCredential(before) : null, this.secrets.withCredential(webhook)];
     const values = kind === 'webhook.deleted' ? webhookValues(is, null) : webhookValues(was, is);
     return this.audit.record(tx, actor, auditOwnerOf(webhook), { kind, data: auditedWebhook(webhook), values });
-  }
-
-  /** Every change seals the credential anew, so the sealed texts cannot be compared. */
-  private withCredential(webhook: WebhookWithUrl): WebhookWithUrl & { credential: string | null } {
-    const opened = this.secrets.credentialOf(webhook);
-    return { ...webhook, credential: opened.ok ? (opened.value?.reveal() ?? null) : null };
   }
 }
 
 const rowOf = ({ url: _, ...row }: WebhookWithUrl): Webhook => row;
-
-type Receiver = Pick<WebhookWithUrl, 'url' | 'format' | 'options'>;
-
-const isSameReceiver = (a: Receiver, b: Receiver): boolean =>
-  a.format === b.format && URL.parse(a.url)?.origin === URL.parse(b.url)?.origin;
-
-const requireWorkable = ({ format, ...to }: Receiver, credential: string | null, events?: Webhook['events']): void => {
-  const flaw = flawIn(format, { ...to, credential, events });
-  if (flaw !== null) throw invalid('invalid_webhook_format', { detail: flaw });
-};
 
 /** The host alone: the path of a webhook's URL is often a secret. */
 export const auditedWebhook = ({ id: webhookId, name, url }: WebhookWithUrl) => ({

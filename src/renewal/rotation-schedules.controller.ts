@@ -1,10 +1,19 @@
-import { Body, Controller, Delete, Get, Headers, Inject, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Inject, Param, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
 import type { z } from 'zod';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import {
+  Answers,
+  AnswersRepeat,
+  LocatedIn,
+  Operation,
+  Requires,
+  statusOf,
+  TheCaller,
+} from '../platform/http/decorators.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
@@ -40,9 +49,15 @@ export class RotationSchedulesController {
     'The schedule. Outside its hours, automatic rotations begin only if they are urgent or past their last call.',
     scheduleSchema,
   )
+  @AnswersRepeat('subject, `cron` and time zone', scheduleSchema)
   @LocatedIn('/v1/rotation-schedules')
-  async create(@TheCaller() caller: Caller, @Body({ schema: newSchedule }) body: NewSchedule) {
+  async create(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newSchedule }) body: NewSchedule,
+    @Res({ passthrough: true }) response: Response,
+  ) {
     const schedule = await this.schedules.create(caller, body);
+    response.status(statusOf(schedule));
     return presentSchedule(caller.scope, schedule, this.clock.now());
   }
 

@@ -4,6 +4,7 @@ import { pageInScope, type Filter, type Page, type PageRequest } from '../platfo
 import type { WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { insertRows } from '../platform/database/rows.ts';
+import { nameKey } from '../kernel/folded.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { count, flag, id, instant, table, text, word, type Row } from '../platform/database/table.ts';
 
@@ -52,6 +53,18 @@ export class RotationSchedulesStore {
     const own = all.filter(({ clusterId, arbiterId }) => clusterId !== null || arbiterId !== null);
     const customers = all.filter(({ customerId }) => customerId !== null);
     return [own, customers].find((some) => some.length > 0) ?? all;
+  }
+
+  /** The schedules of the same subject that open at the same times, oldest first. */
+  async twinsOf(session: Session, schedule: RotationSchedule): Promise<RotationSchedule[]> {
+    const { customerId, clusterId, arbiterId, cron, timeZone } = schedule;
+    const where = {
+      customerId: customerId ?? IsNull(),
+      clusterId: clusterId ?? IsNull(),
+      arbiterId: arbiterId ?? IsNull(),
+    };
+    const all = await session.manager.find(RotationSchedule, { where, order: { id: 'ASC' } });
+    return all.filter((one) => nameKey(one.cron) === nameKey(cron) && nameKey(one.timeZone) === nameKey(timeZone));
   }
 
   async insert(tx: Transaction, schedule: RotationSchedule): Promise<void> {

@@ -10,12 +10,13 @@ import { type Clock, DAY_MS, plus } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { readSchedule } from '../platform/clock/cron.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import { Database, type Session } from '../platform/database/database.ts';
+import { createOnce, type Created } from '../platform/database/create-once.ts';
+import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { RenewalsStore } from './renewals.store.ts';
 import { RotationSchedulesStore, type RotationSchedule } from './rotation-schedules.store.ts';
 import { scheduleValues, type NewSchedule } from './rotation-schedules.schema.ts';
 import type { Hours } from './rules/begin.ts';
-import { authorIn } from '../kernel/own-words.ts';
+import { authorIn, reasonFor } from '../kernel/own-words.ts';
 
 /** Nothing is planned further ahead. */
 const AHEAD_MS = 400 * DAY_MS;
@@ -34,11 +35,11 @@ export class RotationSchedules {
   ) {}
 
   /** @throws a problem: 400 with findings for a schedule that is invalid or never opens, 404 for a subject outside the caller's scope */
-  async create(caller: Caller, asked: NewSchedule): Promise<RotationSchedule> {
+  async create(caller: Caller, asked: NewSchedule): Promise<Created<RotationSchedule>> {
     this.requireOpening(asked);
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.schedules.find(tx, scope, id));
-      if (before) return before;
+      if (before) return { ...before, isNew: true };
       const createdAt = this.clock.now();
       const { cron, timeZone, durationMinutes, reason } = asked;
       const schedule: RotationSchedule = {
@@ -52,16 +53,26 @@ export class RotationSchedules {
         version: 1,
         createdAt,
       };
-      await this.schedules.insert(tx, schedule);
-      const event = {
-        kind: 'rotation-schedule.created',
-        data: auditData(schedule),
-        values: scheduleValues(null, schedule),
-      } as const;
-      await this.audit.record(tx, caller.actor, schedule.customerId, event);
-      await this.renewals.recheckSchedule(tx, schedule, createdAt);
-      return schedule;
+      return createOnce(tx, {
+        noun: 'rotation schedule',
+        twins: () => this.schedules.twinsOf(tx, schedule),
+        asked: { durationMinutes, reason },
+        settingsOf: (twin) => ({ ...twin, reason: reasonFor(caller.scope, twin) }),
+        insert: () => this.insert(tx, caller, schedule),
+      });
     });
+  }
+
+  private async insert(tx: Transaction, caller: Caller, schedule: RotationSchedule): Promise<RotationSchedule> {
+    await this.schedules.insert(tx, schedule);
+    const event = {
+      kind: 'rotation-schedule.created',
+      data: auditData(schedule),
+      values: scheduleValues(null, schedule),
+    } as const;
+    await this.audit.record(tx, caller.actor, schedule.customerId, event);
+    await this.renewals.recheckSchedule(tx, schedule, schedule.createdAt);
+    return schedule;
   }
 
   /** @throws a problem: 404, 412 and 428 as for every DELETE */

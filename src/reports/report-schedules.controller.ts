@@ -1,7 +1,16 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import {
+  Answers,
+  AnswersRepeat,
+  LocatedIn,
+  Operation,
+  Requires,
+  statusOf,
+  TheCaller,
+} from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
@@ -30,9 +39,15 @@ export class ReportSchedulesController {
   @Operation('reportSchedules.create', 'Schedule a report', 'Each run covers the previous day, week or month.')
   @Requires('report')
   @Answers(201, 'The schedule.', reportScheduleSchema)
+  @AnswersRepeat('customers, kind, period, format and language', reportScheduleSchema)
   @LocatedIn('/v1/report-schedules')
-  async create(@TheCaller() caller: Caller, @Body({ schema: newReportSchedule }) body: NewReportSchedule) {
+  async create(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newReportSchedule }) body: NewReportSchedule,
+    @Res({ passthrough: true }) response: Response,
+  ) {
     const schedule = await this.schedules.create(caller, body);
+    response.status(statusOf(schedule));
     return this.present(schedule);
   }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { LessThanOrEqual, MoreThan } from 'typeorm';
+import { IsNull, LessThanOrEqual, MoreThan } from 'typeorm';
 import type { Bound } from '../platform/database/prepared.ts';
 import type { Moments } from '../kernel/schedule.ts';
 import type { Instant } from '../kernel/time.ts';
@@ -29,6 +29,13 @@ export class ReportSchedulesStore {
   async latestProvider(session: Session): Promise<string | null> {
     const sql = 'SELECT provider FROM report_schedules WHERE provider IS NOT NULL ORDER BY id DESC LIMIT 1';
     return (await plainRows<{ provider: string }>(session, sql, []))[0]?.provider ?? null;
+  }
+
+  /** The schedules that make the same files, oldest first. */
+  twinsOf(session: Session, schedule: ReportSchedule): Promise<ReportSchedule[]> {
+    const { customerId, forEachCustomer, kind, covers, format, language } = schedule;
+    const where = { customerId: customerId ?? IsNull(), forEachCustomer, kind, covers, format, language };
+    return session.manager.find(ReportSchedule, { where, order: { id: 'ASC' } });
   }
 
   countOf(session: Session, customerId: string): Promise<number> {

@@ -12,10 +12,11 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { readRecurrence } from '../platform/clock/cron.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import { Database, type Session } from '../platform/database/database.ts';
+import { createOnce, type Created } from '../platform/database/create-once.ts';
+import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { formatFor } from './archive/check-request.ts';
 import type { ReportSchedule } from './report.entity.ts';
-import { reportScheduleValues, type NewReportSchedule } from './report-schedules.schema.ts';
+import { presentReportSchedule, reportScheduleValues, type NewReportSchedule } from './report-schedules.schema.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { Reports } from './reports.ts';
 import { lastPeriod } from './rules/periods.ts';
@@ -45,7 +46,10 @@ export class ReportSchedules {
   }
 
   /** @throws Refusal for an invalid schedule, one without a date in the next year, or an unknown customer */
-  async create(caller: Caller, { customerId: asked, deliver, ...options }: NewReportSchedule): Promise<ReportSchedule> {
+  async create(
+    caller: Caller,
+    { customerId: asked, deliver, ...options }: NewReportSchedule,
+  ): Promise<Created<ReportSchedule>> {
     const recurrence = requireRecurrence(readRecurrence(options));
     const createdAt = this.clock.now();
     requireRecurrence(opensWithinAYear(recurrence, createdAt));
@@ -57,11 +61,11 @@ export class ReportSchedules {
       });
     if (options.provider !== undefined && caller.scope.kind !== 'all')
       throw invalid('invalid_request', { detail: 'provider needs a token for all customers.' });
+    if (caller.scope.kind !== 'all' && !isAtMostDaily(options.cron)) throw invalid('report_schedule_too_frequent');
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.schedules.find(tx, scope, id));
-      if (before) return before;
+      if (before) return { ...before, isNew: true };
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
-      await this.requireWithinLimits(tx, caller, options.cron);
       const schedule: ReportSchedule = {
         id: caller.newResourceId ?? randomUUIDv7(),
         ...options,
@@ -73,15 +77,26 @@ export class ReportSchedules {
         version: 1,
         createdAt,
       };
-      await this.schedules.insert(tx, schedule);
-      const data = auditedSchedule(schedule);
-      await this.audit.record(tx, caller.actor, customerId, {
-        kind: 'report-schedule.created',
-        data,
-        values: reportScheduleValues(null, schedule),
+      const { cron, timeZone, frameworks, provider } = options;
+      return createOnce(tx, {
+        noun: 'report schedule',
+        twins: () => this.schedules.twinsOf(tx, schedule),
+        asked: { cron, timeZone, frameworks, provider, deliver },
+        settingsOf: presentReportSchedule,
+        insert: () => this.insert(tx, caller, schedule),
       });
-      return schedule;
     });
+  }
+
+  private async insert(tx: Transaction, caller: Caller, schedule: ReportSchedule): Promise<ReportSchedule> {
+    await this.requireRoom(tx, caller);
+    await this.schedules.insert(tx, schedule);
+    await this.audit.record(tx, caller.actor, schedule.customerId, {
+      kind: 'report-schedule.created',
+      data: auditedSchedule(schedule),
+      values: reportScheduleValues(null, schedule),
+    });
+    return schedule;
   }
 
   /** The name that reports give for their provider. */
@@ -89,9 +104,8 @@ export class ReportSchedules {
     return this.config.reportsIssuer ?? this.schedules.latestProvider(this.database.read);
   }
 
-  private async requireWithinLimits(session: Session, { scope }: Caller, cron: string): Promise<void> {
+  private async requireRoom(session: Session, { scope }: Caller): Promise<void> {
     if (scope.kind === 'all') return;
-    if (!isAtMostDaily(cron)) throw invalid('report_schedule_too_frequent');
     if ((await this.schedules.countOf(session, scope.customerId)) >= MAX_PER_CUSTOMER)
       throw conflict('too_many_report_schedules', { max: MAX_PER_CUSTOMER });
   }

@@ -74,7 +74,7 @@ const methodsOf = (
   if (answers.some((content) => content && !content['application/json']?.schema?.$ref))
     return [define(verb, `send('GET', `)];
   const types = answers.map((content) => nameOf(content?.['application/json']?.schema));
-  const answer = types.map((type) => (type ? `T.${type}` : 'void')).join(' | ');
+  const answer = [...new Set(types)].map((type) => (type ? `T.${type}` : 'void')).join(' | ');
   const one = define(verb, `json<${answer}>('${method.toUpperCase()}', `);
   if (!schemas[types[0] ?? '']?.properties?.['nextCursor']) return [one];
   const all = verb === 'list' ? 'all' : `all${capital(verb)}`;

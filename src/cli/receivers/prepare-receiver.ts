@@ -121,6 +121,7 @@ const prepareWebhook = async (
   const name = flags.name ?? unusedName(format === 'umpire' ? url.hostname : format, all);
   return async () => {
     const { secret, ...receiver } = await umpire.webhooks.create({ name, url: url.href, customerId, ...settings });
+    if (secret === null) return { receiver, isNew: false };
     return { receiver, isNew: true, secret: format === 'umpire' || format === 'zammad' ? secret : undefined };
   };
 };

@@ -1,7 +1,16 @@
-import { Body, Controller, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import {
+  Answers,
+  AnswersRepeat,
+  LocatedIn,
+  Operation,
+  Requires,
+  statusOf,
+  TheCaller,
+} from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { idParam, pageQuery, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
@@ -30,9 +39,15 @@ export class ArbitersController {
   @Operation('arbiters.create', 'Register an arbiter', 'Afterwards, a `prepare-arbiter` job starts a qnetd on it.')
   @Requires('admin')
   @Answers(201, 'The arbiter. The host was not changed.', arbiterSchema)
+  @AnswersRepeat('name', arbiterSchema)
   @LocatedIn('/v1/arbiters')
-  async create(@TheCaller() caller: Caller, @Body({ schema: newArbiter }) body: NewArbiter) {
+  async create(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newArbiter }) body: NewArbiter,
+    @Res({ passthrough: true }) response: Response,
+  ) {
     const { arbiter, instances } = await this.arbiters.register(caller, body);
+    response.status(statusOf(arbiter));
     return presentArbiter(arbiter, instances);
   }
 

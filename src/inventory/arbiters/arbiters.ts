@@ -12,6 +12,7 @@ import { isSameEndpoint } from '../hosts/rules/ssh-endpoint.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
+import { createOnce, type Created } from '../../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
 import { conflict, forbidden, invalid, notFound } from '../../kernel/refusal.ts';
@@ -25,6 +26,8 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import type { HostKey } from '../hosts/host-key.entity.ts';
 import { CheckVoteAddress } from './check-vote-address.ts';
 import { voteAddressOf } from './rules/vote-address.ts';
+import { settingsOf, type Entry } from './arbiter-settings.ts';
+import { nameKey } from '../../kernel/folded.ts';
 
 @Injectable()
 export class Arbiters {
@@ -42,7 +45,10 @@ export class Arbiters {
   ) {}
 
   /** Only adds the entry. A `prepare-arbiter` job sets up the host. */
-  async register(caller: Caller, asked: NewArbiter): Promise<{ arbiter: Arbiter; instances: QnetdInstance[] }> {
+  async register(
+    caller: Caller,
+    asked: NewArbiter,
+  ): Promise<{ arbiter: Created<Arbiter>; instances: QnetdInstance[] }> {
     if (caller.scope.kind === 'customer')
       throw forbidden('forbidden', {
         detail: 'Arbiters belong to the provider. Use a token that is not restricted to one customer.',
@@ -50,11 +56,11 @@ export class Arbiters {
     const before = await findFromEarlierAttempt(caller, (scope, id) =>
       this.arbiters.find(this.database.read, scope, id),
     );
-    if (before)
-      return {
-        arbiter: before,
-        instances: await this.arbiters.instancesOf(this.database.read, caller.scope, before.id),
-      };
+    const arbiter = before ? { ...before, isNew: true } : await this.create(caller, asked);
+    return { arbiter, instances: await this.arbiters.instancesOf(this.database.read, caller.scope, arbiter.id) };
+  }
+
+  private async create(caller: Caller, asked: NewArbiter): Promise<Created<Arbiter>> {
     await this.requireCredential(caller, asked.credentialId);
     await this.routes.require(asked.via, null);
     const hostKey = await this.hostKeys.prepare(caller.scope, null, { ...asked, address: asked.address.toLowerCase() });
@@ -76,22 +82,41 @@ export class Arbiters {
       version: 1,
       createdAt: this.clock.now(),
     };
+    const registering = this.database.write((tx) =>
+      createOnce<Entry>(tx, {
+        noun: 'arbiter',
+        twins: () => this.entriesCalled(tx, name),
+        asked: { ...settingsOf({ ...arbiter, hostKey }), hostKeyFingerprint: asked.hostKeyFingerprint },
+        settingsOf,
+        insert: () => this.insert(tx, caller.actor, arbiter, hostKey),
+      }),
+    );
+    return registering.catch(explainTakenName(name));
+  }
+
+  private async entriesCalled(tx: Transaction, name: string): Promise<Entry[]> {
+    const called = (await this.arbiters.all(tx)).filter((one) => nameKey(one.name) === nameKey(name));
+    return Array.fromAsync(called, async (arbiter) => ({
+      ...arbiter,
+      hostKey: await this.hosts.findHostKey(tx, EVERYTHING, arbiter.hostKeyId),
+    }));
+  }
+
+  private async insert(tx: Transaction, actor: Actor, arbiter: Arbiter, hostKey: HostKey): Promise<Entry> {
+    const { id, name, address, credentialId, standbyFor } = arbiter;
+    if (standbyFor !== null) await this.requirePlaceBeside(tx, standbyFor, hostKey);
+    await this.hostKeys.insert(tx, actor, hostKey);
+    await this.voteAddresses.requireFree(tx, arbiter);
+    await this.arbiters.insert(tx, arbiter);
     // Each customer's own instance is created with their first cluster.
-    const instances = isolation === 'shared' ? [newInstance(id, { customerId: null, port: QNETD_PORT })] : [];
-    const registering = this.database.write(async (tx) => {
-      if (standbyFor !== null) await this.requirePlaceBeside(tx, standbyFor, hostKey);
-      await this.hostKeys.insert(tx, caller.actor, hostKey);
-      await this.voteAddresses.requireFree(tx, arbiter);
-      await this.arbiters.insert(tx, arbiter);
-      for (const instance of instances) await this.arbiters.insertInstance(tx, instance);
-      await this.audit.record(tx, caller.actor, null, {
-        kind: 'arbiter.registered',
-        values: arbiterValues(null, arbiter),
-        data: { arbiterId: id, name, address: arbiter.address, credentialId, ...separateVoteAddress(arbiter) },
-      });
+    if (arbiter.isolation === 'shared')
+      await this.arbiters.insertInstance(tx, newInstance(id, { customerId: null, port: QNETD_PORT }));
+    await this.audit.record(tx, actor, null, {
+      kind: 'arbiter.registered',
+      values: arbiterValues(null, arbiter),
+      data: { arbiterId: id, name, address, credentialId, ...separateVoteAddress(arbiter) },
     });
-    await registering.catch(explainTakenName(name));
-    return { arbiter, instances };
+    return { ...arbiter, hostKey };
   }
 
   /** Changes only the entry. @returns with a finding for the clusters whose corosync.conf names the previous address */

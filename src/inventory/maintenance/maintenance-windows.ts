@@ -6,14 +6,15 @@ import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
 import { iso, parseInstant, type Clock, type Instant, type Period } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
-import { Database } from '../../platform/database/database.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
 import { FindSubject } from './find-subject.ts';
 import { HaWindowsStore, MaintenanceStore } from './maintenance.store.ts';
 import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 import type { NewWindow } from './maintenance.schema.ts';
 import { LONGEST_WINDOW_MS } from './rules/window.ts';
-import { authorIn } from '../../kernel/own-words.ts';
+import { authorIn, reasonFor } from '../../kernel/own-words.ts';
 import { valuesOf } from '../../audit/rules/values.ts';
+import { createOnce, type Created } from '../../platform/database/create-once.ts';
 
 @Injectable()
 export class MaintenanceWindows {
@@ -28,14 +29,14 @@ export class MaintenanceWindows {
 
   /**
    * A window may begin in the past, but excuses no outage that began before the window was created.
-   * @throws a problem: 400 for an impossible period, 404 for a subject outside the caller's scope
+   * @throws a problem: 400 for an impossible period, 404 for a subject outside the caller's scope, 409 `already_exists`
    */
-  async plan(caller: Caller, asked: NewWindow): Promise<MaintenanceWindowRow> {
+  async plan(caller: Caller, asked: NewWindow): Promise<Created<MaintenanceWindowRow>> {
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.windows.find(tx, scope, id));
-      if (before) return before;
+      if (before) return { ...before, isNew: true };
       const createdAt = this.clock.now();
-      const { from, to, reason } = asked;
+      const { reason } = asked;
       const window: MaintenanceWindowRow = {
         id: caller.newResourceId ?? randomUUIDv7(),
         ...(await this.findSubject.run(tx, caller, asked)),
@@ -47,12 +48,22 @@ export class MaintenanceWindows {
         haNode: null,
         haRequest: null,
       };
-      await this.windows.insert(tx, window);
-      const { id: windowId, customerId, clusterId, arbiterId } = window;
-      const data = { windowId, clusterId, arbiterId, from, to, reason, ...authorIn(caller.scope) };
-      await this.audit.record(tx, caller.actor, customerId, { kind: 'maintenance.planned', data });
-      return window;
+      return createOnce(tx, {
+        noun: 'maintenance window',
+        twins: () => this.windows.twinsOf(tx, window),
+        asked: { reason },
+        settingsOf: (twin) => ({ reason: reasonFor(caller.scope, twin) }),
+        insert: () => this.insert(tx, caller, window, asked),
+      });
     });
+  }
+
+  private async insert(tx: Transaction, caller: Caller, window: MaintenanceWindowRow, { from, to }: NewWindow) {
+    await this.windows.insert(tx, window);
+    const { id: windowId, customerId, clusterId, arbiterId, reason } = window;
+    const data = { windowId, clusterId, arbiterId, from, to, reason, ...authorIn(caller.scope) };
+    await this.audit.record(tx, caller.actor, customerId, { kind: 'maintenance.planned', data });
+    return window;
   }
 
   /**

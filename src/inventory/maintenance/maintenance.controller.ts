@@ -1,8 +1,17 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import {
+  Answers,
+  AnswersRepeat,
+  LocatedIn,
+  Operation,
+  Requires,
+  statusOf,
+  TheCaller,
+} from '../../platform/http/decorators.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
@@ -33,9 +42,15 @@ export class MaintenanceController {
   )
   @Requires('operate')
   @Answers(201, 'The maintenance window. It excuses only outages that begin from now on.', windowSchema)
+  @AnswersRepeat('subject and period', windowSchema)
   @LocatedIn('/v1/maintenance-windows')
-  async create(@TheCaller() caller: Caller, @Body({ schema: newWindow }) body: NewWindow) {
+  async create(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newWindow }) body: NewWindow,
+    @Res({ passthrough: true }) response: Response,
+  ) {
     const window = await this.windows.plan(caller, body);
+    response.status(statusOf(window));
     return presentWindow(caller.scope, window);
   }
 

@@ -2,9 +2,10 @@ import { Injectable } from '@nestjs/common';
 import { plus, type Instant, type Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { pageInScope, type Filter, type Page, type PageRequest } from '../../platform/database/page.ts';
-import { entityRows, insertRows } from '../../platform/database/rows.ts';
+import { entityRows, insertRows, rowsWhere } from '../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import { MaintenanceWindowRow } from './maintenance-window.entity.ts';
+import { isSameSubject } from './rules/window.ts';
 
 type WindowFilter = Filter<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'arbiterId'>;
 
@@ -46,6 +47,13 @@ export class MaintenanceStore {
   /** The windows of all subjects that are open at a moment. */
   openAt(session: Session, at: Instant): Promise<MaintenanceWindowRow[]> {
     return entityRows(session, MaintenanceWindowRow, 'WHERE from_at <= ? AND to_at > ?', [at, at]);
+  }
+
+  /** The windows that people have planned for the same subject and period, oldest first. */
+  async twinsOf(session: Session, window: MaintenanceWindowRow): Promise<MaintenanceWindowRow[]> {
+    const { from, to } = window;
+    const sameTimes = await rowsWhere(session, MaintenanceWindowRow, { from, to }, 'ORDER BY id');
+    return sameTimes.filter((other) => other.haNode === null && isSameSubject(window, other));
   }
 
   async insert(tx: Transaction, window: MaintenanceWindowRow): Promise<void> {

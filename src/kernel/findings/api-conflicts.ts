@@ -1,3 +1,4 @@
+import { RECORD_CONFLICTS } from './api-records.ts';
 import { sharing, type Declarations } from './declaration.ts';
 import { detailAsRefusal, refusalByReason, type Detail } from './sentences.ts';
 
@@ -14,6 +15,7 @@ const planLines = (lead: string, lines: readonly string[]): string[] => {
 };
 
 export const API_CONFLICTS = {
+  ...RECORD_CONFLICTS,
   refused: {
     refusal: ({ cause }: { cause: string | undefined }) => cause ?? 'This is not possible at the moment.',
     remedy: 'Fix each error among the findings, then try again.',

@@ -62,6 +62,21 @@ export const COLLECTION = 'umpire:collection';
 /** Declares where the resource in a route's answer can be read: at `collection/ID`. */
 export const LocatedIn = (collection: string): MethodDecorator => SetMetadata(COLLECTION, collection);
 
+/**
+ * Declares the answer of a route that uses `createOnce`, to a repeat. The route sets its status with `statusOf`.
+ * @param sameBy what makes two of them the same
+ */
+export const AnswersRepeat = (sameBy: string, schema: ZodType): MethodDecorator =>
+  applyDecorators(
+    MayAlsoAnswer(200, `One with the same ${sameBy} exists, and this is it. Nothing was changed.`, schema),
+    problemAnswer(
+      409,
+      `\`already_exists\`: one with the same ${sameBy} has other settings, and the finding has its \`id\`. Or another conflict with the current state.`,
+    ),
+  );
+
+export const statusOf = ({ isNew }: { readonly isNew: boolean }): number => (isNew ? 201 : 200);
+
 export const REQUIRED_SCOPE = 'umpire:required-scope';
 export const OPEN_TO_ALL = 'umpire:open-to-all';
 export const ALSO_WITHOUT_TOKEN = 'umpire:also-without-token';

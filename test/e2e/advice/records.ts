@@ -111,7 +111,10 @@ export const RECORDS: readonly Chapter[] = [
   },
   {
     name: 'a customer is created twice',
-    cause: create('duplicate', 'POST /v1/customers', { name: 'example gmbh' }),
+    cause: inTurn(
+      call('PATCH /v1/customers/{customer}', { externalRefs: [{ system: 'psa', id: '1' }] }),
+      create('duplicate', 'POST /v1/customers', { name: 'example gmbh', externalRefs: [{ system: 'psa', id: '2' }] }),
+    ),
     ask: answerTo('GET /v1/customers/{customer}'),
     advice: { customer_name_repeated: /delete one entry/ },
     follow: inTurn(

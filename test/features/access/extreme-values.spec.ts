@@ -88,7 +88,9 @@ const inParameters = (
 /** Changes the fields that must differ from one request to the next, except the one that has the extreme value. */
 const madeUnique = (valid: Fields, body: Fields, number: number): Fields => {
   const address = String(valid['address']).replace(/^[^@]*/, `n${number}.example`);
-  const unique = Object.entries({ name: `n${number}`, address, sequence: number });
+  const cron = `${number % 60} ${Math.floor(number / 60) % 24} * * 0`;
+  const window = 'reason' in valid && { to: new Date(Date.UTC(2026, 10, 23, 11, 0, number)).toISOString() };
+  const unique = Object.entries({ name: `n${number}`, address, sequence: number, cron, ...window });
   return { ...body, ...Object.fromEntries(unique.filter(([key]) => key in valid && valid[key] === body[key])) };
 };
 
@@ -185,8 +187,11 @@ onEachDatabase('extreme values', (start) => {
     );
     const all = extremesFor(route);
     let accepted = 0;
-    for (const { field, path, body } of all) {
+    for (const { field, path, body: given } of all) {
       const what = `${name} ${field}`;
+      // A customer has only one schedule for each report.
+      const needsCustomer = name === 'post /v1/report-schedules' && field !== 'body.customerId';
+      const body = needsCustomer ? { ...given, customerId: await world.customer(`c${(count += 1)}`) } : given;
       const { isAccepted, location } = await send(better[name]?.agent ?? world.admin, method, path, what, body);
       if (!isAccepted) continue;
       accepted += 1;

@@ -47,7 +47,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
   it('is scoped to the token that sent it', async () => {
     const { agent } = await app.tokenFor({ scopes: ['admin'] });
     const first = await post('shared', { name: 'Shared' }).expect(201);
-    const second = await post('shared', { name: 'Shared' }, '/v1/customers', agent).expect(201);
+    const second = await post('shared', { name: 'Shared too' }, '/v1/customers', agent).expect(201);
     expect((second.body as { id: string }).id).not.toBe((first.body as { id: string }).id);
   });
 
@@ -79,15 +79,18 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     app.clock.advance(DAY_MS);
     expect((await post('day', { name: 'Day' }).expect(201)).text).toBe(first.text);
     app.clock.advance(1);
-    expect((await post('day', { name: 'Day' }).expect(201)).text).not.toBe(first.text);
-    expect(await customersCalled('Day')).toBe(2);
+    expect((await post('day', { name: 'Next day' }).expect(201)).text).not.toBe(first.text);
+    expect(await customersCalled('Next day')).toBe(1);
     const kept = await app.database.read.manager.find(IdempotentAnswer);
     expect(kept.filter(({ createdAt }) => createdAt < app.clock.now() - DAY_MS)).toEqual([]);
   });
 
   it('replays a refusal too, byte for byte', async () => {
     const body = { name: 'Twin', externalRefs: [{ system: 's', id: 'twin' }] };
-    await app.admin.post('/v1/customers').send(body).expect(201);
+    await app.admin
+      .post('/v1/customers')
+      .send({ ...body, name: 'Original' })
+      .expect(201);
     const first = await post('refusal', body).expect(409);
     const second = await post('refusal', body).expect(409);
     expect(second.text).toBe(first.text);
@@ -143,7 +146,7 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
   it('cannot open an answer that was moved to another key', async () => {
     const tokenId = await adminTokenId();
     await post('from', { name: 'Moved' }).expect(201);
-    await post('to', { name: 'Moved' }).expect(201);
+    await post('to', { name: 'Moved' }).expect(200);
     const { sealedAnswer } = await app.database.read.manager.findOneByOrFail(IdempotentAnswer, {
       tokenId,
       idempotencyKey: storedKeyOf('from'),

@@ -56,12 +56,12 @@ describe('`umpire audit verify` alone', () => {
     async (who) => {
       using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: who === 'a customer' ? customerToken : ADMIN_TOKEN });
       // An odd size lies inside the entries that a customer's export hides.
-      do await app.customer('Other');
+      do await app.customer(crypto.randomUUID());
       while ((await app.admin.get('/v1/audit/checkpoint')).body.size % 2 === 0);
       expect(await verdictFor(user)).toMatch(/^0: .*\nA first check cannot .*\nThe audit log is intact.$/);
       const file = join(user.home, '.config/umpire/audit-checkpoints.json');
       const saved = readFileSync(file, 'utf8');
-      await app.customer('Other');
+      await app.customer(crypto.randomUUID());
       expect(await verdictFor(user)).toMatch(/^0: .*\nNothing was rewritten .*\nThe audit log is intact.$/);
       writeFileSync(file, saved.replace(/"rootHash": ".*"/, `"rootHash": "${'A'.repeat(43)}="`));
       expect(await verdictFor(user)).toMatch(/^1: .*--start-over.\nTAMPERED: /);

@@ -153,8 +153,9 @@ onEachDatabase('A backup', (start) => {
       const ages: number[] = [];
       for (let minute = 0; minute < 100; minute += 1) {
         const now = app.clock.now();
-        const window = { customerId, from: iso(now), to: iso(plus(now, HOUR_MS)), reason: 'patch day' };
-        for (let count = 0; count < 3; count += 1) await created(app.admin, '/v1/maintenance-windows', window);
+        const window = { customerId, from: iso(now), reason: 'patch day' };
+        for (const hours of [1, 2, 3])
+          await created(app.admin, '/v1/maintenance-windows', { ...window, to: iso(plus(now, hours * HOUR_MS)) });
         for (const name of await filesAfter(MINUTE_MS)) made.add(name);
         ages.push(app.clock.now() - Date.parse((await app.admin.get('/v1/backups')).body.lastAt));
       }

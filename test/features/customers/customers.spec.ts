@@ -67,8 +67,10 @@ onEachDatabase('customers', (start) => {
   });
 
   it('only one of ten concurrent claims of a reference succeeds', async () => {
-    const body = { name: 'Racer', externalRefs: [{ system: 'tickets', id: 'T-3' }] };
-    const answers = await Promise.all(Array.from({ length: 10 }, () => create(body)));
+    const externalRefs = [{ system: 'tickets', id: 'T-3' }];
+    const answers = await Promise.all(
+      Array.from({ length: 10 }, (_, at) => create({ name: `Racer ${at}`, externalRefs })),
+    );
     expect(answers.filter(({ status }) => status === 201)).toHaveLength(1);
     expect(answers.filter(({ status }) => status === 409)).toHaveLength(9);
   });
@@ -103,7 +105,7 @@ onEachDatabase('customers', (start) => {
 
   it('each of ten concurrent changes to any version is applied if it gets a 200', async () => {
     const { id } = await created({ name: 'Contended by all' });
-    const change = (index: number) => patch(app.admin, `/v1/customers/${id}`, { name: `Name ${index}` });
+    const change = (index: number) => patch(app.admin, `/v1/customers/${id}`, { name: `Title ${index}` });
     const answers = await Promise.all(Array.from({ length: 10 }, (_, index) => change(index)));
     const made = answers.filter(({ status }) => status === 200);
     expect(answers.filter(({ status }) => status === 412)).toHaveLength(10 - made.length);
@@ -178,7 +180,7 @@ onEachDatabase('customers', (start) => {
       };
       seen.push(...page.items.map(({ id }) => id));
       cursor = page.nextCursor;
-      await created({ name: 'Meanwhile' });
+      await created({ name: `Meanwhile ${seen.length}` });
     }
     expect(seen.filter((id) => mine.has(id)).sort()).toEqual([...mine].sort());
     expect(new Set(seen).size).toBe(seen.length);

@@ -222,7 +222,7 @@ onEachDatabase('notices for webhooks', (start) => {
     using _ = vi.spyOn(app.umpire.app.get(WebhookSender), 'send').mockImplementation(patient.send.bind(patient));
     const hanging = await startWebServer();
     hanging.answer = () => undefined;
-    const asked = { name: 'hangs', events: ['alert.updated'] };
+    const asked = { events: ['alert.updated'] };
     const slow = await Promise.all(Array.from({ length: 50 }, () => registerAt(app, hanging, asked)));
     for (let n = 0; n < 2; n += 1) await enqueue(app, { event: 'alert.updated' });
     await expect.poll(() => hanging.seen.length).toBe(50);

@@ -24,12 +24,13 @@ const outcomesOf = async (count: number, request: (at: number) => ReturnType<Age
 onEachDatabase('the mail that a customer can cause', (start) => {
   let customerId: string;
   let customer: Agent;
+  let customers = 0;
   const app = forAllTests(() => {
     const smtp = { host: '127.0.0.1', port: mail.port, isTls: false, login: null, from: 'umpire@msp.example' };
     return start({ config: { smtp } });
   });
   beforeEach(async () => {
-    customerId = await app.customer('Acme');
+    customerId = await app.customer(`Acme ${(customers += 1)}`);
     ({ agent: customer } = await app.tokenFor({ scopes: ['admin'], customerId }));
   });
 
@@ -72,7 +73,12 @@ onEachDatabase('the mail that a customer can cause', (start) => {
     const schedule = (cron: string, agent = customer) => agent.post('/v1/report-schedules').send({ ...DAILY, cron });
     for (const cron of ['* * * * *', '0 * * * *', '0,1 6 * * *', '0 6-7 * * *', '*/30 6 * * *', '0 */12 * * *'])
       expect((await schedule(cron)).body.code).toBe('report_schedule_too_frequent');
-    for (let made = 0; made < 20; made += 1) await schedule('0 6 1 1 *').expect(201);
+    const different = ['week', 'month'].flatMap((covers) =>
+      ['json', 'csv', 'pdf'].flatMap((format) => ['en', 'de', 'fr'].map((language) => ({ covers, format, language }))),
+    );
+    const create = (more: object) => customer.post('/v1/report-schedules').send({ ...DAILY, ...more });
+    for (const more of [...different, { language: 'de' }, { language: 'fr' }]) await create(more).expect(201);
+    await create({ language: 'de' }).expect(200);
     expect((await schedule('0 6 1 1 *')).body.code).toBe('too_many_report_schedules');
     await schedule('0 * 1 1 *', app.admin).expect(201);
   });

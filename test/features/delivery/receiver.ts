@@ -32,12 +32,14 @@ export interface MadeWebhook {
   readonly etag: string;
 }
 
+let registered = 0;
+
 /** Registers a webhook that points to a test server. */
 export const registerAt = async (app: TestApp, web: WebServer, asked: object = {}): Promise<MadeWebhook> => {
   const url = `http://127.0.0.1:${web.port}/hook`;
   const answer = await app.admin
     .post('/v1/webhooks')
-    .send({ name: 'tickets', url, ...asked })
+    .send({ name: `tickets-${(registered += 1)}`, url, ...asked })
     .expect(201);
   const { id, secret } = answer.body as { id: string; secret: string };
   return { id, secret, etag: answer.headers['etag'] ?? '' };

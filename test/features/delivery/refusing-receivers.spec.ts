@@ -240,10 +240,11 @@ onEachDatabase('receivers that may have stopped working', (start) => {
     });
 
     it('is on for Teams, unless it is switched off', async () => {
-      const shown = async (more: object) => (await app.admin.get(await add('chat', 200, more))).body.monthlyTest;
-      expect(await shown({ format: 'teams' })).toBe(true);
-      expect(await shown({ format: 'teams', monthlyTest: false })).toBe(false);
-      expect(await shown({ format: 'slack' })).toBe(false);
+      const shown = async (name: string, more: object) =>
+        (await app.admin.get(await add(name, 200, more))).body.monthlyTest;
+      expect(await shown('teams', { format: 'teams' })).toBe(true);
+      expect(await shown('untested', { format: 'teams', monthlyTest: false })).toBe(false);
+      expect(await shown('slack', { format: 'slack' })).toBe(false);
     });
 
     it('finds a receiver that has died in silence', async () => {

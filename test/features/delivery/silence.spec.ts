@@ -44,7 +44,7 @@ onEachDatabasePreferringPostgres('the warning that nobody would hear of a lost v
   });
 
   it('follows the last answer of a receiver, and its state', async () => {
-    const path = `/v1/webhooks/${(await registerAt(app, web)).id}`;
+    const path = `/v1/webhooks/${(await registerAt(app, web, { name: 'tickets' })).id}`;
     const afterAnswer = async (status: number) => {
       web.answer = (response) => void response.writeHead(status).end();
       await app.admin.post(`${path}/test`).expect(202);

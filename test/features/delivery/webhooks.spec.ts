@@ -14,7 +14,7 @@ describe('webhooks', () => {
   const here = () => `http://127.0.0.1:${web.port}/hook`;
 
   it('show their secret only once (invariant 16)', async () => {
-    const { id, secret } = await registerAt(app, web);
+    const { id, secret } = await registerAt(app, web, { name: 'tickets' });
     expect(secret).toMatch(/^whsec_[A-Za-z0-9+/]{43}=$/);
     const one = await app.admin.get(`/v1/webhooks/${id}`).expect(200);
     const list = await app.admin.get('/v1/webhooks').expect(200);

@@ -106,8 +106,10 @@ onEachDatabase('correcting records', (start) => {
   it('repeated nodes and customers get a warning, but only for those who may see both', async () => {
     const nodes = (...keys: string[]) =>
       keys.map((key, index) => ({ address: `192.0.2.${index + 1}`, hostKeyFingerprint: keyOf(key) }));
-    const one = await app.customer('Bakery');
-    const two = await app.customer('BAKERY');
+    const namesake = (name: string, id: string) =>
+      created(admin, '/v1/customers', { name, externalRefs: [{ system: 'psa', id }] });
+    const one = await namesake('Bakery', '1');
+    const two = await namesake('BAKERY', '2');
     const first = await register(one, 'first', nodes('p', 'q'));
     expect((await register(two, 'same-addresses', nodes('r', 's'))).findings).toEqual([]);
     const twin = await register(two, 'twin', nodes('t', 'p'));

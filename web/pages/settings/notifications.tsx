@@ -108,7 +108,7 @@ const addWebhook = (format: Webhook['format']): void =>
       return (
         <div class="stack">
           {await sendTest(umpire.webhooks, id)}
-          {RECEIVERS[format].usesSecret && <ShownOnce secret={secret} />}
+          {RECEIVERS[format].usesSecret && secret && <ShownOnce secret={secret} />}
         </div>
       );
     },

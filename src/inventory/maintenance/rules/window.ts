@@ -22,6 +22,9 @@ export const countsFor = ({ createdAt }: Pick<MaintenanceWindow, 'createdAt'>, o
 
 type Subject = Readonly<Record<'customerId' | 'clusterId' | 'arbiterId', string | null>>;
 
+export const isSameSubject = (one: Subject, other: Subject): boolean =>
+  one.customerId === other.customerId && one.clusterId === other.clusterId && one.arbiterId === other.arbiterId;
+
 /** A cluster's windows are its own, those of its customer as a whole, and those of its arbiter. */
 export const appliesTo = (window: Subject, { customerId, clusterId, arbiterId }: Subject): boolean => {
   if (window.arbiterId !== null) return window.arbiterId === arbiterId;

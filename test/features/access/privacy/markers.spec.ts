@@ -83,7 +83,7 @@ const plantEverywhere = async (world: World): Promise<string> => {
     await planWindow(24 * HOUR_MS);
     // One is ended, and one is cancelled. The customer can do that to its own.
     const agent = 'arbiterId' in subject ? admin : world.customers.operate;
-    for (const inMs of [-MINUTE_MS, HOUR_MS])
+    for (const inMs of [-MINUTE_MS, 3 * HOUR_MS])
       await agent
         .delete(`/v1/maintenance-windows/${await planWindow(inMs)}`)
         .set('If-Match', '*')

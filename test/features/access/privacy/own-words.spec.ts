@@ -53,7 +53,7 @@ onEachDatabase('the words of a customer’s own tokens (invariant 51)', (start) 
   it('are shown to both as the reason for a window, a schedule or a rejection', async () => {
     const { admin, customers, ours, clock } = world;
     const own = { clusterId: ours.clusterId, reason: 'our own words' };
-    const period = { from: iso(plus(clock.now(), HOUR_MS)), to: iso(plus(clock.now(), 2 * HOUR_MS)) };
+    const period = { from: iso(plus(clock.now(), HOUR_MS)), to: iso(plus(clock.now(), 3 * HOUR_MS)) };
     const windowId = await created(customers.operate, '/v1/maintenance-windows', { ...own, ...period });
     const weekly = { cron: '30 2 * * 6', timeZone: 'UTC', durationMinutes: 120 };
     const scheduleId = await created(customers.operate, '/v1/rotation-schedules', { ...own, ...weekly });

@@ -86,7 +86,8 @@ describe('arbiters', () => {
 
   it('have unique names', async () => {
     await register({ name: 'twice' }).expect(201);
-    expect((await register({ name: 'twice' }).expect(409)).body).toMatchObject({ code: 'name_taken' });
+    const { body } = await register({ name: 'twice', address: '192.0.2.2' }).expect(409);
+    expect(body).toMatchObject({ code: 'already_exists' });
   });
 
   it.each([

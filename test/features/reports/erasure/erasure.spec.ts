@@ -17,7 +17,7 @@ import { GENEROUS, startApp, type TestApp } from '../../app.ts';
 import { exported } from '../../audit/filled-log.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { CLUSTER_NAME } from '../../fake-cluster.ts';
-import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { created, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { ask, ended } from '../reports-app.ts';
 
 const erase = (app: TestApp, customerId: string, name: string, agent = app.admin) =>
@@ -135,7 +135,9 @@ onEachDatabase('the erasure of a customer', (start) => {
   describe('of a long history', { tags: 'thorough' }, () => {
     let customerId: string;
     beforeEach(async () => {
-      customerId = await app.customer('Old');
+      // An earlier test may have left its customer, who has this name too.
+      const externalRefs = [{ system: 'psa', id: crypto.randomUUID() }];
+      customerId = await created(app.admin, '/v1/customers', { name: 'Old', externalRefs });
       const job = { ...(await rows().findOneByOrFail(Job, { kind: 'onboard' })), customerId, options: { told: 'all' } };
       const change = {
         customerId,
