@@ -34,6 +34,7 @@ import { sealingKey } from './sealing-key.ts';
 import { NamesInterceptor } from './names/names.interceptor.ts';
 import { JobKinds } from './changes/engine/job-kinds.ts';
 import { newJob, newJobOfKinds } from './changes/engine/records/job-requests.schema.ts';
+import { webhookMessage } from './delivery/messages.schema.ts';
 
 /** Dependencies that tests replace. */
 export interface Overrides {
@@ -97,6 +98,7 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
     filter: new ReplayFilter(),
     onError: (request, thrown) => refusals.run(request, thrown),
     detailedSchemas: () => new Map([[newJob, newJobOfKinds(app.get(JobKinds).all())]]),
+    webhookMessage,
   });
   await app.init();
   loops.startWorkerLoops();

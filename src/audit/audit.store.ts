@@ -49,14 +49,22 @@ interface Pending {
   readonly sharedWith: readonly string[];
 }
 
+type Follower = (tx: Transaction, event: AuditEvent) => Promise<void>;
+
 @Injectable()
 export class AuditStore {
+  private readonly followers: Follower[] = [];
   private readonly pending = new WeakMap<Transaction, Pending[]>();
 
   constructor(
     @Inject(CLOCK) private readonly clock: Clock,
     private readonly tree: AuditTreeStore,
   ) {}
+
+  /** Lets a later room act on each event, in its transaction. The follower sees what that has written so far. */
+  follow(follower: Follower): void {
+    this.followers.push(follower);
+  }
 
   /** Records a change in the same transaction that makes it, so that neither exists without the other. */
   async record(tx: Transaction, actor: Actor, customerId: string | null, event: AuditEvent): Promise<void> {
@@ -79,6 +87,7 @@ export class AuditStore {
       const data = canonicalJson({ ...event.data, values: event.values && (await withNamesOfIds(tx, event.values)) });
       const concerned = customerId === null ? await concernedBy(tx, event) : [];
       pending.push({ at, actor: by, customerId, kind: event.kind, data, sharedWith: concerned });
+      for (const follower of this.followers) await follower(tx, event);
     }
   }
 

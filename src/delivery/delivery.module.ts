@@ -1,7 +1,12 @@
 import { Module } from '@nestjs/common';
+import { ApprovalsModule } from '../access/approvals/approvals.module.ts';
 import { AlertsModule } from '../alerts/alerts.module.ts';
+import { CampaignsModule } from '../campaigns/campaigns.module.ts';
+import { CertificatesModule } from '../certificates/certificates.module.ts';
+import { JobsModule } from '../changes/jobs.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { IncidentsModule } from '../incidents/incidents.module.ts';
+import { OnboardingsModule } from '../onboardings/onboardings.module.ts';
 import { AttemptDelivery } from './attempt-delivery.ts';
 import { CallWebhook } from './call-webhook.ts';
 import { ClaimDeliveries } from './claim-deliveries.ts';
@@ -27,6 +32,7 @@ import { SendAuditLog } from './send-audit-log.ts';
 import { SendCheckpoints } from './send-checkpoints.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
+import { SendWorkNotices } from './send-work-notices.ts';
 import { SentLabelsStore } from './sent-labels.store.ts';
 import { FindSilence } from './silence/find-silence.ts';
 import { SilenceStore } from './silence/silence.store.ts';
@@ -41,7 +47,16 @@ import { WebhooksStore } from './webhooks.store.ts';
 import { Webhooks } from './webhooks.ts';
 
 @Module({
-  imports: [CustomersModule, AlertsModule, IncidentsModule],
+  imports: [
+    CustomersModule,
+    ApprovalsModule,
+    CertificatesModule,
+    JobsModule,
+    OnboardingsModule,
+    CampaignsModule,
+    AlertsModule,
+    IncidentsModule,
+  ],
   controllers: [
     WebhooksController,
     WebhookDeliveriesController,
@@ -71,6 +86,7 @@ import { Webhooks } from './webhooks.ts';
     DeliveryMetrics,
     PruneNotices,
     SendCheckpoints,
+    SendWorkNotices,
     AuditFeed,
     SendAuditLog,
     NoticeAttachments,

@@ -18,7 +18,9 @@ export const newMailRecipient = z
   .strictObject({
     address: named(mailAddress, 'name@domain.example'),
     customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
-    events: mailedEvents.optional().describe('Default: all events.'),
+    events: mailedEvents
+      .optional()
+      .describe('Default: `incident.*`, `report.ready` and `audit.damaged`. Others are sent only if you name them.'),
     language: z.enum(LANGUAGES).optional().describe('Of mails about incidents. Default: English.'),
     monthlyTest: monthlyTest.optional(),
   })

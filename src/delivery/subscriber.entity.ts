@@ -6,7 +6,7 @@ export const SUBSCRIBER_COLUMNS = {
   id: id().primary(),
   /** Receives only notices about this customer; null: about all. */
   customerId: id().nullable().indexed(),
-  /** null: all events, including ones added in later versions. */
+  /** null: the default, which `rules/notice.ts` decides. */
   events: json<readonly ChosenEvent[]>().nullable(),
   /** It gets a test message every 30 days. */
   monthlyTest: flag().default(false),

@@ -39,7 +39,11 @@ export class WebhooksController {
   ) {}
 
   @Post()
-  @Operation('webhooks.create', 'Add a webhook', 'Its requests are signed as Standard Webhooks describes.')
+  @Operation(
+    'webhooks.create',
+    'Add a webhook',
+    'In the format `umpire`, it gets a signed `WebhookMessage` for each event.',
+  )
   @Answers(201, 'The webhook with its signing secret, which is shown only once.', webhookWithSecretSchema)
   @AnswersRepeat('name and customer', repeatedWebhookSchema)
   @LocatedIn('/v1/webhooks')

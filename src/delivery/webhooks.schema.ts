@@ -61,7 +61,9 @@ export const newWebhook = z
     customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
     events: chosenEvents
       .optional()
-      .describe('Default: see /manual/formats#webhooks. Pagers and ticket systems get no reports.'),
+      .describe(
+        'Default for the format `umpire`: `alert.*`, `report.ready` and `audit.damaged`, and the messages `report.failed` and `restore.digest`. Other formats get `incident.*` in place of `alert.*`, and pagers and ticket systems get no reports. All other events are sent only if you name them.',
+      ),
     monthlyTest: monthlyTest.optional(),
   })
   .meta({ id: 'NewWebhook' });
@@ -77,7 +79,10 @@ export const webhookChange = z
       .optional()
       .describe('Needed again if the host, the format or the template changes. null removes it.'),
     options: options.optional(),
-    events: chosenEvents.nullable().optional().describe('null: the default.'),
+    events: chosenEvents
+      .nullable()
+      .optional()
+      .describe('null: `alert.*` or `incident.*`, `report.ready` and `audit.damaged`.'),
     state: z.enum(['active', 'disabled']).optional(),
     monthlyTest: monthlyTest.optional(),
   })

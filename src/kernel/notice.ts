@@ -1,5 +1,15 @@
 import type { Instant } from './time.ts';
 
+/** About finished and waiting work. Nobody gets them unasked. */
+export const WORK_EVENTS = [
+  'job.ended',
+  'onboarding.done',
+  'campaign.ended',
+  'certificate.renewed',
+  'approval.requested',
+] as const;
+export type WorkEvent = (typeof WORK_EVENTS)[number];
+
 /** The events that a target can subscribe to. */
 export const CHOSEN_EVENTS = [
   'alert.opened',
@@ -12,6 +22,7 @@ export const CHOSEN_EVENTS = [
   'audit.checkpoint',
   'audit.damaged',
   'report.ready',
+  ...WORK_EVENTS,
 ] as const;
 export type ChosenEvent = (typeof CHOSEN_EVENTS)[number];
 

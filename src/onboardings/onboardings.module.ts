@@ -42,5 +42,6 @@ import { WaitingStore } from './waiting/waiting.store.ts';
     ReadWaitingHosts,
     DropWaitingHosts,
   ],
+  exports: [ReadOnboarding],
 })
 export class OnboardingsModule {}

@@ -5,11 +5,11 @@ import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clus
 import { HostsStore } from '../inventory/hosts/hosts.store.ts';
 import type { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
-import { Database } from '../platform/database/database.ts';
+import { Database, type Session } from '../platform/database/database.ts';
 import { InvitedNodes, type InvitedNode } from './invited-nodes.ts';
 import type { Onboarding } from './onboarding.entity.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
-import { stageOf, type Stage } from './rules/stage.ts';
+import { stageOf, type Stage, type StageFacts } from './rules/stage.ts';
 
 /** An onboarding with everything that it refers to, as it is now. */
 export interface OnboardingState {
@@ -23,6 +23,15 @@ export interface OnboardingState {
   readonly missingNodes: number;
   readonly unusedLines: number;
 }
+
+const factsOf = (
+  { clusterId, given, progress }: Onboarding,
+  cluster: ClusterWithNodes | null,
+): Omit<StageFacts, 'job' | 'hasNewCalls'> => ({
+  stored: progress.stage,
+  cluster: clusterId === null ? null : (cluster?.state ?? 'removed'),
+  lacksRestriction: given.restricted && cluster?.restriction === null,
+});
 
 /** Contacts no host, and changes nothing. */
 @Injectable()
@@ -41,6 +50,15 @@ export class ReadOnboarding {
     return this.of(await this.onboardings.require(this.database.read, scope, id));
   }
 
+  /** @returns the id of the onboarding whose last job this was, if that is done now */
+  async finishedBy(session: Session, job: Job): Promise<string | null> {
+    if (job.customerId === null || job.clusterId === null) return null;
+    const onboarding = await this.onboardings.ofJob(session, job.customerId, job.id);
+    if (!onboarding) return null;
+    const cluster = await this.clusters.find(session, EVERYTHING, job.clusterId);
+    return stageOf({ ...factsOf(onboarding, cluster), job, hasNewCalls: false }) === 'done' ? onboarding.id : null;
+  }
+
   async of(onboarding: Onboarding): Promise<OnboardingState> {
     const { read } = this.database;
     const { clusterId, jobId, given, progress } = onboarding;
@@ -55,10 +73,8 @@ export class ReadOnboarding {
     const calledIn = enrolled.filter(({ isConnected }) => isConnected);
     const expected = isInviting ? (progress.found?.nodes.length ?? given.invitedNodes) : 0;
     const stage = stageOf({
-      stored: progress.stage,
-      cluster: clusterId === null ? null : (cluster?.state ?? 'removed'),
+      ...factsOf(onboarding, cluster),
       job,
-      lacksRestriction: given.restricted && cluster?.restriction === null,
       hasNewCalls: calledIn.map(({ via }) => via).join() !== (progress.tunnelIds ?? []).join(),
     });
     const missingNodes = Math.max(0, expected - enrolled.length);

@@ -30,7 +30,10 @@ export const withLink = (plain: Notice, publicUrl: string | null): Notice => {
 
 export const NOT_URGENT = 1_000;
 
-/** null stands for all customers, or all events. */
+/** What a receiver gets that has chosen no events, besides alerts or incidents. A new event must not surprise it. */
+const DEFAULTS: readonly NoticeEvent[] = ['report.ready', 'report.failed', 'audit.damaged', 'restore.digest'];
+
+/** null stands for all customers, or the default events. */
 export interface Listener {
   readonly customerId: string | null;
   readonly events: readonly ChosenEvent[] | null;
@@ -56,7 +59,7 @@ const isSubscribed = ({ event }: Addressed, { events, format }: Listener): boole
     return includes(events, 'alert.opened', 'incident.opened') ?? true;
   const [kind, action] = event.split('.');
   if (kind !== 'alert' && kind !== 'incident')
-    return includes(events, event === 'report.failed' ? 'report.ready' : event) ?? !concernsAll(event);
+    return includes(events, event === 'report.failed' ? 'report.ready' : event) ?? DEFAULTS.includes(event);
   if (format === 'umpire') return includes(events, event) ?? kind === 'alert';
   return kind === 'incident' && (includes(events, `alert.${action}`, `incident.${action}`) ?? true);
 };

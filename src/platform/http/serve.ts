@@ -1,6 +1,7 @@
 import { Reflector } from '@nestjs/core';
 import type { NestExpressApplication } from '@nestjs/platform-express';
 import type { RequestHandler, NextFunction, Request, Response } from 'express';
+import type { ZodType } from 'zod';
 import helmet from 'helmet';
 import type { ExceptionFilter, NestInterceptor } from '@nestjs/common';
 import compression from 'compression';
@@ -42,6 +43,8 @@ export interface Around {
   /** Learns of every error before it is answered. */
   readonly onError: (request: Request, thrown: unknown) => Promise<void>;
   readonly detailedSchemas: DetailedSchemas;
+  /** What a webhook gets, for the API document. */
+  readonly webhookMessage: ZodType;
 }
 
 /** Express only notices a broken escape in the parameters of a route that it knows. */
@@ -96,5 +99,5 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
     new AnswerCheck(reflector),
   );
   app.useGlobalFilters(new ProblemFilter(around.onError), filter);
-  if (role !== 'worker') serveOpenApi(app, detailedSchemas);
+  if (role !== 'worker') serveOpenApi(app, detailedSchemas, around.webhookMessage);
 };

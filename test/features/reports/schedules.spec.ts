@@ -9,6 +9,7 @@ import { startApp, type Agent, type TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { ALLOWED, registerAt } from '../delivery/receiver.ts';
 import { ended, fileOf, instead, isSigned, PATH, type ShownReport, type Signature } from './reports-app.ts';
+import { webhookMessage } from '../../../src/delivery/messages.schema.ts';
 
 const SCHEDULES = '/v1/report-schedules';
 const MONTHLY = { kind: 'changes', format: 'csv', covers: 'month', cron: '0 6 1 * *', timeZone: 'Europe/Paris' };
@@ -159,7 +160,7 @@ onEachDatabase('a report schedule', (start) => {
     expect(JSON.parse(signature)).toEqual((await app.admin.get(`${path}/signature`).expect(200)).body);
     expect(isSigned(bytes, JSON.parse(signature) as Signature)).toBe(true);
     const payload = JSON.parse(web.seen[0]?.body ?? '') as { type: string; data: object };
-    expect(payload).toMatchObject({
+    expect(webhookMessage.parse(payload)).toMatchObject({
       type: 'report.ready',
       data: { reportId: report?.id, sha256, file: `${path}/file` },
     });
@@ -185,7 +186,7 @@ onEachDatabase('a report schedule', (start) => {
     expect(notice.subject).toMatch(/^Hôpital Saint-Éloi: Échec du rapport – Changements, 1er\sdéc\.\s2026 – /);
     expect(notice.text).toContain('The report would have more than 50,000 rows');
     expect(notice.text).not.toContain('/v1/');
-    expect(JSON.parse(web.seen.at(-1)?.body ?? '')).toMatchObject({
+    expect(webhookMessage.parse(JSON.parse(web.seen.at(-1)?.body ?? ''))).toMatchObject({
       type: 'report.failed',
       data: { scheduleId, customerId, finding: { code: 'report_too_large' } },
     });

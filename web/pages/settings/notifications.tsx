@@ -41,10 +41,15 @@ const eventsField = (format: Webhook['format'] | 'mail', value?: readonly string
       'audit.damaged': t('The audit log is damaged'),
       'audit.checkpoint': t('A checkpoint of the audit log is signed'),
       ...(getsAlerts && { 'audit.events': t('Every event of the audit log') }),
+      'job.ended': t('A job ends'),
+      'onboarding.done': t('An onboarding is done'),
+      'campaign.ended': t('A campaign ends'),
+      'certificate.renewed': t('A certificate is renewed'),
+      'approval.requested': t('An approval is requested'),
     },
     hint: getsAlerts
-      ? t('If you choose none, it gets all except incidents, checkpoints and the audit log.')
-      : t('If you choose none, it gets all except checkpoints.'),
+      ? t('If you choose none, it gets alerts and reports, and hears of a damaged audit log.')
+      : t('If you choose none, it gets incidents and reports, and hears of a damaged audit log.'),
     value: getsAlerts ? value : value?.map((event) => event.replace('alert.', 'incident.')),
   };
 };

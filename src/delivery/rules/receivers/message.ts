@@ -30,7 +30,7 @@ export interface Message {
 }
 
 /** What the data of alerts and of incidents have in common. */
-type Problem = Names & Pick<Message, 'action' | 'rule' | 'severity' | 'since'> & { readonly dedupKey: string };
+type Problem = Pick<Message, 'action' | 'rule' | 'severity' | 'since'> & { readonly dedupKey: string };
 
 const SEVERITIES: Partial<Record<NoticeEvent, AlertSeverity>> = {
   'audit.damaged': 'critical',
@@ -46,13 +46,13 @@ export const messageOf = ({ id, event, occurredAt, data, subject: title, text }:
   const news = isIncidentNews(data) ? incidentText(data, 'en') : null;
   const words = { title, headline: news?.headline ?? title, text: news?.problem ?? text, remedy: news?.remedy ?? null };
   const common = { event, link, at, data, ...words };
-  if (!('dedupKey' in data)) {
-    const nobody = { customer: null, cluster: null, arbiter: null };
-    const severity = SEVERITIES[event] ?? 'info';
-    return { ...common, ...nobody, action: 'inform', key: id, rule: event, severity, since: at };
-  }
-  const { action, dedupKey: key, rule, severity, since, customer, cluster, arbiter } = data as unknown as Problem;
+  const { customer, cluster, arbiter } = data as Partial<Names>;
   const names = { customer: customer?.name ?? null, cluster: cluster?.name ?? null, arbiter: arbiter?.name ?? null };
+  if (!('dedupKey' in data)) {
+    const severity = SEVERITIES[event] ?? 'info';
+    return { ...common, ...names, action: 'inform', key: id, rule: event, severity, since: at };
+  }
+  const { action, dedupKey: key, rule, severity, since } = data as unknown as Problem;
   return { ...common, ...names, action, key, rule, severity, since };
 };
 

@@ -5,6 +5,7 @@ import { VERSION } from '../../version.ts';
 import { SESSION_COOKIE } from '../cookies.ts';
 import { problemSchema } from '../schemas.ts';
 import { PROBLEM_CONTENT } from '../decorators.ts';
+import { webhookCallback } from './callback.ts';
 import { exampleOf } from './examples.ts';
 import { toJsonSchema, type Components, type JsonSchema } from './json-schema.ts';
 import { INTRODUCTION, NOUNS } from './manual.ts';
@@ -16,9 +17,9 @@ export type DetailedSchemas = () => ReadonlyMap<ZodType, ZodType>;
  * Serves the document at `/openapi.json`, and a page to browse it at `/docs`. It is built on the first request for it,
  * because it would take two thirds of the CPU time of a start (measured).
  */
-export const serveOpenApi = (app: INestApplication, detailed: DetailedSchemas): void => {
+export const serveOpenApi = (app: INestApplication, detailed: DetailedSchemas, webhookMessage: ZodType): void => {
   let made: OpenAPIObject | null = null;
-  SwaggerModule.setup('docs', app, () => (made ??= describe(app, detailed())), {
+  SwaggerModule.setup('docs', app, () => (made ??= describe(app, detailed(), webhookMessage)), {
     jsonDocumentUrl: 'openapi.json',
     raw: ['json'],
     customSiteTitle: 'The Umpire API',
@@ -33,7 +34,11 @@ export const serveOpenApi = (app: INestApplication, detailed: DetailedSchemas): 
   });
 };
 
-const describe = (app: INestApplication, detailed: ReturnType<DetailedSchemas>): OpenAPIObject => {
+const describe = (
+  app: INestApplication,
+  detailed: ReturnType<DetailedSchemas>,
+  webhookMessage: ZodType,
+): OpenAPIObject => {
   const head = new DocumentBuilder()
     .setTitle('Umpire')
     .setDescription(INTRODUCTION)
@@ -50,15 +55,19 @@ const describe = (app: INestApplication, detailed: ReturnType<DetailedSchemas>):
   const standardSchemaConverter = ((schema: ZodType, { schemaType }: { schemaType: 'input' | 'output' }) =>
     toJsonSchema(detailed.get(schema) ?? schema, schemaType)) as SwaggerDocumentOptions['standardSchemaConverter'];
   const document = SwaggerModule.createDocument(app, head.build(), { standardSchemaConverter });
+  const message = toJsonSchema(webhookMessage, 'output');
   const schemas = Object.assign(
     ((document.components ??= {}).schemas ??= {}),
     toJsonSchema(problemSchema, 'output').components,
+    message.components,
   );
   for (const path of Object.values(document.paths))
     for (const [method, operation] of Object.entries(path) as [string, Operation][]) {
       addNameAndScope(operation);
       addExamples(operation, schemas);
       addSharedAnswers(method, operation);
+      if (operation.operationId === 'webhooks.create')
+        Object.assign(operation, { callbacks: { message: webhookCallback(message.schema) } });
     }
   return document;
 };

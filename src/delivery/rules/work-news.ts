@@ -1,0 +1,106 @@
+import { withCustomerFirst, type Names } from '../../alerts/rules/notice.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import type { Notice, WorkEvent } from '../../kernel/notice.ts';
+import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
+
+/* These name a finding only by its code: its sentence may name other customers, or hosts of the provider. */
+
+interface Subject {
+  readonly customerId: string | null;
+  readonly clusterId: string | null;
+  readonly arbiterId: string | null;
+}
+
+export interface WorkNews extends Subject {
+  readonly event: WorkEvent;
+  readonly data: Notice['data'];
+  /** The paths in the API. */
+  readonly links: Readonly<Record<string, string>>;
+  readonly page: string;
+  readonly sentence: string;
+}
+
+interface Work {
+  readonly id: string;
+  readonly kind: string;
+  readonly customerId: string | null;
+}
+
+type Job = Work & Subject & { readonly state: string; readonly finding: Finding | null };
+type Campaign = Work & { readonly state: string; readonly stoppedBecause: Finding | null };
+type Approval = Work & { readonly request: Readonly<Record<string, unknown>>; readonly expiresAt: Instant };
+
+interface Certificate extends Subject {
+  readonly id: string;
+  readonly jobId: string;
+  readonly purpose: 'server' | 'client';
+  readonly serial: string;
+  readonly notAfter: Instant | null;
+}
+
+const subjectOf = ({ customerId, clusterId, arbiterId }: Subject): Subject => ({ customerId, clusterId, arbiterId });
+
+export const jobEnded = (job: Job): WorkNews => ({
+  ...subjectOf(job),
+  event: 'job.ended',
+  data: { jobId: job.id, kind: job.kind, state: job.state, findingCode: job.finding?.code ?? null },
+  links: { job: `/v1/jobs/${job.id}` },
+  page: `/jobs/${job.id}`,
+  sentence: `The ${job.kind} job is ${job.state}.`,
+});
+
+export const onboardingDone = (onboardingId: string, job: Job): WorkNews => ({
+  ...subjectOf(job),
+  event: 'onboarding.done',
+  data: { onboardingId, jobId: job.id },
+  links: { onboarding: `/v1/onboardings/${onboardingId}`, job: `/v1/jobs/${job.id}` },
+  page: `/clusters/${job.clusterId}`,
+  sentence: 'The onboarding is done, and the cluster has its vote.',
+});
+
+export const certificateRenewed = (certificate: Certificate): WorkNews => {
+  const { id: certificateId, jobId, purpose, serial, notAfter } = certificate;
+  return {
+    ...subjectOf(certificate),
+    event: 'certificate.renewed',
+    data: { certificateId, jobId, purpose, serial, notAfter: isoOrNull(notAfter) },
+    links: { job: `/v1/jobs/${jobId}` },
+    page: `/jobs/${jobId}`,
+    sentence: `The certificate of ${purpose === 'server' ? 'a qnetd' : 'a node'} was renewed.`,
+  };
+};
+
+export const campaignEnded = ({ id, kind, state, customerId, stoppedBecause }: Campaign): WorkNews => ({
+  customerId,
+  clusterId: null,
+  arbiterId: null,
+  event: 'campaign.ended',
+  data: { campaignId: id, kind, state, findingCode: stoppedBecause?.code ?? null },
+  links: { campaign: `/v1/campaigns/${id}` },
+  page: `/campaigns/${id}`,
+  sentence: `The ${kind} campaign is ${state}.`,
+});
+
+const idOrNull = (value: unknown): string | null => (typeof value === 'string' ? value : null);
+
+export const approvalRequested = ({ id, kind, customerId, request, expiresAt }: Approval): WorkNews => ({
+  customerId,
+  clusterId: idOrNull(request['clusterId']),
+  arbiterId: idOrNull(request['arbiterId']),
+  event: 'approval.requested',
+  data: { approvalId: id, kind, expiresAt: iso(expiresAt) },
+  links: { approval: `/v1/approvals/${id}` },
+  page: `/approvals/${id}`,
+  sentence: `A second person has to approve "${kind}": umpire approve ${id}`,
+});
+
+export const noticeOfWork = (news: WorkNews, names: Names, occurredAt: Instant): Notice => {
+  const { event, customerId, page, sentence, data, links } = news;
+  const contentWith = (shown: Names) => {
+    const owner = shown.arbiter?.name ?? 'Umpire';
+    const subject = shown.customer ? withCustomerFirst(sentence, shown) : `${owner}: ${sentence}`;
+    return { data: { ...data, ...shown, links }, subject, text: subject };
+  };
+  const forCustomer = contentWith({ ...names, arbiter: null });
+  return { event, customerId, occurredAt, page, ...contentWith(names), forCustomer };
+};

@@ -1,0 +1,78 @@
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { ApprovalsStore } from '../access/approvals/approvals.store.ts';
+import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
+import { AuditStore } from '../audit/audit.store.ts';
+import type { AuditEvent } from '../audit/rules/event.ts';
+import { CampaignsStore } from '../campaigns/campaigns.store.ts';
+import { CertificatesStore } from '../certificates/certificates.store.ts';
+import type { Job } from '../changes/engine/records/job.entity.ts';
+import { JobsStore } from '../changes/engine/records/jobs.store.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import type { Clock } from '../kernel/time.ts';
+import { ReadOnboarding } from '../onboardings/read-onboarding.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import type { Transaction } from '../platform/database/database.ts';
+import { EnqueueNotice } from './enqueue-notice.ts';
+import {
+  approvalRequested,
+  campaignEnded,
+  certificateRenewed,
+  jobEnded,
+  noticeOfWork,
+  onboardingDone,
+  type WorkNews,
+} from './rules/work-news.ts';
+
+/** Tells those who have subscribed of finished and waiting work. It follows the audit log, so no way of ending can be forgotten. */
+@Injectable()
+export class SendWorkNotices implements OnModuleInit {
+  constructor(
+    private readonly audit: AuditStore,
+    private readonly jobs: JobsStore,
+    private readonly onboardings: ReadOnboarding,
+    private readonly certificates: CertificatesStore,
+    private readonly campaigns: CampaignsStore,
+    private readonly approvals: ApprovalsStore,
+    private readonly names: SendAlertNotice,
+    private readonly outbox: EnqueueNotice,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  onModuleInit(): void {
+    this.audit.follow(async (tx, event) => {
+      for (const news of await this.newsIn(tx, event)) {
+        const names = await this.names.namesOf(tx, news);
+        await this.outbox.run(tx, noticeOfWork(news, names, this.clock.now()));
+      }
+    });
+  }
+
+  private async newsIn(tx: Transaction, { kind, data }: AuditEvent): Promise<WorkNews[]> {
+    if (kind === 'job.ended' || kind === 'job.cancelled' || kind === 'job.abandoned') {
+      const job = await this.jobs.find(tx, EVERYTHING, data.jobId);
+      return job ? this.newsOfJob(tx, job) : [];
+    }
+    if (kind === 'campaign.done' || kind === 'campaign.stopped' || kind === 'campaign.aborted') {
+      const campaign = await this.campaigns.find(tx, EVERYTHING, data.campaignId);
+      return campaign ? [campaignEnded(campaign)] : [];
+    }
+    if (kind !== 'approval.asked') return [];
+    const approval = await this.approvals.find(tx, EVERYTHING, data.approvalId);
+    return approval ? [approvalRequested(approval)] : [];
+  }
+
+  private async newsOfJob(tx: Transaction, job: Job): Promise<WorkNews[]> {
+    // One that is cancelled while it runs ends later, after its undo.
+    if (job.state === 'queued' || job.state === 'running') return [];
+    if (job.state !== 'done') return [jobEnded(job)];
+    if (job.isScheduledTest) return [];
+    // Only now, because an undo would bring the old certificates back.
+    const renewed = job.kind === 'rotate' ? await this.certificates.allOfJob(tx, EVERYTHING, job.id) : [];
+    const onboardingId = await this.onboardings.finishedBy(tx, job);
+    return [
+      jobEnded(job),
+      ...renewed.filter(({ state }) => state === 'installed').map((one) => certificateRenewed(one)),
+      ...(onboardingId === null ? [] : [onboardingDone(onboardingId, job)]),
+    ];
+  }
+}
