@@ -11,6 +11,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isForeignKeyViolation, isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { alreadyExists, createOnce, lockCreation, type Created } from '../platform/database/create-once.ts';
+import { belongingsOf } from './belongings.store.ts';
 import type { Customer } from './customer.entity.ts';
 import { customerValues, type CustomerChange, type NewCustomer } from './customers.schema.ts';
 import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
@@ -20,6 +21,7 @@ import { areOne } from './rules/same-customer.ts';
 
 type Identity = Pick<CustomerWithRefs, 'name' | 'externalRefs'>;
 type CleanUp = (tx: Transaction, actor: Actor, customerId: string) => Promise<void>;
+type FindRows = (tx: Transaction, customerId: string) => Promise<readonly { readonly id: string }[]>;
 
 const requireProvider = ({ scope }: Caller): void => {
   if (scope.kind === 'customer')
@@ -29,6 +31,7 @@ const requireProvider = ({ scope }: Caller): void => {
 @Injectable()
 export class Customers {
   private readonly cleanUps: CleanUp[] = [];
+  private readonly disposables: FindRows[] = [];
 
   constructor(
     private readonly database: Database,
@@ -124,9 +127,13 @@ export class Customers {
     return changing.catch(explainTakenRef);
   }
 
-  /** Lets another room delete its rows together with their customer. Rooms that come later, whose rows may refer to those, go first. */
-  beforeDelete(cleanUp: CleanUp): void {
+  /**
+   * Lets another room delete its rows together with their customer. Rooms that come later, whose rows may refer to those, go first.
+   * @param disposable finds those rows, if others of their table are in the way
+   */
+  beforeDelete(cleanUp: CleanUp, disposable?: FindRows): void {
     this.cleanUps.unshift(cleanUp);
+    if (disposable) this.disposables.push(disposable);
   }
 
   /** Deletes a customer who has nothing left here, which the foreign keys check. The history stays until it is erased. */
@@ -137,6 +144,7 @@ export class Customers {
       requireMatch(ifMatch, customer.version);
       // Afterwards, nothing would record that erasing the history needs a second person.
       requireApprovalsWaived(customer);
+      if (caller.scope.kind === 'all') await this.requireNothingLeft(tx, id);
       for (const cleanUp of this.cleanUps) await cleanUp(tx, caller.actor, id);
       requireWritten(await this.customers.delete(tx, id, customer.version));
       const data = { customerId: id, name: customer.name };
@@ -148,8 +156,16 @@ export class Customers {
     });
     await deleting.catch((thrown: unknown) => {
       if (!isForeignKeyViolation(thrown)) throw thrown;
-      throw conflict('customer_in_use', { reason: 'not-deletable' });
+      throw conflict('customer_in_use', { reason: caller.scope.kind === 'all' ? 'just-used' : 'not-deletable' });
     });
+  }
+
+  private async requireNothingLeft(tx: Transaction, id: string): Promise<void> {
+    const disposable = (await Array.fromAsync(this.disposables, (find) => find(tx, id))).flat();
+    const belongings = await belongingsOf(tx, id, new Set(disposable.map((row) => row.id)));
+    const findings = belongings.map(({ noun, ...left }) => error('customer_in_use', noun, left));
+    if (findings.length === 0) return;
+    throw conflict('customer_in_use', { left: findings.map(({ message }) => message) }).withFindings(findings);
   }
 
   /** @returns a warning for each of these customers that seems to have been created twice */

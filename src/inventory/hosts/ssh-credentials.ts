@@ -42,7 +42,10 @@ export class SshCredentials implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.entries.beforeDelete((tx, actor, customerId) => this.deleteAutomatic(tx, actor, customerId));
+    this.entries.beforeDelete(
+      (tx, actor, customerId) => this.deleteAutomatic(tx, actor, customerId),
+      (tx, customerId) => this.automaticOf(tx, customerId),
+    );
   }
 
   /**
@@ -213,10 +216,14 @@ export class SshCredentials implements OnModuleInit {
 
   /** Nobody has asked for these, so they must not keep their customer from being deleted. */
   private async deleteAutomatic(tx: Transaction, actor: Actor, customerId: string): Promise<void> {
-    for (const credential of (await this.hosts.credentialsOf(tx, EVERYTHING, customerId)).filter(isAutomatic)) {
+    for (const credential of await this.automaticOf(tx, customerId)) {
       await this.hosts.deleteCredential(tx, credential.id);
       await this.record(tx, actor, 'deleted', credential, credentialValues(credential, null));
     }
+  }
+
+  private async automaticOf(tx: Transaction, customerId: string): Promise<SshCredential[]> {
+    return (await this.hosts.credentialsOf(tx, EVERYTHING, customerId)).filter(isAutomatic);
   }
 }
 

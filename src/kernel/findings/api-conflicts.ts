@@ -37,17 +37,6 @@ export const API_CONFLICTS = {
     refusal: () => 'Another customer has just been given one of these references.',
     remedy: 'Correct the reference, or first remove it from the customer that has it.',
   },
-  customer_in_use: {
-    refusal: refusalByReason({
-      'not-deletable':
-        'This customer still has clusters, a qnetd, jump hosts, SSH credentials, tokens, webhooks, mail recipients or report schedules. Delete them first.',
-      'not-erasable': 'This customer still has resources in use. Remove them first.',
-      'in-use-again':
-        'New resources were created for this customer after its erasure began, and part of its history is already erased. Remove them, then repeat the request.',
-    }),
-    remedy:
-      "First remove the customer's clusters, qnetds, jump hosts, SSH credentials, tokens, webhooks, mail recipients and report schedules.",
-  },
   plan_changed: {
     message: (_subject: string, { added, removed }: { added: readonly string[]; removed: readonly string[] }) => {
       const differences = [...planLines('No longer in it', removed), ...planLines('New in it', added)];

@@ -1,5 +1,20 @@
 import type { Declarations } from './declaration.ts';
 
+const IN_USE = {
+  'not-deletable': 'This customer still has resources in use. Ask the provider to remove it.',
+  'just-used': 'Something has just been created for this customer. Repeat the request to see what.',
+  'not-erasable': 'This customer still has resources in use. Remove them first.',
+  'in-use-again':
+    'New resources were created for this customer after its erasure began, and part of its history is already erased. Remove them, then repeat the request.',
+};
+
+const MOST_NAMED = 10;
+
+const listed = (names: readonly string[]): string => {
+  const more = names.length > MOST_NAMED ? `, and ${names.length - MOST_NAMED} more` : '';
+  return `${names.slice(0, MOST_NAMED).join(', ')}${more}`;
+};
+
 /** Conflicts in creating and deleting records. */
 export const RECORD_CONFLICTS = {
   already_exists: {
@@ -10,5 +25,14 @@ export const RECORD_CONFLICTS = {
     remedy:
       'Change the existing one, or delete it and try again. A second customer, webhook or arbiter needs another name, unless both customers have references of their own.',
     see: ['api.md#conventions'],
+  },
+  customer_in_use: {
+    message: (noun: string, { names }: { ids: readonly string[]; names: readonly string[] }) =>
+      `Its ${noun}: ${listed(names)}.`,
+    refusal: (why: { reason: keyof typeof IN_USE } | { left: readonly string[] }) =>
+      'left' in why ? ['This customer cannot be deleted yet.', ...why.left].join(' ') : IN_USE[why.reason],
+    remedy:
+      'Remove what the findings name, and try again. `umpire remove --customer NAME` removes a customer with all that it has.',
+    see: ['how-to/remove.md#remove-a-customer'],
   },
 } satisfies Declarations;

@@ -132,7 +132,8 @@ describe('webhooks for work', () => {
   it('tell of a job that is cancelled before it has begun', async () => {
     const app = closing(await startJobsApp(WISHES));
     const messages = await subscribe(app);
-    const queued = jobRow(app.clock.now(), { customerId: app.customerId, arbiterId: app.arbiterId, state: 'queued' });
+    const { customerId, clusterId, arbiterId } = app;
+    const queued = jobRow(app.clock.now(), { kind: 'onboard', customerId, clusterId, arbiterId, state: 'queued' });
     await app.database.write((tx) => insertRows(tx, Job, queued));
     await app.admin.post(`/v1/jobs/${queued.id}/cancel`).expect(202);
     expect(await messages()).toMatchObject([{ type: 'job.ended', data: { jobId: queued.id, state: 'cancelled' } }]);
