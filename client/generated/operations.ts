@@ -84,7 +84,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.all<T.ArbiterPage['items'][number]>('/v1/arbiters', { ...options, query }),
     /** Replace an arbiter with its standby. The old host keeps serving until its clusters have left. Refused if the standby has failed its last test. Needs the scope `admin`. */
     promoteStandby: (id: Ref, body: T.Promotion = {}, options?: CallOptions) =>
-      connection.json<T.Replacement | T.Replacement>('POST', '/v1/arbiters/{id}/promote-standby', { ...options, refs: [id], body }),
+      connection.json<T.Replacement>('POST', '/v1/arbiters/{id}/promote-standby', { ...options, refs: [id], body }),
     /** List the proofs of an arbiter. A scheduled proof that passes is listed only here. Needs the scope `read`. */
     proofs: (id: Ref, query?: T.ArbitersProofsData['query'], options?: CallOptions) =>
       connection.json<T.ProofPage>('GET', '/v1/arbiters/{id}/proofs', { ...options, refs: [id], query }),
@@ -93,7 +93,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.all<T.ProofPage['items'][number]>('/v1/arbiters/{id}/proofs', { ...options, refs: [id], query }),
     /** Rebuild a lost arbiter. Recreates its qnetds on a fresh host. If the address stays the same, the devices reconnect by themselves. Needs the scope `admin`. */
     rebuild: (id: Ref, body: T.Rebuild = {}, options?: CallOptions) =>
-      connection.json<T.Replacement | T.Replacement>('POST', '/v1/arbiters/{id}/rebuild', { ...options, refs: [id], body }),
+      connection.json<T.Replacement>('POST', '/v1/arbiters/{id}/rebuild', { ...options, refs: [id], body }),
     /** Ask whether an arbiter may be restarted. Check this before each reboot. A cluster whose state is unknown counts as unsafe. Needs the scope `read`. */
     restartImpact: (id: Ref, options?: CallOptions) =>
       connection.json<T.RestartImpact>('GET', '/v1/arbiters/{id}/restart-impact', { ...options, refs: [id] }),
@@ -300,7 +300,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Add a customer. A customer owns clusters. By default it gets a qnetd and a CA of its own on each arbiter. Needs the scope `admin`. */
     create: (body: T.NewCustomer, options?: CallOptions) =>
       connection.json<T.Customer>('POST', '/v1/customers', { ...options, body }),
-    /** Delete a customer. Refused while it has clusters, credentials, tokens or recipients. Needs the scope `admin`. */
+    /** Delete a customer. Refused while it has anything else. The findings name each kind, with the `ids`. Remove a cluster with an `offboard` job and `clusters.remove`, and then its qnetd with a `retire-instance` job. Needs the scope `admin`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/customers/{id}', { ...options, refs: [id] }),
     /** Erase the history of a customer. For a request to be forgotten. Repeat the customer's name to confirm. Needs the scope `admin`. */
@@ -871,9 +871,9 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.WaitingClusters>('GET', '/v1/waiting-clusters', { ...options, query }),
   },
   webhooks: {
-    /** Add a webhook. Its requests are signed as Standard Webhooks describes. Needs the scope `admin`. */
+    /** Add a webhook. In the format `umpire`, it gets a signed `WebhookMessage` for each event. Needs the scope `admin`. */
     create: (body: T.NewWebhook, options?: CallOptions) =>
-      connection.json<T.WebhookWithSecret>('POST', '/v1/webhooks', { ...options, body }),
+      connection.json<T.RepeatedWebhook | T.WebhookWithSecret>('POST', '/v1/webhooks', { ...options, body }),
     /** Delete a webhook. Pending deliveries are not sent. Needs the scope `admin`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/webhooks/{id}', { ...options, refs: [id] }),

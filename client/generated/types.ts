@@ -5028,9 +5028,9 @@ export type NewWebhook = {
      */
     customerId?: string;
     /**
-     * Default: see /manual/formats#webhooks. Pagers and ticket systems get no reports.
+     * Default for the format `umpire`: `alert.*`, `report.ready` and `audit.damaged`, and the messages `report.failed` and `restore.digest`. Other formats get `incident.*` in place of `alert.*`, and pagers and ticket systems get no reports. All other events are sent only if you name them.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5056,6 +5056,52 @@ export type WebhookOptions = {
     requester?: string;
 };
 
+export type RepeatedWebhook = {
+    id: string;
+    name: string;
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * Its path and query are secret, and shown as "…". Sending this back keeps the URL.
+     */
+    url: string;
+    /**
+     * SHA-256 of the whole URL in its normal form, in hexadecimal, for comparing.
+     */
+    urlDigest: string;
+    format: 'umpire' | 'slack' | 'teams' | 'mattermost' | 'discord' | 'pagerduty' | 'jira' | 'ntfy' | 'gotify' | 'alertmanager' | 'zammad' | 'template';
+    options: WebhookOptions;
+    hasCredential: boolean;
+    /**
+     * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
+     */
+    lastFailure?: Finding;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    /**
+     * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
+     */
+    monthlyTest: boolean;
+    state: 'active' | 'disabled';
+    /**
+     * Why Umpire disabled it; null if a user did.
+     */
+    disabledBy: Finding | null;
+    /**
+     * When the previous secret stops signing.
+     */
+    oldSecretUntil: string | null;
+    version: number;
+    createdAt: string;
+    updatedAt: string;
+    /**
+     * Always null. If you have lost it, call `webhooks.rotateSecret`.
+     */
+    secret: string | null;
+};
+
 export type WebhookWithSecret = {
     id: string;
     name: string;
@@ -5079,7 +5125,7 @@ export type WebhookWithSecret = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5133,7 +5179,7 @@ export type Webhook = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5165,9 +5211,9 @@ export type WebhookChange = {
     credential?: string | null;
     options?: WebhookOptions;
     /**
-     * null: the default.
+     * null: `alert.*` or `incident.*`, `report.ready` and `audit.damaged`.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
     state?: 'active' | 'disabled';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -5188,7 +5234,7 @@ export type Delivery = {
      * The `webhook-id` of the message, the same in every attempt.
      */
     noticeId: string;
-    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'restore.digest' | 'test';
+    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'report.failed' | 'restore.digest' | 'test';
     /**
      * Counts the notices for this receiver.
      */
@@ -5240,9 +5286,9 @@ export type NewMailRecipient = {
      */
     customerId?: string;
     /**
-     * Default: all events.
+     * Default: `incident.*`, `report.ready` and `audit.damaged`. Others are sent only if you name them.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
     /**
      * Of mails about incidents. Default: English.
      */
@@ -5261,7 +5307,7 @@ export type MailRecipient = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
     language: 'en' | 'fr' | 'de';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -6501,7 +6547,7 @@ export type TimelineEntry = {
         summary: string;
     };
     message?: {
-        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'restore.digest' | 'test';
+        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'report.failed' | 'restore.digest' | 'test';
         state: 'pending' | 'delivered' | 'failed' | 'cancelled';
         channel: 'webhook' | 'mail';
         /**
@@ -6715,6 +6761,592 @@ export type Problem = {
      */
     requestId: string;
     findings?: Array<Finding>;
+};
+
+export type WebhookMessage = AlertOpenedMessage | AlertUpdatedMessage | AlertResolvedMessage | IncidentOpenedMessage | IncidentUpdatedMessage | IncidentResolvedMessage | AuditEventsMessage | AuditCheckpointMessage | AuditDamagedMessage | ReportReadyMessage | JobEndedMessage | OnboardingDoneMessage | CampaignEndedMessage | CertificateRenewedMessage | ApprovalRequestedMessage | ReportFailedMessage | RestoreDigestMessage | TestMessage;
+
+export type AlertOpenedMessage = {
+    type: 'alert.opened';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: AlertNews;
+};
+
+/**
+ * Also has the `details` of the alert, such as `vote`.
+ */
+export type AlertNews = {
+    customer: {
+        id: string;
+        name: string;
+        externalRefs: Array<{
+            system: string;
+            id: string;
+        }>;
+    } | null;
+    cluster: {
+        id: string;
+        name: string;
+    } | null;
+    /**
+     * Always null for a webhook with a customer.
+     */
+    arbiter: {
+        id: string;
+        name: string;
+    } | null;
+    /**
+     * Paths in the API; `page` is a URL of the dashboard.
+     */
+    links: {
+        [key: string]: string;
+    };
+    action: 'open' | 'update' | 'resolve';
+    /**
+     * The same whenever a problem returns. Messages with one key arrive in order.
+     */
+    dedupKey: string;
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    summary: string;
+    description: string;
+    findings: Array<{
+        code: FindingCode;
+        severity: 'error' | 'warning' | 'info';
+        /**
+         * What it is about: a host, a cluster or a field.
+         */
+        subject: string;
+        /**
+         * What was found.
+         */
+        message: string;
+        params: {
+            [key: string]: unknown;
+        };
+    }>;
+    since: string;
+    openedAt: string;
+    resolvedAt: string | null;
+    ticket: {
+        system: string;
+        id: string;
+        /**
+         * As the ticket system has last reported it.
+         */
+        state?: 'open' | 'closed';
+        url?: string;
+    } | null;
+    alertId: string;
+    subject: {
+        kind: 'cluster' | 'instance' | 'arbiter' | 'job' | 'service';
+        id: string;
+    };
+    updatedAt: string;
+    /**
+     * healthy: the problem is over; disabled: the rule was disabled; gone: the subject is no longer monitored.
+     */
+    resolution: 'healthy' | 'disabled' | 'gone' | null;
+    /**
+     * How many updates were sent.
+     */
+    updates: number;
+    /**
+     * How often the problem returned before the alert was resolved.
+     */
+    recurrences: number;
+};
+
+export type AlertUpdatedMessage = {
+    type: 'alert.updated';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: AlertNews;
+};
+
+export type AlertResolvedMessage = {
+    type: 'alert.resolved';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: AlertNews;
+};
+
+export type IncidentOpenedMessage = {
+    type: 'incident.opened';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: IncidentNews;
+};
+
+/**
+ * Also has the other fields of its most urgent alert, if it has one.
+ */
+export type IncidentNews = {
+    customer: {
+        id: string;
+        name: string;
+        externalRefs: Array<{
+            system: string;
+            id: string;
+        }>;
+    } | null;
+    cluster: {
+        id: string;
+        name: string;
+    } | null;
+    /**
+     * Always null for a webhook with a customer.
+     */
+    arbiter: {
+        id: string;
+        name: string;
+    } | null;
+    /**
+     * Paths in the API; `page` is a URL of the dashboard.
+     */
+    links: {
+        [key: string]: string;
+    };
+    action: 'open' | 'update' | 'resolve';
+    /**
+     * The same whenever a problem returns. Messages with one key arrive in order.
+     */
+    dedupKey: string;
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    summary: string;
+    description: string;
+    findings: Array<{
+        code: FindingCode;
+        severity: 'error' | 'warning' | 'info';
+        /**
+         * What it is about: a host, a cluster or a field.
+         */
+        subject: string;
+        /**
+         * What was found.
+         */
+        message: string;
+        params: {
+            [key: string]: unknown;
+        };
+    }>;
+    since: string;
+    openedAt: string;
+    resolvedAt: string | null;
+    ticket: {
+        system: string;
+        id: string;
+        /**
+         * As the ticket system has last reported it.
+         */
+        state?: 'open' | 'closed';
+        url?: string;
+    } | null;
+    incidentId: string;
+    /**
+     * The last one that showed its cause. If that has ended but another fault remains, that of this fault.
+     */
+    diagnosis: Diagnosis;
+    affected: {
+        customers: number;
+        clusters: number;
+        /**
+         * At most 50, beginning with those that would not survive another failure.
+         */
+        first: Array<AffectedCluster>;
+    };
+    clearedAt: string | null;
+    /**
+     * As for alerts. merged: the problem is not over, and goes on in another incident.
+     */
+    resolution: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
+};
+
+export type IncidentUpdatedMessage = {
+    type: 'incident.updated';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: IncidentNews;
+};
+
+export type IncidentResolvedMessage = {
+    type: 'incident.resolved';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: IncidentNews;
+};
+
+export type AuditEventsMessage = {
+    type: 'audit.events';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: {
+        events: Array<{
+            seq: number;
+            id: string;
+            at: string;
+            kind: string;
+            customerId: string | null;
+            data: {
+                [key: string]: unknown;
+            };
+        }>;
+    };
+};
+
+export type AuditCheckpointMessage = {
+    type: 'audit.checkpoint';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: {
+        size: number;
+        rootHash: string;
+        checkpoint: string;
+    };
+};
+
+export type AuditDamagedMessage = {
+    type: 'audit.damaged';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: {
+        detail: string;
+    };
+};
+
+export type ReportReadyMessage = {
+    type: 'report.ready';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: {
+        reportId: string;
+        scheduleId: string;
+        customerId: string | null;
+        kind: string;
+        format: string;
+        from: string;
+        to: string;
+        fileName: string;
+        bytes: number;
+        sha256: string;
+        signature: {
+            signature: string;
+            keyId: string;
+            publicKey: string;
+        };
+        /**
+         * Its path in the API.
+         */
+        file: string;
+    };
+};
+
+export type JobEndedMessage = {
+    type: 'job.ended';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    /**
+     * A frozen job ends again after it is continued. Scheduled tests that pass send nothing.
+     */
+    data: {
+        jobId: string;
+        kind: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect' | 'start-device' | 'restrict';
+        state: 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
+        /**
+         * Why it did not end `done`. The API has the whole finding.
+         */
+        findingCode: FindingCode | null;
+        customer: {
+            id: string;
+            name: string;
+            externalRefs: Array<{
+                system: string;
+                id: string;
+            }>;
+        } | null;
+        cluster: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Always null for a webhook with a customer.
+         */
+        arbiter: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Paths in the API; `page` is a URL of the dashboard.
+         */
+        links: {
+            [key: string]: string;
+        };
+    };
+};
+
+export type OnboardingDoneMessage = {
+    type: 'onboarding.done';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    /**
+     * Its last job is done. If that fails, only `job.ended` is sent.
+     */
+    data: {
+        onboardingId: string;
+        jobId: string;
+        customer: {
+            id: string;
+            name: string;
+            externalRefs: Array<{
+                system: string;
+                id: string;
+            }>;
+        } | null;
+        cluster: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Always null for a webhook with a customer.
+         */
+        arbiter: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Paths in the API; `page` is a URL of the dashboard.
+         */
+        links: {
+            [key: string]: string;
+        };
+    };
+};
+
+export type CampaignEndedMessage = {
+    type: 'campaign.ended';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    /**
+     * It is `done`, `aborted` or `stopped`. A stopped campaign ends again after it is resumed.
+     */
+    data: {
+        campaignId: string;
+        kind: 'rotation' | 'ca-rollover' | 'move' | 'rebuild' | 'restriction';
+        /**
+         * `stopped`: something went wrong, and a user must decide. `paused`: a user paused it.
+         */
+        state: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
+        /**
+         * Why it did not end `done`. The API has the whole finding.
+         */
+        findingCode: FindingCode | null;
+        customer: {
+            id: string;
+            name: string;
+            externalRefs: Array<{
+                system: string;
+                id: string;
+            }>;
+        } | null;
+        cluster: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Always null for a webhook with a customer.
+         */
+        arbiter: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Paths in the API; `page` is a URL of the dashboard.
+         */
+        links: {
+            [key: string]: string;
+        };
+    };
+};
+
+export type CertificateRenewedMessage = {
+    type: 'certificate.renewed';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    /**
+     * One for each new certificate of a `rotate` job that is done.
+     */
+    data: {
+        certificateId: string;
+        jobId: string;
+        purpose: 'server' | 'client';
+        serial: string;
+        notAfter: string;
+        customer: {
+            id: string;
+            name: string;
+            externalRefs: Array<{
+                system: string;
+                id: string;
+            }>;
+        } | null;
+        cluster: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Always null for a webhook with a customer.
+         */
+        arbiter: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Paths in the API; `page` is a URL of the dashboard.
+         */
+        links: {
+            [key: string]: string;
+        };
+    };
+};
+
+export type ApprovalRequestedMessage = {
+    type: 'approval.requested';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: {
+        approvalId: string;
+        kind: 'offboard' | 'retire-instance' | 'trust-ca' | 'distrust-ca' | 'rotation' | 'ca-rollover' | 'move' | 'forget' | 'waive-approvals' | 'restriction';
+        expiresAt: string;
+        customer: {
+            id: string;
+            name: string;
+            externalRefs: Array<{
+                system: string;
+                id: string;
+            }>;
+        } | null;
+        cluster: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Always null for a webhook with a customer.
+         */
+        arbiter: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Paths in the API; `page` is a URL of the dashboard.
+         */
+        links: {
+            [key: string]: string;
+        };
+    };
+};
+
+export type ReportFailedMessage = {
+    type: 'report.failed';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: {
+        reportId: string;
+        scheduleId: string;
+        customerId: string | null;
+        kind: string;
+        format: string;
+        from: string;
+        to: string;
+        finding: {
+            code: FindingCode;
+            severity: 'error' | 'warning' | 'info';
+            /**
+             * What it is about: a host, a cluster or a field.
+             */
+            subject: string;
+            /**
+             * What was found.
+             */
+            message: string;
+            params: {
+                [key: string]: unknown;
+            };
+        };
+    };
+};
+
+export type RestoreDigestMessage = {
+    type: 'restore.digest';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: {
+        outages: number;
+        unreadClusters: number;
+    };
+};
+
+export type TestMessage = {
+    type: 'test';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    data: {
+        message: string;
+    };
 };
 
 export type AuditListData = {

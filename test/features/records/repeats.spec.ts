@@ -69,7 +69,7 @@ onEachDatabase('creating something twice', (start) => {
     },
     'rotation-schedules': {
       body: () => WEEKLY,
-      same: { cron: '30  2 * * 6' },
+      same: { reason: ' Weekend ' },
       differing: { durationMinutes: 120, reason: 'Nights' },
       other: { cron: '30 2 * * 0' },
     },
