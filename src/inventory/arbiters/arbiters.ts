@@ -26,7 +26,7 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import type { HostKey } from '../hosts/host-key.entity.ts';
 import { CheckVoteAddress } from './check-vote-address.ts';
 import { voteAddressOf } from './rules/vote-address.ts';
-import { settingsOf, type Entry } from './arbiter-settings.ts';
+import { settingsOf, type ArbiterWithKey } from './arbiter-settings.ts';
 import { nameKey } from '../../kernel/folded.ts';
 
 @Injectable()
@@ -83,7 +83,7 @@ export class Arbiters {
       createdAt: this.clock.now(),
     };
     const registering = this.database.write((tx) =>
-      createOnce<Entry>(tx, {
+      createOnce<ArbiterWithKey>(tx, {
         noun: 'arbiter',
         twins: () => this.entriesCalled(tx, name),
         asked: { ...settingsOf({ ...arbiter, hostKey }), hostKeyFingerprint: asked.hostKeyFingerprint },
@@ -94,7 +94,7 @@ export class Arbiters {
     return registering.catch(explainTakenName(name));
   }
 
-  private async entriesCalled(tx: Transaction, name: string): Promise<Entry[]> {
+  private async entriesCalled(tx: Transaction, name: string): Promise<ArbiterWithKey[]> {
     const called = (await this.arbiters.all(tx)).filter((one) => nameKey(one.name) === nameKey(name));
     return Array.fromAsync(called, async (arbiter) => ({
       ...arbiter,
@@ -102,7 +102,7 @@ export class Arbiters {
     }));
   }
 
-  private async insert(tx: Transaction, actor: Actor, arbiter: Arbiter, hostKey: HostKey): Promise<Entry> {
+  private async insert(tx: Transaction, actor: Actor, arbiter: Arbiter, hostKey: HostKey): Promise<ArbiterWithKey> {
     const { id, name, address, credentialId, standbyFor } = arbiter;
     if (standbyFor !== null) await this.requirePlaceBeside(tx, standbyFor, hostKey);
     await this.hostKeys.insert(tx, actor, hostKey);
