@@ -4,21 +4,24 @@ import type { Actor } from '../kernel/actor.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../kernel/finding.ts';
-import { nameKey } from '../kernel/folded.ts';
 import { conflict, forbidden, invalid, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isForeignKeyViolation, isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { lockNameIfShared } from '../platform/database/rows.ts';
+import { alreadyExists, createOnce, lockCreation, type Created } from '../platform/database/create-once.ts';
+import { belongingsOf } from './belongings.store.ts';
 import type { Customer } from './customer.entity.ts';
 import { customerValues, type CustomerChange, type NewCustomer } from './customers.schema.ts';
 import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
 import { requireApprovalsWaived } from './requires-approval.ts';
 import { isMistakable } from './rules/mistakable-name.ts';
+import { areOne } from './rules/same-customer.ts';
 
+type Identity = Pick<CustomerWithRefs, 'name' | 'externalRefs'>;
 type CleanUp = (tx: Transaction, actor: Actor, customerId: string) => Promise<void>;
+type FindRows = (tx: Transaction, customerId: string) => Promise<readonly { readonly id: string }[]>;
 
 const requireProvider = ({ scope }: Caller): void => {
   if (scope.kind === 'customer')
@@ -28,6 +31,7 @@ const requireProvider = ({ scope }: Caller): void => {
 @Injectable()
 export class Customers {
   private readonly cleanUps: CleanUp[] = [];
+  private readonly disposables: FindRows[] = [];
 
   constructor(
     private readonly database: Database,
@@ -36,14 +40,25 @@ export class Customers {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @throws a problem: 403 for a customer's own token, 409 `external_ref_taken` */
-  async register(caller: Caller, asked: NewCustomer): Promise<CustomerWithRefs> {
+  /** @throws a problem: 403 for a customer's own token, 409 `already_exists` or `external_ref_taken` */
+  async register(caller: Caller, asked: NewCustomer): Promise<Created<CustomerWithRefs>> {
     requireProvider(caller);
     const before = await findFromEarlierAttempt(caller, (scope, id) =>
       this.customers.find(this.database.read, scope, id),
     );
-    if (before) return before;
-    return this.database.write((tx) => this.insert(tx, caller, asked)).catch(explainTakenRef);
+    if (before) return { ...before, isNew: true };
+    const { externalRefs, requiresApproval, notes } = asked;
+    const registering = this.database.write((tx) =>
+      createOnce(tx, {
+        noun: 'customer',
+        twins: () => this.twinsOf(tx, caller, asked),
+        asked: { externalRefs, requiresApproval, notes },
+        // A name alone is enough, if it leaves no doubt about who is meant.
+        settingsOf: (twin, all) => (externalRefs.length === 0 && all.length === 1 ? { ...twin, externalRefs } : twin),
+        insert: () => this.insert(tx, caller, asked),
+      }),
+    );
+    return registering.catch(explainTakenRef);
   }
 
   /**
@@ -52,7 +67,7 @@ export class Customers {
    */
   findOrAdd(caller: Caller, name: string): Promise<string> {
     return this.database.write(async (tx) => {
-      await lockNameIfShared(tx, `customer ${nameKey(name)}`);
+      await lockCreation(tx, 'customer');
       const [named, namesake] = await this.customers.called(tx, caller.scope, name);
       if (namesake) throw invalid(error('onboarding_unclear', 'customer', { reason: 'namesakes' }));
       if (named) return named.id;
@@ -87,6 +102,7 @@ export class Customers {
     change: CustomerChange,
   ): Promise<CustomerWithRefs> {
     const changing = this.database.write(async (tx) => {
+      await lockCreation(tx, 'customer');
       const before = await this.customers.find(tx, caller.scope, id);
       if (!before) throw notFound('customer');
       if (caller.scope.kind === 'customer') await this.requireAllowedForCustomer(tx, before, change);
@@ -97,6 +113,7 @@ export class Customers {
       await this.requireFreeRefs(tx, externalRefs, id);
       const version = before.version + 1;
       const after = { ...before, name, requiresApproval, externalRefs, notes, version, updatedAt: this.clock.now() };
+      await this.requireNoNewTwin(tx, caller, before, after);
       requireWritten(await this.customers.update(tx, after, before.version));
       await this.customers.replaceRefs(tx, id, externalRefs);
       const data = { customerId: id, name, requiresApproval };
@@ -110,9 +127,13 @@ export class Customers {
     return changing.catch(explainTakenRef);
   }
 
-  /** Lets another room delete its rows together with their customer. Rooms that come later, whose rows may refer to those, go first. */
-  beforeDelete(cleanUp: CleanUp): void {
+  /**
+   * Lets another room delete its rows together with their customer. Rooms that come later, whose rows may refer to those, go first.
+   * @param disposable finds those rows, if others of their table are in the way
+   */
+  beforeDelete(cleanUp: CleanUp, disposable?: FindRows): void {
     this.cleanUps.unshift(cleanUp);
+    if (disposable) this.disposables.push(disposable);
   }
 
   /** Deletes a customer who has nothing left here, which the foreign keys check. The history stays until it is erased. */
@@ -123,6 +144,7 @@ export class Customers {
       requireMatch(ifMatch, customer.version);
       // Afterwards, nothing would record that erasing the history needs a second person.
       requireApprovalsWaived(customer);
+      if (caller.scope.kind === 'all') await this.requireNothingLeft(tx, id);
       for (const cleanUp of this.cleanUps) await cleanUp(tx, caller.actor, id);
       requireWritten(await this.customers.delete(tx, id, customer.version));
       const data = { customerId: id, name: customer.name };
@@ -134,8 +156,16 @@ export class Customers {
     });
     await deleting.catch((thrown: unknown) => {
       if (!isForeignKeyViolation(thrown)) throw thrown;
-      throw conflict('customer_in_use', { reason: 'not-deletable' });
+      throw conflict('customer_in_use', { reason: caller.scope.kind === 'all' ? 'just-used' : 'not-deletable' });
     });
+  }
+
+  private async requireNothingLeft(tx: Transaction, id: string): Promise<void> {
+    const disposable = (await Array.fromAsync(this.disposables, (find) => find(tx, id))).flat();
+    const belongings = await belongingsOf(tx, id, new Set(disposable.map((row) => row.id)));
+    const findings = belongings.map(({ noun, ...left }) => error('customer_in_use', noun, left));
+    if (findings.length === 0) return;
+    throw conflict('customer_in_use', { left: findings.map(({ message }) => message) }).withFindings(findings);
   }
 
   /** @returns a warning for each of these customers that seems to have been created twice */
@@ -149,6 +179,17 @@ export class Customers {
       if (customerId === undefined) return [];
       return [warning('customer_name_repeated', name, { customerId })];
     };
+  }
+
+  private async twinsOf(tx: Transaction, { scope }: Caller, customer: Identity): Promise<CustomerWithRefs[]> {
+    return (await this.customers.called(tx, scope, customer.name)).filter((other) => areOne(customer, other));
+  }
+
+  /** Duplicates that are stored already can still be edited. */
+  private async requireNoNewTwin(tx: Transaction, caller: Caller, before: CustomerWithRefs, after: Identity) {
+    const known = new Set((await this.twinsOf(tx, caller, before)).map(({ id }) => id)).add(before.id);
+    const twin = (await this.twinsOf(tx, caller, after)).find(({ id }) => !known.has(id));
+    if (twin) throw alreadyExists('customer', twin, []);
   }
 
   /** The provider finds a customer by its name or a reference, so a customer must not get those of another. */
