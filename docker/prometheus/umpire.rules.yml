@@ -1,5 +1,7 @@
 # Alert rules on Umpire's metrics about itself and the fleet; see docs/how-to/monitoring.md#prometheus-and-grafana. Umpire's own alerts (docs/reference/alert-rules.md) know
-# maintenance windows and tickets; these are an independent check, which also fires when Umpire itself is down.
+# causes and tickets; these are an independent check, which also fires when Umpire itself is down.
+#
+# A fault that a maintenance window has announced fires no rule. A lost quorum always does, and so does a fault that is older than the window.
 #
 # Every process reports the same fleet metrics, so the rules take their `max` first. A stale view never counts as healthy: such a
 # cluster has the state "unknown".
@@ -18,7 +20,9 @@ groups:
           description: 'No partition of the cluster is quorate. GET /v1/clusters/{{ $labels.cluster_id }}/vote has the reasons.'
 
       - alert: UmpireVoteAbsent
-        expr: max without (instance, job, state) (umpire_vote_state{state!="lost", presence="absent"}) == 1
+        expr: |
+          max without (instance, job, state) (umpire_vote_state{state!="lost", presence="absent"}) == 1
+          unless on (cluster_id) umpire_fault_announced
         for: 2m
         labels: { severity: warning }
         annotations:
@@ -26,7 +30,7 @@ groups:
           description: 'The cluster is quorate without the vote of {{ $labels.arbiter }}. GET /v1/clusters/{{ $labels.cluster_id }}/vote has the reasons.'
 
       - alert: UmpireClusterAtRisk
-        expr: umpire:vote_state{state="at-risk"} == 1
+        expr: umpire:vote_state{state="at-risk"} == 1 unless on (cluster_id) umpire_fault_announced
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -34,7 +38,7 @@ groups:
           description: 'The cluster has been degraded for 5 minutes. GET /v1/clusters/{{ $labels.cluster_id }}/vote has the reasons.'
 
       - alert: UmpireClusterUnknown
-        expr: umpire:vote_state{state="unknown"} == 1
+        expr: umpire:vote_state{state="unknown"} == 1 unless on (cluster_id) umpire_fault_announced
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -45,6 +49,7 @@ groups:
         expr: |
           max without (instance, job) (umpire_vote_losses_survived{with="arbiter"}) == 0
           and on (cluster_id) umpire:vote_state{state!="lost"} == 1
+          unless on (cluster_id) umpire_fault_announced
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -54,7 +59,9 @@ groups:
   - name: umpire-arbiters
     rules:
       - alert: UmpireArbiterUnreachable
-        expr: max without (instance, job) (umpire_arbiter_state{state="unreachable"}) == 1
+        expr: |
+          max without (instance, job) (umpire_arbiter_state{state="unreachable"}) == 1
+          unless on (arbiter, qnetd) umpire_fault_announced
         for: 30s
         labels: { severity: critical }
         annotations:
@@ -62,7 +69,9 @@ groups:
           description: 'Umpire cannot reach its qnetd. GET /v1/fleet/summary has the reason; votes of its clusters are judged by their nodes alone.'
 
       - alert: UmpireArbiterDegraded
-        expr: max without (instance, job) (umpire_arbiter_state{state="degraded"}) == 1
+        expr: |
+          max without (instance, job) (umpire_arbiter_state{state="degraded"}) == 1
+          unless on (arbiter, qnetd) umpire_fault_announced
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -70,7 +79,9 @@ groups:
           description: 'For example an unknown client, a client without TLS or a duplicate client. GET /v1/fleet/summary has the findings.'
 
       - alert: UmpireArbiterViewOld
-        expr: min without (instance, job) (umpire_view_age_seconds{source="arbiter"}) > 120
+        expr: |
+          min without (instance, job) (umpire_view_age_seconds{source="arbiter"}) > 120
+          unless on (arbiter, qnetd) umpire_fault_announced
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -80,12 +91,14 @@ groups:
   - name: umpire-certificates
     rules:
       - alert: UmpireCertificateEnds
-        expr: min without (instance, job) (umpire_certificate_days_left) < 14 > 0
+        expr: |
+          min without (instance, job) (umpire_certificate_days_left) > 0
+          and on (cluster_id, arbiter, qnetd, purpose) umpire_certificate_overdue_timestamp_seconds <= time()
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: 'A certificate ({{ $labels.purpose }}) of {{ or $labels.cluster $labels.arbiter }} expires in {{ $value | printf "%.0f" }} days'
-          description: 'Renew it. Certificates are only checked on connecting, so its expiry may go unnoticed until the next reconnect.'
+          summary: 'A certificate ({{ $labels.purpose }}) of {{ or $labels.cluster $labels.arbiter }} expires in {{ $value | printf "%.1f" }} days'
+          description: 'Its renewal is overdue. Certificates are only checked on connecting, so its expiry may go unnoticed until the next reconnect.'
 
       - alert: UmpireCertificateEnded
         expr: min without (instance, job) (umpire_certificate_days_left) <= 0
@@ -94,8 +107,31 @@ groups:
           summary: 'A certificate ({{ $labels.purpose }}) of {{ or $labels.cluster $labels.arbiter }} has expired'
           description: 'Connected clients stay connected, but cannot reconnect. Renew it before anything is restarted.'
 
+      # Umpire tries again by itself, and refuses to renew while a node is away.
+      - alert: UmpireRenewalFails
+        expr: |
+          max without (instance, job) (umpire_renewal_failures) >= 3
+          unless on (cluster_id, arbiter, qnetd) umpire_maintenance
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The renewal for {{ or $labels.cluster $labels.arbiter }}{{ with $labels.customer }} of {{ . }}{{ end }} has failed {{ $value }} times'
+          description: 'GET /v1/renewals?failing=true says why.'
+
   - name: umpire-work
     rules:
+      # The rules above report a cluster or a qnetd that is not ok. This one is for the rest, such as a full disk or a guest that stays down.
+      - alert: UmpireIncidentOpen
+        expr: |
+          max without (instance, job, severity, state) (umpire_incidents_open{state="reported"})
+          unless on (cluster_id) (umpire_vote_state{state!="ok"} unless on (cluster_id) umpire_fault_announced)
+          unless on (cluster_id, arbiter) (umpire_arbiter_state{state!="ok"} unless on (arbiter, qnetd) umpire_fault_announced)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Umpire reports {{ $labels.cause }}{{ with or $labels.cluster $labels.arbiter }} on {{ . }}{{ end }}{{ with $labels.customer }} for {{ . }}{{ end }}'
+          description: '"umpire status" says what to do.'
+
       - alert: UmpireJobFrozen
         expr: max without (instance, job) (umpire_jobs{state="frozen"}) > 0
         labels: { severity: critical }
@@ -145,10 +181,12 @@ groups:
           summary: 'The queue of Umpire at {{ $labels.instance }} does not answer'
           description: 'Nothing is lost, but no job starts and no reading is taken until it is back.'
 
+      # The failures do not say which host they are from, and one that is off as announced causes many.
       - alert: UmpireSshFails
         expr: |
           sum without (code) (rate(umpire_ssh_failures_total[10m]))
           > 0.5 * sum without (outcome) (rate(umpire_ssh_login_duration_seconds_count[10m])) + 0.05
+          unless on () umpire_fault_announced
         for: 10m
         labels: { severity: warning }
         annotations:

@@ -131,7 +131,7 @@ tests:
               summary: No recent reading of the arbiter a3
               description: The last reading was 5m 0s ago. Is a worker running?
 
-  - name: Certificates fire two weeks before they expire, and when they have expired
+  - name: Certificates fire when their own renewal is overdue, and when they have expired
     interval: 1m
     input_series:
       - series: 'umpire_certificate_days_left{instance="i",job="umpire",cluster="c1",cluster_id="1",purpose="client"}'
@@ -139,15 +139,37 @@ tests:
       - series: 'umpire_certificate_days_left{instance="i",job="umpire",arbiter="a1",qnetd="shared",purpose="server"}'
         values: '-0.5x20'
       - series: 'umpire_certificate_days_left{instance="i",job="umpire",arbiter="a1",qnetd="shared",purpose="ca"}'
-        values: '400x20'
+        values: '20x20'
+      - series: 'umpire_certificate_overdue_timestamp_seconds{instance="i",job="umpire",cluster="c1",cluster_id="1",purpose="client"}'
+        values: '60x20'
+      - series: 'umpire_certificate_overdue_timestamp_seconds{instance="i",job="umpire",arbiter="a1",qnetd="shared",purpose="server"}'
+        values: '0x20'
+      - series: 'umpire_certificate_overdue_timestamp_seconds{instance="i",job="umpire",arbiter="a1",qnetd="shared",purpose="ca"}'
+        values: '86400x20'
+      # It lives two weeks, and will be renewed in time.
+      - series: 'umpire_certificate_days_left{instance="i",job="umpire",cluster="c2",cluster_id="2",purpose="client"}'
+        values: '6x20'
+      - series: 'umpire_certificate_overdue_timestamp_seconds{instance="i",job="umpire",cluster="c2",cluster_id="2",purpose="client"}'
+        values: '417600x20'
+      - series: 'umpire_certificate_days_left{instance="i",job="umpire",arbiter="a1",qnetd="5410",purpose="server"}'
+        values: '29x20'
+      - series: 'umpire_certificate_overdue_timestamp_seconds{instance="i",job="umpire",customer="N",arbiter="a1",qnetd="5410",purpose="server"}'
+        values: '60x20'
     alert_rule_test:
+      - eval_time: 10m
+        alertname: UmpireCertificateEnds
+        exp_alerts: []
       - eval_time: 11m
         alertname: UmpireCertificateEnds
         exp_alerts:
+          - exp_labels: { severity: warning, arbiter: a1, qnetd: '5410', purpose: server }
+            exp_annotations:
+              summary: A certificate (server) of a1 expires in 29.0 days
+              description: 'Its renewal is overdue. Certificates are only checked on connecting, so its expiry may go unnoticed until the next reconnect.'
           - exp_labels: { severity: warning, cluster: c1, cluster_id: '1', purpose: client }
             exp_annotations:
-              summary: A certificate (client) of c1 expires in 14 days
-              description: 'Renew it. Certificates are only checked on connecting, so its expiry may go unnoticed until the next reconnect.'
+              summary: A certificate (client) of c1 expires in 13.5 days
+              description: 'Its renewal is overdue. Certificates are only checked on connecting, so its expiry may go unnoticed until the next reconnect.'
       - eval_time: 1m
         alertname: UmpireCertificateEnded
         exp_alerts:

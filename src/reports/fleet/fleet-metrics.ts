@@ -6,6 +6,7 @@ import { Database, type Session } from '../../platform/database/database.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
 import { FindGuestExposure } from '../exposure/find-guest-exposure.ts';
+import { AnnouncedStore } from './announced.store.ts';
 import { FleetSeries } from './fleet-series.ts';
 import { FleetStore } from './fleet.store.ts';
 import { SeriesStore } from './series.store.ts';
@@ -22,6 +23,7 @@ export class FleetMetrics implements OnModuleInit {
     private readonly database: Database,
     private readonly fleet: FleetStore,
     private readonly series: SeriesStore,
+    private readonly announced: AnnouncedStore,
     private readonly guests: FindGuestExposure,
     private readonly metrics: Metrics,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -47,13 +49,19 @@ export class FleetMetrics implements OnModuleInit {
     const session = this.database.read;
     const now = this.clock.now();
     const result = new FleetSeries(now);
-    if (scope.kind === 'all') await this.readArbiters(session, result, now);
+    const windows = await this.announced.openWindows(session, now);
+    if (scope.kind === 'all') await this.readArbiters(session, result, windows, now);
+    const announced = await this.announced.clusters(session, scope, now);
     for (const jobs of await this.fleet.openJobs(session, scope)) result.jobs(jobs);
     const guests = new Map((await this.guests.run(scope)).map((tally) => [tally.clusterId, tally]));
     for (let after = ''; ;) {
       const page = await this.series.clusters(session, scope, after, PAGE);
       await nextTurn();
-      for (const cluster of page) result.cluster(cluster, guests.get(cluster.clusterId));
+      for (const cluster of page) {
+        const { clusterId, customerId, arbiterId } = cluster;
+        const isOpen = [clusterId, customerId, arbiterId].some((id) => windows.has(id));
+        result.cluster(cluster, { isOpen, isAnnounced: announced.has(clusterId) }, guests.get(clusterId));
+      }
       const last = page.at(-1);
       if (!last || page.length < PAGE) break;
       after = last.clusterId;
@@ -62,9 +70,17 @@ export class FleetMetrics implements OnModuleInit {
     return result.parts();
   }
 
-  private async readArbiters(session: Session, result: FleetSeries, now: Instant): Promise<void> {
-    for (const instance of await this.fleet.instances(session, now)) result.instance(instance);
-    for (const certificate of await this.series.ownCertificates(session)) result.certificate(certificate);
+  private async readArbiters(
+    session: Session,
+    result: FleetSeries,
+    windows: ReadonlyMap<string | null, unknown>,
+    now: Instant,
+  ): Promise<void> {
+    const instances = await this.fleet.instances(session, now);
+    for (const instance of instances) result.instance(instance);
+    const announced = await this.announced.instances(session, instances, now);
+    for (const qnetd of await this.series.qnetds(session))
+      result.qnetd(qnetd, { isOpen: windows.has(qnetd.arbiterId), isAnnounced: announced.has(qnetd.instanceId) });
     for (const arbiter of await this.series.checkedArbiters(session)) result.arbiter(arbiter);
   }
 }

@@ -4,7 +4,14 @@ import { isCurrent, stateNow } from '../../votes/rules/state-now.ts';
 import { DAY_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { GaugeFamily, labelText } from '../../platform/metrics/exposition.ts';
 import type { InstanceHealth, JobCount } from './fleet.store.ts';
-import type { ClusterFigures, ConformanceFigures, CheckedArbiter, OwnCertificate } from './series.store.ts';
+import type { ClusterFigures, ConformanceFigures, CheckedArbiter, QnetdFigures } from './series.store.ts';
+
+/** What is known about the maintenance of a cluster or a qnetd. */
+export interface Maintenance {
+  readonly isOpen: boolean;
+  /** It is not ok, and needs no attention because of that window. */
+  readonly isAnnounced: boolean;
+}
 
 /** The fleet metrics of one scrape. */
 export class FleetSeries {
@@ -42,6 +49,23 @@ export class FleetSeries {
     'umpire_certificate_days_left',
     'Days until the first installed certificate expires; negative afterwards.',
   );
+  readonly #overdue = new GaugeFamily(
+    'umpire_certificate_overdue_timestamp_seconds',
+    'When the renewal of that certificate is overdue: a quarter of its renewal window before it expires, but at most 30 days.',
+  );
+  readonly #renewalFailures = new GaugeFamily(
+    'umpire_renewal_failures',
+    'How often in a row the renewal of the cluster or qnetd was refused or undone. Missing if it was not.',
+  );
+  readonly #maintenance = new GaugeFamily(
+    'umpire_maintenance',
+    '1 while a maintenance window covers the cluster or qnetd, otherwise missing.',
+  );
+  readonly #announced = new GaugeFamily(
+    'umpire_fault_announced',
+    '1 while the cluster or qnetd is not ok, and an open maintenance window had announced that, otherwise missing. Never with a lost quorum.',
+  );
+  readonly #owners = new GaugeFamily('umpire_qnetd_info', 'Always 1. The label customer says whose own qnetd it is.');
   readonly #arbiters = new GaugeFamily(
     'umpire_arbiter_state',
     'Always 1. The label state is the result of the last check of the qnetd.',
@@ -65,8 +89,8 @@ export class FleetSeries {
 
   constructor(private readonly now: Instant) {}
 
-  cluster(figures: ClusterFigures, guests?: Tally): void {
-    const { clusterId, cluster, customer, arbiter, vote, certificateEnds, readings } = figures;
+  cluster(figures: ClusterFigures, maintenance: Maintenance, guests?: Tally): void {
+    const { clusterId, cluster, customer, arbiter, vote, certificate, readings } = figures;
     const labels = labelText({ customer, cluster, arbiter, cluster_id: clusterId });
     const state = stateNow(vote, this.now);
     const presence = state === 'unknown' ? 'unknown' : (vote?.presence ?? 'unknown');
@@ -76,7 +100,9 @@ export class FleetSeries {
     if (vote && isCurrent(vote, this.now)) this.#lossesOf(labels, vote.lossesWithArbiter, vote.lossesWithoutArbiter);
     if (vote && isCurrent(vote, this.now)) for (const line of vote.lines?.nodes ?? []) this.#lineOf(labels, line);
     for (const { source, at } of readings) this.#ages.set(`${labels},source="${source}"`, this.#age(at));
-    if (certificateEnds !== null) this.#certificates.set(`${labels},purpose="client"`, this.#daysTo(certificateEnds));
+    if (certificate) this.#certificates.set(`${labels},purpose="client"`, this.#daysTo(certificate.notAfter));
+    if (certificate) this.#overdue.set(`${labels},purpose="client"`, certificate.overdueAt / SECOND_MS);
+    this.#workOn(labels, maintenance, figures.renewalFailures);
     if (figures.conformance) this.#conformanceOf(labels, figures.conformance);
     if (guests && guests.verdict !== 'not_applicable') this.#guestsOf(labels, guests);
   }
@@ -92,8 +118,18 @@ export class FleetSeries {
     this.#conformanceOf(labelText({ arbiter }), conformance);
   }
 
-  certificate({ purpose, arbiter, instance, notAfter }: OwnCertificate): void {
-    this.#certificates.set(labelText({ arbiter, qnetd: instance, purpose }), this.#daysTo(notAfter));
+  /** The older series of a qnetd have no customer, because another label would break the queries that join them. */
+  qnetd(
+    { customer, arbiter, instance: qnetd, certificates, renewalFailures }: QnetdFigures,
+    maintenance: Maintenance,
+  ): void {
+    const labels = labelText({ customer, arbiter, qnetd });
+    this.#owners.set(labels, 1);
+    this.#workOn(labels, maintenance, renewalFailures);
+    for (const { purpose, notAfter, overdueAt } of certificates) {
+      this.#certificates.set(labelText({ arbiter, qnetd, purpose }), this.#daysTo(notAfter));
+      this.#overdue.set(`${labels},purpose="${purpose}"`, overdueAt / SECOND_MS);
+    }
   }
 
   jobs({ kind, state, jobs }: JobCount): void {
@@ -114,6 +150,11 @@ export class FleetSeries {
       this.#guests,
       this.#ages,
       this.#certificates,
+      this.#overdue,
+      this.#renewalFailures,
+      this.#maintenance,
+      this.#announced,
+      this.#owners,
       this.#roundTrips,
       this.#retransmitted,
       this.#reconnections,
@@ -127,6 +168,12 @@ export class FleetSeries {
       this.#read,
     ];
     return families.flatMap((family) => family.parts());
+  }
+
+  #workOn(labels: string, { isOpen, isAnnounced }: Maintenance, renewalFailures: number): void {
+    if (isOpen) this.#maintenance.set(labels, 1);
+    if (isAnnounced) this.#announced.set(labels, 1);
+    if (renewalFailures > 0) this.#renewalFailures.set(labels, renewalFailures);
   }
 
   #lossesOf(labels: string, withArbiter: number | null, withoutArbiter: number | null): void {

@@ -7,11 +7,14 @@ import { FailoverModule } from '../../failover/failover.module.ts';
 import { GuestsModule } from '../../guests/guests.module.ts';
 import { IncidentsModule } from '../../incidents/incidents.module.ts';
 import { SharedKeysStore } from '../../key-replacement/ssh-keys/shared-keys.store.ts';
+import { NamesModule } from '../../names/names.module.ts';
 import { ExposureModule } from '../exposure/exposure.module.ts';
 import { AnnouncedStore } from './announced.store.ts';
 import { FleetController } from './fleet.controller.ts';
 import { FleetMetrics } from './fleet-metrics.ts';
 import { FleetStore } from './fleet.store.ts';
+import { IncidentMetrics } from './incident-metrics.ts';
+import { OpenIncidents } from './open-incidents.ts';
 import { SeriesStore } from './series.store.ts';
 import { SummariseFleet } from './summarise-fleet.ts';
 import { WorkMetrics } from './work-metrics.ts';
@@ -26,9 +29,20 @@ import { WorkMetrics } from './work-metrics.ts';
     GuestsModule,
     DeliveryModule,
     ExposureModule,
+    NamesModule,
   ],
   controllers: [FleetController],
-  providers: [AnnouncedStore, FleetStore, SeriesStore, SharedKeysStore, SummariseFleet, FleetMetrics, WorkMetrics],
-  exports: [AnnouncedStore],
+  providers: [
+    AnnouncedStore,
+    FleetStore,
+    SeriesStore,
+    SharedKeysStore,
+    SummariseFleet,
+    OpenIncidents,
+    FleetMetrics,
+    IncidentMetrics,
+    WorkMetrics,
+  ],
+  exports: [AnnouncedStore, OpenIncidents],
 })
 export class FleetModule {}

@@ -1,5 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { In } from 'typeorm';
+import { In, IsNull, Not } from 'typeorm';
+import { soonFrom } from '../../alerts/rules/certificate-symptoms.ts';
+import { Customer } from '../../customers/customer.entity.ts';
+import { Renewal } from '../../renewal/renewal.entity.ts';
 import { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { Certificate, CertificateAuthority } from '../../certificates/certificate.entity.ts';
 import { ConformanceRow } from '../../conformance/conformance.store.ts';
@@ -16,6 +19,8 @@ import { freshUntilOf, lastAtOf } from '../../votes/store/shared-times/shared-ti
 
 export interface ClusterFigures {
   readonly clusterId: string;
+  readonly customerId: string;
+  readonly arbiterId: string;
   readonly cluster: string;
   readonly customer: string;
   readonly arbiter: string;
@@ -25,8 +30,9 @@ export interface ClusterFigures {
   > | null;
   /** null before the first check. */
   readonly conformance: ConformanceFigures | null;
-  /** When the first of its certificates expires. */
-  readonly certificateEnds: Instant | null;
+  /** The first of its certificates to expire. */
+  readonly certificate: CertificateTimes | null;
+  readonly renewalFailures: number;
   /** The newest report by source. */
   readonly readings: readonly { readonly source: string; readonly at: Instant }[];
 }
@@ -40,15 +46,27 @@ export interface CheckedArbiter extends ConformanceFigures {
 /** PostgreSQL returns 64-bit numbers as text. */
 type Figure = number | string | null;
 
-export interface OwnCertificate {
-  readonly purpose: 'server' | 'ca';
+export interface CertificateTimes {
+  readonly notAfter: Instant;
+  /** From then on, Umpire warns that it has not been renewed. */
+  readonly overdueAt: Instant;
+}
+
+export interface QnetdFigures {
+  readonly instanceId: string;
+  readonly arbiterId: string;
   readonly arbiter: string;
   readonly instance: string;
-  readonly notAfter: Instant;
+  /** Empty for the shared one. */
+  readonly customer: string;
+  readonly certificates: readonly (CertificateTimes & { readonly purpose: 'server' | 'ca' })[];
+  readonly renewalFailures: number;
 }
 
 interface FiguresRow extends PlainRow {
   readonly id: string;
+  readonly customer_id: string;
+  readonly arbiter_id: string;
   readonly cluster: string;
   readonly customer: string;
   readonly arbiter: string | null;
@@ -60,6 +78,9 @@ interface FiguresRow extends PlainRow {
   readonly without_arbiter: Figure;
   readonly lines: string | null;
   readonly ends: Figure;
+  readonly window_ms: Figure;
+  readonly begins: Figure;
+  readonly failures: Figure;
   readonly node_read_at: Figure;
   readonly push_read_at: Figure;
   readonly conformance: ConformanceState | null;
@@ -73,13 +94,15 @@ const NODE_READ_AT = `(SELECT MAX(
     (SELECT ${lastAtOf('r')} FROM readings r WHERE r.node_id = n.id AND r.source = 'node' ORDER BY r.at DESC LIMIT 1)
   ) FROM nodes n WHERE n.cluster_id = c.id)`;
 
+const INSTALLED = `FROM certificates k WHERE k.cluster_id = c.id AND k.state = 'installed' AND k.purpose = 'client'`;
+
 /** Each scrape reads up to ten thousand clusters, so this leaves out their findings, which take the most space. */
-const FIGURES = `SELECT c.id, c.name AS cluster, u.name AS customer, a.name AS arbiter,
+const FIGURES = `SELECT c.id, c.customer_id, c.arbiter_id, c.name AS cluster, u.name AS customer, a.name AS arbiter,
     v.state, v.presence, v.since, ${freshUntilOf('v')} AS fresh_until, v.lines,
     h.state AS conformance, h.failed, h.unseen, h.due,
     v.losses_with_arbiter AS with_arbiter, v.losses_without_arbiter AS without_arbiter,
-    (SELECT MIN(k.not_after) FROM certificates k
-      WHERE k.cluster_id = c.id AND k.state = 'installed' AND k.purpose = 'client') AS ends,
+    (SELECT MIN(k.not_after) ${INSTALLED}) AS ends, w.window_ms, w.failures,
+    CASE WHEN w.id IS NULL THEN (SELECT MIN(k.not_before) ${INSTALLED}) END AS begins,
     ${NODE_READ_AT} AS node_read_at,
     (SELECT MAX(t.reported_at) FROM agent_tokens t WHERE t.cluster_id = c.id) AS push_read_at
   FROM clusters c
@@ -87,12 +110,15 @@ const FIGURES = `SELECT c.id, c.name AS cluster, u.name AS customer, a.name AS a
     LEFT JOIN arbiters a ON a.id = c.arbiter_id AND CAST(? AS varchar) IS NULL
     LEFT JOIN vote_states v ON v.cluster_id = c.id
     LEFT JOIN conformance_results h ON h.subject_id = c.id
+    LEFT JOIN renewals w ON w.id = c.id AND w.ends_at IS NOT NULL
   WHERE c.state = 'onboarded' AND (CAST(? AS varchar) IS NULL OR c.customer_id = ?) AND c.id > ? ORDER BY c.id LIMIT ?`;
 
 const figuresOf = (row: FiguresRow): ClusterFigures => {
   const readings = [['node', numberOf(row.node_read_at)] as const, ['push', numberOf(row.push_read_at)] as const];
   return {
     clusterId: row.id,
+    customerId: row.customer_id,
+    arbiterId: row.arbiter_id,
     cluster: row.cluster,
     customer: row.customer,
     arbiter: row.arbiter ?? '',
@@ -103,9 +129,19 @@ const figuresOf = (row: FiguresRow): ClusterFigures => {
       unseen: Number(row.unseen),
       due: Number(row.due),
     },
-    certificateEnds: instantOf(row.ends),
+    certificate: timesOf({ notBefore: instantOf(row.begins), notAfter: instantOf(row.ends) }, numberOf(row.window_ms)),
+    renewalFailures: Number(row.failures),
     readings: readings.flatMap(([source, at]) => (at === null ? [] : [{ source, at: instant(at) }])),
   };
+};
+
+/** @param windowMs null until its renewal is planned, and for a CA. Only then does its beginning matter */
+const timesOf = (
+  { notBefore, notAfter }: Pick<Certificate, 'notBefore' | 'notAfter'>,
+  windowMs: number | null,
+): CertificateTimes | null => {
+  if (notAfter === null) return null;
+  return { notAfter, overdueAt: soonFrom({ notBefore: notBefore ?? notAfter, notAfter }, windowMs ?? undefined) };
 };
 
 const voteOf = (row: FiguresRow, state: State, presence: Presence): ClusterFigures['vote'] => ({
@@ -130,25 +166,45 @@ export class SeriesStore {
     return (await plainRows<FiguresRow>(session, FIGURES, values)).map(figuresOf);
   }
 
-  /** The certificates of the qnetd instances and their CAs. */
-  async ownCertificates(session: Session): Promise<OwnCertificate[]> {
+  async qnetds(session: Session): Promise<QnetdFigures[]> {
     const arbiters = await this.arbiters(session);
     const instances = await session.manager.find(QnetdInstance, { where: { state: 'prepared' } });
     const servers = await session.manager.find(Certificate, {
-      select: { id: true, notAfter: true },
+      select: { id: true, notBefore: true, notAfter: true },
       where: { id: In(instances.flatMap(({ serverCertificateId }) => serverCertificateId ?? [])) },
     });
     const authorities = await session.manager.find(CertificateAuthority, {
-      select: { id: true, notAfter: true },
+      select: { id: true, notBefore: true, notAfter: true },
       where: { id: In(instances.flatMap(({ caId }) => caId ?? [])) },
     });
-    const ends = new Map([...servers, ...authorities].map(({ id, notAfter }) => [id, notAfter]));
-    return instances.flatMap(({ name: instance, arbiterId, serverCertificateId, caId }) =>
-      [['server', serverCertificateId] as const, ['ca', caId] as const].flatMap(([purpose, id]) => {
-        const notAfter = ends.get(id ?? '') ?? null;
-        return notAfter === null ? [] : [{ purpose, arbiter: arbiters.get(arbiterId) ?? '', instance, notAfter }];
-      }),
-    );
+    const validities = new Map([...servers, ...authorities].map((one) => [one.id, one]));
+    const owners = await session.manager.find(Customer, { select: { id: true, name: true } });
+    const customers = new Map(owners.map(({ id, name }) => [id, name]));
+    const planned = await session.manager.find(Renewal, {
+      select: { id: true, windowMs: true, failures: true },
+      where: { kind: 'instance', endsAt: Not(IsNull()) },
+    });
+    const renewals = new Map(planned.map((one) => [one.id, one]));
+    return instances.map(({ id, name, arbiterId, customerId, serverCertificateId, caId }) => {
+      const renewal = renewals.get(id);
+      const certificate = (purpose: 'server' | 'ca', certificateId: string | null, windowMs: number | null) => {
+        const validity = validities.get(certificateId ?? '');
+        const times = validity && timesOf(validity, windowMs);
+        return times ? [{ purpose, ...times }] : [];
+      };
+      return {
+        instanceId: id,
+        arbiterId,
+        arbiter: arbiters.get(arbiterId) ?? '',
+        instance: name,
+        customer: customers.get(customerId ?? '') ?? '',
+        certificates: [
+          ...certificate('server', serverCertificateId, renewal?.windowMs ?? null),
+          ...certificate('ca', caId, null),
+        ],
+        renewalFailures: renewal?.failures ?? 0,
+      };
+    });
   }
 
   async checkedArbiters(session: Session): Promise<CheckedArbiter[]> {

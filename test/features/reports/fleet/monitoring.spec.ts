@@ -1,28 +1,19 @@
 /** @module-tag thorough */
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import supertest from 'supertest';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { QnetdInstance } from '../../../../src/inventory/arbiters/arbiter.entity.ts';
-import { Certificate } from '../../../../src/certificates/certificate.entity.ts';
-import type { HostAddress } from '../../../../src/kernel/names.ts';
-import { Job } from '../../../../src/changes/engine/records/job.entity.ts';
-import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
-import { insertRows } from '../../../../src/platform/database/rows.ts';
-import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
-import { SSH, type Ssh, type SshTarget } from '../../../../src/platform/ssh/ssh.ts';
 import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { announcedReboot, everythingThatHappensSeldom, incidentAndFailingRenewals } from './seldom.ts';
 import { putInstanceState, putState } from '../../vote-rows.ts';
-import { freePort } from '../../../machine/free-port.ts';
+import { startPrometheus } from './prometheus.ts';
 
 const DOCKER = join(import.meta.dirname, '../../../../docker');
 const textOf = (file: string): string => readFileSync(join(DOCKER, file), 'utf8');
 const DASHBOARD = textOf('grafana/dashboards/umpire.json');
 const RULES = textOf('prometheus/umpire.rules.yml');
-const RULE_TESTS = textOf('prometheus/umpire.test.yml');
+const RULE_TESTS = textOf('prometheus/umpire.test.yml') + textOf('prometheus/attention.test.yml');
 const all = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match[1] ?? '');
 
 interface Panel {
@@ -55,7 +46,12 @@ describe('the dashboard and the alert rules', () => {
     const { body } = await app.admin.get(`/v1/arbiters/${app.arbiterId}`).expect(200);
     await putInstanceState(app, { instanceId: body.instances[0].id, arbiterId: app.arbiterId }, 'ok');
     await everythingThatHappensSeldom(app, body.instances[0].id as string);
-    const { text } = await app.nobody.get('/metrics').expect(200);
+    const scrape = async (): Promise<string> => (await app.nobody.get('/metrics').expect(200)).text;
+    const windowId = await announcedReboot(app, body.instances[0].id as string);
+    const inMaintenance = await scrape();
+    await app.admin.delete(`/v1/maintenance-windows/${windowId}`).set('If-Match', '*').expect(204);
+    await incidentAndFailingRenewals(app, body.instances[0].id as string);
+    const text = inMaintenance + (await scrape());
     for (const name of all(text, /^# TYPE (\S+)/gm)) exported.set(name, new Set(ADDED));
     for (const [, name = '', labels = ''] of text.matchAll(/^(\w+)\{(.*)\} /gm))
       for (const label of all(labels, /(\w+)="/g)) labelsOf(name)?.add(label);
@@ -118,20 +114,6 @@ describe('the dashboard and the alert rules', () => {
   });
 });
 
-/** A frozen job, a qnetd certificate and an unreachable host each add their own labels. */
-const everythingThatHappensSeldom = async ({ database, umpire, ssh, arbiterId }: JobsApp, instanceId: string) => {
-  const { manager } = database.read;
-  const [job] = await manager.find(Job);
-  const [certificate] = await manager.find(Certificate);
-  if (!job || !certificate) throw new Error('nothing was onboarded');
-  await database.write(async (tx) => {
-    await insertRows(tx, Job, { ...job, id: randomUUIDv7(), arbiterId, state: 'frozen' });
-    await tx.manager.update(QnetdInstance, { id: instanceId }, { serverCertificateId: certificate.id });
-  });
-  ssh.answer = () => Promise.reject(new SshFailure('ssh_unreachable', 'h' as HostAddress));
-  await expect(umpire.app.get<Ssh>(SSH).connect({} as SshTarget, { deadlineMs: 1_000 })).rejects.toThrow(SshFailure);
-};
-
 const promtool = (...args: string[]) =>
   spawnSync('promtool', args, { cwd: join(DOCKER, 'prometheus'), encoding: 'utf8' });
 
@@ -140,6 +122,7 @@ describe('promtool', { tags: 'prometheus' }, () => {
     ['accepts the configuration', ['check', 'config', 'prometheus.yml']],
     ['accepts the rules', ['check', 'rules', 'umpire.rules.yml']],
     ['sees each rule fire when it should, and not before', ['test', 'rules', 'umpire.test.yml']],
+    ['sees none fire for announced maintenance', ['test', 'rules', 'attention.test.yml']],
   ])('%s', (_, args) => {
     const { status, stdout, stderr } = promtool(...args);
     expect(stdout + stderr).not.toMatch(/FAILED/);
@@ -168,26 +151,7 @@ describe('promtool', { tags: 'prometheus' }, () => {
     const instanceId: string = (await app.admin.get(`/v1/arbiters/${app.arbiterId}`)).body.instances[0].id;
     await putInstanceState(app, { instanceId, arbiterId: app.arbiterId }, 'ok');
     await everythingThatHappensSeldom(app, instanceId);
-    const folder = mkdtempSync(join(tmpdir(), 'umpire-prometheus-'));
-    const config = {
-      global: { scrape_interval: '1s', evaluation_interval: '1s' },
-      rule_files: [join(DOCKER, 'prometheus/umpire.rules.yml')],
-      scrape_configs: [{ job_name: 'umpire', static_configs: [{ targets: [new URL(app.url).host] }] }],
-    };
-    writeFileSync(join(folder, 'config.yml'), JSON.stringify(config));
-    const address = `127.0.0.1:${await freePort()}`;
-    const flags = [`--config.file=${folder}/config.yml`, `--storage.tsdb.path=${folder}/data`];
-    const prometheus = spawn('prometheus', [...flags, `--web.listen-address=${address}`], { stdio: 'ignore' });
-    onTestFinished(async () => {
-      prometheus.kill('SIGKILL');
-      await once(prometheus, 'exit');
-      rmSync(folder, { recursive: true });
-    });
-    const api = supertest(`http://${address}/api/v1`);
-    const rules = async (): Promise<{ health: string; state?: string }[]> =>
-      (await api.get('/rules').expect(200)).body.data.groups.flatMap((group: { rules: unknown }) => group.rules);
-    const resultOf = async (query: string): Promise<unknown[]> =>
-      (await api.get('/query').query({ query }).expect(200)).body.data.result;
+    const { rules, resultOf } = await startPrometheus(app.url);
 
     await expect.poll(() => resultOf('count_over_time(up[1m]) >= 4'), { timeout: 60_000 }).toHaveLength(1);
     await expect.poll(async () => (await rules()).map(({ health }) => health)).not.toContain('unknown');
@@ -210,6 +174,27 @@ describe('promtool', { tags: 'prometheus' }, () => {
     const figures = panels.filter(({ type }) => type === 'stat');
     await expect.poll(() => titlesWithData(figures), { timeout: 60_000 }).toEqual(['Umpire']);
     expect(await resultOf(figures[0]!.targets[0]!.expr)).toMatchObject([{ value: [expect.anything(), '0'] }]);
+  });
+
+  it('has no alert pending in a real Prometheus during announced maintenance, but once that is cancelled', async () => {
+    const app = await startJobsApp();
+    onTestFinished(() => app.close());
+    await app.ended(await app.onboard());
+    const instanceId: string = (await app.admin.get(`/v1/arbiters/${app.arbiterId}`)).body.instances[0].id;
+    const windowId = await announcedReboot(app, instanceId);
+    const { resultOf } = await startPrometheus(app.url);
+    const alerts = async (): Promise<string[]> =>
+      ((await resultOf('count by (alertname) (ALERTS{arbiter!=""})')) as { metric: { alertname: string } }[])
+        .map(({ metric }) => metric.alertname)
+        .toSorted();
+
+    const evaluations = 'count_over_time(umpire:vote_state{state="at-risk"}[1m]) >= 5';
+    await expect.poll(() => resultOf(evaluations), { timeout: 120_000 }).toHaveLength(1);
+    expect(await resultOf('count_over_time(ALERTS{arbiter!=""}[5m])')).toEqual([]);
+    await app.admin.delete(`/v1/maintenance-windows/${windowId}`).set('If-Match', '*').expect(204);
+    await expect
+      .poll(alerts)
+      .toEqual(['UmpireArbiterUnreachable', 'UmpireClusterAtRisk', 'UmpireNoNodeMayFail', 'UmpireVoteAbsent']);
   });
 
   it('accepts the metrics', async () => {
