@@ -343,6 +343,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the past and the coming week. For what is wrong now, use `fleet.summary`. Needs the scope `read`. */
     briefing: (options?: CallOptions) =>
       connection.json<T.Briefing>('GET', '/v1/fleet/briefing', { ...options }),
+    /** Check all clusters for a monitoring system. A status and a sentence for each cluster, without pages. `umpire check` and the template for Zabbix show this answer. Needs the scope `read`. */
+    check: (query?: T.FleetCheckData['query'], options?: CallOptions) =>
+      connection.json<T.FleetCheck>('GET', '/v1/fleet/check', { ...options, query }),
     /** Count the clusters of several customers. A state in which a customer has no cluster is left out. Needs the scope `read`. */
     customers: (query: T.FleetCustomersData['query'], options?: CallOptions) =>
       connection.json<T.ClusterCounts>('GET', '/v1/fleet/customers', { ...options, query }),

@@ -6294,6 +6294,84 @@ export type FoundVote = {
      */
     customerName: string | null;
     vote: Vote;
+    check: MonitoringCheck;
+};
+
+export type MonitoringCheck = {
+    /**
+     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     */
+    status: 'critical' | 'warning' | 'unknown' | 'ok';
+    /**
+     * One line for people. It can contain names, so escape it.
+     */
+    summary: string;
+};
+
+export type FleetCheck = {
+    /**
+     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     */
+    status: 'critical' | 'warning' | 'unknown' | 'ok';
+    /**
+     * One line for people. It can contain names, so escape it.
+     */
+    summary: string;
+    /**
+     * How many onboarded clusters were checked.
+     */
+    total: number;
+    /**
+     * What no vote shows: that Umpire is not ready, and incidents such as an expired certificate, unless they are muted, within their grace period, or about guests.
+     */
+    others: MonitoringCheck;
+    /**
+     * Each onboarded cluster, the most urgent first.
+     */
+    items: Array<ClusterCheck>;
+};
+
+export type ClusterCheck = {
+    clusterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     */
+    status: 'critical' | 'warning' | 'unknown' | 'ok';
+    /**
+     * One line for people. It can contain names, so escape it.
+     */
+    summary: string;
+    /**
+     * What to do; null while the status is `ok`.
+     */
+    next: string | null;
+    state: VoteState;
+    /**
+     * Each is null if no node has a fresh view.
+     */
+    votes: VoteCount;
+    /**
+     * How many more nodes the cluster can lose, whichever they are. null if unknown, or without quorum.
+     */
+    lossesSurvived: {
+        /**
+         * With the arbiter’s vote as it is now: a vote that is missing does not count.
+         */
+        withArbiter: number | null;
+        /**
+         * If the arbiter fails as well.
+         */
+        withoutArbiter: number | null;
+    };
 };
 
 export type FleetDays = {
@@ -7699,6 +7777,24 @@ export type VotesFindData = {
         q: string;
     };
     url: '/v1/search/vote';
+};
+
+export type FleetCheckData = {
+    body?: never;
+    path?: never;
+    query?: {
+        customerId?: string;
+        arbiterId?: string;
+        /**
+         * Leaves the clusters whose vote is ok out of `items`.
+         */
+        state?: 'not-ok';
+        /**
+         * true: `others` ignores incidents. Without a customer or an arbiter, a full disk still counts.
+         */
+        votesOnly?: 'true' | 'false';
+    };
+    url: '/v1/fleet/check';
 };
 
 export type FleetDaysData = {

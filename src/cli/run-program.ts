@@ -1,5 +1,6 @@
 import { CommanderError } from 'commander';
 import { failureText } from './failure.ts';
+import { failureLine } from './check/checkmk.ts';
 import { usageLine } from './check/plugin.ts';
 import { complete } from './commands/completion.ts';
 import { EXIT } from './exit.ts';
@@ -20,7 +21,8 @@ const exitCodeOfMisuse = (thrown: unknown, args: readonly string[]): number => {
   if (thrown instanceof CommanderError && thrown.exitCode === 0) return EXIT.yes;
   if (!(thrown instanceof CommanderError)) process.stderr.write(`${failureText(thrown)}\n`);
   const isCheck = commandIn(args) === 'check';
-  if (args.includes('--json'))
+  if (isCheck && args.includes('--checkmk')) process.stdout.write(failureLine(failureText(thrown)));
+  else if (args.includes('--json'))
     process.stdout.write(
       `${JSON.stringify({ type: 'urn:umpire:problem:wrong_usage', code: 'wrong_usage', detail: failureText(thrown) })}\n`,
     );

@@ -9,6 +9,6 @@ import { WorkersStore } from './workers.store.ts';
   imports: [DeliveryModule],
   controllers: [HealthController],
   providers: [WorkersStore, AlarmPath, Readiness, SendHeartbeat],
-  exports: [SendHeartbeat],
+  exports: [Readiness, SendHeartbeat],
 })
 export class HealthModule {}

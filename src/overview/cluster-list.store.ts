@@ -37,6 +37,8 @@ export type Mark = Readonly<
   Record<'arbiter_id' | 'customer_id' | 'id' | 'name' | 'vote', string> & { place: number | string }
 >;
 
+export type ClusterState = Readonly<{ id: string; name: string; customerId: string; state: State }>;
+
 const behind = (key: string | null, after: ListPosition | null): Condition[] => {
   if (after === null) return [];
   return [
@@ -104,10 +106,16 @@ export class ClusterListStore {
     );
   }
 
-  /** Every onboarded cluster, the most urgent first. */
-  states(session: Session, scope: Scope, now: Instant): Promise<{ id: string; name: string; state: State }[]> {
-    const { sql, values } = fromWhere(conditionsOf(scope, { state: 'onboarded' }, now), now);
-    return plainRows(session, `SELECT id, name, vote AS state ${sql} ORDER BY ${URGENCY}, folded_name`, values);
+  /** By default every onboarded cluster, the most urgent first. */
+  states(
+    session: Session,
+    scope: Scope,
+    now: Instant,
+    filter: ClusterFilter = { state: 'onboarded' },
+  ): Promise<ClusterState[]> {
+    const { sql, values } = fromWhere(conditionsOf(scope, filter, now), now);
+    const columns = 'id, name, customer_id AS "customerId", vote AS state';
+    return plainRows(session, `SELECT ${columns} ${sql} ORDER BY ${URGENCY}, folded_name`, values);
   }
 
   /** How many clusters each of these customers has in each state, the most urgent state first. */

@@ -28,6 +28,8 @@ import { DaysStore } from './days/days.store.ts';
 import { FindVoteController } from './find-vote.controller.ts';
 import { FollowChanges, ReadThings } from './follow-changes.ts';
 import { ListClusters } from './list-clusters.ts';
+import { CheckFleet } from './monitoring/check-fleet.ts';
+import { ChecksController } from './monitoring/checks.controller.ts';
 import { OverviewController } from './overview.controller.ts';
 import { SearchStore } from './search.store.ts';
 import { StatusPagesStore } from './status/status-pages.store.ts';
@@ -59,6 +61,7 @@ import { TimelineStore } from './timeline/timeline.store.ts';
   controllers: [
     OverviewController,
     FindVoteController,
+    ChecksController,
     DaysController,
     StatusController,
     CustomerCountsController,
@@ -69,6 +72,7 @@ import { TimelineStore } from './timeline/timeline.store.ts';
   providers: [
     ClusterListStore,
     ListClusters,
+    CheckFleet,
     ListActivity,
     BriefingStore,
     MakeBriefing,

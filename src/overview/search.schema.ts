@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { diagnosedVoteSchema } from '../diagnosis/diagnosis.schema.ts';
 import { resource, uuid } from '../platform/http/schemas.ts';
+import { checkSchema } from './monitoring/checks.schema.ts';
 
 const type = z.enum(['cluster', 'customer', 'arbiter']);
 
@@ -32,4 +33,9 @@ export type Hit = z.input<typeof hitSchema>;
 
 export const hitsSchema = resource('Hits', { items: z.array(hitSchema) });
 
-export const foundVoteSchema = resource('FoundVote', { clusterId: uuid, customerId: uuid, vote: diagnosedVoteSchema });
+export const foundVoteSchema = resource('FoundVote', {
+  clusterId: uuid,
+  customerId: uuid,
+  vote: diagnosedVoteSchema,
+  check: checkSchema,
+});

@@ -72,6 +72,7 @@ describeManual('manual-service', 'server', (manual) => {
     await reader.types('umpire wait acme-pve');
     expect(await reader.follows('monitoring', 'umpire check acme-pve')).toContain('UMPIRE OK');
     expect(await reader.follows('monitoring', 'umpire check --customer')).toContain('UMPIRE OK');
+    expect(await reader.follows('monitoring', 'umpire check --checkmk')).toMatch(/^0 "Umpire .+\/acme-pve" /m);
     await expect.poll(() => reader.sees('umpire conformance acme-pve'), PATIENTLY).toContain('meets');
     expect(await reader.follows('monitoring', 'umpire conformance acme-pve')).toContain('meets');
     expect(await reader.follows('monitoring', 'umpire conformance arbiter-1')).toContain('meets');

@@ -33,6 +33,12 @@ const TOOLS: readonly Tool[] = [
   { name: 'softhsm', programs: ['pkcs11-tool', 'softhsm2-util'], packages: ['opensc', 'softhsm2'] },
   { name: 'sshd', programs: ['sshd'], packages: ['openssh-server'] },
   { name: 'viewers', programs: ['pdftotext', 'ssconvert'], packages: ['gnumeric', 'poppler-utils'] },
+  {
+    name: 'zabbix',
+    programs: ['php', 'zabbix_server'],
+    // Without php-cgi, the frontend would bring Apache.
+    packages: ['php-cgi', 'php-cli', 'php-pgsql', 'zabbix-frontend-php', 'zabbix-server-pgsql'],
+  },
 ];
 
 /** Only root has `/usr/sbin` in the path. */

@@ -1,4 +1,4 @@
-import { Unreachable, type VoteState } from '../../../client/umpire.ts';
+import { Unreachable, type MonitoringCheck } from '../../../client/umpire.ts';
 import { failureText, problemOf } from '../failure.ts';
 import { Session, type Flags } from '../session.ts';
 import { ServiceLogin } from '../sign-in/service-login.ts';
@@ -6,17 +6,12 @@ import { oneLine } from '../terminal/text.ts';
 
 /* A plugin for Icinga, Checkmk and Nagios: https://www.monitoring-plugins.org/doc/guidelines.html */
 
-const VERDICTS: Readonly<Record<VoteState, readonly [number, string]>> = {
-  ok: [0, 'OK'],
-  'at-risk': [1, 'WARNING'],
-  lost: [2, 'CRITICAL'],
-  unknown: [3, 'UNKNOWN'],
-};
+const CODES: Readonly<Record<MonitoringCheck['status'], number>> = { ok: 0, warning: 1, critical: 2, unknown: 3 };
 const MOST_LINES = 20;
 
-export interface Checked {
-  readonly state: VoteState;
-  readonly summary: string;
+export const codeOf = (status: MonitoringCheck['status']): number => CODES[status];
+
+export interface Checked extends MonitoringCheck {
   readonly figures?: readonly string[];
   readonly details?: readonly string[];
   readonly json: unknown;
@@ -25,15 +20,11 @@ export interface Checked {
 /** As with --yes, only a whole name counts: a check must not drift to another cluster. */
 export const sessionOfCheck = (login: ServiceLogin): Session => new Session({ yes: true }, login);
 
-/** A cluster that has probably stopped is as urgent as one that is proven to. */
-export const urgencyOf = ({ state, diagnosis }: { state: VoteState; diagnosis?: { key: string } | null }): VoteState =>
-  diagnosis?.key.startsWith('quorum:') ? 'lost' : state;
-
 /**
  * A bar would begin the performance data. Icinga Web draws output with a tag as HTML, `\n` as a line break, and `[OK]` as a coloured
  * state. Checkmk does that for `(!)`.
  */
-const plain = (text: string): string =>
+export const plain = (text: string): string =>
   oneLine(text)
     .replace(/[|\\]/g, '/')
     .replaceAll('<', '‹')
@@ -41,22 +32,28 @@ const plain = (text: string): string =>
     .replace(/([[(])(OK|WARNING|CRITICAL|UNKNOWN|UP|DOWN|!!?|[?.])([\])])/g, '$1 $2 $3')
     .trim();
 
-const report = (flags: Flags, login: ServiceLogin, { state, summary, figures, details = [], json }: Checked): void => {
-  const [exitCode, word] = VERDICTS[state];
-  const head = `UMPIRE ${word} - ${plain(summary)}${figures ? ` | ${figures.join(' ')}` : ''}`;
+const report = (flags: Flags, login: ServiceLogin, { status, summary, figures, details = [], json }: Checked): void => {
+  const head = `UMPIRE ${status.toUpperCase()} - ${plain(summary)}${figures ? ` | ${figures.join(' ')}` : ''}`;
   if (flags.json) process.stdout.write(`${JSON.stringify(json, null, 2)}\n`);
   else process.stdout.write(login.withLinks(`${[head, ...details.slice(0, MOST_LINES).map(plain)].join('\n')}\n`));
-  process.exitCode = exitCode;
+  process.exitCode = codeOf(status);
 };
 
 /** A monitoring system shows only standard output. */
 export const usageLine = (problem: string): string => `UMPIRE UNKNOWN - ${plain(problem)}\n`;
 
 const failed = (thrown: unknown): Checked => ({
-  state: 'unknown',
+  status: 'unknown',
   summary: failureText(thrown),
   json: problemOf(thrown),
 });
+
+export const inTime = <T>(timeoutMs: number, work: Promise<T>): Promise<T> => {
+  const late = new Promise<never>((_, reject) =>
+    setTimeout(reject, timeoutMs, new Unreachable('Umpire did not answer in time.')).unref(),
+  );
+  return Promise.race([work, late]);
+};
 
 /** Prints the result of the check and sets the exit code, also if it fails or takes too long. */
 export const runCheck = async (
@@ -64,9 +61,6 @@ export const runCheck = async (
   timeoutMs: number,
   check: (login: ServiceLogin) => Promise<Checked>,
 ): Promise<void> => {
-  const late = new Promise<never>((_, reject) =>
-    setTimeout(reject, timeoutMs, new Unreachable('Umpire did not answer in time.')).unref(),
-  );
   const login = new ServiceLogin(flags.context);
-  report(flags, login, await Promise.race([check(login), late]).catch(failed));
+  report(flags, login, await inTime(timeoutMs, check(login)).catch(failed));
 };

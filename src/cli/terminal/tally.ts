@@ -1,6 +1,5 @@
-import type { Vote, VoteState } from '../../../client/umpire.ts';
+import type { VoteState } from '../../../client/umpire.ts';
 import { marksOf, type Pictured } from '../../../client/vote-marks.ts';
-import { counted } from './text.ts';
 
 /** The shapes that need no colour to be understood. */
 const SHAPES = {
@@ -49,15 +48,3 @@ export const tally = (vote: Pictured, deviceVotes: number): string => {
 };
 
 export const stateLabel = (state: VoteState): string => `${shapesOfLocale()[state]} ${state.replace('-', ' ')}`;
-
-export const countOf = ({
-  state,
-  votes: { total, expected, quorum },
-  lossesSurvived: { withArbiter },
-}: Pick<Vote, 'state' | 'votes' | 'lossesSurvived'>): string => {
-  if (total === null || quorum === null) return 'the votes are not known';
-  const count = `${total} of ${counted(expected ?? 0, 'vote')}, ${quorum} needed`;
-  if (total < quorum) return count;
-  if (state === 'unknown' || withArbiter === null) return `${count}, unknown what it survives`;
-  return `${count}, survives ${counted(withArbiter, 'loss', 'losses')}`;
-};

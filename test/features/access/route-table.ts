@@ -339,6 +339,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   ...RECORD_ROUTES,
   ...RESTRICTION_ROUTES,
   'get /v1/fleet/briefing': read('/v1/fleet/briefing'),
+  'get /v1/fleet/check': read('/v1/fleet/check'),
   'get /v1/fleet/field': read('/v1/fleet/field'),
   'get /v1/fleet/days': read(({ clusterId }) => `/v1/fleet/days?clusterIds=${clusterId}`),
   'get /v1/fleet/customers': read(({ customerId }) => `/v1/fleet/customers?customerIds=${customerId}`),

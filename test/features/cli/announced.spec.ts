@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
+import { Reading } from '../../../src/votes/store/vote.entity.ts';
 import { User } from '../../cli/user.ts';
 import { AT_RISK, found, HEALTHY, LOST, startAlertsApp, UNKNOWN, type AlertsApp } from '../alerts/alerts-app.ts';
 import { ADMIN_TOKEN } from '../app.ts';
@@ -27,19 +28,22 @@ describe('a cluster that is not ok in a maintenance window', () => {
     const { exitCode, out } = await user.run('status');
     const { body: summary } = await app.admin.get('/v1/fleet/summary').expect(200);
     const { body: list } = await app.admin.get('/v1/clusters?state=not-ok').expect(200);
-    return { exitCode, out, summary, isAnnounced: list.items[0]?.vote.isAnnounced };
+    const check = await user.run('check');
+    return { exitCode, out, summary, isAnnounced: list.items[0]?.vote.isAnnounced, check };
   };
   const ANNOUNCED = {
     exitCode: 0,
     out: expect.stringMatching(/^The cluster is in announced maintenance\./),
     summary: { needsAttention: false, clusters: { announced: 1 } },
     isAnnounced: true,
+    check: { exitCode: 0, out: expect.stringMatching(/^UMPIRE OK - .* of 1 cluster, 1 in announced maintenance \|/) },
   };
   const IN_TROUBLE = {
     exitCode: 1,
     out: expect.stringContaining('1 of 1 cluster needs attention'),
     summary: { needsAttention: true, clusters: { announced: 0 } },
     isAnnounced: false,
+    check: { out: expect.stringMatching(/^UMPIRE (WARNING|CRITICAL) - /) },
   };
 
   it('needs no attention until the window ends, but is still counted as at risk', async () => {
@@ -57,6 +61,20 @@ describe('a cluster that is not ok in a maintenance window', () => {
     await app.vote({ ...UNKNOWN, findings: found('arbiter_unreadable') });
     await app.instance({ state: 'unreachable', findings: found('ssh_connect_timeout') });
     expect(await shown()).toMatchObject(ANNOUNCED);
+  });
+
+  it('is ok in the check of its own name until the window ends', async () => {
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    // One cluster is judged afresh from its readings, and the made-up one of the qnetd has no content.
+    await app.database.write((tx) => tx.manager.delete(Reading, { instanceId: app.instanceId }));
+    await announce();
+    await app.vote(UNKNOWN);
+    expect(await user.run('check', 'duo')).toMatchObject({
+      exitCode: 0,
+      out: expect.stringMatching(/^UMPIRE OK - duo \(Bakery\): in announced maintenance, /),
+    });
+    app.clock.advance(HOUR_MS);
+    expect(await user.run('check', 'duo')).toMatchObject({ exitCode: 3 });
   });
 
   it('needs attention if its fault is older than the window', async () => {

@@ -211,7 +211,18 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
     ])('answers %s with the vote of that cluster', async (q, customerName, clusterName) => {
       const clusterId = app.id(`${customerName}/${clusterName}`);
       const { body: vote } = await app.admin.get(`/v1/clusters/${clusterId}/vote`).expect(200);
-      await voteOf(q).expect(200, { clusterId, clusterName, customerId: app.id(customerName), customerName, vote });
+      const check = {
+        status: 'unknown',
+        summary: `the votes are not known. ${vote.diagnosis.what} ${vote.diagnosis.meaning}`,
+      };
+      await voteOf(q).expect(200, {
+        clusterId,
+        clusterName,
+        customerId: app.id(customerName),
+        customerName,
+        vote,
+        check,
+      });
     });
 
     it.each(['pve', 'lager', 'Bäckerei Hansen', 'nothing'])('is 404 for %s, which is not one whole name', async (q) => {

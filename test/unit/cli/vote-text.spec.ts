@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClusterWithVote, Vote } from '../../../client/umpire.ts';
-import { countOf } from '../../../src/cli/terminal/tally.ts';
+import { countOf } from '../../../src/kernel/vote-count.ts';
 import { troubleText } from '../../../src/cli/terminal/incidents.ts';
 
 it('says for how long a cluster has been in its state only if that is known', () => {

@@ -13,6 +13,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'service.cli',
     'me.createLink',
     'onboardings.preview',
+    'fleet.check',
     'votes.find',
     'votes.report',
     'webhooks.reportTicket',

@@ -163,6 +163,8 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   seq: 168,
   port: 5410,
   status: 200,
+  ...same('critical', 'FleetCheck.status', 'ClusterCheck.status', 'MonitoringCheck.status'),
+  'ClusterCheck.next': 'Start pve-2.',
   perArbiter: 4,
   heartbeatMs: 8000,
   bytes: 48_213,
