@@ -6,6 +6,7 @@ import { IncidentsStore, type IncidentFilter } from '../../incidents/incidents.s
 import type { Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
+import type { Page } from '../../platform/database/page.ts';
 import { standingOf, type Standing } from './rules/standing.ts';
 
 export interface OpenIncident extends Pick<Incident, 'key' | 'severity' | 'customerId' | 'clusterId' | 'arbiterId'> {
@@ -21,10 +22,11 @@ export class OpenIncidents {
   constructor(private readonly incidents: IncidentsStore) {}
 
   async all(session: Session, scope: Scope, now: Instant, filter: IncidentFilter = {}): Promise<OpenIncident[]> {
+    const onlyOpen = { ...filter, state: 'open' } as const;
     const open: Incident[] = [];
     let after: string | null = null;
     do {
-      const page = await this.incidents.page(session, scope, { ...filter, state: 'open' }, { limit: PAGE, after });
+      const page: Page<Incident> = await this.incidents.page(session, scope, onlyOpen, { limit: PAGE, after });
       open.push(...page.items);
       after = page.next;
     } while (after !== null);

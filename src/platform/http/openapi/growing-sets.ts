@@ -12,6 +12,7 @@ export const KNOWN_VALUES = 'x-extensible-enum';
 /** A program may rely on knowing every value of these, and of their subsets. */
 const CLOSED_SETS: Readonly<Record<string, readonly unknown[]>> = {
   voteStates: ['ok', 'at-risk', 'lost', 'unknown'],
+  checkStatuses: ['ok', 'warning', 'critical', 'unknown'],
   severities: ['critical', 'error', 'warning', 'info'],
   jobStates: ['queued', 'running', 'done', 'undone', 'frozen', 'cancelled'],
 };

@@ -1,10 +1,15 @@
-import type { Incident } from '../../../incidents/incident.entity.ts';
+import type { IncidentState, Notified } from '../../../incidents/rules/incident-state.ts';
 import type { Instant } from '../../../kernel/time.ts';
 
 /** `waiting`: for its grace period, or for the end of maintenance. `cleared`: its cause is gone. Only `reported` needs a person. */
 export type Standing = 'waiting' | 'reported' | 'muted' | 'cleared';
 
-type OpenIncident = Pick<Incident, 'assessment' | 'clearedAt' | 'mutedUntil' | 'notified'>;
+interface OpenIncident {
+  readonly assessment: IncidentState['assessment'];
+  readonly clearedAt: Instant | null;
+  readonly mutedUntil: Instant | null;
+  readonly notified: Notified | null;
+}
 
 export const standingOf = ({ assessment, clearedAt, mutedUntil, notified }: OpenIncident, now: Instant): Standing => {
   if (clearedAt !== null && !assessment.remaining) return 'cleared';
