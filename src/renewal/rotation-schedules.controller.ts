@@ -49,7 +49,7 @@ export class RotationSchedulesController {
     'The schedule. Outside its hours, automatic rotations begin only if they are urgent or past their last call.',
     scheduleSchema,
   )
-  @AnswersRepeat('subject, `cron` and time zone', scheduleSchema)
+  @AnswersRepeat('subject, `cron`, time zone and duration', scheduleSchema)
   @LocatedIn('/v1/rotation-schedules')
   async create(
     @TheCaller() caller: Caller,

@@ -57,13 +57,14 @@ export class RotationSchedulesStore {
     return levels.find((some) => some.length > 0) ?? all;
   }
 
-  /** The schedules of the same subject that open at the same times, oldest first. */
+  /** The schedules of the same subject that are open at the same times, oldest first. */
   async twinsOf(session: Session, schedule: RotationSchedule): Promise<RotationSchedule[]> {
-    const { customerId, clusterId, arbiterId, cron, timeZone } = schedule;
+    const { customerId, clusterId, arbiterId, cron, timeZone, durationMinutes } = schedule;
     const where = {
       customerId: customerId ?? IsNull(),
       clusterId: clusterId ?? IsNull(),
       arbiterId: arbiterId ?? IsNull(),
+      durationMinutes,
     };
     const all = await session.manager.find(RotationSchedule, { where, order: { id: 'ASC' } });
     return all.filter((one) => nameKey(one.cron) === nameKey(cron) && nameKey(one.timeZone) === nameKey(timeZone));

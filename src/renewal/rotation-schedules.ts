@@ -56,8 +56,8 @@ export class RotationSchedules {
       return createOnce(tx, {
         noun: 'rotation schedule',
         twins: () => this.schedules.twinsOf(tx, schedule),
-        asked: { durationMinutes, reason },
-        settingsOf: (twin) => ({ ...twin, reason: reasonFor(caller.scope, twin) }),
+        asked: { reason },
+        settingsOf: (twin) => ({ reason: reasonFor(caller.scope, twin) }),
         insert: () => this.insert(tx, caller, schedule),
       });
     });

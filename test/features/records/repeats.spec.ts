@@ -70,7 +70,7 @@ onEachDatabase('creating something twice', (start) => {
     'rotation-schedules': {
       body: () => WEEKLY,
       same: { reason: ' Weekend ' },
-      differing: { durationMinutes: 120, reason: 'Nights' },
+      differing: { reason: 'Nights' },
       other: { cron: '30 2 * * 0' },
     },
     arbiters: {
