@@ -7,10 +7,10 @@ import type { Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import type { Page } from '../../platform/database/page.ts';
-import { standingOf, type Standing } from './rules/standing.ts';
+import { standingOf, type IncidentStanding } from './rules/standing.ts';
 
 export interface OpenIncident extends Pick<Incident, 'key' | 'severity' | 'customerId' | 'clusterId' | 'arbiterId'> {
-  readonly standing: Standing;
+  readonly standing: IncidentStanding;
   readonly diagnosis: Diagnosis;
 }
 

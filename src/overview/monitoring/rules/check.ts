@@ -1,6 +1,6 @@
 import type { Diagnosis } from '../../../diagnosis/rules/diagnosis.ts';
 import { countOf, type CountedVote } from '../../../kernel/vote-count.ts';
-import type { Standing } from '../../../reports/fleet/rules/standing.ts';
+import type { IncidentStanding } from '../../../reports/fleet/rules/standing.ts';
 import type { State } from '../../../votes/rules/vote-state.ts';
 
 /** A known problem must not hide behind an unknown one. */
@@ -37,7 +37,7 @@ export const checkOfVote = (vote: CheckedVote): Check => {
 
 export interface CheckedIncident {
   readonly key: string;
-  readonly standing: Standing;
+  readonly standing: IncidentStanding;
   readonly diagnosis: Pick<Diagnosis, 'cause' | 'what'>;
 }
 

@@ -2,7 +2,7 @@ import type { IncidentState, Notified } from '../../../incidents/rules/incident-
 import type { Instant } from '../../../kernel/time.ts';
 
 /** `waiting`: for its grace period, or for the end of maintenance. `cleared`: its cause is gone. Only `reported` needs a person. */
-export type Standing = 'waiting' | 'reported' | 'muted' | 'cleared';
+export type IncidentStanding = 'waiting' | 'reported' | 'muted' | 'cleared';
 
 interface OpenIncident {
   readonly assessment: IncidentState['assessment'];
@@ -11,7 +11,10 @@ interface OpenIncident {
   readonly notified: Notified | null;
 }
 
-export const standingOf = ({ assessment, clearedAt, mutedUntil, notified }: OpenIncident, now: Instant): Standing => {
+export const standingOf = (
+  { assessment, clearedAt, mutedUntil, notified }: OpenIncident,
+  now: Instant,
+): IncidentStanding => {
   if (clearedAt !== null && !assessment.remaining) return 'cleared';
   if (notified === null) return 'waiting';
   return mutedUntil !== null && mutedUntil > now ? 'muted' : 'reported';
