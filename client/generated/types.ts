@@ -4042,6 +4042,9 @@ export type Renewal = {
      * null if it no longer exists, or the token may not see it.
      */
     clusterName: string | null;
+    /**
+     * null for a shared qnetd.
+     */
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
