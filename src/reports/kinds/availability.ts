@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { withoutVoteMs } from '../../votes/rules/availability.ts';
+import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
 import type { Stretch } from '../../votes/rules/stretches.ts';
 import {
@@ -17,10 +18,11 @@ import {
   type AvailabilityData,
   type AvailabilityOfCluster,
   type ClusterInReport,
+  type InterruptionOfCluster,
 } from '../rules/kinds/availability.ts';
 import { MAX_LISTED_INTERRUPTIONS, withWorstInterruptions } from '../rules/listed-interruptions.ts';
 import type { Story } from '../rules/stories.ts';
-import { Worst } from '../rules/worst.ts';
+import { SLACK, Worst } from '../rules/worst.ts';
 import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { readAll } from '../known-names.ts';
@@ -101,10 +103,10 @@ export class AvailabilitySource implements ReportSource {
       isPartial ||= account.until < period.to;
       clusters.push({ ...named, deletedAt, ...measured });
       for (const interruption of account.interruptions) tell(interruption);
-      for (const event of account.events) events.add({ ...event, ...named });
+      for (const event of account.events) events.add(eventInReport(event, named));
       listed += account.interruptions.length;
       // Also on the way, to limit the memory.
-      if (listed > 2 * MAX_LISTED_INTERRUPTIONS) {
+      if (listed > SLACK * MAX_LISTED_INTERRUPTIONS) {
         clusters = withWorstInterruptions(clusters);
         listed = MAX_LISTED_INTERRUPTIONS;
       }
@@ -150,12 +152,25 @@ const measuredPartOf = (account: AvailabilityReport): Omit<AvailabilityOfCluster
     isProvisional,
     stops: account.events.filter(({ kind }) => kind === 'no_quorum').length,
     interruptionCount,
-    interruptions: account.interruptions.map(({ findings, events, ...interruption }) => ({
-      ...interruption,
-      causes: findings.filter(({ severity }) => severity !== 'info').map(({ code }) => code),
-      eventKinds: [...new Set(events.map(({ kind }) => kind))],
-    })),
+    interruptions: account.interruptions.map(interruptionInReport),
   };
+};
+
+/* A year has tens of thousands of these two, so they keep only what the tables show. */
+
+const interruptionInReport = (interruption: AvailabilityReport['interruptions'][number]): InterruptionOfCluster => {
+  const { from, to, presence, lengthMs, maintenanceMs, inMaintenance, findings, events } = interruption;
+  const causes = findings.filter(({ severity }) => severity !== 'info').map(({ code }) => code);
+  const eventKinds = [...new Set(events.map(({ kind }) => kind))];
+  return { from, to, presence, lengthMs, maintenanceMs, inMaintenance, causes, eventKinds };
+};
+
+const eventInReport = (
+  event: ClusterEvent,
+  { cluster, customer }: Omit<ClusterInReport, 'deletedAt'>,
+): EventInReport => {
+  const { kind, address, nodeName, cause, from, fromLatest, to, savedByVote, reasons } = event;
+  return { cluster, customer, kind, address, nodeName, cause, from, fromLatest, to, savedByVote, reasons };
 };
 
 const earlier = (end: Instant, other: Instant | null): Instant => (other !== null && other < end ? other : end);

@@ -7,7 +7,9 @@ import type { Worst } from './worst.ts';
 /** With the interruptions, more would not fit in the largest file. */
 export const MAX_LISTED_EVENTS = 20_000;
 
-export interface EventInReport extends ClusterEvent {
+type Shown = 'kind' | 'address' | 'nodeName' | 'cause' | 'from' | 'fromLatest' | 'to' | 'savedByVote' | 'reasons';
+
+export interface EventInReport extends Pick<ClusterEvent, Shown> {
   readonly cluster: string;
   readonly customer: string;
 }

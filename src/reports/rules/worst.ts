@@ -1,3 +1,6 @@
+/** How many more than wanted are collected before they are sorted out. */
+export const SLACK = 1.25;
+
 /** Collects the items with the highest rank in bounded memory, and counts all. */
 export class Worst<T> {
   count = 0;
@@ -13,7 +16,7 @@ export class Worst<T> {
   add(item: T): void {
     this.count += 1;
     this.collected.push(item);
-    if (this.collected.length > 2 * this.most) this.collected = this.items();
+    if (this.collected.length > SLACK * this.most) this.collected = this.items();
   }
 
   /** @returns the worst first */

@@ -36,7 +36,7 @@ export interface Interruption {
 const LONGEST_RANKED_MS = 400 * DAY_MS;
 
 /** Higher is worse: a split brain, a stop, then a failed node, then the others, each by its length. */
-export const rankOfEvent = (event: ClusterEvent): number => {
+export const rankOfEvent = (event: Pick<ClusterEvent, 'kind' | 'cause' | 'from' | 'to'>): number => {
   const level = event.kind === 'split_brain' ? 3 : event.kind === 'no_quorum' ? 2 : Number(event.cause === 'crashed');
   return level * LONGEST_RANKED_MS + Math.min((event.to ?? Infinity) - event.from, LONGEST_RANKED_MS - 1);
 };

@@ -11,7 +11,9 @@ import type { Words } from '../words/words.ts';
 import type { Worst } from '../worst.ts';
 import { caveatOf, runningFigures, runningTable, type RunningOfCluster } from './running.ts';
 
-export interface InterruptionOfCluster extends Omit<Interruption, 'changeId' | 'events'> {
+type Shown = 'from' | 'to' | 'presence' | 'lengthMs' | 'maintenanceMs' | 'inMaintenance';
+
+export interface InterruptionOfCluster extends Pick<Interruption, Shown> {
   /** The codes of the findings at its worst moment, most important first; empty if there were just no reports. */
   readonly causes: readonly string[];
   readonly eventKinds: readonly EventKind[];
@@ -179,8 +181,6 @@ const clustersTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame,
   ]);
 };
 
-type ListedInterruption = InterruptionOfCluster & Pick<ClusterInReport, 'cluster' | 'customer'>;
-
 const interruptionsTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame, words: Words): Table => {
   const { availability: says, yes, no, partly } = words;
   const names: Readonly<Record<string, string>> = words.causes;
@@ -190,22 +190,22 @@ const interruptionsTable = (clusters: readonly AvailabilityOfCluster[], frame: F
     return (found.length > 0 ? found : seen).join(', ') || says.noReports;
   };
   const interruptions = clusters.flatMap(({ cluster, customer, interruptions: own }) =>
-    own.map((interruption): ListedInterruption => ({ ...interruption, cluster, customer })),
+    own.map((one) => ({ cluster, customer, one })),
   );
   const empty = isAllPresent(clusters) ? says.allPresent : says.noInterruptions;
-  const rows = interruptions.toSorted((a, b) => a.from - b.from);
+  const rows = interruptions.sort((a, b) => a.one.from - b.one.from);
   return tableOf(
     { key: 'interruptions', title: says.interruptions, about: says.interruptionsAbout, empty },
     rows,
     words,
     (field) => [
       ...clusterFields(frame, words),
-      field('from', 'time', ({ from }) => from),
-      field('to', 'time', ({ to }) => to),
-      field('length', 'duration', ({ lengthMs }) => lengthMs),
-      field('worst', 'word', ({ presence }) => presence, { names: words.presence }),
-      field('causes', 'text', causesOf, { width: 28 }),
-      field('maintenance', 'word', maintenanceOf, { names: { yes, no, partly } }),
+      field('from', 'time', ({ one }) => one.from),
+      field('to', 'time', ({ one }) => one.to),
+      field('length', 'duration', ({ one }) => one.lengthMs),
+      field('worst', 'word', ({ one }) => one.presence, { names: words.presence }),
+      field('causes', 'text', ({ one }) => causesOf(one), { width: 28 }),
+      field('maintenance', 'word', ({ one }) => maintenanceOf(one), { names: { yes, no, partly } }),
     ],
   );
 };

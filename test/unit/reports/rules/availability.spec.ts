@@ -86,7 +86,7 @@ describe('an availability report', () => {
   it('lists those that stopped a cluster and then the longest if there are too many interruptions, and still counts all', () => {
     const { clusters } = availabilityData();
     const all = clusters.flatMap(({ interruptions }) => interruptions);
-    const stopped = all.filter(({ stoppedMs }) => stoppedMs > 0);
+    const stopped = all.filter((one) => 'stoppedMs' in one && Number(one.stoppedMs) > 0);
     const [longest, ...shorter] = all.filter((one) => !stopped.includes(one)).sort((a, b) => b.lengthMs - a.lengthMs);
     expect(Math.min(stopped.length, shorter.length)).toBeGreaterThan(0);
     const listed = withWorstInterruptions(clusters, stopped.length + 1);
