@@ -29,7 +29,7 @@ export type RotationSchedule = Row<typeof RotationSchedule>;
 type ScheduleFilter = Filter<RotationSchedule, 'customerId' | 'clusterId' | 'arbiterId'>;
 
 /** A cluster or a qnetd. A shared qnetd has no customer. */
-export type Target = WindowSubject & { readonly customerId: string | null };
+export type ScheduledTarget = WindowSubject & { readonly customerId: string | null };
 
 const PRECEDENCE = ['clusterId', 'customerId', 'arbiterId'] as const;
 const FOR_EVERYBODY = { customerId: IsNull(), clusterId: IsNull(), arbiterId: IsNull() };
@@ -45,7 +45,7 @@ export class RotationSchedulesStore {
   }
 
   /** The most specific schedules that exist: the cluster’s, then the customer’s, then for a qnetd its arbiter’s, then the general ones. */
-  async inForce(session: Session, target: Target): Promise<RotationSchedule[]> {
+  async inForce(session: Session, target: ScheduledTarget): Promise<RotationSchedule[]> {
     const { customerId, arbiterId } = target;
     const own = 'clusterId' in target ? { clusterId: target.clusterId } : { arbiterId };
     const ofCustomer = customerId === null ? [] : [{ customerId, clusterId: IsNull() }];

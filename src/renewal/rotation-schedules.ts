@@ -13,7 +13,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { createOnce, type Created } from '../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { RenewalsStore } from './renewals.store.ts';
-import { RotationSchedulesStore, type RotationSchedule, type Target } from './rotation-schedules.store.ts';
+import { RotationSchedulesStore, type RotationSchedule, type ScheduledTarget } from './rotation-schedules.store.ts';
 import { scheduleValues, type NewSchedule } from './rotation-schedules.schema.ts';
 import type { Hours } from './rules/begin.ts';
 import { authorIn, reasonFor } from '../kernel/own-words.ts';
@@ -93,7 +93,7 @@ export class RotationSchedules {
   }
 
   /** Schedules and maintenance windows together. For a cluster, its own and its customer's windows count, but not its arbiter's. */
-  async hoursOf(session: Session, subject: Target): Promise<Hours> {
+  async hoursOf(session: Session, subject: ScheduledTarget): Promise<Hours> {
     const now = this.clock.now();
     const isCluster = 'clusterId' in subject;
     const schedules = await this.schedules.inForce(session, subject);
