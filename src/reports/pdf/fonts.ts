@@ -18,10 +18,10 @@ interface OpenFont {
 
 const { resolve } = createRequire(import.meta.url);
 
-const isLikeANumber = (word: string): boolean => /\d/.test(word) && /^[ -~]+$/.test(word);
+const isLikeANumber = (word: string): boolean => /\d/.test(word) && /^[ -~\u00a0\u202f]+$/.test(word);
 
 /**
- * pdfkit shapes each word, and keeps the result for good. Serial numbers, hashes and times never recur and need no kerning, so they are
+ * pdfkit shapes each word, and keeps the result for good. Serial numbers, hashes, times and durations never recur and need no kerning, so they are
  * put together from their characters. Shaping them took most of the time and memory of a long report.
  */
 const withPlainNumbers = (font: OpenFont): OpenFont => {
