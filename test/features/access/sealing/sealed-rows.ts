@@ -39,7 +39,7 @@ export const fillSealedColumns = async (app: TestApp): Promise<void> => {
   await app.admin.post(`/v1/ssh-credentials/${body.id}/rotation`).expect(202);
   const webhook = await app.admin
     .post('/v1/webhooks')
-    .send({ name: 'w', url: 'http://127.0.0.1:65000/hook', credential: 'Bearer of-a-receiver' })
+    .send({ name: body.id, url: 'http://127.0.0.1:65000/hook', credential: 'Bearer of-a-receiver' })
     .expect(201);
   const { id } = webhook.body as { id: string };
   await app.admin.post(`/v1/webhooks/${id}/rotate-secret`).set('If-Match', '*').send({ overlapHours: 24 }).expect(200);
