@@ -34,16 +34,17 @@ export class ChangesSource implements ReportSource {
     const translated = (text: string): string => text.replace(WITHHELD, words.changes.withheld);
     const configuration = events.map(({ at, kind, customerId, actor, data }): ChangeInReport => {
       const job = jobsById.get(actor.kind === 'job' ? actor.jobId : String(data['jobId']));
+      const askedBy = actor.kind === 'job' && job ? [{ field: 'askedBy', text: job.askedBy }] : [];
       const about = isAboutFirstToken(data) ? words.access.firstAdminToken : aboutOf(data, names);
       return {
         at,
         kind,
         about: translated(about) || (job?.about ?? ''),
-        values: detailsOf(kind, data)
+        values: [...detailsOf(kind, data), ...askedBy]
           .map(({ field, text }) => `${field}: ${translated(text ?? words.changes.changed)}`)
           .join('; '),
         customer: names.customer(customerId),
-        by: actor.kind === 'job' && job ? job.askedBy : nameOf(actor),
+        by: nameOf(actor),
         tokenId: actor.kind === 'token' ? actor.tokenId : null,
         address: actor.kind === 'token' ? withoutMapping(actor.remoteAddress) : null,
       };

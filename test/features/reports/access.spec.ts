@@ -99,7 +99,10 @@ onEachDatabase('an access report', (start) => {
     expect(access.summary['actingTokens']).toBe(changes.summary['people']);
     expect(access.tables['tokens']).toContainEqual(expect.objectContaining({ tokenId: id, actions: 1, lastUsedAt }));
     const rows = changes.tables['configuration'] ?? [];
-    expect(rows.find(({ what }) => what === 'cluster.onboarded')).toMatchObject({ by: `anna (${issuer.url})` });
+    expect(rows.find(({ what }) => what === 'cluster.onboarded')).toMatchObject({
+      by: 'Umpire itself',
+      values: expect.stringContaining(`askedBy: anna (${issuer.url})`),
+    });
     expect(rows.filter(({ what, about }) => what === 'job.requested' && about === '')).toEqual([]);
   });
 
