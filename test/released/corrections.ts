@@ -70,6 +70,11 @@ const CORRECTIONS: readonly Correction[] = [
     reason: 'The last use of two tokens was earlier than their last action in the log.',
   },
   {
+    releases: 'all',
+    difference: /^GET \/v1\/(certificates|renewals)\S*: body(\.items\[[\w-]+\])?\.customer(Id|Name) was null and is "/,
+    reason: 'The certificate and the renewal of a customer’s own qnetd did not name that customer.',
+  },
+  {
     releases: ['v1.2.0'],
     difference: /^GET \/v1\/fleet\/summary: (body|response 200)\.hasUnannouncedTrouble is (missing|gone)$/,
     reason: '`needsAttention` has its meaning now.',

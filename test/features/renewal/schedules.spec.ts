@@ -38,7 +38,7 @@ onEachDatabase('a rotation schedule', (start) => {
   });
 
   it('created by a customer applies only to that customer', async () => {
-    const { body } = await create(owner).expect(201);
+    const { body } = await create(owner, { durationMinutes: 60 }).expect(201);
     expect(body).toMatchObject({ customerId: app.customerId });
     await create(owner, { arbiterId: app.arbiterId }).expect(404);
     await create(another, { clusterId: app.clusterId }).expect(404);
@@ -52,7 +52,7 @@ onEachDatabase('a rotation schedule', (start) => {
   });
 
   it('is deleted only with its current version; creation and deletion are logged', async () => {
-    const { body, headers } = await create(owner).expect(201);
+    const { body, headers } = await create(owner, { durationMinutes: 90 }).expect(201);
     const path = headers['location'] ?? '';
     await owner.delete(path).expect(428);
     await owner.delete(path).set('If-Match', '"9"').expect(412);
