@@ -21,9 +21,12 @@ describe.each(RELEASES_WITH_INTERFACES)('a program that reads the CSV and JSON o
       expect(changesIn(today)).toContainEqual(expect.objectContaining(row));
     for (const [kind, table] of Object.entries({ certificates: 'certificates', rotations: 'issued' })) {
       const rowsIn = ({ reports }: Outputs) =>
-        (reports[`${kind}.en.json`] as { tables: Record<string, object[]> }).tables[table] ?? [];
-      for (const row of rowsIn(inTodaysWords(outputsOf(release))))
-        expect(rowsIn(today)).toContainEqual(expect.objectContaining(row));
+        (reports[`${kind}.en.json`] as { tables: Record<string, { purpose: string }[]> }).tables[table] ?? [];
+      for (const row of rowsIn(inTodaysWords(outputsOf(release)))) {
+        // Each qnetd of this release is a customer's own, and the inventory names that customer now.
+        const owner = kind === 'certificates' && row.purpose === 'server' && { customer: expect.stringMatching(/\w/) };
+        expect(rowsIn(today)).toContainEqual(expect.objectContaining({ ...row, ...owner }));
+      }
     }
   });
 });
