@@ -21,10 +21,12 @@ describe.each(RELEASES_WITH_INTERFACES)('a program that reads the CSV and JSON o
       expect(changesIn(today)).toContainEqual(expect.objectContaining(row));
     for (const [kind, table] of Object.entries({ certificates: 'certificates', rotations: 'issued' })) {
       const rowsIn = ({ reports }: Outputs) =>
-        (reports[`${kind}.en.json`] as { tables: Record<string, { purpose: string }[]> }).tables[table] ?? [];
+        (reports[`${kind}.en.json`] as { tables: Record<string, { purpose: string; host: string }[]> }).tables[table] ??
+        [];
       for (const row of rowsIn(inTodaysWords(outputsOf(release)))) {
-        // Each qnetd of this release is a customer's own, and the inventory names that customer now.
-        const owner = kind === 'certificates' && row.purpose === 'server' && { customer: expect.stringMatching(/\w/) };
+        // The inventory names the customer of an own qnetd now. Only the third arbiter has a shared one.
+        const isOwn = kind === 'certificates' && row.purpose === 'server' && row.host !== 'third.msp.example';
+        const owner = isOwn ? { customer: expect.stringMatching(/^(ACME|Dental)$/) } : {};
         expect(rowsIn(today)).toContainEqual(expect.objectContaining({ ...row, ...owner }));
       }
     }
