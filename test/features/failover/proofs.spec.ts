@@ -55,13 +55,15 @@ onEachDatabase('The nightly proof', (start) => {
     app.clock.advance(DAY_MS);
     await runDue();
   };
+  const recorded = (jobId: string) =>
+    eventually(
+      () => get(`/v1/arbiters/${app.arbiterId}/tests`),
+      ({ instances }) => instances[0].proof?.jobId === jobId,
+    );
   /** Waits until the job of the latest proof has ended, and its result is recorded. */
   const latestJob = async () => {
     const id = (await proofs())[0]?.id ?? '';
-    await eventually(
-      () => get(`/v1/arbiters/${app.arbiterId}/tests`),
-      ({ instances }) => instances[0].proof?.jobId === id,
-    );
+    await recorded(id);
     return app.job(id);
   };
 
@@ -148,6 +150,8 @@ onEachDatabase('The nightly proof', (start) => {
     const from = iso(app.clock.now());
     const asked = await created(app.admin, '/v1/jobs', { kind: 'prove-arbiter', arbiterId: app.arbiterId }, 202);
     await app.ended(asked);
+    // A result that is recorded after the clock has moved would count as that night's.
+    await recorded(asked);
     await app.database.write((tx) => tx.manager.update(Job, { id: asked }, { state: 'done' }));
     await night();
     const failed = await latestJob();

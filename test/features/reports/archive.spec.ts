@@ -88,8 +88,11 @@ describe('the archive for an auditor', () => {
     const { agent } = await app.tokenFor({ scopes: ['read', 'report'], customerId: app.customerId });
     const { items } = (await agent.get('/v1/audit/events?limit=500&to=2026-11-22T23:59:59.999Z')).body;
     const provable = (items as { id: string; kind: string }[]).filter(({ kind }) => kind !== 'maintenance.planned');
-    const own = eventsIn(original).filter(({ customerId }) => customerId !== null);
-    expect(own.map(({ id }) => id).toSorted()).toEqual(provable.map(({ id }) => id).toSorted());
+    expect(
+      eventsIn(original)
+        .map(({ id }) => id)
+        .toSorted(),
+    ).toEqual(provable.map(({ id }) => id).toSorted());
     const all = globSync('**/*.{csv,ndjson,txt}', { cwd: original }).map((name) => textOf(name));
     for (const secret of [other, 'Another Ltd', OWN_WORDS]) expect(all.join('')).not.toContain(secret);
     await fileOf(agent, path);
