@@ -60,9 +60,10 @@ onEachDatabase('The nightly proof', (start) => {
       () => get(`/v1/arbiters/${app.arbiterId}/tests`),
       ({ instances }) => instances[0].proof?.jobId === jobId,
     );
-  /** Waits until the job of the latest proof has ended, and its result is recorded. */
-  const latestJob = async () => {
-    const id = (await proofs())[0]?.id ?? '';
+  /** Waits until there are this many proofs, and the result of the latest is recorded. Its row can appear after the round. */
+  const latestJob = async (count = 1) => {
+    const [latest] = await eventually(proofs, (rows) => rows.length >= count);
+    const id = latest?.id ?? '';
     await recorded(id);
     return app.job(id);
   };
@@ -154,7 +155,7 @@ onEachDatabase('The nightly proof', (start) => {
     await recorded(asked);
     await app.database.write((tx) => tx.manager.update(Job, { id: asked }, { state: 'done' }));
     await night();
-    const failed = await latestJob();
+    const failed = await latestJob(2);
     const passed = randomUUIDv7();
     const scheduled = { kind: 'prove-arbiter', arbiterId: app.arbiterId, options: {}, dryRun: false } as const;
     await part(RequestJob).run(theServiceAsCaller(passed), scheduled);
