@@ -89,7 +89,7 @@ export class ReportsStore {
     await tx.manager.update(Report, { id }, { undelivered });
   }
 
-  /** Whether a report from this run of a schedule had nobody to go to. */
+  /** Whether a report from this run of a schedule had no receiver. */
   hasUnsent(session: Session, scheduleId: string, to: Instant): Promise<boolean> {
     return session.manager.existsBy(Report, { scheduleId, to, undelivered: Not(In(['pending', 'failed'])) });
   }

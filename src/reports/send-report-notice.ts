@@ -81,7 +81,7 @@ export class SendReportNotice {
     });
   }
 
-  /** That a report has nobody to go to. One message is for all reports of a run, and uses every channel. */
+  /** Says that a report has no receiver. Sends one message for the whole run of a schedule, on every channel. */
   private async tellProvider(tx: Transaction, report: EndedReport, schedule: ReportSchedule): Promise<void> {
     if (await this.reports.hasUnsent(tx, schedule.id, report.to)) return;
     const finding = await this.reach.warningOf(tx, schedule);

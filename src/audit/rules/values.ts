@@ -42,7 +42,7 @@ export const valuesOf = (
   const values: Record<string, Change | 'changed'> = {};
   for (const path of new Set([...was.keys(), ...is.keys()])) {
     const [from, to] = [was.get(path) ?? null, is.get(path) ?? null];
-    // An empty list that gets objects is no longer a value of its own.
+    // The objects in a list have paths of their own, so an empty list that gets its first would look deleted.
     if (JSON.stringify(from) === JSON.stringify(to) || (isEmpty(from) && isEmpty(to))) continue;
     const [field = ''] = path.split('.');
     if (!hidden.includes(field)) values[path] = { ...(before && { from }), ...(after && { to }) };

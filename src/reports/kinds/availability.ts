@@ -156,7 +156,7 @@ const measuredPartOf = (account: AvailabilityReport): Omit<AvailabilityOfCluster
   };
 };
 
-/* A year has tens of thousands of these two, so they keep only what the tables show. */
+/* A year has tens of thousands of interruptions and events, so each keeps only what the tables show. */
 
 const interruptionInReport = (interruption: AvailabilityReport['interruptions'][number]): InterruptionOfCluster => {
   const { from, to, presence, lengthMs, maintenanceMs, inMaintenance, findings, events } = interruption;

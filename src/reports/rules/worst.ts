@@ -1,4 +1,4 @@
-/** How many more than wanted are collected before they are sorted out. */
+/** A list may grow to this multiple of its limit before it is cut back. */
 export const SLACK = 1.25;
 
 /** Collects the items with the highest rank in bounded memory, and counts all. */

@@ -36,7 +36,7 @@ export const DE = {
     failed: (title: string) => `Bericht fehlgeschlagen – ${title}`,
     notSent: (title: string) => `Bericht nicht versandt – ${title}`,
     addReceiver:
-      'Sie können ihn im Dashboard herunterladen. Empfänger hinzufügen: umpire notify ADRESSE --reports-only [--customer NAME]',
+      'Sie können ihn im Dashboard herunterladen. Einen Empfänger fügt „umpire notify ADRESSE --reports-only“ hinzu, mit --customer NAME für die Berichte eines Kunden.',
     notMade: 'Der Bericht konnte nicht erstellt werden:',
   },
   frameworks: {

@@ -19,7 +19,7 @@ export const EN_ACCESS = {
   noGrants: 'There was none.',
   refusals: 'Refused sign-ins and requests',
   refusalsAbout:
-    'Each hour, a limited number of different refusals is recorded. Repeats and the rest are only counted, at the end of that hour at the latest, so the total may lack some from the last hour.',
+    'Each hour, a limited number of different refusals is recorded. Repeated and further ones are only counted, by the end of that hour, so the total may not include all of the last hour’s.',
   noRefusals: 'None were recorded.',
   grantKinds: {
     group: 'sign-in group',

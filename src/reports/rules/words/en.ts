@@ -37,7 +37,7 @@ export const EN = {
     failed: (title: string) => `Report failed – ${title}`,
     notSent: (title: string) => `Report not sent – ${title}`,
     addReceiver:
-      'You can download it in the dashboard. To add a recipient: umpire notify ADDRESS --reports-only [--customer NAME]',
+      'You can download it in the dashboard. To add a recipient, run "umpire notify ADDRESS --reports-only", with --customer NAME for one customer’s reports.',
     notMade: 'The report could not be created:',
   },
   frameworks: {

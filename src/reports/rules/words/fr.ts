@@ -37,7 +37,7 @@ export const FR = {
     failed: (title: string) => `Échec du rapport – ${title}`,
     notSent: (title: string) => `Rapport non envoyé – ${title}`,
     addReceiver:
-      'Vous pouvez le télécharger dans le tableau de bord. Pour ajouter un destinataire : umpire notify ADRESSE --reports-only [--customer NOM]',
+      'Vous pouvez le télécharger dans le tableau de bord. Pour ajouter un destinataire : umpire notify ADRESSE --reports-only, avec --customer NOM pour les rapports d’un seul client.',
     notMade: 'Le rapport n’a pas pu être établi :',
   },
   frameworks: {
