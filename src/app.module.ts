@@ -16,6 +16,7 @@ import { ConformanceModule } from './conformance/conformance.module.ts';
 import { CustomersModule } from './customers/customers.module.ts';
 import { ErasureModule } from './reports/erasure/erasure.module.ts';
 import { FleetModule } from './reports/fleet/fleet.module.ts';
+import { FleetFileModule } from './fleet-file/fleet-file.module.ts';
 import { FreezeModule } from './changes/freeze/freeze.module.ts';
 import { GuestsModule } from './guests/guests.module.ts';
 import { HealthModule } from './health/health.module.ts';
@@ -78,6 +79,7 @@ const ROOMS = [
   FleetModule,
   ReportsModule,
   ErasureModule,
+  FleetFileModule,
   TimekeepingModule,
   OverviewModule,
 ];

@@ -340,6 +340,9 @@ export const operationsOn = (connection: Connection) => ({
       connection.events<T.Event>('/v1/events', { ...options, query }),
   },
   fleet: {
+    /** Make the records match a fleet file. Adds and changes records, but deletes only the schedules that the file replaces. It changes no host, but lists the jobs for that. Except in a dry run, each change also needs the scope of its own route. If one fails, the earlier ones stay, and repeating the request continues there. Needs the scope `read`. */
+    apply: (body: T.FleetToApply, options?: CallOptions) =>
+      connection.json<T.AppliedFleet | T.AppliedFleet>('POST', '/v1/fleet/apply', { ...options, body }),
     /** Get the past and the coming week. For what is wrong now, use `fleet.summary`. Needs the scope `read`. */
     briefing: (options?: CallOptions) =>
       connection.json<T.Briefing>('GET', '/v1/fleet/briefing', { ...options }),
@@ -349,6 +352,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the last 30 days of several clusters. For the changes of one cluster, use `votes.history`. Needs the scope `read`. */
     days: (query: T.FleetDaysData['query'], options?: CallOptions) =>
       connection.json<T.FleetDays>('GET', '/v1/fleet/days', { ...options, query }),
+    /** Get the fleet as a file. Applying it changes nothing. It has no private keys and no URLs of webhooks. Webhooks are listed only with the scope `admin`, and report schedules with `report`. Needs the scope `read`. */
+    export: (options?: CallOptions) =>
+      connection.json<T.ExportedFleet>('GET', '/v1/fleet/export', { ...options }),
     /** List who would not survive the next failure. Each cluster comes with the cheapest way to fix it. A cluster whose state is unknown is listed too. Needs the scope `read`. */
     exposure: (query?: T.FleetExposureData['query'], options?: CallOptions) =>
       connection.json<T.ExposedClusterPage>('GET', '/v1/fleet/exposure', { ...options, query }),

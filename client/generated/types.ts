@@ -6081,6 +6081,474 @@ export type Erasure = {
     }>;
 };
 
+export type FleetToApply = {
+    fleet: Fleet;
+    /**
+     * Only list the changes.
+     */
+    dryRun?: boolean;
+    /**
+     * The `outline` of a dry run. If any other change is needed now, the answer is 409 `fleet_changed`.
+     */
+    confirmed?: Array<string>;
+};
+
+/**
+ * The content of a fleet file. Numbers, true and false may also be text.
+ */
+export type Fleet = {
+    credentials?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        user: string;
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        shared?: boolean;
+        privateKey?: string;
+    }>;
+    jumpHosts?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        address: string;
+        sshPort?: number;
+        /**
+         * Its name. By default, a customer’s new hosts get a key of their own.
+         */
+        credential?: string;
+        hostKey?: string;
+    }>;
+    arbiters?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        address: string;
+        sshPort?: number;
+        /**
+         * Its name. By default, a customer’s new hosts get a key of their own.
+         */
+        credential?: string;
+        hostKey?: string;
+        voteAddress?: string;
+        /**
+         * The name of a jump host, the id of a tunnel, or `direct`.
+         */
+        via?: string;
+        isolation?: 'shared' | 'per-customer';
+        standbyFor?: string;
+    }>;
+    customers?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        refs?: Array<string>;
+        requiresApproval?: boolean;
+        clusters?: Array<{
+            name: string;
+            /**
+             * Only to tell apart stored records that have the same name.
+             */
+            id?: string;
+            /**
+             * Another one than on record gives the jobs that move the cluster.
+             */
+            arbiter: string;
+            kind: 'pve' | 'corosync';
+            /**
+             * true gives the jobs for its vote, if it has none.
+             */
+            onboarded?: boolean;
+            nodes: Array<{
+                address: string;
+                sshPort?: number;
+                /**
+                 * Its name. By default, a customer’s new hosts get a key of their own.
+                 */
+                credential?: string;
+                hostKey?: string;
+                /**
+                 * The name of a jump host, the id of a tunnel, or `direct`.
+                 */
+                via?: string;
+            }>;
+        }>;
+    }>;
+    maintenanceWindows?: Array<{
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        /**
+         * As `customer/name`, or its id.
+         */
+        cluster?: string;
+        arbiter?: string;
+        from: string;
+        to: string;
+        reason: string;
+    }>;
+    webhooks?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        /**
+         * Needed only for a new webhook.
+         */
+        url?: string;
+        format?: 'umpire' | 'slack' | 'teams' | 'mattermost' | 'discord' | 'pagerduty' | 'jira' | 'ntfy' | 'gotify' | 'alertmanager' | 'zammad' | 'template';
+        credential?: string;
+        options?: {
+            /**
+             * JSON, as text.
+             */
+            template?: string;
+            header?: string;
+            group?: string;
+            requester?: string;
+        };
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+        enabled?: boolean;
+        monthlyTest?: boolean;
+    }>;
+    renewalPolicies?: Array<{
+        certificates: 'client' | 'server';
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        validityMinutes: number;
+        /**
+         * By default a third of the validity.
+         */
+        renewBeforeMinutes?: number;
+    }>;
+    /**
+     * They replace the schedules of the same customer, cluster or arbiter, or those for everything.
+     */
+    rotationSchedules?: Array<{
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        /**
+         * As `customer/name`, or its id.
+         */
+        cluster?: string;
+        arbiter?: string;
+        cron: string;
+        timeZone: string;
+        durationMinutes: number;
+        reason: string;
+    }>;
+    /**
+     * They replace the schedules with the same `customer`, `kind`, `covers` and `forEachCustomer`.
+     */
+    reportSchedules?: Array<{
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary' | 'audit';
+        covers: 'day' | 'week' | 'month';
+        cron: string;
+        timeZone: string;
+        /**
+         * By default `pdf`. The kind `audit` is always `zip`.
+         */
+        format?: 'json' | 'csv' | 'pdf' | 'zip';
+        language?: 'en' | 'fr' | 'de';
+        frameworks?: Array<'iso27001' | 'soc2' | 'nis2'>;
+        deliver?: Array<'webhook' | 'mail'>;
+        forEachCustomer?: boolean;
+        provider?: string;
+    }>;
+    alertRules?: Array<{
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        enabled?: boolean;
+        severity?: 'critical' | 'error' | 'warning' | 'info';
+        afterSeconds?: number;
+        resolveAfterSeconds?: number;
+    }>;
+};
+
+export type AppliedFleet = {
+    /**
+     * Those that were made, or would be. Empty if the fleet matches.
+     */
+    changes: Array<FleetChange>;
+    /**
+     * What the plan says, one statement a line. Send it back unchanged as `confirmed`; its wording may change.
+     */
+    outline: Array<string>;
+    /**
+     * For how many changes there was no time. Send the request again until it is 0.
+     */
+    remaining: number;
+    /**
+     * Such as the public keys that were generated.
+     */
+    findings: Array<Finding>;
+};
+
+export type FleetChange = {
+    /**
+     * `job` changes hosts, which this request never does.
+     */
+    action: 'add' | 'change' | 'job';
+    what: string;
+    details?: string;
+    /**
+     * Its place in the request, such as `fleet.customers.2`.
+     */
+    entry: string;
+    /**
+     * Bodies for `jobs.create`, to run one after the other. Not in a dry run, or while changes remain.
+     */
+    jobs?: Array<FleetJob>;
+};
+
+export type FleetJob = {
+    kind: 'prepare-arbiter';
+    arbiterId: string;
+    options: {
+        customerId?: string;
+    };
+} | {
+    kind: 'onboard';
+    clusterId: string;
+} | {
+    kind: 'reconcile';
+    clusterId: string;
+    options: {
+        toArbiterId: string;
+    };
+};
+
+export type ExportedFleet = {
+    credentials?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        user: string;
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        shared?: boolean;
+        privateKey?: string;
+    }>;
+    jumpHosts?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        address: string;
+        sshPort?: number;
+        /**
+         * Its name. By default, a customer’s new hosts get a key of their own.
+         */
+        credential?: string;
+        hostKey?: string;
+    }>;
+    arbiters?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        address: string;
+        sshPort?: number;
+        /**
+         * Its name. By default, a customer’s new hosts get a key of their own.
+         */
+        credential?: string;
+        hostKey?: string;
+        voteAddress?: string;
+        /**
+         * The name of a jump host, the id of a tunnel, or `direct`.
+         */
+        via?: string;
+        isolation?: 'shared' | 'per-customer';
+        standbyFor?: string;
+    }>;
+    customers?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        refs?: Array<string>;
+        requiresApproval?: boolean;
+        clusters?: Array<{
+            name: string;
+            /**
+             * Only to tell apart stored records that have the same name.
+             */
+            id?: string;
+            /**
+             * Another one than on record gives the jobs that move the cluster.
+             */
+            arbiter: string;
+            kind: 'pve' | 'corosync';
+            /**
+             * true gives the jobs for its vote, if it has none.
+             */
+            onboarded?: boolean;
+            nodes: Array<{
+                address: string;
+                sshPort?: number;
+                /**
+                 * Its name. By default, a customer’s new hosts get a key of their own.
+                 */
+                credential?: string;
+                hostKey?: string;
+                /**
+                 * The name of a jump host, the id of a tunnel, or `direct`.
+                 */
+                via?: string;
+            }>;
+        }>;
+    }>;
+    maintenanceWindows?: Array<{
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        /**
+         * As `customer/name`, or its id.
+         */
+        cluster?: string;
+        arbiter?: string;
+        from: string;
+        to: string;
+        reason: string;
+    }>;
+    webhooks?: Array<{
+        name: string;
+        /**
+         * Only to tell apart stored records that have the same name.
+         */
+        id?: string;
+        /**
+         * Needed only for a new webhook.
+         */
+        url?: string;
+        format?: 'umpire' | 'slack' | 'teams' | 'mattermost' | 'discord' | 'pagerduty' | 'jira' | 'ntfy' | 'gotify' | 'alertmanager' | 'zammad' | 'template';
+        credential?: string;
+        options?: {
+            /**
+             * JSON, as text.
+             */
+            template?: string;
+            header?: string;
+            group?: string;
+            requester?: string;
+        };
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready'>;
+        enabled?: boolean;
+        monthlyTest?: boolean;
+    }>;
+    renewalPolicies?: Array<{
+        certificates: 'client' | 'server';
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        validityMinutes: number;
+        /**
+         * By default a third of the validity.
+         */
+        renewBeforeMinutes?: number;
+    }>;
+    /**
+     * They replace the schedules of the same customer, cluster or arbiter, or those for everything.
+     */
+    rotationSchedules?: Array<{
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        /**
+         * As `customer/name`, or its id.
+         */
+        cluster?: string;
+        arbiter?: string;
+        cron: string;
+        timeZone: string;
+        durationMinutes: number;
+        reason: string;
+    }>;
+    /**
+     * They replace the schedules with the same `customer`, `kind`, `covers` and `forEachCustomer`.
+     */
+    reportSchedules?: Array<{
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        kind: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary' | 'audit';
+        covers: 'day' | 'week' | 'month';
+        cron: string;
+        timeZone: string;
+        /**
+         * By default `pdf`. The kind `audit` is always `zip`.
+         */
+        format?: 'json' | 'csv' | 'pdf' | 'zip';
+        language?: 'en' | 'fr' | 'de';
+        frameworks?: Array<'iso27001' | 'soc2' | 'nis2'>;
+        deliver?: Array<'webhook' | 'mail'>;
+        forEachCustomer?: boolean;
+        provider?: string;
+    }>;
+    alertRules?: Array<{
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        /**
+         * The name, a reference or the id of a customer.
+         */
+        customer?: string;
+        enabled?: boolean;
+        severity?: 'critical' | 'error' | 'warning' | 'info';
+        afterSeconds?: number;
+        resolveAfterSeconds?: number;
+    }>;
+};
+
 export type ClusterWithVotePage = {
     items: Array<ClusterWithVote>;
     /**

@@ -79,6 +79,6 @@ const SOURCES = [
     WatchAlerts,
     Outbox,
   ],
-  exports: [AlertsStore, Alerts, AlertRulesStore, KeepAlerts, SendAlertNotice, WatchAlerts, Outbox],
+  exports: [AlertsStore, Alerts, AlertRulesStore, AlertRules, KeepAlerts, SendAlertNotice, WatchAlerts, Outbox],
 })
 export class AlertsModule {}

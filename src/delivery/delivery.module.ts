@@ -84,6 +84,6 @@ import { Webhooks } from './webhooks.ts';
     HearTickets,
     RepeatIncidents,
   ],
-  exports: [EnqueueNotice, DeliveryOutcomes, NoticeAttachments, FindSilence, PacesStore],
+  exports: [EnqueueNotice, DeliveryOutcomes, NoticeAttachments, FindSilence, PacesStore, Webhooks],
 })
 export class DeliveryModule {}

@@ -65,6 +65,6 @@ class RenewalPoliciesModule {}
     WatchRenewals,
     RenewalMetrics,
   ],
-  exports: [ConnectedNodes],
+  exports: [ConnectedNodes, RotationSchedules],
 })
 export class RenewalModule {}

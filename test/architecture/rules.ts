@@ -59,6 +59,7 @@ const ORDER: readonly string[] = [
   'backups',
   'standby',
   'reports',
+  'fleet-file',
   'timekeeping',
   'overview',
 ];

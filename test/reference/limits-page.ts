@@ -59,6 +59,8 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'Fleet files': {
     'a file': `${count('read-yaml.ts', 'MAX_MIB')} MiB`,
+    'as JSON in a request': `${size('http/body.ts', 'MAX_FLEET_BYTES')}; with a customer’s token ${size('http/body.ts', 'MAX_BODY_BYTES')}`,
+    'the time in which one request begins changes': `${count('apply-fleet.ts', 'MAX_WORK_SECONDS')} s`,
     'what its aliases repeat': `${count('read-yaml.ts', 'MAX_REPEATED_MIB')} MiB`,
   },
   Requests: {

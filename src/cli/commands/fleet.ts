@@ -1,13 +1,10 @@
 import { dirname } from 'node:path';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { stringify } from 'yaml';
+import { UmpireError, type AppliedFleet, type FleetChange, type FleetToApply } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { EXIT, worstOf, type ExitCode } from '../exit.ts';
-import { compareFleet } from '../fleet/compare-fleet.ts';
-import { Comparison } from '../fleet/comparison.ts';
-import { exportFleet } from '../fleet/export-fleet.ts';
-import { readFleet } from '../fleet/fleet-file.ts';
-import { readFleetState } from '../fleet/fleet-state.ts';
+import { EXIT, worstOf, yesIf, type ExitCode } from '../exit.ts';
+import { FleetFile } from '../fleet/read-fleet.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
 import { Trust } from '../hosts/trust.ts';
 import { runJob } from '../jobs/run-job.ts';
@@ -16,60 +13,70 @@ import { Session } from '../session.ts';
 import { counted, fullName, oneLine } from '../terminal/text.ts';
 import { withOnboardFlags } from './onboard.ts';
 
-const SIGNS = { add: '+', change: '~', job: '!' };
+type ApplyFlags = OnboardFlags & { exitCode?: boolean };
 
-const runJobs = async (session: Session, { toOnboard, toMove }: Comparison, flags: OnboardFlags): Promise<ExitCode> => {
-  const clusters = await Promise.all(toOnboard.map(({ id }) => session.umpire.clusters.get(id)));
-  const exitCodes = [
-    (await new GiveVotes(session, new Trust(session, { ssh: false }), flags).to(clusters, true)).exitCode,
-  ];
-  for (const { cluster, arbiter } of toMove) {
-    const { instances } = await session.umpire.arbiters.get(arbiter.id);
-    const { customerId } = cluster;
-    if (!instances.some((one) => one.state === 'prepared' && (one.customerId ?? customerId) === customerId))
-      await session.umpire.jobs.run({
-        kind: 'prepare-arbiter',
-        arbiterId: arbiter.id,
-        options: instances.some((one) => one.customerId === null) ? {} : { customerId },
-      });
-    exitCodes.push(
-      await runJob(
-        session,
-        fullName(cluster),
-        { kind: 'reconcile', clusterId: cluster.id, options: { toArbiterId: arbiter.id } },
-        flags,
-      ),
-    );
+const runJobs = async (session: Session, changes: readonly FleetChange[], flags: OnboardFlags): Promise<ExitCode> => {
+  const { clusters, jobs } = session.umpire;
+  const toOnboard = changes.flatMap((change) => change.jobs?.filter((job) => job.kind === 'onboard') ?? []);
+  const waiting = await Array.fromAsync(toOnboard, ({ clusterId }) => clusters.get(clusterId));
+  // It starts the missing qnetds itself, after it has checked the hosts.
+  const votes = await new GiveVotes(session, new Trust(session, { ssh: false }), flags).to(waiting, true);
+  const exitCodes = [votes.exitCode];
+  const moves = changes.filter((change) => change.jobs?.some(({ kind }) => kind === 'reconcile'));
+  for (const job of moves.flatMap((change) => change.jobs ?? [])) {
+    if (job.kind === 'prepare-arbiter') await jobs.run(job);
+    else exitCodes.push(await runJob(session, fullName(await clusters.get(job.clusterId)), job, flags));
   }
   return worstOf(exitCodes);
 };
 
-const apply = async (session: Session, file: string, flags: OnboardFlags): Promise<ExitCode> => {
+/** A function that sends the file, and says once what the service remarks on it. */
+const senderOf = ({ umpire, terminal }: Session, file: FleetFile) => {
+  const said = new Set<string>();
+  const say = (findings: readonly { severity: string; message: string }[]): void => {
+    for (const { severity, message } of findings)
+      if (severity === 'info' && said.size < said.add(message).size) terminal.say(message);
+  };
+  return async (request: Omit<FleetToApply, 'fleet'>): Promise<AppliedFleet> => {
+    const answer = await umpire.fleet.apply({ fleet: file.fleet, ...request }).catch((thrown: unknown) => {
+      // With 400, every finding is printed anyway.
+      if (thrown instanceof UmpireError && thrown.status !== 400) say(thrown.findings);
+      throw file.explained(thrown);
+    });
+    say(answer.findings);
+    return answer;
+  };
+};
+
+const apply = async (
+  session: Session,
+  path: string,
+  { exitCode: showsDrift, ...flags }: ApplyFlags,
+): Promise<ExitCode> => {
   const { terminal } = session;
-  const fleet = readFleet(textOfFile(file));
-  const comparison = compareFleet(new Comparison(session, await readFleetState(session.umpire), dirname(file)), fleet);
-  const { changes } = comparison;
-  const text = changes
-    .map(({ action: kind, what, details }) => oneLine(`${SIGNS[kind]} ${what}${details ? `: ${details}` : ''}`))
-    .join('\n');
+  const file = new FleetFile(textOfFile(path), dirname(path));
+  const send = senderOf(session, file);
+  const { changes, outline } = await send({ dryRun: true });
+  file.readKeysFor(changes);
+  const text = outline.map(oneLine).join('\n');
   if (changes.length === 0 || flags.plan) {
     terminal.done(text || 'Nothing to change.', { changes });
-    return EXIT.yes;
+    return yesIf(changes.length === 0 || !showsDrift);
   }
   terminal.say(text);
   const hasJobs = changes.some((change) => change.action === 'job');
   await session.confirm(
     `Apply ${counted(changes.length, 'change')}?${hasJobs ? ' This starts any missing qnetd. You will see each plan before a cluster is changed.' : ''}`,
   );
-  for (const { what, apply: change } of changes)
-    await change?.().catch((thrown: unknown) => {
-      terminal.say(`Failed: ${what}. The changes above it were made.`);
-      throw thrown;
-    });
+  let applied = await send({ confirmed: outline });
+  while (applied.remaining > 0) {
+    terminal.say(`${counted(applied.remaining, 'change')} to go.`);
+    applied = await send({ confirmed: outline });
+  }
   // The jobs must not each print a JSON document of their own.
   const exitCode = await runJobs(
     new Session({ ...session.flags, json: false, quiet: terminal.format !== 'text' }),
-    comparison,
+    applied.changes,
     flags,
   );
   terminal.done(
@@ -85,15 +92,16 @@ export const addFleet = (program: Command): void => {
   withOnboardFlags(program.command('apply <file>'))
     .summary('make the fleet match a YAML file')
     .description(
-      "Shows how Umpire's records differ from a YAML file, and applies that. It never deletes or off-boards anything.",
+      "Shows how Umpire's records differ from a YAML file, and applies that. It never off-boards anything, and deletes only the schedules that the file replaces.",
     )
+    .addOption(new Option('--exit-code', 'like --plan, but exit with 1 if anything differs').implies({ plan: true }))
     .action(action(apply));
   program
     .command('export')
     .description('print the fleet as such a file')
     .action(
       action(async ({ umpire, terminal }) => {
-        const fleet = exportFleet(await readFleetState(umpire));
+        const fleet = await umpire.fleet.export();
         if (terminal.format === 'json') terminal.json(fleet);
         else process.stdout.write(stringify(fleet, { lineWidth: 0, aliasDuplicateObjects: false }));
       }),

@@ -18,18 +18,9 @@ const MAX_REPEATED_MIB = 5;
 const CHARACTERS_PER_VALUE = 10;
 /** A fleet needs 12. Each key counts as a level of its own. */
 const MAX_LEVELS = 50;
-const SHOWN_PROBLEMS = 20;
+export const SHOWN_PROBLEMS = 20;
 
 const TOO_DEEP = 'The file is nested too deeply. "umpire export" shows the format.';
-
-/** No line is quoted, because the URL of a webhook can be secret. */
-export const refusalOf = <Found>(
-  found: readonly Found[],
-  describe: (one: Found) => readonly [line: number, what: string],
-): Stop => {
-  const shown = found.slice(0, SHOWN_PROBLEMS).map(describe);
-  return wrongUsage(shown.map(([line, what]) => `line ${line}: ${what}`).join('\n'));
-};
 
 const offsetOf = (document: Document, path: readonly PropertyKey[]): number => {
   const found: unknown = document.getIn(path, true);
@@ -122,8 +113,10 @@ export const readYaml = (source: string): YamlFile => {
     lineCounter: lines,
     prettyErrors: false,
   });
+  // No line is quoted, because the URL of a webhook can be secret.
+  const describe = ([offset, what]: Problem): string => `line ${lines.linePos(offset).line}: ${what}`;
   const refuse = (problems: readonly Problem[]): Stop =>
-    refusalOf(problems, ([offset, what]) => [lines.linePos(offset).line, what]);
+    wrongUsage(problems.slice(0, SHOWN_PROBLEMS).map(describe).join('\n'));
   if (document.errors.length > 0) throw refuse(syntaxProblems(yaml, document.errors));
   if (document.contents === null) throw wrongUsage('The file is empty. "umpire export" shows the format.');
   const problem = expandAliases(document);

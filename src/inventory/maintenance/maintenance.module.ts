@@ -11,6 +11,6 @@ import { MaintenanceWindows } from './maintenance-windows.ts';
   imports: [CustomersModule, ArbitersModule, ClustersModule],
   controllers: [MaintenanceController],
   providers: [MaintenanceStore, HaWindowsStore, FindSubject, MaintenanceWindows],
-  exports: [MaintenanceStore, HaWindowsStore, FindSubject],
+  exports: [MaintenanceStore, HaWindowsStore, FindSubject, MaintenanceWindows],
 })
 export class MaintenanceModule {}

@@ -165,9 +165,9 @@ export const API = {
     remedy: 'It has changed since you read it. Read it again, then decide again.',
   },
   body_too_large: {
-    refusal: () => 'The body is larger than 256 KiB.',
+    refusal: () => 'The body is larger than 256 KiB, or than 20 MiB for the provider’s fleet file.',
     status: 413,
-    remedy: 'Send a body of at most 256 KiB.',
+    remedy: 'Send a smaller body. A fleet file can be split into several.',
   },
   ...sharing(
     { status: 415, remedy: 'Send `application/json` in UTF-8.' },

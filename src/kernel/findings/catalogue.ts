@@ -17,6 +17,7 @@ import { FAILOVER } from './failover.ts';
 import { STANDBY_COPY } from './standby-copy.ts';
 import { DEVICE_START } from './device-start.ts';
 import { DEVICE_WAIT } from './device-wait.ts';
+import { FLEET_FILE } from './fleet-file.ts';
 import { FORCED_VOTES } from './forced-votes.ts';
 import { GUESTS } from './guests.ts';
 import { HOSTS } from './hosts.ts';
@@ -67,6 +68,7 @@ export const SUBJECTS = {
   PERMITS,
   RECORDS,
   ONBOARDINGS,
+  FLEET_FILE,
   STEPS,
   CAMPAIGNS,
   CONFORMANCE,

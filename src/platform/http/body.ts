@@ -1,10 +1,13 @@
 import { isUtf8 } from 'node:buffer';
 import { promisify } from 'node:util';
 import { json, type Request, type Response } from 'express';
+import type { Authenticated } from './decorators.ts';
 import { httpProblem, Problem } from './problem.ts';
 import { isReport } from './is-report.ts';
 
 export const MAX_BODY_BYTES = 256 * 1024;
+/** For the provider's fleet file. An exported cluster has about 600 bytes. */
+const MAX_FLEET_BYTES = 20 * 1024 * 1024;
 
 /** What body-parser throws. It has no class to check for, but always has these two fields. */
 interface Unreadable {
@@ -56,6 +59,10 @@ const TOO_DEEP = httpProblem(400, 'body_too_deep', { max: MAX_DEPTH });
 const UNSTORABLE = httpProblem(400, 'invalid_character');
 
 const parseJson = promisify(json({ limit: MAX_BODY_BYTES, verify: inspectBytes }));
+const parseFleet = promisify(json({ limit: MAX_FLEET_BYTES, verify: inspectBytes }));
+
+const isWholeFleet = ({ path, umpireCaller }: Authenticated): boolean =>
+  path === '/v1/fleet/apply' && umpireCaller?.scope.kind === 'all';
 
 const refuse = (thrown: unknown): never => {
   if (!isUnreadable(thrown) || thrown.status >= 500) throw thrown;
@@ -67,7 +74,7 @@ export const readBody = async (request: Request, response: Response): Promise<vo
   // `is` returns null without a body, and false for another type.
   const type = request.is('application/json');
   if (type === false && request.header('content-length') !== '0') throw httpProblem(415, 'unsupported_media_type');
-  await parseJson(request, response).catch(refuse);
+  await (isWholeFleet(request) ? parseFleet : parseJson)(request, response).catch(refuse);
   // The parser skips the body of a sender that has gone. Without its `dryRun`, a request would mean something else.
   if (type && request.body === undefined) throw httpProblem(400, 'bad_request', { reason: 'body-unreadable' });
   const values = valuesIn(request.body);

@@ -351,6 +351,15 @@ export const ROUTES: Readonly<Record<string, Row>> = {
     own: 401,
     body: () => ({ ticket: { id: 1 } }),
   }),
+  'get /v1/fleet/export': read('/v1/fleet/export'),
+  // Each change needs the scope of its own route, which test/features/fleet-file tries.
+  'post /v1/fleet/apply': read('/v1/fleet/apply', {
+    body: ({ customerId }) => ({ fleet: { rotationSchedules: [schedule({ customer: customerId })] }, dryRun: true }),
+    naming: (_, { customerId, clusterId }) =>
+      [{ customer: customerId }, { cluster: clusterId }].map((subject) => ({
+        fleet: { rotationSchedules: [schedule(subject)] },
+      })),
+  }),
   'get /v1/fleet/summary': read('/v1/fleet/summary'),
   'get /v1/audit/activity': read('/v1/audit/activity?limit=500'),
   'get /v1/audit/events': read('/v1/audit/events?limit=500'),

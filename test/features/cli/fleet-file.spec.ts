@@ -1,6 +1,7 @@
 /** @module-tag thorough */
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { User } from '../../cli/user.ts';
 import { takeForOnboarded } from '../vote-rows.ts';
 import { ADMIN_TOKEN, startApp, TestClock, type TestApp } from '../app.ts';
@@ -69,6 +70,13 @@ describe('the fleet as a file', () => {
       '',
     ]);
     expect([(await apply(FLEET)).exitCode, await auditSize()]).toEqual([2, before]);
+  });
+
+  it('signals a difference by its exit code only if it is asked to', async () => {
+    const before = await auditSize();
+    const plan = await apply(FLEET, '--plan');
+    expect([plan.exitCode, await apply(FLEET, '--exit-code', '--yes')]).toEqual([0, { ...plan, exitCode: 1 }]);
+    expect([(await apply('customers:', '--exit-code')).exitCode, await auditSize()]).toEqual([0, before]);
   });
 
   it('applies it, and a second time changes nothing', async () => {
@@ -277,6 +285,26 @@ customers:
         err: expect.stringContaining(message),
       });
       expect((await operator.run('export')).out).toBe(before);
+    });
+
+    it('reads a private key only for a new credential', async () => {
+      const file = 'credentials: [{ name: given, user: root, privateKeyFile: given.key }]';
+      expect((await operator.feed(file, 'apply', '-', '--plan')).exitCode).toBe(2);
+      const { privateKey, fingerprint } = await generateSshKey('given');
+      const path = operator.file('given.key', privateKey.reveal());
+      expect((await operator.feed(file, 'apply', '-', '--yes')).exitCode).toBe(0);
+      expect((await operator.run('api', 'GET', 'ssh-credentials')).out).toContain(fingerprint);
+      rmSync(path);
+      expect((await operator.feed(file, 'apply', '-', '--yes')).out).toBe('Nothing to change.\n');
+    });
+
+    it('says which change has failed, and why', async () => {
+      const bank = (flag: string) => `customers: [{ name: Bank, requiresApproval: ${flag} }]`;
+      await operator.feed(bank('yes'), 'apply', '-', '--yes');
+      expect(await operator.feed(bank('no'), 'apply', '-', '--yes')).toMatchObject({
+        exitCode: 1,
+        err: expect.stringMatching(/approval[^]*Failed: customer Bank\. The changes before it were made/),
+      });
     });
 
     it('says that it leaves out a maintenance window in the past', async () => {

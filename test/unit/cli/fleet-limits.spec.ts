@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readFleet } from '../../../src/cli/fleet/fleet-file.ts';
+import { readFleet } from './read-fleet.ts';
 
 const lines = (count: number, line: (at: number) => string): string =>
   Array.from({ length: count }, (_, at) => line(at)).join('\n');
@@ -48,7 +48,7 @@ describe('a fleet file', () => {
   - name: first
     clusters: [&cluster { name: pve, arbiter: north, kind: pve, nodes: [&node { address: a, credential: own, sshPort: 2222 }, b] }]
 ${lines(3_000, (at) => `  - { name: c${at}, clusters: [{ <<: *cluster, nodes: [${node(at)}, ${node(-at)}] }] }`)}`;
-    expect(readFleet(file).customers.at(-1)?.clusters).toMatchObject([
+    expect(readFleet(file).customers?.at(-1)?.clusters).toMatchObject([
       { arbiter: 'north', nodes: [{ address: 'h2999', credential: 'own', sshPort: 2222 }, { address: 'h-2999' }] },
     ]);
   });
@@ -59,6 +59,6 @@ ${lines(3_000, (at) => `  - { name: c${at}, clusters: [{ <<: *cluster, nodes: [$
   - { name: two, refs: [&ref psa:2] }
   - { name: three, refs: *first }
   - { name: four, refs: [*ref] }`;
-    expect(readFleet(file).customers.map(({ refs }) => refs?.[0]?.id)).toEqual(['1', '2', '1', '2']);
+    expect(readFleet(file).customers?.map(({ refs }) => refs?.[0])).toEqual(['psa:1', 'psa:2', 'psa:1', 'psa:2']);
   });
 });

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { readFleet } from '../../../src/cli/fleet/fleet-file.ts';
+import { readFleet } from './read-fleet.ts';
 
 const endOf = (time: string): string | undefined =>
   readFleet(`maintenanceWindows:\n  - customer: A\n    reason: r\n    from: 2027-01-01T00:00:00Z\n    to: ${time}`)
-    .maintenanceWindows[0]?.to;
+    .maintenanceWindows?.[0]?.to;
 
 it.each([
   ['2027-01-09T22:00:00.5Z', '2027-01-09T22:00:00.5Z'],

@@ -4,9 +4,9 @@ import { Connection } from '../../../client/connection.ts';
 import { configChangesIn } from '../../../src/changes/engine/config/config-diff.ts';
 import { milliseconds } from '../../../src/cli/command.ts';
 import { Stop } from '../../../src/cli/exit.ts';
-import { readFleet } from '../../../src/cli/fleet/fleet-file.ts';
 import { tally } from '../../../src/cli/terminal/tally.ts';
 import { repeats } from '../../runner/selection.ts';
+import { readFleet } from './read-fleet.ts';
 
 describe('the picture of a vote', () => {
   const useLocale = (locale: Readonly<Record<string, string>>): void => {
@@ -93,9 +93,7 @@ describe('a fleet file that was copied from elsewhere', () => {
   it.each([
     ['in a code fence', `\`\`\`yaml\n${clean}\`\`\`\n`],
     ['with no-break spaces', clean.replaceAll('  ', '\u00A0\u00A0').replaceAll(': ', ':\u00A0')],
-  ])('is read the same %s', (_, copied) =>
-    expect(readFleet(copied)).toEqual({ ...readFleet(clean), lineOf: expect.any(Function) }),
-  );
+  ])('is read the same %s', (_, copied) => expect(readFleet(copied)).toEqual(readFleet(clean)));
 
   it.each([
     [clean.replace('  -', '\t-'), 'line 2: is indented with a tab'],
@@ -107,7 +105,10 @@ describe('a fleet file that was copied from elsewhere', () => {
 it('a damaged fleet file is read or refused with a message, and never crashes', async () => {
   const clean =
     'customers:\n  - name: A\n    clusters:\n      - { name: a, arbiter: n, kind: pve, nodes: [10.0.0.1, 10.0.0.2] }\n';
-  expect(readFleet(clean).customers[0]?.clusters[0]?.nodes).toEqual([{ address: '10.0.0.1' }, { address: '10.0.0.2' }]);
+  expect(readFleet(clean).customers?.[0]?.clusters?.[0]?.nodes).toEqual([
+    { address: '10.0.0.1' },
+    { address: '10.0.0.2' },
+  ]);
   await fc.assert(
     fc.property(
       fc.nat(clean.length),

@@ -18,6 +18,27 @@ import { PERMIT, TEXTS } from './example-texts.ts';
 
 const tool = (stdout: string) => ({ exitCode: 0, stdout, stderr: '' });
 
+const FLEET = {
+  credentials: [{ name: 'arbiters', user: 'root' }],
+  arbiters: [{ name: 'arb-fra-1', address: '192.0.2.2', hostKey: fingerprint }],
+  customers: [
+    {
+      name: 'Bäckerei Hansen',
+      refs: ['psa:4711'],
+      clusters: [
+        {
+          name: 'hansen-pve',
+          arbiter: 'arb-fra-1',
+          kind: 'pve',
+          onboarded: true,
+          nodes: [{ address }, { address: '192.0.2.12' }],
+        },
+      ],
+    },
+  ],
+  rotationSchedules: [{ cron, timeZone, durationMinutes: 120, reason: 'Sunday nights only' }],
+};
+
 /** By the name of the schema. */
 const REQUESTS: Readonly<Record<string, object>> = {
   AgentReport: {
@@ -27,11 +48,27 @@ const REQUESTS: Readonly<Record<string, object>> = {
   },
   AlertChange: { taken: true, ticket: { system: 'psa', id: 'T-2042' } },
   AlertRuleSettings: { enabled: true, severity: 'critical', afterSeconds: 60, resolveAfterSeconds: 120 },
+  AppliedFleet: {
+    changes: [
+      {
+        action: 'job',
+        what: 'cluster Bäckerei Hansen/hansen-pve',
+        details: 'onboard',
+        entry: 'fleet.customers.0.clusters.0',
+        jobs: [{ kind: 'onboard', clusterId }],
+      },
+    ],
+    outline: ['! cluster Bäckerei Hansen/hansen-pve: onboard'],
+    remaining: 0,
+    findings: [],
+  },
   ArbiterChange: { name: 'arb-fra-2' },
   ClusterChange: { name: 'hansen-pve' },
   CredentialChange: { name: 'arbiters' },
   CustomerChange: { requiresApproval: true },
   DefaultCredential: { customerId },
+  ExportedFleet: FLEET,
+  FleetToApply: { fleet: FLEET, dryRun: true },
   ForgetArbiter: { dryRun: true, withClusters: true },
   ForgetCluster: { dryRun: true },
   HostChange: { address: '192.0.2.21' },

@@ -1,6 +1,7 @@
 import type { INestApplication } from '@nestjs/common';
 import { DocumentBuilder, SwaggerModule, type OpenAPIObject, type SwaggerDocumentOptions } from '@nestjs/swagger';
 import type { ZodType } from 'zod';
+import { refusalFor } from '../../../kernel/findings/catalogue.ts';
 import { VERSION } from '../../version.ts';
 import { SESSION_COOKIE } from '../cookies.ts';
 import { problemSchema } from '../schemas.ts';
@@ -96,7 +97,7 @@ const addSharedAnswers = (method: string, operation: Operation): void => {
   const takesInput = operation.requestBody !== undefined || (operation.parameters ?? []).length > 0;
   if (takesInput) addProblem(operation, 400, 'The request does not match the schema. The findings say where.');
   if (operation.requestBody !== undefined) {
-    addProblem(operation, 413, 'The body is larger than 256 KiB.');
+    addProblem(operation, 413, refusalFor('body_too_large'));
     addProblem(operation, 415, 'The body is not JSON.');
   }
   if (method === 'post') addIdempotency(operation);

@@ -136,6 +136,11 @@ const SETTINGS = [
     body: ({ ours: { arbiterId } }) => ({ ...WEEKLY, arbiterId }),
   }),
   call('delete /v1/rotation-schedules/{id}', 'rotation-schedule.deleted', 'timeZone: Europe/Paris'),
+  call('post /v1/fleet/apply', 'renewal-policy.set', 'validityMinutes: 20160 → 43200', {
+    body: ({ ours: { customerId } }) => ({
+      fleet: { renewalPolicies: [{ certificates: 'client', customer: customerId, validityMinutes: 43_200 }] },
+    }),
+  }),
   call('post /v1/maintenance-windows', 'maintenance.planned', 'to: 2026', {
     ...NORTH,
     body: (stage) => window(stage, { arbiterId: stage.ours.arbiterId }),
