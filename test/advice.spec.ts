@@ -136,6 +136,7 @@ const OTHER_SUBJECTS = new Set([
   'API',
   'API_ACCESS',
   'API_CONFLICTS',
+  'FLEET_FILE',
   'INCIDENTS',
   'ONBOARDINGS',
   'PERMITS',

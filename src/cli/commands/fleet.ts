@@ -1,7 +1,8 @@
 import { dirname } from 'node:path';
 import { Option, type Command } from 'commander';
 import { stringify } from 'yaml';
-import { UmpireError, type AppliedFleet, type FleetChange, type FleetToApply } from '../../../client/umpire.ts';
+import { UmpireError } from '../../../client/umpire.ts';
+import type { AppliedFleet, Finding, FleetChange, FleetToApply } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import { FleetFile } from '../fleet/read-fleet.ts';
@@ -30,12 +31,17 @@ const runJobs = async (session: Session, changes: readonly FleetChange[], flags:
   return worstOf(exitCodes);
 };
 
+const remarkOf = ({ code, message, params }: Finding): string =>
+  code === 'fleet_secret_hidden'
+    ? `${message} To get one: umpire api POST /v1/webhooks/${String(params['webhookId'])}/rotate-secret`
+    : message;
+
 /** A function that sends the file, and says once what the service remarks on it. */
 const senderOf = ({ umpire, terminal }: Session, file: FleetFile) => {
   const said = new Set<string>();
-  const say = (findings: readonly { severity: string; message: string }[]): void => {
-    for (const { severity, message } of findings)
-      if (severity === 'info' && said.size < said.add(message).size) terminal.say(message);
+  const say = (findings: readonly Finding[]): void => {
+    for (const text of findings.filter(({ severity }) => severity === 'info').map(remarkOf))
+      if (said.size < said.add(text).size) terminal.say(text);
   };
   return async (request: Omit<FleetToApply, 'fleet'>): Promise<AppliedFleet> => {
     const answer = await umpire.fleet.apply({ fleet: file.fleet, ...request }).catch((thrown: unknown) => {

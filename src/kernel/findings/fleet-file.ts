@@ -28,8 +28,7 @@ export const FLEET_FILE = {
     remedy: 'Umpire has generated an SSH key. Install it on the hosts, or Umpire cannot log in there.',
   },
   fleet_secret_hidden: {
-    message: (subject: string, { webhookId }: { webhookId: string }) =>
-      `The signing secret of "${subject}" is not shown. To get one: umpire api POST /v1/webhooks/${webhookId}/rotate-secret`,
+    message: (subject: string, _params: { webhookId: string }) => `The signing secret of "${subject}" is not shown.`,
     remedy: 'Only a receiver that checks signatures needs the secret. Rotate it to get one.',
   },
   fleet_window_over: {
