@@ -32,6 +32,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   RESTRICTION: { title: 'Restricting a cluster' },
   PERMITS: { title: 'Signers and permits' },
   RECORDS: { title: 'Records', intro: 'See [the manual](../how-to/remove.md).' },
+  FLEET_FILE: { title: 'Fleet files' },
   ONBOARDINGS: { title: 'Onboardings', intro: 'See [the manual](../api.md#onboardings).' },
   STEPS: {
     title: 'Steps of a job',
