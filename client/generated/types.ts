@@ -6306,7 +6306,7 @@ export type AppliedFleet = {
      */
     outline: Array<string>;
     /**
-     * For how many changes there was no time. Send the request again until it is 0.
+     * The number of changes for which there was no time. Send the request again until it is 0.
      */
     remaining: number;
     /**

@@ -44,7 +44,9 @@ export const appliedFleetSchema = z
   .object({
     changes: z.array(change).describe('Those that were made, or would be. Empty if the fleet matches.'),
     outline,
-    remaining: z.int().describe('For how many changes there was no time. Send the request again until it is 0.'),
+    remaining: z
+      .int()
+      .describe('The number of changes for which there was no time. Send the request again until it is 0.'),
     findings: z.array(findingSchema).describe('Such as the public keys that were generated.'),
   })
   .meta({ id: 'AppliedFleet' });

@@ -2,7 +2,7 @@ import { newCluster } from '../inventory/clusters/clusters.schema.ts';
 import { hostChange } from '../inventory/hosts/hosts.schema.ts';
 import { versionTag } from '../kernel/expected-version.ts';
 import { plan, type Comparison, type Known } from './comparison.ts';
-import type { Entry, FleetCluster, FleetHost } from './fleet-file.schema.ts';
+import type { FleetEntry, FleetCluster, FleetHost } from './fleet-file.schema.ts';
 import type { StoredCluster } from './fleet-state.ts';
 import type { HostAccess } from './host-access.ts';
 import { distinctNodes } from './match-records.ts';
@@ -16,7 +16,7 @@ interface Wanted extends FleetCluster {
 export const compareClusters = (
   fleet: Comparison,
   access: HostAccess,
-  customers: readonly (readonly [Entry<'customers'>, Known])[],
+  customers: readonly (readonly [FleetEntry<'customers'>, Known])[],
 ): void => {
   const requireOwnNodes = distinctNodes(fleet);
   fleet.each('customers', customers, ([customer, owner]) => {

@@ -11,7 +11,7 @@ import { compareReportSchedules, compareRotationSchedules } from './compare-sche
 import { compareAlertRules, compareRenewalPolicies, compareWebhooks } from './compare-settings.ts';
 import { plan, type Comparison, type Known } from './comparison.ts';
 import { differences } from './differences.ts';
-import type { Entry, Fleet } from './fleet-file.schema.ts';
+import type { FleetEntry, Fleet } from './fleet-file.schema.ts';
 import type { StoredCustomer } from './fleet-state.ts';
 import { HostAccess } from './host-access.ts';
 import { matchCustomers, requireDistinctArbiters } from './match-records.ts';
@@ -21,7 +21,7 @@ export const compareFleet = (fleet: Comparison, file: Fleet, now: Instant): void
   const access = new HostAccess(fleet);
   const matches = matchCustomers(fleet, file);
   requireDistinctArbiters(fleet, file);
-  const customers: [Entry<'customers'>, Known][] = [];
+  const customers: [FleetEntry<'customers'>, Known][] = [];
   fleet.each('customers', file.customers, (customer) => {
     const { name, refs = [] } = customer;
     const record = Object.assign(compareCustomer(fleet, customer, matches.get(customer)), { name });
@@ -45,7 +45,7 @@ export const compareFleet = (fleet: Comparison, file: Fleet, now: Instant): void
 
 const compareCustomer = (
   fleet: Comparison,
-  { name, refs, requiresApproval }: Entry<'customers'>,
+  { name, refs, requiresApproval }: FleetEntry<'customers'>,
   present: StoredCustomer | undefined,
 ): Known => {
   const { caller, use } = fleet;
@@ -73,7 +73,7 @@ const compareCustomer = (
   return { id: present.id };
 };
 
-const compareCredential = (fleet: Comparison, access: HostAccess, wanted: Entry<'credentials'>): void => {
+const compareCredential = (fleet: Comparison, access: HostAccess, wanted: FleetEntry<'credentials'>): void => {
   const { caller, use } = fleet;
   const { name, user, shared, privateKey } = wanted;
   const what = `credential ${name}`;
@@ -104,7 +104,7 @@ const compareCredential = (fleet: Comparison, access: HostAccess, wanted: Entry<
 /** A customer's jump host that names no credential gets one only when it is added. */
 const listedJumpHost = newJumpHost.partial({ credentialId: true });
 
-const compareJumpHost = (fleet: Comparison, access: HostAccess, wanted: Entry<'jumpHosts'>): void => {
+const compareJumpHost = (fleet: Comparison, access: HostAccess, wanted: FleetEntry<'jumpHosts'>): void => {
   const { caller, use } = fleet;
   const what = `jump host ${wanted.name}`;
   const owner = fleet.owner(wanted.customer);
@@ -131,7 +131,7 @@ const compareJumpHost = (fleet: Comparison, access: HostAccess, wanted: Entry<'j
   plan(fleet.planned.jumpHosts, jumpHost, wanted.name, owner);
 };
 
-const compareArbiter = (fleet: Comparison, access: HostAccess, wanted: Entry<'arbiters'>): void => {
+const compareArbiter = (fleet: Comparison, access: HostAccess, wanted: FleetEntry<'arbiters'>): void => {
   const { caller, use, state } = fleet;
   const { name, voteAddress, isolation, standbyFor } = wanted;
   const what = `arbiter ${name}`;

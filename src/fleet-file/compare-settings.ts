@@ -9,7 +9,7 @@ import { parseJson } from '../kernel/json.ts';
 import { newPolicy } from '../renewal/renewal-policies.schema.ts';
 import type { Comparison } from './comparison.ts';
 import { differences } from './differences.ts';
-import type { Entry, Fleet } from './fleet-file.schema.ts';
+import type { FleetEntry, Fleet } from './fleet-file.schema.ts';
 import { onlyOnce } from './match-records.ts';
 
 export const compareWebhooks = (fleet: Comparison, { webhooks }: Fleet): void =>
@@ -19,7 +19,7 @@ export const compareWebhooks = (fleet: Comparison, { webhooks }: Fleet): void =>
     compareWebhook(fleet, webhook);
   });
 
-const compareWebhook = (fleet: Comparison, wanted: Entry<'webhooks'>): void => {
+const compareWebhook = (fleet: Comparison, wanted: FleetEntry<'webhooks'>): void => {
   const { caller, use } = fleet;
   const { name, url, format, credential, events, enabled, monthlyTest } = wanted;
   const what = `webhook ${name}`;
@@ -105,7 +105,7 @@ export const compareAlertRules = (fleet: Comparison, { alertRules }: Fleet): voi
   const stored = new Map(fleet.state.rows.alertRules.map((one) => [`${one.rule} ${one.customerId}`, one]));
   const forEverybody = new Map<string, RuleSettings>();
   const once = onlyOnce(fleet);
-  const compare = ({ rule, customer, ...given }: Entry<'alertRules'>): void => {
+  const compare = ({ rule, customer, ...given }: FleetEntry<'alertRules'>): void => {
     const what = `alert rule ${rule}${forWhom(customer)}`;
     const owner = fleet.owner(customer);
     const key = `${rule} ${owner?.id ?? null}`;

@@ -5,7 +5,7 @@ import { invalid, type Refusal } from '../kernel/refusal.ts';
 import { customerOf } from '../kernel/scope.ts';
 import type { TokenScope } from '../kernel/token-scopes.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import type { Subject } from './fleet-file.schema.ts';
+import type { NamedInFile } from './fleet-file.schema.ts';
 import { ByName, type FleetState, type Named } from './fleet-state.ts';
 import type { UseCases } from './use-cases.ts';
 
@@ -144,7 +144,7 @@ export class Comparison {
   }
 
   /** What a window or a schedule is for. Without any, it is for everything that the caller has. */
-  subject({ customer, cluster, arbiter }: Subject): { readonly field: string; readonly record: Known | undefined } {
+  subject({ customer, cluster, arbiter }: NamedInFile): { readonly field: string; readonly record: Known | undefined } {
     if (cluster !== undefined) return { field: 'clusterId', record: this.cluster(cluster) };
     if (arbiter !== undefined) return { field: 'arbiterId', record: this.arbiter(arbiter) };
     return { field: 'customerId', record: this.owner(customer) };

@@ -5,7 +5,7 @@ import type { Caller } from '../kernel/caller.ts';
 import { reasonFor } from '../kernel/own-words.ts';
 import { iso } from '../kernel/time.ts';
 import { presentReportSchedule } from '../reports/report-schedules.schema.ts';
-import type { Subject } from './fleet-file.schema.ts';
+import type { NamedInFile } from './fleet-file.schema.ts';
 import type { ByName, FleetState, Named, StoredHost } from './fleet-state.ts';
 
 const ALPHABET = new Intl.Collator('en');
@@ -36,7 +36,7 @@ const arbiterName = ({ arbiters }: FleetState, id: string | null): string | unde
   return arbiter && !arbiters.hasNamesake(arbiter) ? arbiter.name : (id ?? undefined);
 };
 
-const subjectOf = (state: FleetState, { customerId, clusterId, arbiterId }: StoredSubject): Subject => {
+const subjectOf = (state: FleetState, { customerId, clusterId, arbiterId }: StoredSubject): NamedInFile => {
   const customer = customerName(state, customerId);
   if (clusterId === null) return { customer, arbiter: arbiterName(state, arbiterId) };
   const cluster = state.clusters.withId(clusterId);

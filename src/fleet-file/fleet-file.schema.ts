@@ -18,7 +18,7 @@ const subject = {
   cluster: text.optional().describe('As `customer/name`, or its id.'),
   arbiter: text.optional(),
 };
-const countSubjects = (one: Subject): number => [one.customer, one.cluster, one.arbiter].filter(Boolean).length;
+const countSubjects = (one: NamedInFile): number => [one.customer, one.cluster, one.arbiter].filter(Boolean).length;
 
 const host = {
   address,
@@ -149,7 +149,7 @@ export const fleetSchema = fleet.meta({
 export const exportedFleetSchema = z.unknown().meta({ ...toJsonSchema(fleet, 'output').schema, id: 'ExportedFleet' });
 
 export type Fleet = z.output<typeof fleet>;
-export type Entry<Section extends keyof Fleet> = NonNullable<Fleet[Section]>[number];
+export type FleetEntry<Section extends keyof Fleet> = NonNullable<Fleet[Section]>[number];
 export type FleetHost = z.output<typeof node>;
 export type FleetCluster = z.output<typeof cluster>;
-export type Subject = Partial<Record<keyof typeof subject, string>>;
+export type NamedInFile = Partial<Record<keyof typeof subject, string>>;

@@ -1,12 +1,12 @@
 import { nameKey } from '../kernel/folded.ts';
 import { quoted } from '../kernel/shell-word.ts';
 import type { Comparison } from './comparison.ts';
-import type { Entry, Fleet, FleetCluster } from './fleet-file.schema.ts';
+import type { FleetEntry, Fleet, FleetCluster } from './fleet-file.schema.ts';
 import type { StoredCustomer } from './fleet-state.ts';
 
 /* People add an entry by copying another one. These checks catch what they forgot to change, so that two things never become one. */
 
-type FleetCustomer = Entry<'customers'>;
+type FleetCustomer = FleetEntry<'customers'>;
 
 /** A function that refuses the current entry if an earlier one had the same key. */
 export const onlyOnce = (fleet: Comparison) => {
