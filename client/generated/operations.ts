@@ -342,7 +342,7 @@ export const operationsOn = (connection: Connection) => ({
   fleet: {
     /** Make the records match a fleet file. Adds and changes records, but deletes only the schedules that the file replaces. It changes no host, but lists the jobs for that. Except in a dry run, each change also needs the scope of its own route. If one fails, the earlier ones stay, and repeating the request continues there. Needs the scope `read`. */
     apply: (body: T.FleetToApply, options?: CallOptions) =>
-      connection.json<T.AppliedFleet | T.AppliedFleet>('POST', '/v1/fleet/apply', { ...options, body }),
+      connection.json<T.AppliedFleet>('POST', '/v1/fleet/apply', { ...options, body }),
     /** Get the past and the coming week. For what is wrong now, use `fleet.summary`. Needs the scope `read`. */
     briefing: (options?: CallOptions) =>
       connection.json<T.Briefing>('GET', '/v1/fleet/briefing', { ...options }),

@@ -19,6 +19,7 @@ interface Schedule {
 }
 
 interface StoredSchedule extends Schedule {
+  readonly id: string;
   readonly remove: () => Promise<void>;
 }
 
@@ -42,11 +43,15 @@ class Schedules {
     return this.known.size < this.known.add(`${subject} ${text}`).size;
   }
 
+  /** The stored schedules of this subject that the file does not have. Call it after the whole file was compared. */
+  replacedOf(subject: string): StoredSchedule[] {
+    return (this.stored.get(subject) ?? []).filter(({ text }) => !this.listed.get(subject)?.texts.has(text));
+  }
+
   /** After the new ones are added, because a subject without a schedule may be renewed at any time. */
   removeReplaced(): void {
-    for (const [subject, { what, entry, texts }] of this.listed)
-      for (const { text, remove } of this.stored.get(subject) ?? []) {
-        if (texts.has(text)) continue;
+    for (const [subject, { what, entry }] of this.listed)
+      for (const { text, remove } of this.replacedOf(subject)) {
         const details = `no longer ${text}`;
         this.fleet.changes.push({ action: 'change', what, details, entry, needs: this.needs, apply: remove });
       }
@@ -59,6 +64,7 @@ const hoursOf = (one: { cron: string; timeZone: string; durationMinutes: number 
 export const compareRotationSchedules = (fleet: Comparison, { rotationSchedules }: Fleet): void => {
   const { caller, use } = fleet;
   const stored = fleet.state.rows.rotationSchedules.map((one) => ({
+    id: one.id,
     subject: one.clusterId ?? one.arbiterId ?? one.customerId ?? '',
     text: hoursOf(one),
     remove: () => use.rotationSchedules.delete(caller, one.id, versionTag(one.version)),
@@ -104,6 +110,7 @@ export const compareReportSchedules = (fleet: Comparison, { reportSchedules }: F
     for (const key of [subject, `${subject} ${reportText({ ...one, provider: null })}`])
       providers.set(key, one.provider);
     return {
+      id: one.id,
       subject,
       text: reportText(one),
       remove: () => use.reportSchedules.delete(caller, one.id, versionTag(one.version)),
@@ -124,7 +131,10 @@ export const compareReportSchedules = (fleet: Comparison, { reportSchedules }: F
       needs: 'report',
       schema: newReportSchedule,
       body: () => ({ ...wanted, customerId: owner?.id }),
-      send: (body) => use.reportSchedules.create(caller, body),
+      send: (body) => {
+        const replacedIds = schedules.replacedOf(subject).map(({ id }) => id);
+        return use.reportSchedules.create(caller, body, replacedIds);
+      },
     });
   });
   schedules.removeReplaced();

@@ -45,10 +45,14 @@ export class ReportSchedules {
     return schedule;
   }
 
-  /** @throws Refusal for an invalid schedule, one without a date in the next year, or an unknown customer */
+  /**
+   * @param replacedIds schedules that the caller deletes next, and that this one may therefore resemble
+   * @throws Refusal for an invalid schedule, one without a date in the next year, or an unknown customer
+   */
   async create(
     caller: Caller,
     { customerId: asked, deliver, ...options }: NewReportSchedule,
+    replacedIds: readonly string[] = [],
   ): Promise<Created<ReportSchedule>> {
     const recurrence = requireRecurrence(readRecurrence(options));
     const createdAt = this.clock.now();
@@ -80,7 +84,7 @@ export class ReportSchedules {
       const { cron, timeZone, frameworks, provider } = options;
       return createOnce(tx, {
         noun: 'report schedule',
-        twins: () => this.schedules.twinsOf(tx, schedule),
+        twins: async () => (await this.schedules.twinsOf(tx, schedule)).filter(({ id }) => !replacedIds.includes(id)),
         asked: { cron, timeZone, frameworks, provider, deliver },
         settingsOf: presentReportSchedule,
         insert: () => this.insert(tx, caller, schedule),

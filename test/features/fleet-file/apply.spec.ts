@@ -120,6 +120,15 @@ onEachDatabase('a fleet file sent to the API', (start) => {
     });
   });
 
+  it('replaces a report schedule of which only the time has changed, and keeps it if the new one is refused', async () => {
+    const withCron = (cron: string) => ({
+      reportSchedules: [{ ...MONTHLY, customer: 'Bakery', language: 'fr', cron }],
+    });
+    await apply(app.admin, withCron('0 7 2 * *'));
+    await send(app.admin, withCron('0 7 30 2 *')).expect(400);
+    expect((await exported(app.admin)).reportSchedules).toMatchObject([{ cron: '0 7 2 * *' }]);
+  });
+
   it('gives a customer’s alert rule the other settings of everybody’s, wherever that stands in the file', async () => {
     const alertRules = [
       { rule: 'vote_lost', customer: 'Dental', severity: 'info' },
