@@ -14,6 +14,7 @@ import { CertificatesModule } from './certificates/certificates.module.ts';
 import { ClustersModule } from './inventory/clusters/clusters.module.ts';
 import { ConformanceModule } from './conformance/conformance.module.ts';
 import { CustomersModule } from './customers/customers.module.ts';
+import { CustomerRemovalModule } from './customer-removal/customer-removal.module.ts';
 import { ErasureModule } from './reports/erasure/erasure.module.ts';
 import { FleetModule } from './reports/fleet/fleet.module.ts';
 import { FleetFileModule } from './fleet-file/fleet-file.module.ts';
@@ -82,6 +83,7 @@ const ROOMS = [
   FleetFileModule,
   TimekeepingModule,
   OverviewModule,
+  CustomerRemovalModule,
 ];
 
 /** How long a shutdown waits for jobs: a running step is aborted after 20 s (`src/changes/engine/hosts/interruption.ts`) and needs a moment to stop. */

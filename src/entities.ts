@@ -49,6 +49,7 @@ import { StandbyCopy } from './failover/standby-copies.store.ts';
 import { Restore } from './backups/restores.store.ts';
 import { Incident, SightingRow } from './incidents/incident.entity.ts';
 import { TicketRow } from './delivery/tickets/ticket.entity.ts';
+import { CustomerRemoval } from './customer-removal/customer-removal.entity.ts';
 import { Onboarding } from './onboardings/onboarding.entity.ts';
 import { GuestEvidenceRow, GuestState } from './guests/guests.entity.ts';
 import { StatusPageRow } from './overview/status/status-page.entity.ts';
@@ -120,6 +121,7 @@ export const ENTITIES = [
   Incident,
   SightingRow,
   Onboarding,
+  CustomerRemoval,
   Campaign,
   CampaignMember,
   Rollover,

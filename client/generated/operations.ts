@@ -300,7 +300,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Add a customer. A customer owns clusters. By default it gets a qnetd and a CA of its own on each arbiter. Needs the scope `admin`. */
     create: (body: T.NewCustomer, options?: CallOptions) =>
       connection.json<T.Customer>('POST', '/v1/customers', { ...options, body }),
-    /** Delete a customer. Refused while it has anything else. The findings name each kind, with the `ids`. Remove a cluster with an `offboard` job and `clusters.remove`, and then its qnetd with a `retire-instance` job. Needs the scope `admin`. */
+    /** Delete a customer. Refused while it has anything else. The findings name each kind, with the `ids`. `customers.remove` removes it with all of that. Needs the scope `admin`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/customers/{id}', { ...options, refs: [id] }),
     /** Erase the history of a customer. For a request to be forgotten. Repeat the customer's name to confirm. Needs the scope `admin`. */
@@ -318,6 +318,12 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.CustomersListData['query'], options?: CallOptions) =>
       connection.all<T.CustomerPage['items'][number]>('/v1/customers', { ...options, query }),
+    /** Follow the removal of a customer. It can be read until the customer is erased. Needs the scope `read`. */
+    removal: (id: Ref, options?: CallOptions) =>
+      connection.json<T.CustomerRemoval>('GET', '/v1/customers/{id}/removal', { ...options, refs: [id] }),
+    /** Remove a customer with all that it has. Off-boards and deletes its clusters, deletes its tokens, keys and receivers, retires its qnetds, and deletes it. Each part needs the approval and the access window of its single request. Repeating the request changes nothing, except that a removal that has stopped is planned and begun again. To stop one, cancel its job or reject its approval. Needs the scope `admin`. */
+    remove: (id: Ref, body: T.RemoveCustomer = {}, options?: CallOptions) =>
+      connection.json<T.CustomerRemovalPlan | T.CustomerRemoval>('POST', '/v1/customers/{id}/removal', { ...options, refs: [id], body }),
     /** Create a customer’s status page and badge. Anyone with a link can see the names and states of the customer’s clusters, and nothing else. Earlier links stop working. Needs the scope `admin`. */
     shareStatus: (id: Ref, options?: CallOptions) =>
       connection.json<T.StatusPageLinks>('POST', '/v1/customers/{id}/status-page', { ...options, refs: [id] }),

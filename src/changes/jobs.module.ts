@@ -143,6 +143,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
   ],
   exports: [
     JobEnds,
+    SubmitJob,
     JobsStore,
     Leases,
     RequestJob,

@@ -111,7 +111,7 @@ export class CustomersController {
   @Operation(
     'customers.delete',
     'Delete a customer',
-    'Refused while it has anything else. The findings name each kind, with the `ids`. Remove a cluster with an `offboard` job and `clusters.remove`, and then its qnetd with a `retire-instance` job.',
+    'Refused while it has anything else. The findings name each kind, with the `ids`. `customers.remove` removes it with all of that.',
   )
   @Requires('admin')
   @Answers(204, 'The customer was deleted. Its history stays until you erase it with POST …/erasure.')

@@ -100,6 +100,6 @@ import { Webhooks } from './webhooks.ts';
     HearTickets,
     RepeatIncidents,
   ],
-  exports: [EnqueueNotice, DeliveryOutcomes, NoticeAttachments, FindSilence, PacesStore, Webhooks],
+  exports: [EnqueueNotice, DeliveryOutcomes, NoticeAttachments, FindSilence, PacesStore, Webhooks, MailRecipients],
 })
 export class DeliveryModule {}

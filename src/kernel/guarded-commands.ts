@@ -26,6 +26,9 @@ export const onFormerNode = (machineId: string | null, command: string): string 
 export const onHostOfTunnel = (tunnelId: string, command: string): string =>
   unless(`! grep -qsxF ${quoted(tunnelId)} /etc/umpire-tunnel/id`, 'this host does not have that tunnel', command);
 
+export const leftOnHost = ({ id, hostname }: { readonly id: string; readonly hostname: string }): string =>
+  `${hostname} keeps trying to connect, and Umpire's key stays on it. Run this there, and do what it says: ${onHostOfTunnel(id, 'sh /etc/umpire-tunnel/remove')}`;
+
 const HAS_PEER = "corosync-quorumtool -s 2>/dev/null | grep -Eq '^Nodes: *([2-9]|1[0-9])'";
 
 /**

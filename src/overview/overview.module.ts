@@ -86,5 +86,6 @@ import { TimelineStore } from './timeline/timeline.store.ts';
     TimelineStore,
     MakeTimeline,
   ],
+  exports: [StatusPages],
 })
 export class OverviewModule {}

@@ -37,5 +37,6 @@ import { RemoveRecords } from './remove-records.ts';
   ],
   controllers: [ForgetController],
   providers: [ForgetStore, RefuseCertificates, Removals, RemoveRecords, Forget, DeleteNode, RemoveCluster],
+  exports: [RemoveCluster],
 })
 export class RemovalModule {}

@@ -62,6 +62,7 @@ const ORDER: readonly string[] = [
   'fleet-file',
   'timekeeping',
   'overview',
+  'customer-removal',
 ];
 
 /** The `umpire` command: a program of its own, which knows the service only through the client. */

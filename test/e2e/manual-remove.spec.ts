@@ -48,7 +48,7 @@ describeManual('manual-remove', 'server', (manual) => {
     expect(await reader.follows('remove', 'umpire forget')).toContain('Forgot works-pve');
   });
 
-  it('is interrupted in the first job, and removes the customer when it is run again', async () => {
+  it('is interrupted in the first job, and follows the removal to its end when it is run again', async () => {
     const { reader } = manual;
     const interrupt = async (removing: Running): Promise<void> => {
       await removing.says(/Sign this[^]*Remove Bakery\?[^]*\n {2}done /);
@@ -56,8 +56,8 @@ describeManual('manual-remove', 'server', (manual) => {
     };
     await reader.types('umpire remove --customer Bakery', { meanwhile: interrupt, exitCode: 130 });
     const out = await reader.follows('remove', 'umpire remove --customer');
-    expect(out).toMatch(/Waiting for a job[^]*Removed Bakery\./);
-    expect(out.match(/\[y\/N/g), out).toHaveLength(1);
+    expect(out).toMatch(/is under way[^]*Waiting for a job[^]*Removed Bakery\./);
+    expect(out).not.toContain('[y/N');
   });
 
   it('has left nothing on its hosts, and no way in for either side', async () => {

@@ -13,6 +13,6 @@ import { WaiverController } from './waiver.controller.ts';
   imports: [AccessModule, CustomersModule],
   controllers: [ApprovalsController, WaiverController],
   providers: [ApprovalsStore, ApprovableChanges, RequestApproval, DecideApproval, WaiveApprovals],
-  exports: [ApprovalsStore, ApprovableChanges, RequestApproval],
+  exports: [ApprovalsStore, ApprovableChanges, RequestApproval, DecideApproval, WaiveApprovals],
 })
 export class ApprovalsModule {}

@@ -89,7 +89,7 @@ export class DecideApproval {
   }
 
   /** A request is void once its requester's token has ended or the requester is blocked. */
-  private async requireRequester({ actor: { tokenId, issuer } }: Party): Promise<void> {
+  async requireRequester({ actor: { tokenId, issuer } }: Party): Promise<void> {
     const hasAccess =
       issuer === undefined
         ? await this.isValid(tokenId)
@@ -128,7 +128,10 @@ export class DecideApproval {
 const noteOf = (note: string | undefined) => (note === undefined ? {} : { note });
 
 /** The requester with the permissions of that time, and the id for the new job or campaign. */
-const requesterOf = ({ id, askedBy: { actor, bearer, scopes, customerId } }: Approval): Caller => ({
+export const requesterOf = ({
+  id,
+  askedBy: { actor, bearer, scopes, customerId },
+}: Pick<Approval, 'id' | 'askedBy'>): Caller => ({
   tokenId: actor.tokenId,
   bearer,
   scopes,

@@ -23,6 +23,7 @@ type Customer = { customerId: string; name: string };
  */
 const EVENTS = [
   events('customer.created', 'customer.changed', 'customer.deleted').with<Customer & { requiresApproval?: boolean }>(),
+  events('customer.removal-begun').with<Customer>(),
   events('customer.erasure-begun', 'status-page.shared', 'status-page.withdrawn').with<Customer>(),
   events('customer.erased').with<
     Customer & {

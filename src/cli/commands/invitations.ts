@@ -37,7 +37,7 @@ const list = async (session: Session, customer: string | undefined): Promise<voi
 };
 
 /** A reusable command that is used up still lets its hosts connect again. */
-export const stillWorks = ({ state, reusable, expiresAt }: Invitation): boolean =>
+const stillWorks = ({ state, reusable, expiresAt }: Invitation): boolean =>
   state === 'open' || (state === 'used' && reusable && Date.parse(expiresAt) > Date.now());
 
 /** The invitation with this id, or the open ones of the customer with this name. */

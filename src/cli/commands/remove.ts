@@ -6,7 +6,6 @@ import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find, findPreferring, pathOf, quoted } from '../find.ts';
 import { awaitJobs, completeJob, showPlan } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
-import { arbitersOf } from '../removal/customer-plan.ts';
 import {
   findLeavingCustomer,
   KEPT_BY_ERASURE,
@@ -169,8 +168,9 @@ const erase = async (session: Session, text: string, flags: { arbiterGone?: bool
     { ...customer, type: 'customer' },
     `To remove them too: umpire remove --customer ${quoted(customer.name)} --erase`,
   );
-  for (const arbiter of await arbitersOf(session, customer.id))
-    await retire(session, arbiter, customer, flags.arbiterGone);
+  for (const arbiter of await Array.fromAsync(umpire.arbiters.all()))
+    if (arbiter.instances.some(({ customerId, state }) => customerId === customer.id && state === 'prepared'))
+      await retire(session, arbiter, customer, flags.arbiterGone);
   await session.confirm(`Erase ${name} with all its history? Only a backup can bring it back.`);
   const erasure = await umpire.customers.erase(customer.id, { name: customer.name });
   terminal.done(`Erased ${name}. ${KEPT_BY_ERASURE}`, erasure);

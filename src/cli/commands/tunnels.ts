@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Tunnel } from '../../../client/umpire.ts';
-import { onHostOfTunnel } from '../../kernel/guarded-commands.ts';
+import { leftOnHost } from '../../kernel/guarded-commands.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { idOf } from '../find.ts';
@@ -29,9 +29,6 @@ const listTunnels = async (session: Session, customer: string | undefined): Prom
     none: 'No node has a tunnel.',
   });
 };
-
-export const leftOnHost = ({ id, hostname }: Tunnel): string =>
-  `${hostname} keeps trying to connect, and Umpire's key stays on it. Run this there, and do what it says: ${onHostOfTunnel(id, 'sh /etc/umpire-tunnel/remove')}`;
 
 const deleteTunnel = async (session: Session, name: string, { customer }: { customer?: string }): Promise<void> => {
   const all = await tunnelsOf(session, customer);

@@ -68,6 +68,8 @@ export const finishJob = async (session: Session, started: JobSummary): Promise<
   session.terminal.say(outcomeOf(job));
 };
 
+export const waitingFor = (job: JobSummary): string => `Waiting for a job on ${fullName(targetOf(job))}…`;
+
 /** Waits for jobs that would block a deletion. Umpire starts some by itself, such as the test of a standby. */
 export const awaitJobs = async (
   { umpire, terminal }: Session,
@@ -76,7 +78,7 @@ export const awaitJobs = async (
 ): Promise<void> => {
   for (const state of ['queued', 'running'] as const)
     for (const job of (await Array.fromAsync(umpire.jobs.all({ ...filter, state }))).filter(isRelevant)) {
-      terminal.say(`Waiting for a job on ${fullName(targetOf(job))}…`);
+      terminal.say(waitingFor(job));
       await umpire.jobs.follow(job);
     }
 };

@@ -1,20 +1,16 @@
-import { AwaitsApproval, UmpireError, type Approval, type Finding, type NewJob } from '../../../client/umpire.ts';
-import { retirement } from '../commands/arbiter-jobs.ts';
+import { setTimeout as pause } from 'node:timers/promises';
+import { UmpireError, type Approval, type CustomerRemoval, type CustomerRemovalPlan } from '../../../client/umpire.ts';
 import type { OffboardFlags } from '../commands/cluster-jobs.ts';
-import { leftOnHost } from '../commands/tunnels.ts';
 import { EXIT, Stop, yesIf, type ExitCode } from '../exit.ts';
 import { quoted, find } from '../find.ts';
-import { awaitJobs, finishJob } from '../jobs/run-job.ts';
+import { awaitJobs, finishJob, waitingFor } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { oneLine } from '../terminal/text.ts';
 import { exactHits } from '../../kernel/exact-hits.ts';
 import { folded } from '../../kernel/folded.ts';
-import { accessOf } from './customer-access.ts';
-import { arbitersOf, customerPlanDetails, customerPlanText, planCustomer, type CustomerPlan } from './customer-plan.ts';
-
-/* Every part is an existing job or request, and looks at what is left, so the command can be repeated after any of them. */
+import { customerPlanDetails, customerPlanText, type ClusterPlan } from './customer-plan.ts';
 
 export interface CustomerFlags extends OffboardFlags {
   readonly offboard?: boolean;
@@ -24,18 +20,7 @@ export interface CustomerFlags extends OffboardFlags {
 export const KEPT_BY_ERASURE =
   'The audit log, the issued certificates and reports about all customers still name it. For all that stays, see /manual/how-to/remove.';
 
-const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
-  Array.fromAsync(umpire.approvals.all({ state: 'awaiting' }));
-
-/** What a request for a job is about. */
-const subjectOf = (request: object): string => {
-  const { kind, clusterId, arbiterId, options } = request as Record<string, unknown> & {
-    options?: { customerId?: string };
-  };
-  return JSON.stringify([kind, clusterId ?? arbiterId, options?.customerId]);
-};
-
-const isAbout = ({ request }: Approval, job: NewJob): boolean => subjectOf(request) === subjectOf(job);
+const POLL_MS = 500;
 
 const stopForApprovals = (approvals: readonly Approval[]): Stop => {
   // Two customers may have a cluster of the same name, or a qnetd on the same arbiter.
@@ -44,91 +29,58 @@ const stopForApprovals = (approvals: readonly Approval[]): Stop => {
   return new Stop(EXIT.person, 'awaits_approval', text);
 };
 
-/** One after another. All approvals are requested together, and none twice. @throws Stop unless all end done */
-const runJobs = async (session: Session, jobs: readonly NewJob[]): Promise<void> => {
-  const earlier = await awaiting(session);
-  const approvals = jobs.flatMap((job) => earlier.find((approval) => isAbout(approval, job)) ?? []);
-  for (const job of jobs.filter((one) => !approvals.some((approval) => isAbout(approval, one)))) {
-    try {
-      await finishJob(session, await session.umpire.jobs.start(job));
-    } catch (thrown) {
-      if (!(thrown instanceof AwaitsApproval)) throw thrown;
-      approvals.push(thrown.approval);
-    }
-  }
-  if (approvals.length > 0) throw stopForApprovals(approvals);
-};
-
-/** All votes go first, so that Umpire can still give each of them back if one cluster fails. @returns what stays on the nodes */
-const removeClusters = async (session: Session, { clusters }: CustomerPlan): Promise<Finding[]> => {
+/** @param wasUnderWay an earlier run began it @throws Stop unless it ends done */
+const follow = async (session: Session, begun: CustomerRemoval, wasUnderWay: boolean): Promise<CustomerRemoval> => {
   const { umpire, terminal } = session;
-  const jobs = clusters.flatMap(({ offboarding: job }) => (job ? { ...job.request, confirmed: job.plan.outline } : []));
-  await runJobs(session, jobs);
-  const left: Finding[] = [];
-  for (const { cluster } of clusters) {
-    const { findings } = await umpire.clusters.remove(cluster.id, {});
-    terminal.say(`Deleted ${cluster.name}.\n${findingsText(findings)}`.trimEnd());
-    left.push(...findings);
+  const shown = new Set(wasUnderWay ? begun.jobs.filter(({ state }) => state === 'done').map(({ id }) => id) : []);
+  const isNews = (key: string): boolean => !shown.has(key) && Boolean(shown.add(key));
+  for (let removal = begun; ; removal = await umpire.customers.removal(begun.customerId)) {
+    const { state, deletedClusters, leftOnHosts, jobs, approvals, findings } = removal;
+    for (const cluster of deletedClusters.filter(({ id }) => isNews(id)))
+      terminal.say(`Deleted ${cluster.name}.\n${findingsText(cluster.findings)}`.trimEnd());
+    for (const left of leftOnHosts.filter(isNews)) terminal.say(oneLine(left));
+    for (const job of jobs.filter(({ id }) => isNews(id))) {
+      if (wasUnderWay) terminal.say(waitingFor(job));
+      await finishJob(session, job);
+    }
+    if (state === 'done') return removal;
+    if (state === 'stopped') throw new Stop(EXIT.no, 'refused', findingsText(findings), findings);
+    if (state === 'waiting' && approvals.length > 0) throw stopForApprovals(approvals);
+    await pause(POLL_MS);
   }
-  return left;
 };
 
-/** Not before the votes are gone, so that a removal that is given up leaves the approvals on. */
-const requireApprovalsWaived = async (session: Session, customerId: string): Promise<void> => {
-  const { customers } = session.umpire;
-  if (!(await customers.get(customerId)).requiresApproval) return;
-  const earlier = (await awaiting(session)).find(
-    (one) => one.kind === 'waive-approvals' && one.customerId === customerId,
-  );
-  throw stopForApprovals([earlier ?? (await customers.waiveApprovals(customerId))]);
+const isUnderWay = async ({ umpire }: Session, customerId: string): Promise<boolean> => {
+  try {
+    return (await umpire.customers.removal(customerId)).state !== 'stopped';
+  } catch (thrown) {
+    if (thrown instanceof UmpireError && thrown.status === 404) return false;
+    throw thrown;
+  }
 };
 
-const removeAccess = async ({ umpire, terminal }: Session, customerId: string): Promise<void> => {
-  // No cluster is left, so these are hosts that Umpire has never been allowed to change.
-  for (const tunnel of await Array.fromAsync(umpire.tunnels.all({ customerId }))) terminal.say(leftOnHost(tunnel));
-  for (const { name, customerId: owner } of await Array.fromAsync(umpire.jumpHosts.all()))
-    if (owner === customerId)
-      terminal.say(oneLine(`Umpire's SSH key stays in authorized_keys on the jump host ${name}.`));
-  for (const access of await accessOf(umpire, customerId))
-    await access.remove().catch((thrown: unknown) => {
-      // It has gone with an earlier one, as an invitation does with the token that made it.
-      if (!(thrown instanceof UmpireError && thrown.status === 404)) throw thrown;
-    });
+/** Its empty outline lets no new removal begin. */
+const NOTHING_NEW: CustomerRemovalPlan = { allowed: true, clusters: [], arbiters: [], access: [], outline: [] };
+
+const makePlan = async (session: Session, id: string, flags: CustomerFlags): Promise<CustomerRemovalPlan> => {
+  const { removePackages, arbiterGone } = flags;
+  // The plan of a cluster is refused while a job changes it.
+  if (!flags.plan) await awaitJobs(session, {}, (job) => job.customerId === id);
+  const planning = async () => {
+    const request = { removePackages, arbiterGone, dryRun: true };
+    const plan = (await session.umpire.customers.remove(id, request)) as CustomerRemovalPlan;
+    return { ...plan, findings: plan.clusters.flatMap(({ findings }) => findings) };
+  };
+  return planInWindow(session, planning, flags);
 };
 
-const retireQnetds = async (session: Session, customerId: string, { arbiterGone }: CustomerFlags): Promise<void> => {
-  const arbiters = await arbitersOf(session, customerId);
-  for (const { id } of arbiters) await awaitJobs(session, { arbiterId: id });
-  await runJobs(
-    session,
-    arbiters.map(({ id }) => retirement(id, customerId, arbiterGone)),
-  );
-};
-
-/** An interrupted run has left its job running. */
-const awaitJobsOfCustomer = (session: Session, customerId: string): Promise<void> =>
-  awaitJobs(session, {}, (job) => job.customerId === customerId || job.options['customerId'] === customerId);
-
-const NOTHING_LEFT: CustomerPlan = { allowed: true, findings: [], clusters: [], arbiters: [], access: [] };
-
-const makePlan = async (session: Session, customer: LeavingCustomer, flags: CustomerFlags): Promise<CustomerPlan> => {
-  if (customer.isDeleted) return NOTHING_LEFT;
-  // It would delete its own token halfway.
-  if ((await session.umpire.me.get()).customerId !== null)
-    throw new Stop(EXIT.no, 'forbidden', 'Only the provider can remove a customer.');
-  if (!flags.plan) await awaitJobsOfCustomer(session, customer.id);
-  return planInWindow(session, () => planCustomer(session, customer.id, flags), flags);
-};
-
-const carryOut = async (session: Session, id: string, plan: CustomerPlan, flags: CustomerFlags): Promise<Finding[]> => {
-  session.terminal.say('If this is interrupted, run the same command again.');
-  const left = await removeClusters(session, plan);
-  await requireApprovalsWaived(session, id);
-  await removeAccess(session, id);
-  await retireQnetds(session, id, flags);
-  await awaitJobsOfCustomer(session, id);
-  await session.umpire.customers.delete(id, { ifMatch: '*' });
-  return left;
+const begin = async (session: Session, id: string, confirmed: string[], flags: CustomerFlags) => {
+  const { removePackages, arbiterGone } = flags;
+  // Without --yes, a person has read the plan.
+  const offboard = flags.offboard || !session.flags.yes;
+  const begun = await session.umpire.customers.remove(id, { offboard, removePackages, arbiterGone, confirmed });
+  session.terminal.say('If this is interrupted, the removal goes on. To follow it, run the same command again.');
+  return begun as CustomerRemoval;
 };
 
 export const removeCustomer = async (session: Session, text: string, flags: CustomerFlags): Promise<ExitCode> => {
@@ -137,28 +89,37 @@ export const removeCustomer = async (session: Session, text: string, flags: Cust
   const { id: customerId, isDeleted } = customer;
   const name = oneLine(customer.name);
   const removed = `Removed ${name}. To erase its history too: umpire remove --customer ${quoted(customer.name)} --erase`;
-  const plan = await makePlan(session, customer, flags);
-  const clusterIds = plan.clusters.map(({ cluster }) => cluster.id);
-  const answer = { customerId, allowed: plan.allowed, clusterIds, findings: plan.findings, erasure: null };
+  const wasUnderWay = !isDeleted && !flags.plan && (await isUnderWay(session, customerId));
+  const plan = isDeleted || wasUnderWay ? NOTHING_NEW : await makePlan(session, customerId, flags);
+  const answerAbout = (clusters: readonly Pick<ClusterPlan, 'clusterId' | 'findings'>[]) => ({
+    customerId,
+    allowed: plan.allowed,
+    clusterIds: clusters.map(({ clusterId }) => clusterId),
+    findings: clusters.flatMap(({ findings }) => findings),
+    erasure: null,
+  });
   if (isDeleted && !flags.erase) {
-    terminal.done(removed, answer);
+    terminal.done(removed, answerAbout([]));
     return EXIT.yes;
   }
   const summary = customerPlanText(name, plan, flags.erase);
   const details = plan.allowed ? customerPlanDetails(plan) : '';
   if (flags.plan || !plan.allowed) {
-    terminal.done(`${summary}\n\n${details}`.trimEnd(), answer);
+    terminal.done(`${summary}\n\n${details}`.trimEnd(), answerAbout(plan.clusters));
     return yesIf(plan.allowed);
   }
-  if (session.flags.yes && !flags.offboard && plan.clusters.some(({ offboarding }) => offboarding))
-    throw new Stop(EXIT.no, 'cluster_onboarded', `${name} still has a vote. Add --offboard to take it away.`);
-  terminal.say(summary);
-  const question = flags.erase ? `Remove and erase ${name}?` : `Remove ${name}?`;
-  await session.confirm(question, details ? { label: 'the steps and the diff', text: details } : undefined);
-  const findings = isDeleted ? [] : await carryOut(session, customerId, plan, flags);
+  if (wasUnderWay) terminal.say(`The removal of ${name} is under way.`);
+  if (!wasUnderWay || flags.erase) {
+    terminal.say(summary);
+    const question = flags.erase ? `Remove and erase ${name}?` : `Remove ${name}?`;
+    await session.confirm(question, details ? { label: 'the steps and the diff', text: details } : undefined);
+  }
+  const begun = isDeleted ? null : await begin(session, customerId, plan.outline, flags);
+  const deleted = begun ? (await follow(session, begun, wasUnderWay)).deletedClusters : [];
   const erasure = flags.erase ? await umpire.customers.erase(customerId, { name: customer.name }) : null;
   const erased = `Removed ${name}, and erased its history. ${KEPT_BY_ERASURE}`;
-  terminal.done(erasure ? erased : removed, { ...answer, findings, erasure });
+  const answer = answerAbout(deleted.map(({ id, findings }) => ({ clusterId: id, findings })));
+  terminal.done(erasure ? erased : removed, { ...answer, erasure });
   return EXIT.yes;
 };
 

@@ -2,10 +2,9 @@ import { RECORD_CONFLICTS } from './api-records.ts';
 import { sharing, type Declarations } from './declaration.ts';
 import { detailAsRefusal, refusalByReason, type Detail } from './sentences.ts';
 
-interface OnboardedChange {
-  readonly reason: 'rename' | 'delete';
-  readonly id: string;
-}
+type OnboardedChange =
+  | { readonly reason: 'rename' | 'delete'; readonly id: string }
+  | { readonly reason: 'customer'; readonly name: string };
 
 const MOST_NAMED = 10;
 
@@ -93,10 +92,13 @@ export const API_CONFLICTS = {
     see: ['how-to/jobs.md#continue-a-frozen-job'],
   },
   cluster_onboarded: {
-    refusal: (change: OnboardedChange) =>
-      change.reason === 'rename'
+    refusal: (change: OnboardedChange) => {
+      if (change.reason === 'customer')
+        return `${change.name} still has a vote. Add --offboard to take it away. In the API, send "offboard": true.`;
+      return change.reason === 'rename'
         ? 'Its name is part of its certificates. Rename it on its nodes and run "umpire reconcile", or off-board it first.'
-        : `Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, run "umpire forget ${change.id}".`,
+        : `Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, run "umpire forget ${change.id}".`;
+    },
     remedy:
       "The cluster's name is in its certificates, and its nodes have the device. Off-board it first. If it no longer exists, forget it.",
     see: ['how-to/remove.md', 'how-to/remove.md#forget-what-no-longer-exists'],

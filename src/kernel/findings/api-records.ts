@@ -35,4 +35,9 @@ export const RECORD_CONFLICTS = {
       'Remove what the findings name, and try again. `umpire remove --customer NAME` removes a customer with all that it has.',
     see: ['how-to/remove.md#remove-a-customer'],
   },
+  removal_stopped: {
+    message: () => 'The removal of the customer has stopped. What it has removed stays removed.',
+    remedy: 'Fix what the other findings say, and remove the customer again. That continues with what is left.',
+    see: ['how-to/remove.md#remove-a-customer'],
+  },
 } satisfies Declarations;

@@ -49,6 +49,7 @@ const MONTHLY = {
 const NOBODY_REFUSED = '/v1/refused-subjects/01900000-0000-7000-8000-000000000000';
 
 const statusPage: Row['at'] = ({ customerId }) => `/v1/customers/${customerId}/status-page`;
+const removal: Row['at'] = ({ customerId }) => `/v1/customers/${customerId}/removal`;
 const notNeeded: Row['at'] = ({ clusterId }) => `/v1/clusters/${clusterId}/guests/100/not-needed`;
 const confirmation: Row['at'] = ({ clusterId }) => `/v1/clusters/${clusterId}/guests/100/confirmation`;
 
@@ -81,6 +82,8 @@ export const ROUTES: Readonly<Record<string, Row>> = {
     naming: (_, { ref }) => [{ externalRefs: [{ system: 'psa', id: ref }] }],
   }),
   'delete /v1/customers/{id}': admin(({ customerId }) => `/v1/customers/${customerId}`, { own: 409 }),
+  'post /v1/customers/{id}/removal': admin(removal, { own: 403, msp: 200, body: () => ({ dryRun: true }) }),
+  'get /v1/customers/{id}/removal': read(removal, { own: 403, msp: 404 }),
   'post /v1/customers/{id}/erasure': admin(({ customerId }) => `/v1/customers/${customerId}/erasure`, {
     own: 403,
     msp: 409,

@@ -82,6 +82,23 @@ describe('umpire remove --customer', () => {
     expect((await remove('--erase')).exitCode).toBe(2);
   });
 
+  it('follows a removal that is under way, and asks nothing again', async () => {
+    const { promise: released, resolve: release } = Promise.withResolvers<undefined>();
+    app.hosts.before('hold-qdevice.sh', () => released);
+    const first = user.type('remove', '--customer', NAME);
+    await first.answer(/Remove The customer\?/, 'y');
+    await first.says(/the removal goes on/);
+    first.process.stdin.write('\u0003');
+    await first.ended();
+    const second = user.type('remove', '--customer', NAME);
+    await second.says(/is under way[^]*Waiting for a job/);
+    release(undefined);
+    const { exitCode, out } = await second.ended();
+    expect([exitCode, await customerStatus()]).toEqual([0, 404]);
+    expect(out).toMatch(/\n {2}done [^]*Deleted duo\.[^]*Removed The customer\./);
+    expect(out).not.toContain('[y/N');
+  });
+
   it('takes the name of a customer that is gone for no other, and neither does umpire erase', async () => {
     await app.customer('Bakery North');
     const atTerminal = async (...args: string[]) => {

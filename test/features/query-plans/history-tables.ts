@@ -16,6 +16,7 @@ const SMALL_TABLES: readonly string[] = [
   // A few for each customer, person or receiver.
   'customers',
   'customer_refs',
+  'customer_removals',
   'tokens',
   'refused_subjects',
   'signers',

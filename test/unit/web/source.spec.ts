@@ -13,6 +13,8 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'service.cli',
     'me.createLink',
     'onboardings.preview',
+    'customers.remove',
+    'customers.removal',
     'fleet.check',
     'votes.find',
     'votes.report',

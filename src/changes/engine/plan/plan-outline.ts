@@ -37,12 +37,21 @@ export const outlineOf = ({ steps, quorum, findings }: Plan): string[] => [
   ...warningLines(findings).toSorted(),
 ];
 
+/** For a request that confirms hundreds of plans: the warnings, and a digest of the rest. */
+export const shortOutline = (outline: readonly string[]): string[] => {
+  const rest = outline.filter((line) => !line.startsWith(WARNING));
+  return [`plan ${sha256(rest.join('\n')).slice(0, 16)}`, ...outline.filter((line) => line.startsWith(WARNING))];
+};
+
 /**
  * A job does what its confirmed plan said, or it does not start (invariant 36). A warning that has gone is no reason to ask again.
  * @throws 409 `plan_changed`
  */
-export const requireConfirmedPlan = (plan: Plan, confirmed: readonly string[], subject: string): void => {
-  const outline = outlineOf(plan);
+export const requireConfirmedOutline = (
+  outline: readonly string[],
+  confirmed: readonly string[],
+  subject: string,
+): void => {
   const stillRelevant = confirmed.filter((line) => !line.startsWith(WARNING) || outline.includes(line));
   requireConfirmed(outline, stillRelevant, subject);
 };

@@ -18,7 +18,7 @@ import { JobKinds } from '../job-kinds.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';
 import type { NewJob } from '../records/job-requests.schema.ts';
 import { planDigest } from './plan-digest.ts';
-import { requireConfirmedPlan } from './plan-outline.ts';
+import { outlineOf, requireConfirmedOutline } from './plan-outline.ts';
 import { planWithProof } from './plan-with-proof.ts';
 import { JobContext } from './job-context.ts';
 import { parseOptions } from './parse-options.ts';
@@ -130,7 +130,7 @@ export class RequestJob {
       const plannedAt = this.clock.now();
       const plan = await this.plan(draft, caller, connections);
       const { name } = draft.target.cluster ?? draft.target.arbiter;
-      if (asked.confirmed && isAllowed(plan)) requireConfirmedPlan(plan, asked.confirmed, name);
+      if (asked.confirmed && isAllowed(plan)) requireConfirmedOutline(outlineOf(plan), asked.confirmed, name);
       if (asked.dryRun || !isAllowed(plan)) return refusedFor(asked, plan);
       if (approved !== null && planDigest(asked, plan) !== approved) throw planChanged();
       const { job, steps } = this.rowsOf(draft, { plan, plannedAt, askedBy: caller.actor });

@@ -123,7 +123,7 @@ export const jobSchema = resource('Job', {
   startedAt: time.nullable(),
   endedAt: time.nullable(),
 });
-const jobSummary = jobSchema.omit({ actions: true, steps: true, changes: true }).meta({ id: 'JobSummary' });
+export const jobSummary = jobSchema.omit({ actions: true, steps: true, changes: true }).meta({ id: 'JobSummary' });
 export const jobPageSchema = pageOf(jobSummary);
 
 export const jobEventSchema = z

@@ -40,7 +40,7 @@ import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 
-const options = z.strictObject({
+export const offboardOptions = z.strictObject({
   removePackages: z.boolean().default(false).describe('Also purge the packages that the onboarding installed.'),
   removeKey: z
     .boolean()
@@ -59,7 +59,7 @@ const options = z.strictObject({
   restoreAfterSeconds,
   disarmHa: watchdogOptions.disarmHa,
 });
-type Options = z.output<typeof options>;
+type Options = z.output<typeof offboardOptions>;
 
 interface Decided {
   /** null if corosync.conf has no device any more. */
@@ -80,7 +80,7 @@ export class Offboard implements JobKind<Options> {
     'Removes a cluster’s vote. The nodes are then as they were before the onboarding, and the arbiter refuses their certificates.';
   readonly about = 'cluster';
   readonly changes = true;
-  readonly options = options;
+  readonly options = offboardOptions;
 
   constructor(
     private readonly database: Database,

@@ -110,6 +110,7 @@ const REQUESTS: Readonly<Record<string, object>> = {
   NewScan: { address },
   NewSigner: { name: 'anna', publicKey: TEXTS['publicKey'] },
   RemoveCluster: { dryRun: true },
+  RemoveCustomer: { offboard: true, dryRun: true },
   NewToken: { name: 'night shift', scopes: ['operate'] },
   NewWebhook: { name: 'ticket system', url },
   Promotion: { oldHostIsOff: true, dryRun: true },

@@ -35,6 +35,7 @@ export const DE_CHANGES = {
 export const DE_EVENTS = {
   'customer.created': 'Kunde registriert',
   'customer.changed': 'Kunde geändert',
+  'customer.removal-begun': 'Entfernung des Kunden begonnen',
   'customer.deleted': 'Kunde gelöscht',
   'customer.erasure-begun': 'Löschung der Kundendaten begonnen',
   'customer.erased': 'Kundendaten gelöscht',

@@ -35,6 +35,7 @@ export const EN_CHANGES = {
 export const EN_EVENTS = {
   'customer.created': 'Customer registered',
   'customer.changed': 'Customer changed',
+  'customer.removal-begun': 'Customer removal started',
   'customer.deleted': 'Customer deleted',
   'customer.erasure-begun': 'Customer erasure started',
   'customer.erased': 'Customer erased',

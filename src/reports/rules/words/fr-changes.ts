@@ -35,6 +35,7 @@ export const FR_CHANGES = {
 export const FR_EVENTS = {
   'customer.created': 'Client enregistré',
   'customer.changed': 'Client modifié',
+  'customer.removal-begun': 'Retrait du client commencé',
   'customer.deleted': 'Client supprimé',
   'customer.erasure-begun': 'Effacement du client commencé',
   'customer.erased': 'Client effacé',

@@ -24,6 +24,12 @@ const CUSTOMERS_AND_TOKENS = [
     body: { notes: PRIVATE, externalRefs: [{ system: 'psa', id: 'aurora-4712' }] },
   }),
   call('delete /v1/customers/{id}', 'customer.deleted', 'name: Another', { ...NOBODY, at: madeAt('/v1/customers') }),
+  call('post /v1/customers/{id}/removal', 'customer.removal-begun', 'name: Leaving', {
+    ...NOBODY,
+    first: async (stage) => (stage.made['leaving'] = await stage.customer('Leaving')),
+    at: ({ made }) => `/v1/customers/${made['leaving']}/removal`,
+    body: {},
+  }),
   call('post /v1/customers/{id}/erasure', 'customer.erasure-begun', 'name: Gone', {
     ...NOBODY,
     first: async (stage) => (stage.made['gone'] = await stage.customer('Gone')),
