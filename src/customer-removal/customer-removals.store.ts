@@ -16,10 +16,7 @@ export type OwnedTable =
   | 'webhooks'
   | 'mail_recipients';
 
-interface Named {
-  readonly id: string;
-  readonly name: string;
-}
+type Named = Readonly<Record<'id' | 'name', string>>;
 
 /** Only the provider removes customers, which the callers have checked. */
 @Injectable()

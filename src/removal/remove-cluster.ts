@@ -20,6 +20,8 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import type { RemovalReport, RemoveOptions } from './forget.schema.ts';
 
+type Report = Omit<RemovalReport, 'findings'> & { readonly findings: Finding[] };
+
 /** Deletes a cluster that has no vote, after taking the service's key and tunnels off the nodes that answer. */
 @Injectable()
 export class RemoveCluster {
@@ -37,7 +39,7 @@ export class RemoveCluster {
   ) {}
 
   /** @throws a refusal: 404; 409 while the cluster is onboarded, or a job or another removal is changing it, or it needs a window */
-  async run(caller: Caller, id: string, { dryRun, keepKey }: RemoveOptions = {}): Promise<RemovalReport> {
+  async run(caller: Caller, id: string, { dryRun, keepKey }: RemoveOptions = {}): Promise<Report> {
     const cluster = await this.clusters.requireDeletable(this.database.read, caller, id);
     const obstacles = keepKey ? [] : await this.missingWindow(cluster);
     if (obstacles.length > 0) {

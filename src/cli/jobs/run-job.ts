@@ -63,7 +63,9 @@ export const completeJob = async (session: Session, name: string, request: NewJo
 
 /** @throws Stop unless it ends done */
 export const finishJob = async (session: Session, started: JobSummary): Promise<void> => {
-  const job = await followInWindow(session, started);
+  const { clusterName, customerName } = started;
+  // The removal of a customer deletes the cluster as soon as its job is done.
+  const job = { ...(await followInWindow(session, started)), clusterName, customerName };
   if (job.state !== 'done') throw new Stop(exitCodeOfJob(job), `job_${job.state}`, outcomeOf(job));
   session.terminal.say(outcomeOf(job));
 };

@@ -95,7 +95,9 @@ describe('umpire remove --customer', () => {
     release(undefined);
     const { exitCode, out } = await second.ended();
     expect([exitCode, await customerStatus()]).toEqual([0, 404]);
-    expect(out).toMatch(/\n {2}done [^]*Deleted duo\.[^]*Removed The customer\./);
+    expect(out).toMatch(
+      /\n {2}done [^]*c1 \(The customer\): Took the vote away[^]*Deleted c1\.[^]*Removed The customer\./,
+    );
     expect(out).not.toContain('[y/N');
   });
 
