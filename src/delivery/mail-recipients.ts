@@ -70,7 +70,7 @@ export class MailRecipients {
       return createOnce(tx, {
         noun: 'mail recipient',
         twins: () => this.recipients.twinsOf(tx, recipient),
-        asked: { events: recipient.events, language: language ?? 'en', monthlyTest },
+        asked: { events: recipient.events, language, monthlyTest },
         settingsOf: presentMailRecipient,
         insert: () => this.insert(tx, caller, recipient),
       });

@@ -1,7 +1,8 @@
 import type { Command } from 'commander';
 import type { Arbiter, Customer, HostKey } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
-import { EXIT, Stop, yesIf, type ExitCode } from '../exit.ts';
+import { createOnce } from '../create-once.ts';
+import { yesIf, type ExitCode } from '../exit.ts';
 import { find, idOf, pathOf, quoted } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
 import { fingerprintsInFile, HOW_TO_COMPARE, textOfFile } from '../hosts/fingerprints.ts';
@@ -10,7 +11,7 @@ import { hostLabel } from '../hosts/login.ts';
 import { Trust } from '../hosts/trust.ts';
 import { aFewAtOnce } from '../onboarding/a-few-at-once.ts';
 import { enrol } from '../onboarding/enrol.ts';
-import { Records, referenceIn, referencesOf } from '../onboarding/records.ts';
+import { referenceIn, referencesOf } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { addArbiterCommand } from './add-arbiter.ts';
 import { addStandbyCommand } from './add-standby.ts';
@@ -19,15 +20,10 @@ import { wantedAt, withClusterFlags, type ClusterFlags } from './onboard.ts';
 import { addLocalArbiter } from './local-arbiter.ts';
 import { addSeparateKeys } from './separate-keys.ts';
 
-const addCustomer = async (
-  { umpire, terminal }: Session,
-  name: string,
-  { ref = [] }: { ref?: string[] },
-): Promise<void> => {
-  if ((await Records.of(umpire)).customer(name))
-    throw new Stop(EXIT.no, 'name_taken', `There is already a customer "${name}".`);
-  const customer = await umpire.customers.create({ name, externalRefs: ref.map(referenceIn) });
-  terminal.done(`Added the customer ${customer.name}.`, customer);
+const addCustomer = async (session: Session, name: string, { ref = [] }: { ref?: string[] }): Promise<void> => {
+  const wanted = { name, externalRefs: ref.map(referenceIn) };
+  const { thing: customer, isNew } = await createOnce<Customer>(session, '/v1/customers', wanted);
+  session.terminal.done(`${isNew ? 'Added' : 'Umpire already has'} the customer ${customer.name}.`, customer);
 };
 
 const addCluster = async (session: Session, hosts: string[], flags: ClusterFlags): Promise<void> => {

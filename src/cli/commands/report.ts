@@ -143,14 +143,6 @@ const add = async (
 ): Promise<void> => {
   const { language, framework: frameworks, eachCustomer: forEachCustomer = false } = flags;
   const customerId = await idOf(session, flags.customer, 'customer');
-  const twin = (await allSchedules(session)).find(
-    (one) =>
-      one.kind === kind &&
-      one.covers === MONTHLY.covers &&
-      one.customerId === (customerId ?? null) &&
-      one.forEachCustomer === forEachCustomer,
-  );
-  if (twin) throw new Stop(EXIT.no, 'already_scheduled', `There is already a schedule of ${nameOf(twin)}.`);
   const schedule = await session.umpire.reportSchedules.create({
     ...MONTHLY,
     kind,

@@ -1,4 +1,5 @@
 import type { NewMailRecipient, NewWebhook, Webhook, WebhookChange } from '../../../client/umpire.ts';
+import { createOnce } from '../create-once.ts';
 import { wrongUsage } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
@@ -41,15 +42,9 @@ const CREDENTIAL_QUESTIONS: Partial<Record<ReceiverFormat, string>> = {
   zammad: 'An access token with the permission ticket.agent:',
 };
 
-const storeMailRecipient = async ({ umpire }: Session, wanted: NewMailRecipient): Promise<Stored> => {
-  const { address, customerId } = wanted;
-  const all = await Array.fromAsync(umpire.mailRecipients.all({ limit: 500 }));
-  const known = all.find(
-    (one) => one.address.toLowerCase() === address.toLowerCase() && one.customerId === (customerId ?? null),
-  );
-  if (known && wanted.events && known.events?.join() !== wanted.events.join())
-    throw wrongUsage(`${known.address} already gets more than reports. Remove it first with "umpire notify remove".`);
-  return { receiver: known ?? (await umpire.mailRecipients.create(wanted)), isNew: !known };
+const storeMailRecipient = async (session: Session, wanted: NewMailRecipient): Promise<Stored> => {
+  const { thing: receiver, isNew } = await createOnce<ListedReceiver>(session, '/v1/mail-recipients', wanted);
+  return { receiver, isNew };
 };
 
 const unusedName = (wanted: string, webhooks: readonly Webhook[]): string => {

@@ -140,7 +140,8 @@ describe('the umpire command on a small fleet', () => {
     const name = '=HYPERLINK("x")';
     expect((await user.run('add', 'customer', `${name}\u001b[2J`)).exitCode).not.toBe(0);
     expect((await user.run('add', 'customer', name, '--ref', 'psa:9')).exitCode).toBe(0);
-    expect((await user.run('add', 'customer', name)).exitCode).toBe(1);
+    const again = await user.run('add', 'customer', name);
+    expect([again.exitCode, again.out]).toEqual([0, expect.stringContaining('already has the customer')]);
     // An earlier version may have stored such a name.
     await app.database.write((tx) => tx.manager.update(Customer, { name }, { name: `${name}\u001b[2J` }));
     expect((await user.run('customers', '--csv')).out).toContain(`"'=HYPERLINK(""x"")\ufffd[2J",psa:9`);
@@ -333,7 +334,8 @@ describe('the umpire command on a small fleet', () => {
       forEachCustomer: true,
     });
     expect((await app.admin.get('/v1/report-schedules')).body.provider).toBe('Example IT');
-    expect((await user.run(...add)).exitCode).toBe(1);
+    const { items } = (await app.admin.get('/v1/report-schedules')).body;
+    expect([await user.json(...add)]).toEqual(items);
     expect((await user.run('schedules')).out).toMatch(/^summary +each customer +month/m);
     const nobody = /The report reaches nobody: no (mail server is set|receiver gets it)\./;
     expect((await user.run('schedules', 'add', 'changes')).out).toMatch(nobody);

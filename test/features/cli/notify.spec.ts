@@ -127,5 +127,14 @@ describe('umpire notify', () => {
       exitCode: 1,
       out: expect.stringContaining('no such mailbox'),
     });
+
+    // Given again, it is tested, and stays although that fails. Other settings are not silently dropped.
+    const again = (...flags: string[]) => user.run('notify', 'it@bakery.example', '--customer', 'Bakery', ...flags);
+    expect(await again()).toMatchObject({ exitCode: 1, out: expect.stringContaining('no such mailbox') });
+    expect(await again('--reports-only')).toMatchObject({
+      exitCode: 1,
+      err: expect.stringContaining('differs in events'),
+    });
+    expect((await app.admin.get('/v1/mail-recipients')).body.items).toMatchObject([{ language: 'de' }]);
   });
 });
