@@ -3,7 +3,7 @@ import type { Approval } from '../access/approvals/approval.entity.ts';
 import { DecideApproval, requesterOf } from '../access/approvals/decide-approval.ts';
 import { WaiveApprovals } from '../access/approvals/waive-approvals.ts';
 import { SubmitJob } from '../changes/engine/plan/submit-job.ts';
-import { JobsStore } from '../changes/engine/records/jobs.store.ts';
+import type { Job } from '../changes/engine/records/job.entity.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { Customers } from '../customers/customers.ts';
@@ -24,6 +24,10 @@ import { CustomerRemovalsStore } from './customer-removals.store.ts';
 export const isAwaited = ({ state, resultId, expiresAt }: Approval, now: Instant): boolean =>
   ['awaiting', 'approved'].includes(state) && resultId === null && now < expiresAt;
 
+/** Somebody who cancels a job wants no further one, even if it was too late for that job. */
+const stopsRemoval = ({ state, cancelRequested }: Job): boolean =>
+  state === 'undone' || state === 'cancelled' || (state === 'done' && cancelRequested);
+
 /**
  * Takes a removal as far as it can go, with the rights and under the name of the person who requested it. Every part is the job or the use
  * case of a single request, and looks at what is left, so it can be repeated after any of them.
@@ -36,7 +40,6 @@ export class ContinueRemoval {
     private readonly storedCustomers: CustomersStore,
     private readonly customers: Customers,
     private readonly clusters: ClustersStore,
-    private readonly jobs: JobsStore,
     private readonly submitJob: SubmitJob,
     private readonly removeCluster: RemoveCluster,
     private readonly access: CustomerAccess,
@@ -54,10 +57,10 @@ export class ContinueRemoval {
     const { approvals, jobs } = await this.store.requestsOf(session, removal);
     const customer = await this.storedCustomers.find(session, caller.scope, id);
     if (!customer) return 'done';
-    const failed = jobs.find(({ state }) => state === 'undone' || state === 'cancelled');
+    const failed = jobs.find(stopsRemoval);
     if (failed) throw refused(failed.finding ? [failed.finding] : []);
     if (jobs.some(({ state }) => state === 'frozen')) return 'waiting';
-    if (jobs.some(({ state }) => state !== 'done') || (await this.isBusy(removal))) return 'running';
+    if (jobs.some(({ state }) => state !== 'done') || (await this.store.isBusy(session, removal))) return 'running';
     await this.decisions.requireRequester(askedBy);
     const notBegun = (requests: readonly PlannedRequest[]) =>
       requests.filter((request) => !jobs.some((job) => job.id === request.id));
@@ -83,16 +86,6 @@ export class ContinueRemoval {
     if (retirements.length > 0) return this.requestNext(caller, retirements, approvals);
     await this.customers.delete(caller, id, '*');
     return 'done';
-  }
-
-  /** Other jobs would block a part. Umpire starts some by itself, such as the update of a standby. */
-  private async isBusy({ id, work }: CustomerRemoval): Promise<boolean> {
-    const arbiterIds = work.retirements.map(({ job }) => job.arbiterId);
-    return (await this.jobs.open(this.database.read)).some(
-      ({ state, customerId, options, clusterId, arbiterId }) =>
-        state !== 'frozen' &&
-        ([customerId, options['customerId']].includes(id) || (clusterId === null && arbiterIds.includes(arbiterId))),
-    );
   }
 
   /** Starts one job. If they need approval, all are requested together. */

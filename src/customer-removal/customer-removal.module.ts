@@ -20,6 +20,7 @@ import { ContinueRemoval } from './continue-removal.ts';
 import { CustomerAccess } from './customer-access.ts';
 import { CustomerRemovalController } from './customer-removal.controller.ts';
 import { CustomerRemovalsStore } from './customer-removals.store.ts';
+import { HostAccess } from './host-access.ts';
 import { PlanRemoval } from './plan-removal.ts';
 import { WatchRemovals } from './watch-removals.ts';
 
@@ -43,6 +44,14 @@ import { WatchRemovals } from './watch-removals.ts';
     OverviewModule,
   ],
   controllers: [CustomerRemovalController],
-  providers: [CustomerRemovalsStore, CustomerAccess, PlanRemoval, BeginRemoval, ContinueRemoval, WatchRemovals],
+  providers: [
+    CustomerRemovalsStore,
+    HostAccess,
+    CustomerAccess,
+    PlanRemoval,
+    BeginRemoval,
+    ContinueRemoval,
+    WatchRemovals,
+  ],
 })
 export class CustomerRemovalModule {}

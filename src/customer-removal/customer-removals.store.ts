@@ -49,6 +49,15 @@ export class CustomerRemovalsStore {
     return { approvals, jobs: await rowsWhere(session, Job, { id: ids }, 'ORDER BY id') };
   }
 
+  /** Whether a job would block a part of it. Umpire starts some by itself, such as the update of a standby. */
+  async isBusy(session: Session, { id, work }: CustomerRemoval): Promise<boolean> {
+    const arbiterIds = work.retirements.map(({ job }) => job.arbiterId);
+    return (await rowsWhere(session, Job, { state: ['queued', 'running'] })).some(
+      ({ customerId, options, clusterId, arbiterId }) =>
+        [customerId, options['customerId']].includes(id) || (clusterId === null && arbiterIds.includes(arbiterId)),
+    );
+  }
+
   awaitingApprovals(session: Session, now: Instant): Promise<Approval[]> {
     const kind = In(['offboard', 'retire-instance', 'waive-approvals']);
     return session.manager.findBy(Approval, { state: 'awaiting', kind, expiresAt: MoreThan(now) });

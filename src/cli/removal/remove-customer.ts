@@ -79,7 +79,8 @@ const begin = async (session: Session, id: string, confirmed: string[], flags: C
   // Without --yes, a person has read the plan.
   const offboard = flags.offboard || !session.flags.yes;
   const begun = await session.umpire.customers.remove(id, { offboard, removePackages, arbiterGone, confirmed });
-  session.terminal.say('If this is interrupted, the removal goes on. To follow it, run the same command again.');
+  const aim = flags.erase ? 'erase the history' : 'follow it';
+  session.terminal.say(`If this is interrupted, the removal goes on. Run the same command again to ${aim}.`);
   return begun as CustomerRemoval;
 };
 

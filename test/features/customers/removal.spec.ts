@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { CustomerRemoval } from '../../../client/umpire.ts';
+import { Leases } from '../../../src/changes/engine/hosts/leases.ts';
 import { startApp, type Agent, type TestApp } from '../app.ts';
 import { created, eventually, FINGERPRINT, startOnboardedApp, type JobsApp } from '../changes/jobs-app.ts';
 import { takeOwnForPrepared } from '../changes/own-instance.ts';
@@ -43,6 +44,14 @@ const addCluster = (customerId: string): Promise<string> => {
     hostKeyFingerprint: FINGERPRINT,
   }));
   return created(app.admin, '/v1/clusters', { customerId, arbiterId, name: 'new', kind: 'corosync', nodes });
+};
+
+/** As if another process were continuing it. @returns what ends that */
+const holdRemoval = async (): Promise<() => Promise<void>> => {
+  const leases = app.umpire.app.get(Leases, { strict: false });
+  await app.tick('continue-removals');
+  const lease = (await leases.acquire(`customer-${app.customerId}`, app.customerId)) ?? expect.fail('it is held');
+  return () => leases.release(lease);
 };
 
 /** Anna has requested it, and it waits for Ben. */
@@ -152,6 +161,16 @@ describe('removing a customer with one request', () => {
     await remove().expect(202);
     expect((await settled()).approvals).toEqual(awaiting);
     expect(await list('approvals?state=awaiting')).toEqual(awaiting);
+  });
+
+  it('stops in a change freeze, and deletes no cluster that still has the key', async () => {
+    const { ben, approval } = await awaitingApproval();
+    const release = await holdRemoval();
+    await app.ended((await ben.post(`${approval}/approve`).expect(200)).body.id);
+    await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
+    await release();
+    expect(await eventually(settled, ({ state }) => state !== 'waiting')).toMatchObject(stoppedBy('service_frozen'));
+    expect(await stateOfCluster()).toBe('registered');
   });
 
   it('stops when the token of its requester is revoked', async () => {
