@@ -57,5 +57,7 @@ export const NOT_PRIVATE: Readonly<Record<string, RegExp>> = {
   'the name that the provider prints on its customers’ reports': /^post \/v1\/report-schedules provider$/,
   'a secret that no answer has: see cli/secrets.spec.ts':
     /^(post \/session\/by-link code|\w+ \/v1\/ssh-credentials(\/\{id\})? privateKey)$/,
+  'the same names, times and keys in a fleet file, and its references to records':
+    /^post \/v1\/fleet\/apply fleet\.((credentials|jumpHosts|arbiters|customers|reportSchedules)\..+|\w+\.(id|customer|cluster|arbiter|cron|timeZone))$/,
   'written by the customer’s nodes': /^post \/v1\/clusters\/\{id\}\/readings /,
 };

@@ -55,6 +55,11 @@ const plantWebhooks = async ({ admin, ours: { customerId } }: World): Promise<vo
     });
     const id = await plant(admin, 'post /v1/webhooks', '', (marker) => ({ format, customerId, ...body(marker) }));
     await plant(admin, 'patch /v1/webhooks/{id}', id, body);
+    await plant(admin, 'post /v1/fleet/apply', '', (marker) => {
+      const { options: given, ...webhook } = body((field) => marker(`fleet.webhooks.${field}`));
+      const asText = { ...given, ...('template' in given && { template: JSON.stringify(given.template) }) };
+      return { fleet: { webhooks: [{ ...webhook, format, customer: customerId, options: asText }] } };
+    });
   }
 };
 
@@ -89,6 +94,13 @@ const plantEverywhere = async (world: World): Promise<string> => {
         .set('If-Match', '*')
         .expect(204);
   }
+  const period = { from: iso(plus(clock.now(), 48 * HOUR_MS)), to: iso(plus(clock.now(), 49 * HOUR_MS)) };
+  await plant(admin, 'post /v1/fleet/apply', '', (marker) => ({
+    fleet: {
+      maintenanceWindows: [{ cluster: clusterId, ...period, reason: marker('fleet.maintenanceWindows.reason') }],
+      rotationSchedules: [{ customer: otherId, ...weekly, reason: marker('fleet.rotationSchedules.reason') }],
+    },
+  }));
   await plant(admin, 'post /v1/freeze', '', reason);
   return otherId;
 };
