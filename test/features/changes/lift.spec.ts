@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { report } from '../../unit/corosync/facts/frames.ts';
 import { told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
-import { startJobsApp, type JobsApp } from './jobs-app.ts';
+import { eventually, startJobsApp, type JobsApp } from './jobs-app.ts';
 import { NODES, prepareRestriction, RESTRICTED, UNRESTRICTED, type Restrictable } from './restrictable.ts';
 
 const [FIRST, SECOND] = NODES;
@@ -113,6 +113,23 @@ describe('a restricted cluster that leaves', () => {
     });
     await cluster.openWindow();
     expect((await removal().expect(200)).body).toMatchObject({ findings: [] });
+    expect(NODES.filter((node) => app.hosts.access.installedOn(node))).toEqual([]);
+  });
+
+  it('goes with its customer only in a window, and then leaves nothing on the nodes', async () => {
+    await startRestricted({ hasWindow: false, isOnboarded: true });
+    const path = `/v1/customers/${app.customerId}/removal`;
+    const remove = () => app.admin.post(path).send({ offboard: true });
+    expect((await remove().expect(409)).body.findings).toContainEqual(
+      expect.objectContaining({ code: 'window_needed' }),
+    );
+    await cluster.openWindow();
+    await remove().expect(202);
+    const { body } = await eventually(
+      () => app.admin.get(path),
+      (answer) => answer.body.state !== 'running',
+    );
+    expect(body).toMatchObject({ state: 'done', deletedClusters: [{ findings: [] }] });
     expect(NODES.filter((node) => app.hosts.access.installedOn(node))).toEqual([]);
   });
 

@@ -134,6 +134,21 @@ onEachDatabase('invitations', (start) => {
     expect(await statesOf(bystander)).toEqual(['open']);
   });
 
+  it('removing a customer ends its invitations and tunnels, and says what stays on the host', async () => {
+    await using node = await CallingNode.start('pve-1');
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    const [customerId, stayingId] = [await app.customer('Leaving'), await app.customer('Staying')];
+    const { lines } = await invite(customerId);
+    await invite(stayingId);
+    await node.paste(lines[0]!);
+    expect(await user.run('remove', '--customer', 'Leaving', '--yes')).toMatchObject({
+      exitCode: 0,
+      err: expect.stringMatching(/Delete 1 open invitation, 1 tunnel[^]*pve-1 keeps trying to connect/),
+    });
+    expect([await reasonsOf(customerId), await statesOf(stayingId)]).toEqual([['requested'], ['open']]);
+    expect((await app.admin.get(`/v1/tunnels?customerId=${customerId}`).expect(200)).body.items).toEqual([]);
+  });
+
   it('lists whole invitations page by page, also those that have expired', async () => {
     const customerId = await app.customer('Gemini');
     const [older, newer] = [await invite(customerId), await invite(customerId)];
