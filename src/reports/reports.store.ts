@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, LessThan, LessThanOrEqual, Not } from 'typeorm';
+import { In, IsNull, LessThan, LessThanOrEqual, Not, Raw } from 'typeorm';
 import type { Undelivered } from '../kernel/findings/reports.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
@@ -39,7 +39,9 @@ export class ReportsStore {
 
   /** The longest waiting first. */
   due(session: Session, now: Instant, isAboutFleet: boolean, limit: number): Promise<Report[]> {
-    const where = { dueAt: LessThanOrEqual(now), customerId: isAboutFleet ? IsNull() : Not(IsNull()) };
+    // With the index of customers, SQLite would read every report about the fleet.
+    const customerId = Raw((id) => `(${id} || '') IS ${isAboutFleet ? '' : 'NOT '}NULL`);
+    const where = { dueAt: LessThanOrEqual(now), customerId };
     return session.manager.find(Report, { where, order: { dueAt: 'ASC', id: 'ASC' }, take: limit });
   }
 

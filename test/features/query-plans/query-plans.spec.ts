@@ -108,7 +108,8 @@ onEachDatabase('the history is read through indexes', (start) => {
       for (const kind of reportOptions.kind.options)
         for (const customerId of [world.ours.customerId, undefined]) {
           statements.causedBy(`the report ${kind}`);
-          const report = await ask(app.admin, { kind, format: 'json', customerId, ...period });
+          const format = kind === 'audit' ? 'zip' : 'json';
+          const report = await ask(app.admin, { kind, format, customerId, ...period });
           expect(await ended(app.admin, report)).toMatchObject({ state: 'done' });
         }
     });

@@ -7,6 +7,8 @@ import type { Statement } from './statements.ts';
 const ALLOWED: readonly RegExp[] = [
   // TypeORM's condition for an empty list. No row is read.
   /\b0=1\b/,
+  // The check of readiness, which reads the last row of each table.
+  /^SELECT \(SELECT max\(rowid\) FROM \w+\)(, \(SELECT max\(rowid\) FROM \w+\))*$/,
   // Only at the start, and deliveries are deleted after 30 days.
   /^UPDATE "deliveries" SET "claim"/,
   // The filter `scheduledTests`. Before its page is full it skips only the tests that ran as jobs, which few do any more.
