@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable, Logger, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
+import { AuditStore } from '../audit/audit.store.ts';
 import { FollowRestoredHosts } from '../certificates/follow-restored-hosts.ts';
 import { isInFuture } from '../kernel/clock-change.ts';
 import { NOTHING_REMEMBERED } from './rules/progress.ts';
@@ -57,6 +58,7 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
     private readonly freezes: FreezeStore,
     private readonly ends: JobEnds,
     private readonly restored: FollowRestoredHosts,
+    private readonly audit: AuditStore,
     private readonly queue: WorkQueue,
     @Inject(CLOCK) private readonly clock: Clock,
     private readonly loops: Loops,
@@ -71,6 +73,12 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
       process: (_, { signal }) => this.pass(signal).then(() => 'done'),
     });
     this.ends.listen((job) => void this.afterJob(job.clusterId ?? job.instanceId ?? ''));
+    // A window may be over before a waiting renewal is evaluated again.
+    this.audit.follow(async (tx, { kind, data }) => {
+      if (kind !== 'maintenance.planned') return;
+      const { clusterId, arbiterId } = data;
+      await this.renewals.recheckSchedule(tx, { clusterId, arbiterId, customerId: null }, this.clock.now());
+    });
     this.restored.listen(async (tx, targetId) => {
       await this.renewals.recheck(tx, targetId, this.clock.now());
       tx.afterCommit(

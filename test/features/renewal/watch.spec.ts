@@ -227,7 +227,7 @@ onEachDatabase('automatic renewal', (start) => {
     expect(await app.renewal()).toMatchObject({ waitsFor: 'schedule', readyAt: iso(plus(clock.now(), 20 * HOUR_MS)) });
   });
 
-  it('begins during a maintenance window for the target', { tags: 'thorough' }, async () => {
+  it('begins during a maintenance window for the target, which it notices at once', async () => {
     const schedule = { cron: '0 3 1 1 *', timeZone: 'UTC', durationMinutes: 60, reason: 'New year' };
     await app.admin.post('/v1/rotation-schedules').send(schedule).expect(201);
     await untilDue();
@@ -240,7 +240,6 @@ onEachDatabase('automatic renewal', (start) => {
       to: iso(plus(app.clock.now(), 3 * HOUR_MS)),
     };
     await created(app.admin, '/v1/maintenance-windows', { ...window, reason: 'New disks' });
-    app.clock.advance(11 * MINUTE_MS);
     await app.pass();
     expect(await app.renewal()).toMatchObject({ waitsFor: 'schedule', readyAt: window.from });
     app.clock.advance(HOUR_MS);
