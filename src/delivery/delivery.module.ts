@@ -4,6 +4,7 @@ import { AlertsModule } from '../alerts/alerts.module.ts';
 import { CampaignsModule } from '../campaigns/campaigns.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { IncidentsModule } from '../incidents/incidents.module.ts';
 import { OnboardingsModule } from '../onboardings/onboardings.module.ts';
@@ -49,6 +50,7 @@ import { Webhooks } from './webhooks.ts';
 @Module({
   imports: [
     CustomersModule,
+    ArbitersModule,
     ApprovalsModule,
     CertificatesModule,
     JobsModule,

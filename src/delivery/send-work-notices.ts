@@ -7,6 +7,7 @@ import { CampaignsStore } from '../campaigns/campaigns.store.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { ReadOnboarding } from '../onboardings/read-onboarding.ts';
@@ -29,6 +30,7 @@ export class SendWorkNotices implements OnModuleInit {
   constructor(
     private readonly audit: AuditStore,
     private readonly jobs: JobsStore,
+    private readonly arbiters: ArbitersStore,
     private readonly onboardings: ReadOnboarding,
     private readonly certificates: CertificatesStore,
     private readonly campaigns: CampaignsStore,
@@ -50,7 +52,7 @@ export class SendWorkNotices implements OnModuleInit {
   private async newsIn(tx: Transaction, { kind, data }: AuditEvent): Promise<WorkNews[]> {
     if (kind === 'job.ended' || kind === 'job.cancelled' || kind === 'job.abandoned') {
       const job = await this.jobs.find(tx, EVERYTHING, data.jobId);
-      return job ? this.newsOfJob(tx, job) : [];
+      return job ? this.newsOfJob(tx, { ...job, customerId: await this.customerOf(tx, job) }) : [];
     }
     if (kind === 'campaign.done' || kind === 'campaign.stopped' || kind === 'campaign.aborted') {
       const campaign = await this.campaigns.find(tx, EVERYTHING, data.campaignId);
@@ -61,6 +63,12 @@ export class SendWorkNotices implements OnModuleInit {
     return approval ? [approvalRequested(approval)] : [];
   }
 
+  /** The renewal of a customer's own qnetd is the provider's job, but that customer's news. */
+  private async customerOf(tx: Transaction, { kind, customerId, instanceId }: Job): Promise<string | null> {
+    if (kind !== 'rotate' || customerId !== null || instanceId === null) return customerId;
+    return (await this.arbiters.findInstance(tx, instanceId))?.customerId ?? null;
+  }
+
   private async newsOfJob(tx: Transaction, job: Job): Promise<WorkNews[]> {
     // One that is cancelled while it runs ends later, after its undo.
     if (job.state === 'queued' || job.state === 'running') return [];
@@ -69,9 +77,10 @@ export class SendWorkNotices implements OnModuleInit {
     // Only now, because an undo would bring the old certificates back.
     const renewed = job.kind === 'rotate' ? await this.certificates.allOfJob(tx, EVERYTHING, job.id) : [];
     const onboardingId = await this.onboardings.finishedBy(tx, job);
+    const installed = renewed.filter(({ state }) => state === 'installed');
     return [
       jobEnded(job),
-      ...renewed.filter(({ state }) => state === 'installed').map((one) => certificateRenewed(one)),
+      ...installed.map((one) => certificateRenewed({ ...one, customerId: job.customerId })),
       ...(onboardingId === null ? [] : [onboardingDone(onboardingId, job)]),
     ];
   }

@@ -1,6 +1,8 @@
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
+import { Steps } from '../../../src/changes/engine/steps.ts';
 import { webhookMessage } from '../../../src/delivery/messages.schema.ts';
+import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { NOTICE_EVENTS, WORK_EVENTS } from '../../../src/kernel/notice.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';
 import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
@@ -119,6 +121,26 @@ onEachDatabase('webhooks for work', (start) => {
 });
 
 describe('webhooks for work', () => {
+  it('name the customer of an own qnetd, and tell that customer of its renewal', async () => {
+    const app = closing(await startOnboardedApp(WISHES));
+    // No real qnetd is listening.
+    vi.spyOn(app.umpire.app.get(Steps, { strict: false }).named('probe-qnetd'), 'do').mockResolvedValue(null);
+    const { customerId, arbiterId } = app;
+    await app.database.write((tx) => tx.manager.update(QnetdInstance, { arbiterId }, { customerId }));
+    const all = await subscribe(app);
+    const own = await subscribe(app, { customerId });
+    const stranger = await subscribe(app, { customerId: await app.customer('Stranger') });
+    await app.ended(await created(app.admin, '/v1/jobs', { kind: 'rotate', arbiterId, options: { customerId } }, 202));
+    const customer = { id: customerId, name: 'The customer' };
+    const expected = (arbiter: object | null) => [
+      { type: 'job.ended', data: { kind: 'rotate', state: 'done', customer, arbiter } },
+      { type: 'certificate.renewed', data: { purpose: 'server', customer, arbiter } },
+    ];
+    expect(await all()).toMatchObject(expected({ name: 'north' }));
+    expect(await own()).toMatchObject(expected(null));
+    expect(await stranger()).toEqual([]);
+  });
+
   it('tell of a job that was undone, with the code of its finding', async () => {
     const app = closing(await startJobsApp(WISHES));
     const messages = await subscribe(app);
