@@ -51,17 +51,16 @@ describe('umpire notify', () => {
     expect(await user.run('notify', 'remove', 'gotify', '--yes')).toMatchObject({ exitCode: 0, err: WARNING });
   });
 
-  it('offers the monthly test for Teams, with a command that switches it on', async () => {
+  it('tests a workflow of Teams every month, until that is switched off', async () => {
     web.answer = (response) => void response.writeHead(202).end();
-    const { err } = await user.run('notify', `${url}/workflow`, '--format', 'teams');
-    const offered = /90 days.*: umpire (.*)/.exec(err)?.[1]?.split(' ') ?? [];
+    await user.run('notify', `${url}/workflow`, '--format', 'teams');
     const isOn = async () => JSON.parse((await user.run('notify', 'list', '--json')).out).items[0].monthlyTest;
-    expect(await isOn()).toBe(false);
-    expect(await user.run(...offered)).toMatchObject({ exitCode: 0 });
     expect(await isOn()).toBe(true);
     expect((await user.run('export')).out).toContain('monthlyTest: true');
     await user.run('notify', 'monthly-test', 'teams', 'off');
     expect(await isOn()).toBe(false);
+    expect(await user.run('notify', 'monthly-test', 'teams', 'on')).toMatchObject({ exitCode: 0 });
+    expect(await isOn()).toBe(true);
     await user.run('notify', 'remove', 'teams', '--yes');
   });
 
