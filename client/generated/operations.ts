@@ -61,7 +61,7 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `clients`. */
     allClients: (id: Ref, query?: T.ArbitersClientsData['query'], options?: CallOptions) =>
       connection.all<T.ArbiterClientPage['items'][number]>('/v1/arbiters/{id}/clients', { ...options, refs: [id], query }),
-    /** Register an arbiter. Afterwards, a `prepare-arbiter` job starts a qnetd on it. Needs the scope `admin`. */
+    /** Register an arbiter. Afterwards, a `prepare-arbiter` job starts a qnetd on it. An onboarding starts that job by itself. Needs the scope `admin`. */
     create: (body: T.NewArbiter, options?: CallOptions) =>
       connection.json<T.Arbiter>('POST', '/v1/arbiters', { ...options, body }),
     /** Delete an arbiter. Refused while it has clusters or a running qnetd. For a host that is gone, use `arbiters.forget`. Needs the scope `admin`. */
@@ -599,7 +599,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Continue an onboarding. Reads the nodes, registers the cluster, starts the customer’s qnetd if there is none, and makes the plan, as far as that is possible now. Repeating it is harmless. Needs the scope `operate`. */
     continue: (id: Ref, body: T.OnboardingInput = {}, options?: CallOptions) =>
       connection.json<T.Onboarding>('POST', '/v1/onboardings/{id}/continue', { ...options, refs: [id], body }),
-    /** Begin to onboard a cluster. Give the address of a node, ask for an invitation, or name a waiting cluster. A new customer needs the scope `admin`. If an unfinished onboarding has the same node or cluster, you get that one. Needs the scope `operate`. */
+    /** Begin to onboard a cluster. Give the address of a node, ask for an invitation, or name a waiting cluster. A new customer needs the scope `admin`. If an earlier onboarding has the same node or cluster, you get that one, while it is unfinished or its cluster has the vote. Needs the scope `operate`. */
     create: (body: T.NewOnboarding = {}, options?: CallOptions) =>
       connection.json<T.Onboarding>('POST', '/v1/onboardings', { ...options, body }),
     /** Delete an onboarding. Its invitations are revoked. Its customer, cluster, tunnels and job stay as they are. Needs the scope `operate`. */
@@ -744,7 +744,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.Permit>('POST', '/v1/restrictions/permits', { ...options, body }),
   },
   rotationSchedules: {
-    /** Limit renewals to certain hours. Applies to one customer, cluster or arbiter. Needs the scope `operate`. */
+    /** Limit renewals to certain hours. Applies to one customer, cluster or arbiter. For the whole fleet, leave out `customerId`, `clusterId` and `arbiterId`. Needs the scope `operate`. */
     create: (body: T.NewRotationSchedule, options?: CallOptions) =>
       connection.json<T.RotationSchedule>('POST', '/v1/rotation-schedules', { ...options, body }),
     /** Delete a rotation schedule. Without a schedule, renewals may begin at any time. Needs the scope `operate`. */
@@ -886,7 +886,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.WaitingClusters>('GET', '/v1/waiting-clusters', { ...options, query }),
   },
   webhooks: {
-    /** Add a webhook. In the format `umpire`, it gets a signed `WebhookMessage` for each event. Needs the scope `admin`. */
+    /** Add a webhook. In the format `umpire`, it gets a signed `WebhookMessage` for each event. A receiver at a private address needs its range in the setting `UMPIRE_WEBHOOK_ALLOW`. Needs the scope `admin`. */
     create: (body: T.NewWebhook, options?: CallOptions) =>
       connection.json<T.RepeatedWebhook | T.WebhookWithSecret>('POST', '/v1/webhooks', { ...options, body }),
     /** Delete a webhook. Pending deliveries are not sent. Needs the scope `admin`. */

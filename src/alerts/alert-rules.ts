@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
@@ -11,7 +12,7 @@ import type { Page, PageRequest } from '../platform/database/page.ts';
 import { ruleValues, type ShownRule } from './alert-rules.schema.ts';
 import { AlertRulesStore, ownerKey } from './alert-rules.store.ts';
 import { alertRule, type AlertRuleName, type RuleSettings } from './rules/rule.ts';
-import { canBeSetForCustomer, rulesInForce } from './rules/settings.ts';
+import { canBeSetForCustomer, rulesInForce, settingsOf } from './rules/settings.ts';
 import { WatchedStore } from './watched.store.ts';
 import type { ChangedValues } from '../audit/rules/values.ts';
 
@@ -67,6 +68,7 @@ export class AlertRules {
     await this.database.write(async (tx) => {
       const before = await this.settings.findToChange(tx, rule, customerId);
       if (ifMatch !== undefined) requireMatch(ifMatch, before?.version ?? 0);
+      if (before && isDeepStrictEqual(settingsOf(before), settingsOf(asked))) return;
       const version = (before?.version ?? 0) + 1;
       const updatedAt = this.clock.now();
       const values = await this.valuesOfChange(tx, rule, customerId, () =>
@@ -124,7 +126,7 @@ export class AlertRules {
 }
 
 /** The customer and the MSP share each alert, so a customer must not be able to disable, delay or downgrade it. */
-const requireSettable = ({ scope }: Caller, rule: AlertRuleName, customerId: string | null): void => {
+export const requireSettable = ({ scope }: Caller, rule: AlertRuleName, customerId: string | null): void => {
   if (scope.kind === 'customer')
     throw forbidden('forbidden', { detail: 'A customer’s token can read alert rules, but not change them.' });
   if (customerId !== null && !canBeSetForCustomer(alertRule(rule))) throw unprocessable('rule_of_arbiters');

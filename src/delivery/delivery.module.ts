@@ -42,6 +42,7 @@ import { HearTickets } from './tickets/hear-tickets.ts';
 import { KeepTickets } from './tickets/keep-tickets.ts';
 import { TicketsController } from './tickets/tickets.controller.ts';
 import { TicketsStore } from './tickets/tickets.store.ts';
+import { CheckReceiver } from './check-receiver.ts';
 import { WebhookSecrets } from './webhook-secrets.ts';
 import { WebhooksController } from './webhooks.controller.ts';
 import { WebhooksStore } from './webhooks.store.ts';
@@ -68,6 +69,7 @@ import { Webhooks } from './webhooks.ts';
   ],
   providers: [
     WebhooksStore,
+    CheckReceiver,
     WebhookSecrets,
     Webhooks,
     MailRecipientsStore,
@@ -102,6 +104,15 @@ import { Webhooks } from './webhooks.ts';
     HearTickets,
     RepeatIncidents,
   ],
-  exports: [EnqueueNotice, DeliveryOutcomes, NoticeAttachments, FindSilence, PacesStore, Webhooks, MailRecipients],
+  exports: [
+    EnqueueNotice,
+    DeliveryOutcomes,
+    NoticeAttachments,
+    FindSilence,
+    PacesStore,
+    Webhooks,
+    CheckReceiver,
+    MailRecipients,
+  ],
 })
 export class DeliveryModule {}

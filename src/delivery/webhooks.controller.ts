@@ -42,7 +42,7 @@ export class WebhooksController {
   @Operation(
     'webhooks.create',
     'Add a webhook',
-    'In the format `umpire`, it gets a signed `WebhookMessage` for each event.',
+    'In the format `umpire`, it gets a signed `WebhookMessage` for each event. A receiver at a private address needs its range in the setting `UMPIRE_WEBHOOK_ALLOW`.',
   )
   @Answers(201, 'The webhook with its signing secret, which is shown only once.', webhookWithSecretSchema)
   @AnswersRepeat('name and customer', repeatedWebhookSchema)

@@ -1,19 +1,17 @@
-import { isDeepStrictEqual } from 'node:util';
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
-import { conflict, invalid, notFound } from '../kernel/refusal.ts';
+import { conflict, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
-import { shownUrl, webhookUrl } from '../kernel/webhook-url.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7, randomWebhookSecret } from '../platform/crypto/random.ts';
 import type { Secret } from '../platform/crypto/secret.ts';
 import { alreadyExists, createOnce, lockCreation, type Created } from '../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { mapPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { WebhookTargets } from '../platform/webhook/webhook-target.ts';
+import { CheckReceiver } from './check-receiver.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import { auditOwnerOf, type Webhook, type WebhookWithUrl } from './webhook.entity.ts';
 import { WebhookSecrets } from './webhook-secrets.ts';
@@ -22,7 +20,7 @@ import { WebhooksStore } from './webhooks.store.ts';
 import { ForgetReceiver } from './forget-receiver.ts';
 import { ALARMS } from './rules/notice.ts';
 import { FORMATS } from './rules/receivers/formats.ts';
-import { isSameReceiver, requireWorkable, type Receiver } from './receiver-settings.ts';
+import { isSameReceiver } from './receiver-settings.ts';
 
 export interface WebhookWithSecret {
   readonly webhook: WebhookWithUrl;
@@ -40,7 +38,7 @@ export class Webhooks {
     private readonly webhooks: WebhooksStore,
     private readonly deliveries: DeliveriesStore,
     private readonly customers: CustomersStore,
-    private readonly targets: WebhookTargets,
+    private readonly check: CheckReceiver,
     private readonly secrets: WebhookSecrets,
     private readonly forgetReceiver: ForgetReceiver,
     private readonly audit: AuditStore,
@@ -79,10 +77,7 @@ export class Webhooks {
     // Microsoft may switch off a workflow of Teams that gets no message for 90 days.
     const { name, events, format, options = {}, credential = null, monthlyTest = format === 'teams' } = asked;
     const customerId = ownerFor(caller, asked.customerId);
-    // The MSP has allowed internal ranges for itself, not for its customers.
-    const mayBeInside = caller.scope.kind === 'all';
-    const url = await this.checkUrl(asked.url, mayBeInside);
-    requireWorkable({ url, format, options }, credential, events);
+    const { url, mayBeInside } = await this.check.ofNew(caller, asked);
     const id = caller.newResourceId ?? randomUUIDv7();
     const secret = randomWebhookSecret();
     const now = this.clock.now();
@@ -135,10 +130,9 @@ export class Webhooks {
     change: WebhookChange,
   ): Promise<WebhookWithUrl> {
     // First of all, so that callers without access to this webhook get a 404, whatever the URL.
-    const { url, mayBeInside } = await this.get(caller, id);
-    const { url: given = shownUrl(url) } = change;
+    const stored = await this.get(caller, id);
     // Outside the transaction, because it waits for DNS.
-    const newUrl = given === shownUrl(url) ? null : await this.checkUrl(given, mayBeInside);
+    const newUrl = await this.check.newUrl(stored, change);
     return this.database.write(async (tx) => {
       await lockCreation(tx, 'webhook');
       const before = await this.get(caller, id, tx);
@@ -147,11 +141,7 @@ export class Webhooks {
       const twins = await this.webhooks.twinsOf(tx, { ...before, name });
       // Duplicates that are stored already can still be edited.
       if (twins[0] && twins.every((twin) => twin.id !== id)) throw alreadyExists('webhook', twins[0], []);
-      const { format = before.format, options = format === before.format ? before.options : {} } = change;
-      const receiver = { url: newUrl ?? before.url, format, options };
-      if (receiver.url === '') throw invalid('invalid_webhook_url');
-      const credential = change.credential === undefined ? this.keptCredential(before, receiver) : change.credential;
-      requireWorkable(receiver, credential, events);
+      const { receiver, credential } = this.check.changed(before, change, newUrl);
       if (!isSameReceiver(before, receiver)) await this.forgetReceiver.run(tx, id);
       const after: WebhookWithUrl = {
         ...before,
@@ -200,23 +190,6 @@ export class Webhooks {
       return after;
     });
     return { webhook, secret };
-  }
-
-  /** Otherwise an administrator could learn a stored credential by changing the URL or the template. */
-  private keptCredential(before: WebhookWithUrl, after: Receiver): string | null {
-    const kept = this.secrets.credentialOf(before);
-    const isSame = isSameReceiver(before, after) && isDeepStrictEqual(before.options.template, after.options.template);
-    if (kept.ok && (kept.value === null || isSame)) return kept.value?.reveal() ?? null;
-    throw invalid('invalid_webhook_format', { detail: 'Send the credential again, or null to remove it.' });
-  }
-
-  /** Reports at once what would fail at the first delivery. Each delivery checks again, because DNS answers change. */
-  private async checkUrl(text: string, mayBeInside: boolean): Promise<string> {
-    const read = webhookUrl(text);
-    if (!read.ok) throw invalid(read.findings);
-    const found = await this.targets.find(read.value, mayBeInside);
-    if (!found.ok) throw invalid(found.findings);
-    return read.value.href;
   }
 
   private async requireRoom(tx: Transaction, { scope }: Caller, customerId: string): Promise<void> {

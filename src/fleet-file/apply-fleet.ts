@@ -74,6 +74,7 @@ export class ApplyFleet {
   private async compare(caller: Caller, { fleet: file, confirmed }: FleetToApply) {
     const fleet = new Comparison(caller, await this.state.run(caller), this.use);
     compareFleet(fleet, file, this.clock.now());
+    await fleet.check();
     const jobs = fleet.jobs.toSorted((a, b) => Number(a.moveTo !== undefined) - Number(b.moveTo !== undefined));
     const lines = new Set(confirmed);
     const unseen = confirmed && [...fleet.changes, ...jobs].find((change) => !lines.has(lineOf(change)));

@@ -1,10 +1,14 @@
 import { customerChange, newCustomer } from '../customers/customers.schema.ts';
+import { requireApprovalsWaived } from '../customers/requires-approval.ts';
 import { arbiterChange, newArbiter } from '../inventory/arbiters/arbiters.schema.ts';
+import { checkCredential } from '../inventory/hosts/check-credential.ts';
 import { credentialChange, newCredential } from '../inventory/hosts/hosts.schema.ts';
 import { jumpHostChange, newJumpHost } from '../inventory/jump-hosts/jump-hosts.schema.ts';
-import { newWindow } from '../inventory/maintenance/maintenance.schema.ts';
+import { periodOf } from '../inventory/maintenance/maintenance-windows.ts';
+import { newWindow, type NewWindow } from '../inventory/maintenance/maintenance.schema.ts';
 import { versionTag } from '../kernel/expected-version.ts';
 import { info } from '../kernel/finding.ts';
+import { reasonFor } from '../kernel/own-words.ts';
 import { parseInstant, type Instant } from '../kernel/time.ts';
 import { compareClusters } from './compare-clusters.ts';
 import { compareReportSchedules, compareRotationSchedules } from './compare-schedules.ts';
@@ -68,6 +72,9 @@ const compareCustomer = (
       externalRefs: refsDiffer ? externalRefs : undefined,
       requiresApproval: requiresApproval === present.requiresApproval ? undefined : requiresApproval,
     }),
+    // A customer's token gets another refusal, because it may not waive them either.
+    check: (change) =>
+      change.requiresApproval === false && caller.scope.kind === 'all' && requireApprovalsWaived(present),
     send: (change) => use.customers.change(caller, present.id, versionTag(present.version), change),
   });
   return { id: present.id };
@@ -85,6 +92,7 @@ const compareCredential = (fleet: Comparison, access: HostAccess, wanted: FleetE
       needs: 'admin',
       schema: credentialChange,
       body: () => ({ user, isShared: shared }),
+      check: (change) => checkCredential(present.customerId, change),
       send: (change) => use.credentials.change(caller, present.id, versionTag(present.version), change),
     });
   const key = privateKey === undefined ? { generate: true as const } : { privateKey };
@@ -92,6 +100,7 @@ const compareCredential = (fleet: Comparison, access: HostAccess, wanted: FleetE
     needs: 'admin',
     schema: newCredential,
     body: () => ({ name, user, customerId: owner?.id, isShared: shared, ...key }),
+    check: (body) => checkCredential(owner?.id ?? null, body),
     send: async (body) => {
       const made = await use.credentials.create(caller, body);
       if (privateKey === undefined) access.tellKey(made);
@@ -168,21 +177,33 @@ const compareArbiter = (fleet: Comparison, access: HostAccess, wanted: FleetEntr
 };
 
 const compareWindows = (fleet: Comparison, file: Fleet, now: Instant): void => {
-  const known = new Set(
-    fleet.state.rows.windows.map((one) => `${one.clusterId ?? one.arbiterId ?? one.customerId} ${one.from} ${one.to}`),
+  const { caller, use } = fleet;
+  const stored = Map.groupBy(
+    fleet.state.rows.windows,
+    (one) => `${one.clusterId ?? one.arbiterId ?? one.customerId} ${one.from} ${one.to}`,
   );
+  const listed = new Set<string>();
   fleet.each('maintenanceWindows', file.maintenanceWindows, ({ from, to, reason, ...subject }) => {
     const { field, record } = fleet.subject(subject);
     const what = `maintenance window of ${subject.cluster ?? subject.arbiter ?? subject.customer} from ${from}`;
     const key = `${record?.id} ${parseInstant(from)} ${parseInstant(to)}`;
     if ((parseInstant(to) ?? Infinity) <= now) return void fleet.findings.push(info('fleet_window_over', what));
-    if (known.has(key)) return;
-    known.add(key);
-    fleet.add(what, {
-      needs: 'operate',
+    if (listed.has(key)) return;
+    listed.add(key);
+    const [present, twin] = stored.get(key) ?? [];
+    const request = {
+      needs: 'operate' as const,
       schema: newWindow,
       body: () => ({ [field]: record?.id, from, to, reason }),
-      send: (body) => fleet.use.windows.plan(fleet.caller, body),
-    });
+      check: (body: NewWindow) => periodOf(body, now),
+      send: async (body: NewWindow) => {
+        if (present) await use.windows.end(caller, present.id, versionTag(present.version));
+        return use.windows.plan(caller, body);
+      },
+    };
+    if (!present) fleet.add(what, request);
+    // A window can only be replaced, and one that has begun stays on record as it is.
+    else if (present.from > now && !twin)
+      fleet.change(what, differences({ reason }, { reason: reasonFor(caller.scope, present) }), request);
   });
 };

@@ -1,5 +1,7 @@
 import { mayDo } from '../access/rules/permission.ts';
 import { versionTag } from '../kernel/expected-version.ts';
+import { nameKey } from '../kernel/folded.ts';
+import { reasonFor } from '../kernel/own-words.ts';
 import type { TokenScope } from '../kernel/token-scopes.ts';
 import { newSchedule } from '../renewal/rotation-schedules.schema.ts';
 import { formatFor } from '../reports/archive/check-request.ts';
@@ -27,6 +29,7 @@ class Schedules {
   private readonly stored: ReadonlyMap<string, StoredSchedule[]>;
   private readonly known: Set<string>;
   private readonly listed = new Map<string, { what: string; entry: string; texts: Set<string> }>();
+  private readonly twins = new Map<string, { entry: string; text: string; isNew: boolean }>();
 
   constructor(
     private readonly fleet: Comparison,
@@ -37,14 +40,29 @@ class Schedules {
     this.known = new Set(stored.map(({ subject, text }) => `${subject} ${text}`));
   }
 
-  /** Notes a schedule of the file. @returns whether it must be added */
-  list(what: string, { subject, text }: Schedule): boolean {
-    this.listed.getOrInsert(subject, { what, entry: this.fleet.entry, texts: new Set() }).texts.add(text);
-    return this.known.size < this.known.add(`${subject} ${text}`).size;
+  /**
+   * Notes a schedule of the file.
+   * @param sameBy what makes two schedules of one subject the same for their use case, which then refuses the second
+   * @returns whether it must be added
+   */
+  list(what: string, { subject, text }: Schedule, sameBy: string): boolean {
+    const { entry } = this.fleet;
+    this.listed.getOrInsert(subject, { what, entry, texts: new Set() }).texts.add(text);
+    const isNew = this.known.size < this.known.add(`${subject} ${text}`).size;
+    const first = this.twins.getOrInsert(`${subject} ${sameBy}`, { entry, text, isNew });
+    // Twins that are stored already stay.
+    if (first.text !== text && (first.isNew || isNew))
+      throw this.fleet.refusal(`Both set the same ${what}. Keep one of them.`, first.entry);
+    return isNew;
   }
 
-  /** The stored schedules of this subject that the file does not have. Call it after the whole file was compared. */
-  replacedOf(subject: string): StoredSchedule[] {
+  /** Call it after the whole file was compared. */
+  replacedIds(subject: string): string[] {
+    return this.replacedOf(subject).map(({ id }) => id);
+  }
+
+  /** The stored schedules of this subject that the file does not have. */
+  private replacedOf(subject: string): StoredSchedule[] {
     return (this.stored.get(subject) ?? []).filter(({ text }) => !this.listed.get(subject)?.texts.has(text));
   }
 
@@ -61,24 +79,30 @@ class Schedules {
 const hoursOf = (one: { cron: string; timeZone: string; durationMinutes: number }): string =>
   `at ${one.cron.trim()} in ${one.timeZone} for ${one.durationMinutes} minutes`;
 
+const rotationText = (one: Parameters<typeof hoursOf>[0], reason: string): string =>
+  `${hoursOf(one)} (${reason.normalize()})`;
+
 export const compareRotationSchedules = (fleet: Comparison, { rotationSchedules }: Fleet): void => {
   const { caller, use } = fleet;
   const stored = fleet.state.rows.rotationSchedules.map((one) => ({
     id: one.id,
     subject: one.clusterId ?? one.arbiterId ?? one.customerId ?? '',
-    text: hoursOf(one),
+    text: rotationText(one, reasonFor(caller.scope, one)),
     remove: () => use.rotationSchedules.delete(caller, one.id, versionTag(one.version)),
   }));
   const schedules = new Schedules(fleet, 'operate', stored);
   fleet.each('rotationSchedules', rotationSchedules, ({ customer, cluster, arbiter, ...hours }) => {
     const { field, record } = fleet.subject({ customer, cluster, arbiter });
     const what = `rotation schedule of ${cluster ?? arbiter ?? customer ?? 'everything'}`;
-    if (!schedules.list(what, { subject: record?.id ?? '', text: hoursOf(hours) })) return;
-    fleet.add(`${what} ${hoursOf(hours)}`, {
+    const subject = record?.id ?? '';
+    const text = rotationText(hours, hours.reason);
+    if (!schedules.list(what, { subject, text }, nameKey(hoursOf(hours)))) return;
+    fleet.add(`${what} ${text}`, {
       needs: 'operate',
       schema: newSchedule,
       body: () => ({ [field]: record?.id, ...hours }),
-      send: (body) => use.rotationSchedules.create(caller, body),
+      check: (body) => use.rotationSchedules.requireOpening(body),
+      send: (body) => use.rotationSchedules.create(caller, body, schedules.replacedIds(subject)),
     });
   });
   schedules.removeReplaced();
@@ -122,19 +146,18 @@ export const compareReportSchedules = (fleet: Comparison, { reportSchedules }: F
     const owner = fleet.owner(customer);
     const whose = customer ?? (given.forEachCustomer ? 'each customer' : 'all customers');
     const what = `schedule of the report ${given.kind} of ${whose} for each ${given.covers}`;
-    const wanted = { ...fleet.parsed(what, newReportSchedule, given), format: formatFor(caller, given) };
+    const format = given.format ?? formatFor(caller, given);
+    const wanted = { ...fleet.parsed(what, newReportSchedule, given), format };
     const subject = subjectOf(owner?.id ?? null, wanted);
     const same = `${subject} ${reportText(wanted)}`;
     wanted.provider ??= providers.get(providers.has(same) ? same : subject);
-    if (!schedules.list(what, { subject, text: reportText(wanted) })) return;
+    if (!schedules.list(what, { subject, text: reportText(wanted) }, `${format} ${wanted.language}`)) return;
     fleet.add(`${what} ${reportText(wanted)}`, {
       needs: 'report',
       schema: newReportSchedule,
       body: () => ({ ...wanted, customerId: owner?.id }),
-      send: (body) => {
-        const replacedIds = schedules.replacedOf(subject).map(({ id }) => id);
-        return use.reportSchedules.create(caller, body, replacedIds);
-      },
+      check: (body) => use.reportSchedules.check(caller, body),
+      send: (body) => use.reportSchedules.create(caller, body, schedules.replacedIds(subject)),
     });
   });
   schedules.removeReplaced();

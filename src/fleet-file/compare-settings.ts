@@ -1,5 +1,6 @@
 import { mayDo } from '../access/rules/permission.ts';
 import { newRuleSettings } from '../alerts/alert-rules.schema.ts';
+import { requireSettable } from '../alerts/alert-rules.ts';
 import { alertRule, type RuleSettings } from '../alerts/rules/rule.ts';
 import { settingsOf } from '../alerts/rules/settings.ts';
 import { newWebhook, webhookChange } from '../delivery/webhooks.schema.ts';
@@ -7,8 +8,9 @@ import { versionTag } from '../kernel/expected-version.ts';
 import { info } from '../kernel/finding.ts';
 import { parseJson } from '../kernel/json.ts';
 import { newPolicy } from '../renewal/renewal-policies.schema.ts';
+import { checkPolicy } from '../renewal/renewal-policies.ts';
 import type { Comparison } from './comparison.ts';
-import { differences } from './differences.ts';
+import { differences, valuesText } from './differences.ts';
 import type { FleetEntry, Fleet } from './fleet-file.schema.ts';
 import { onlyOnce } from './match-records.ts';
 
@@ -53,6 +55,7 @@ const compareWebhook = (fleet: Comparison, wanted: FleetEntry<'webhooks'>): void
       needs: 'admin',
       schema: webhookChange,
       body: () => ({ ...settings, url, state }),
+      check: async (change) => use.receiverCheck.ofChange(await use.webhooks.get(caller, present.id), change),
       send: (change) => use.webhooks.change(caller, present.id, versionTag(present.version), change),
     });
   }
@@ -64,6 +67,7 @@ const compareWebhook = (fleet: Comparison, wanted: FleetEntry<'webhooks'>): void
     needs: 'admin',
     schema: newWebhook,
     body: () => ({ ...settings, name, url, customerId: owner?.id }),
+    check: (body) => use.receiverCheck.ofNew(caller, body),
     send: async (body) => {
       const { id, version } = (await use.webhooks.create(caller, body)).webhook;
       fleet.findings.push(info('fleet_secret_hidden', name, { webhookId: id }));
@@ -87,16 +91,17 @@ export const compareRenewalPolicies = (fleet: Comparison, { renewalPolicies }: F
     once(key, what, twice(what));
     const present = stored.get(key);
     const settings = { validityMinutes, renewBeforeMinutes };
+    const policyKey = () => ({ kind, customerId: owner?.id ?? null });
     const ifMatch = versionTag(present?.version ?? 0);
     const request = {
       needs: 'admin' as const,
       schema: newPolicy,
       body: () => settings,
-      send: () =>
-        fleet.use.renewalPolicies.set(fleet.caller, { kind, customerId: owner?.id ?? null }, settings, ifMatch),
+      check: () => checkPolicy(policyKey(), settings),
+      send: () => fleet.use.renewalPolicies.set(fleet.caller, policyKey(), settings, ifMatch),
     };
     if (present) fleet.change(what, differences(settings, present), request);
-    else fleet.add(what, request);
+    else fleet.add(what, request, valuesText(settings));
   });
 };
 
@@ -119,10 +124,11 @@ export const compareAlertRules = (fleet: Comparison, { alertRules }: Fleet): voi
       needs: 'admin' as const,
       schema: newRuleSettings,
       body: () => settings,
+      check: () => requireSettable(fleet.caller, rule, owner?.id ?? null),
       send: () => fleet.use.alertRules.set(fleet.caller, rule, owner?.id ?? null, settings, ifMatch),
     };
     if (present) fleet.change(what, differences(given, present), request);
-    else fleet.add(what, request);
+    else fleet.add(what, request, valuesText(settings));
   };
   for (const isOwn of [false, true])
     fleet.each('alertRules', alertRules, (wanted) => {

@@ -1,9 +1,10 @@
 import type { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
 import { error, type Finding } from '../kernel/finding.ts';
-import { invalid, type Refusal } from '../kernel/refusal.ts';
+import { invalid, Refusal } from '../kernel/refusal.ts';
 import { customerOf } from '../kernel/scope.ts';
 import type { TokenScope } from '../kernel/token-scopes.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { NamedInFile } from './fleet-file.schema.ts';
 import { ByName, type FleetState, type Named } from './fleet-state.ts';
@@ -41,6 +42,8 @@ interface Request<Schema extends z.ZodType, Answer> {
   readonly schema: Schema;
   /** Called for the plan, and again when the ids in it are known. */
   readonly body: () => z.input<Schema>;
+  /** The checks of its use case that need no earlier change. It throws their refusal. */
+  readonly check?: (body: z.output<Schema>) => unknown;
   readonly send: (body: z.output<Schema>) => Promise<Answer>;
 }
 
@@ -60,6 +63,7 @@ export class Comparison {
   };
   /** The path of the entry that is being compared. */
   entry = 'fleet';
+  private readonly checks: { entry: string; what: string; check: () => unknown }[] = [];
 
   constructor(
     readonly caller: Caller,
@@ -82,11 +86,29 @@ export class Comparison {
     return invalid(error('fleet_entry_refused', this.entry, { detail, ...(earlier && { earlier }) }));
   }
 
-  add<Schema extends z.ZodType>(what: string, request: Request<Schema, Known | void>): Known {
+  /** Asks the use cases about every change. @throws the first refusal, with its entry */
+  async check(): Promise<void> {
+    const yielder = new EventLoopYielder();
+    for (const { entry, what, check } of this.checks) {
+      await yielder.yieldIfDue();
+      await Promise.try(check).catch((thrown: unknown) => {
+        if (!(thrown instanceof Refusal)) throw thrown;
+        const { reason, detail: cause } = thrown;
+        if (reason === 'invalid' || reason === 'unprocessable')
+          throw invalid(error('fleet_entry_refused', entry, { detail: `In the ${what}: ${cause}`, cause }));
+        // A missing right or approval keeps its status and its code.
+        const place = error('fleet_entry_refused', entry, { detail: `The change of the ${what} was refused.` });
+        throw thrown.withFindings([thrown.asFinding(what), place]);
+      });
+    }
+  }
+
+  /** @param details the values, unless `what` has them */
+  add<Schema extends z.ZodType>(what: string, request: Request<Schema, Known | void>, details?: string): Known {
     const thing: Known = { id: randomUUIDv7() };
     const send = this.checked(what, request);
     const apply = async () => (thing.id = (await send())?.id ?? thing.id);
-    this.changes.push({ action: 'add', what, entry: this.entry, needs: request.needs, apply });
+    this.changes.push({ action: 'add', what, details, entry: this.entry, needs: request.needs, apply });
     return thing;
   }
 
@@ -163,8 +185,10 @@ export class Comparison {
   }
 
   /** Checks the body now, so that a mistake at the end of the file stops the changes before it too. */
-  private checked<Schema extends z.ZodType, Answer>(what: string, { schema, body, send }: Request<Schema, Answer>) {
-    this.parsed(what, schema, body());
+  private checked<Schema extends z.ZodType, Answer>(what: string, request: Request<Schema, Answer>) {
+    const { schema, body, check, send } = request;
+    const planned = this.parsed(what, schema, body());
+    if (check) this.checks.push({ entry: this.entry, what, check: () => check(planned) });
     return () => send(this.parsed(what, schema, body()));
   }
 }

@@ -12,3 +12,10 @@ export const differences = <Fields extends Record<string, unknown>>(
     .map((field) =>
       field === 'url' ? 'url' : `${field}: ${shown(present[field] ?? 'none')} → ${shown(wanted[field])}`,
     );
+
+/** Describes the values of a new record. */
+export const valuesText = (values: object): string =>
+  Object.entries(values)
+    .filter(([, value]) => value !== null)
+    .map(([field, value]) => `${field}: ${shown(value)}`)
+    .join(', ');

@@ -33,8 +33,8 @@ export const flag = fromText(
 );
 
 export const whole = fromText(
-  (written) => (/^\d+$/.test(written) ? Number(written) : written),
-  z.int(missingOr('must be a whole number')),
+  (written) => (/^-?\d+$/.test(written) ? Number(written) : written),
+  z.int(missingOr('must be a whole number')).min(0, 'must not be negative'),
 );
 
 export const word = <const Word extends string>(words: readonly Word[]) =>

@@ -39,7 +39,7 @@ export class OnboardingsController {
   @Operation(
     'onboardings.create',
     'Begin to onboard a cluster',
-    'Give the address of a node, ask for an invitation, or name a waiting cluster. A new customer needs the scope `admin`. If an unfinished onboarding has the same node or cluster, you get that one.',
+    'Give the address of a node, ask for an invitation, or name a waiting cluster. A new customer needs the scope `admin`. If an earlier onboarding has the same node or cluster, you get that one, while it is unfinished or its cluster has the vote.',
   )
   @Requires('operate')
   @Answers(201, 'The onboarding. No host was contacted.', onboardingSchema)

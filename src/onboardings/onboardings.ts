@@ -15,7 +15,7 @@ import { InvitedNodes } from './invited-nodes.ts';
 import type { Given, Onboarding } from './onboarding.entity.ts';
 import type { FurtherLines, NewOnboarding, OnboardingInput } from './onboardings.schema.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
-import { ReadOnboarding } from './read-onboarding.ts';
+import { ReadOnboarding, type OnboardingState } from './read-onboarding.ts';
 import { placesOf } from './rules/places.ts';
 import { isOver } from './rules/stage.ts';
 import { WaitingClusters } from './waiting/waiting-clusters.ts';
@@ -52,7 +52,7 @@ export class Onboardings implements OnModuleInit {
     this.customers.beforeDelete((tx, _actor, customerId) => this.store.delete(tx, { customerId }));
   }
 
-  /** A request for the same first node or the same cluster as an unfinished onboarding goes to that one. */
+  /** A request for the same first node or the same cluster as an earlier onboarding goes to that one, unless the vote that it gave is gone. */
   async create(caller: Caller, request: NewOnboarding): Promise<WithLines> {
     const before = await findFromEarlierAttempt(caller, (scope, id) => this.store.find(this.database.read, scope, id));
     if (before) return { id: before.id, lines: [] };
@@ -60,8 +60,13 @@ export class Onboardings implements OnModuleInit {
     if (asked.invitation) this.invited.requireTunnels();
     const subject = await this.subjectOf(caller, asked);
     const nodes = placesOf(asked.nodes);
+    const earlier = await this.findEarlier(caller, subject, nodes);
+    const unfinished = earlier.find(({ stage }) => !isOver(stage))?.onboarding;
+    const done = earlier.find(
+      ({ cluster }) => cluster?.state === 'onboarded' && !(asked.restricted && cluster.restriction === null),
+    );
+    if (done && !unfinished) return { id: done.onboarding.id, lines: [] };
     const credentialId = asked.nodes ? await this.defaults.credentialId(caller, subject.customerId, asked) : null;
-    const unfinished = await this.findUnfinished(caller, subject, nodes);
     if (unfinished) {
       const edit = (given: Given): Given => ({
         ...withInput(given, asked),
@@ -154,20 +159,20 @@ export class Onboardings implements OnModuleInit {
     return { customerId, arbiterId, clusterId: null };
   }
 
-  private async findUnfinished(
+  /** Newest first. */
+  private async findEarlier(
     caller: Caller,
     { customerId, clusterId: namedId }: Subject,
     places: readonly SshEndpoint[],
-  ): Promise<Onboarding | null> {
+  ): Promise<OnboardingState[]> {
     const [first] = places;
     const clusterId = namedId ?? (await this.defaults.clusterAt(caller, customerId, places.slice(0, 1)))?.id;
     const isSame = ({ given: { nodes }, ...other }: Onboarding): boolean =>
       other.clusterId === null
         ? first !== undefined && nodes.some((node) => isSameEndpoint(node, first))
         : other.clusterId === clusterId;
-    for (const onboarding of (await this.store.createdIn(this.database.read, caller.scope, customerId)).filter(isSame))
-      if (!isOver((await this.read.of(onboarding)).stage)) return onboarding;
-    return null;
+    const all = await this.store.createdIn(this.database.read, caller.scope, customerId);
+    return Array.fromAsync(all.filter(isSame), (onboarding) => this.read.of(onboarding));
   }
 
   /** Whatever was planned with the earlier input is discarded. */

@@ -30,6 +30,17 @@ export interface PolicyKey {
   readonly customerId: string | null;
 }
 
+const requireSettable = ({ kind, customerId }: PolicyKey): void => {
+  if (customerId !== null && kind !== 'client') throw unprocessable('policy_of_arbiters');
+};
+
+/** @throws a problem: 400 with findings for settings out of bounds; 422 `policy_of_arbiters` */
+export const checkPolicy = (key: PolicyKey, settings: RenewalSettings): void => {
+  requireSettable(key);
+  const made = renewalPolicy(key.kind, settings);
+  if (!made.ok) throw invalid(made.findings);
+};
+
 /** How long certificates live and when they are renewed. A change takes effect within a minute. */
 @Injectable()
 export class RenewalPolicies extends IssuingPolicy {
@@ -131,7 +142,7 @@ export class RenewalPolicies extends IssuingPolicy {
     { kind, customerId }: PolicyKey,
     change: (tx: Transaction, before: RenewalPolicyRow | null) => Promise<void>,
   ): Promise<void> {
-    if (customerId !== null && kind !== 'client') throw unprocessable('policy_of_arbiters');
+    requireSettable({ kind, customerId });
     return this.database.write(async (tx) => change(tx, await this.policies.find(tx, kind, customerId)));
   }
 
@@ -142,8 +153,8 @@ export class RenewalPolicies extends IssuingPolicy {
     { validityMinutes, renewBeforeMinutes }: RenewalSettings,
     before: RenewalPolicyRow | null,
   ): Promise<void> {
-    const made = renewalPolicy(kind, { validityMinutes, renewBeforeMinutes });
-    if (!made.ok) throw invalid(made.findings);
+    checkPolicy({ kind, customerId }, { validityMinutes, renewBeforeMinutes });
+    if (before?.validityMinutes === validityMinutes && before.renewBeforeMinutes === renewBeforeMinutes) return;
     const updatedAt = this.clock.now();
     const version = (before?.version ?? 0) + 1;
     const whose = ownerKey(customerId);

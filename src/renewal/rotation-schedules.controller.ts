@@ -41,7 +41,7 @@ export class RotationSchedulesController {
   @Operation(
     'rotationSchedules.create',
     'Limit renewals to certain hours',
-    'Applies to one customer, cluster or arbiter.',
+    'Applies to one customer, cluster or arbiter. For the whole fleet, leave out `customerId`, `clusterId` and `arbiterId`.',
   )
   @Requires('operate')
   @Answers(

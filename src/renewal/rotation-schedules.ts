@@ -34,8 +34,15 @@ export class RotationSchedules {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @throws a problem: 400 with findings for a schedule that is invalid or never opens, 404 for a subject outside the caller's scope */
-  async create(caller: Caller, asked: NewSchedule): Promise<Created<RotationSchedule>> {
+  /**
+   * @param replacedIds schedules that the caller deletes next, and that this one may therefore resemble
+   * @throws a problem: 400 with findings for a schedule that is invalid or never opens, 404 for a subject outside the caller's scope
+   */
+  async create(
+    caller: Caller,
+    asked: NewSchedule,
+    replacedIds: readonly string[] = [],
+  ): Promise<Created<RotationSchedule>> {
     this.requireOpening(asked);
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.schedules.find(tx, scope, id));
@@ -55,7 +62,7 @@ export class RotationSchedules {
       };
       return createOnce(tx, {
         noun: 'rotation schedule',
-        twins: () => this.schedules.twinsOf(tx, schedule),
+        twins: async () => (await this.schedules.twinsOf(tx, schedule)).filter(({ id }) => !replacedIds.includes(id)),
         asked: { reason },
         settingsOf: (twin) => ({ reason: reasonFor(caller.scope, twin) }),
         insert: () => this.insert(tx, caller, schedule),
@@ -105,7 +112,7 @@ export class RotationSchedules {
     };
   }
 
-  private requireOpening(asked: NewSchedule): void {
+  requireOpening(asked: NewSchedule): void {
     const read = readSchedule(asked);
     const opens = read.ok ? opensWithinAYear(read.value, this.clock.now()) : read;
     if (!opens.ok) throw invalid(opens.findings);

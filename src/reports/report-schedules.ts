@@ -51,21 +51,12 @@ export class ReportSchedules {
    */
   async create(
     caller: Caller,
-    { customerId: asked, deliver, ...options }: NewReportSchedule,
+    asked: NewReportSchedule,
     replacedIds: readonly string[] = [],
   ): Promise<Created<ReportSchedule>> {
-    const recurrence = requireRecurrence(readRecurrence(options));
+    const { customerId: _, deliver, ...options } = asked;
+    const { recurrence, format, customerId } = this.check(caller, asked);
     const createdAt = this.clock.now();
-    requireRecurrence(opensWithinAYear(recurrence, createdAt));
-    const format = formatFor(caller, options);
-    const customerId = ownerFor(caller, asked);
-    if (options.forEachCustomer && customerId !== null)
-      throw invalid('invalid_request', {
-        detail: 'forEachCustomer needs a token for all customers, and no customerId.',
-      });
-    if (options.provider !== undefined && caller.scope.kind !== 'all')
-      throw invalid('invalid_request', { detail: 'provider needs a token for all customers.' });
-    if (caller.scope.kind !== 'all' && !isAtMostDaily(options.cron)) throw invalid('report_schedule_too_frequent');
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.schedules.find(tx, scope, id));
       if (before) return { ...before, isNew: true };
@@ -90,6 +81,22 @@ export class ReportSchedules {
         insert: () => this.insert(tx, caller, schedule),
       });
     });
+  }
+
+  /** @throws Refusal for an invalid schedule, or one without a date in the next year */
+  check(caller: Caller, { customerId: asked, ...options }: NewReportSchedule) {
+    const recurrence = requireRecurrence(readRecurrence(options));
+    requireRecurrence(opensWithinAYear(recurrence, this.clock.now()));
+    const format = formatFor(caller, options);
+    const customerId = ownerFor(caller, asked);
+    if (options.forEachCustomer && customerId !== null)
+      throw invalid('invalid_request', {
+        detail: 'forEachCustomer needs a token for all customers, and no customerId.',
+      });
+    if (options.provider !== undefined && caller.scope.kind !== 'all')
+      throw invalid('invalid_request', { detail: 'provider needs a token for all customers.' });
+    if (caller.scope.kind !== 'all' && !isAtMostDaily(options.cron)) throw invalid('report_schedule_too_frequent');
+    return { recurrence, format, customerId };
   }
 
   private async insert(tx: Transaction, caller: Caller, schedule: ReportSchedule): Promise<ReportSchedule> {

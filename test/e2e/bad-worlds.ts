@@ -87,7 +87,10 @@ const fast = (host: string, seconds: number): Pick<BadWorld, 'spoil' | 'mend'> =
 
 /** The nodes of `duo`, registered with the wrong login. */
 const loggingIn = async (world: World, login: Record<string, unknown>): Promise<Record<string, unknown>> => {
-  const { id } = await world.client.post<{ id: string }>('/v1/ssh-credentials', { name: 'another login', ...login });
+  const { id } = await world.client.post<{ id: string }>('/v1/ssh-credentials', {
+    name: `login ${crypto.randomUUID()}`,
+    ...login,
+  });
   return { nodes: duo(world).map((node) => ({ ...world.inventory.nodeOf(node), credentialId: id })) };
 };
 

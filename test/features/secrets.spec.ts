@@ -136,7 +136,10 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     await vi.waitFor(() => expect(web.seen).toHaveLength(1), { timeout: 50_000 });
     await app.tick(...loopsOf(app.config));
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_events RENAME TO audit_away'));
-    await app.admin.post('/v1/ssh-credentials').send(asked).expect(500);
+    await app.admin
+      .post('/v1/ssh-credentials')
+      .send({ ...asked, name: 'another' })
+      .expect(500);
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_away RENAME TO audit_events'));
   });
   afterAll(async () => {

@@ -63,7 +63,8 @@ const apply = async (
   const file = new FleetFile(textOfFile(path), dirname(path));
   const send = senderOf(session, file);
   const { changes, outline } = await send({ dryRun: true });
-  file.readKeysFor(changes);
+  // The service has not checked these keys yet.
+  if (file.readKeysFor(changes)) await send({ dryRun: true });
   const text = outline.map(oneLine).join('\n');
   if (changes.length === 0 || flags.plan) {
     terminal.done(text || 'Nothing to change.', { changes });

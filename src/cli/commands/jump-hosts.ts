@@ -19,8 +19,7 @@ const credentialFor = async (
   user: string,
 ): Promise<Credential> => {
   if (customerId !== undefined) return umpire.credentials.defaultFor({ customerId, user });
-  const known = (await Records.of(umpire)).credentialFor(null, user);
-  return known ?? umpire.credentials.create({ name: `umpire (${user})`, user, generate: true });
+  return (await Records.of(umpire)).providerCredential(umpire, user);
 };
 
 /** The same host, reached through the jump host with this name, both by the service and by the user's own `ssh`. */

@@ -1,4 +1,3 @@
-import type { Credential } from '../../../client/umpire.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { authoriseLocally, localSshd, LOOPBACK } from '../hosts/local-sshd.ts';
 import { Records } from '../onboarding/records.ts';
@@ -7,10 +6,6 @@ import type { Session } from '../session.ts';
 const ADVICE = `Let the nodes reach TCP ports 5410 to 5909 of this server; each customer gets the next one.
 If this server fails, the votes and the alerts fail together. So it needs a second one ("umpire add standby"), and an outside heartbeat:
 "sudo umpire set UMPIRE_HEARTBEAT_URL" asks for the URL of a watcher (/manual/how-to/alerts#watch-umpire-itself).`;
-
-const rootCredential = async ({ umpire }: Session, records: Records): Promise<Credential> =>
-  records.credentialFor(null, 'root') ??
-  umpire.credentials.create({ name: 'umpire (root)', user: 'root', generate: true });
 
 /** Makes the machine on which both the command and the service run an arbiter. It can be repeated. */
 export const addLocalArbiter = async (session: Session, voteAddress: string): Promise<void> => {
@@ -28,7 +23,9 @@ export const addLocalArbiter = async (session: Session, voteAddress: string): Pr
     throw wrongUsage(
       `This server is already the arbiter "${present.name}". To change what nodes dial, use "umpire vote-address".`,
     );
-  const credential = await (present ? umpire.credentials.get(present.credentialId) : rootCredential(session, records));
+  const credential = await (present
+    ? umpire.credentials.get(present.credentialId)
+    : records.providerCredential(session.umpire, 'root'));
   const entry = {
     ...host,
     name: voteAddress,

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import type { RenewalPolicy, RotationSchedule } from '../../../client/umpire.ts';
+import { UmpireError, type RenewalPolicy, type RotationSchedule } from '../../../client/umpire.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { inUnits } from '../../kernel/written-span.ts';
 import { action, milliseconds } from '../command.ts';
@@ -60,31 +60,47 @@ const settingsOf = async (session: Session, customerId: string | undefined) => {
 export const settingsText = async (session: Session, customerId: string | undefined): Promise<string> =>
   (await settingsOf(session, customerId)).text;
 
-const setLifetime = async ({ umpire }: Session, customerId: string | undefined, flags: Flags): Promise<void> => {
-  const { lifetime, renewBefore } = flags;
-  const kind = flags.arbiters ? 'server' : 'client';
-  const before = await umpire.renewalPolicies.get(kind, { customerId });
-  const policy = { id: kind, version: before.version };
-  if (lifetime === 'default') return umpire.renewalPolicies.reset(policy, { customerId });
+/** The lifetime as an entry of a fleet file. */
+const policyFor = (before: RenewalPolicy, customer: string | undefined, { lifetime, renewBefore }: Flags) => {
+  if (lifetime === 'default' || (lifetime ?? renewBefore) === undefined) return [];
+  const { certificates, validityMinutes } = before;
   // A window that was chosen for another lifetime may not fit the new one.
-  const wanted = { validityMinutes: lifetime ?? before.validityMinutes, renewBeforeMinutes: renewBefore ?? null };
-  const isSame =
-    wanted.validityMinutes === before.validityMinutes && wanted.renewBeforeMinutes === before.renewBeforeMinutes;
-  if (!isSame || before.version === 0) await umpire.renewalPolicies.set(policy, wanted, { customerId });
+  return [{ certificates, customer, validityMinutes: lifetime ?? validityMinutes, renewBeforeMinutes: renewBefore }];
 };
 
-const setHours = async (session: Session, customerId: string | undefined, flags: Flags): Promise<void> => {
-  const { rotationSchedules } = session.umpire;
-  const timeZone = flags.zone ?? Temporal.Now.timeZoneId();
-  const keyOf = (one: WeeklyHours & { timeZone: string }): string =>
-    `${one.cron} ${one.durationMinutes} ${one.timeZone}`;
-  const wanted = new Map(flags.hours?.map((hours) => [keyOf({ ...hours, timeZone }), hours]));
-  const present = schedulesOf(await allSchedules(session), customerId);
-  // The new ones come first: without any schedule, every due renewal would begin.
-  for (const [key, hours] of wanted)
-    if (!present.some((one) => keyOf(one) === key))
-      await rotationSchedules.create({ ...hours, timeZone, customerId, reason: hoursText(hours) });
-  for (const one of present) if (!wanted.has(keyOf(one))) await rotationSchedules.delete(one);
+/** The hours as entries of a fleet file. */
+const schedulesFor = (all: readonly RotationSchedule[], customer: string | undefined, flags: Flags) => {
+  const present = schedulesOf(all, customer);
+  const timeZone = flags.zone ?? (present[0] ?? schedulesOf(all, undefined)[0])?.timeZone ?? Temporal.Now.timeZoneId();
+  return flags.hours?.map((hours) => {
+    const same = present.find((one) => one.cron === hours.cron && one.durationMinutes === hours.durationMinutes);
+    return { ...hours, customer, timeZone, reason: same?.reason ?? hoursText(hours) };
+  });
+};
+
+const withoutEntry = (thrown: unknown): never => {
+  const cause = thrown instanceof UmpireError && thrown.findings[0]?.params['cause'];
+  throw typeof cause === 'string' ? wrongUsage(cause) : thrown;
+};
+
+/** As a fleet file, because the service checks all of that before it changes anything. */
+const change = async (session: Session, customerId: string | undefined, flags: Flags): Promise<void> => {
+  const { umpire } = session;
+  const kind = flags.arbiters ? 'server' : 'client';
+  const [policy, all] = await Promise.all([umpire.renewalPolicies.get(kind, { customerId }), allSchedules(session)]);
+  const fleet = {
+    renewalPolicies: policyFor(policy, customerId, flags),
+    rotationSchedules: schedulesFor(all, customerId, flags),
+  };
+  const apply = (dryRun: boolean) => umpire.fleet.apply({ fleet, dryRun }).catch(withoutEntry);
+  if (flags.lifetime === 'default') {
+    await apply(true);
+    await umpire.renewalPolicies.reset({ id: kind, version: policy.version }, { customerId });
+  }
+  let { remaining } = await apply(false);
+  while (remaining > 0) ({ remaining } = await apply(false));
+  if (flags.hours?.length === 0)
+    for (const one of schedulesOf(all, customerId)) await umpire.rotationSchedules.delete(one);
 };
 
 const set = async (session: Session, flags: Flags): Promise<void> => {
@@ -95,8 +111,7 @@ const set = async (session: Session, flags: Flags): Promise<void> => {
     throw wrongUsage('With --lifetime default, leave out --renew-before.');
   if (flags.zone && !flags.hours) throw wrongUsage('--zone is the time zone of --hours. Give both.');
   const customerId = await idOf(session, flags.customer, 'customer');
-  if (setsLifetime) await setLifetime(session, customerId, flags);
-  if (flags.hours) await setHours(session, customerId, flags);
+  await change(session, customerId, flags);
   const { text, json } = await settingsOf(session, customerId);
   session.terminal.done(text, json);
 };
@@ -132,6 +147,9 @@ export const addRenewalSettings = (renewals: Command): void => {
       'such as "Saturdays 02:30", for three hours, or "Mon-Fri 22:00-01:00". Can be repeated',
       moreHours,
     )
-    .option('--zone <name>', 'the time zone of the hours, such as Europe/Paris; by default that of this machine')
+    .option(
+      '--zone <name>',
+      'the time zone of the hours, such as Europe/Paris; by default that of the present hours, the fleet’s, or this machine',
+    )
     .action(action(set));
 };

@@ -24,10 +24,13 @@ const WAITS: Readonly<Record<NonNullable<Renewal['waitsFor']>, (readyAt: string)
   job: () => 'now',
 };
 
-const whenOf = ({ waitsFor, readyAt, dueAt }: Renewal): string =>
-  waitsFor
-    ? WAITS[waitsFor](readyAt ? localTime(readyAt) : '')
-    : `by itself${dueAt ? `, from ${dueAt.slice(0, 10)}` : ''}`;
+const whenOf = ({ waitsFor, readyAt, dueAt, lastCallAt }: Renewal): string => {
+  if (!waitsFor) return `by itself${dueAt ? `, from ${dueAt.slice(0, 10)}` : ''}`;
+  const time = readyAt ? localTime(readyAt) : '';
+  if (waitsFor === 'schedule' && readyAt === lastCallAt)
+    return `by itself at ${time}, outside its hours, which come too late`;
+  return WAITS[waitsFor](time);
+};
 
 const list = async (session: Session, customerId: string | undefined, endsWithin: number): Promise<ExitCode> => {
   const { umpire, terminal } = session;

@@ -13,7 +13,7 @@ export class FleetFile {
   readonly fleet: Fleet;
   private readonly lineOf: YamlFile['lineOf'];
   /** Reads the private key of a credential, by its entry. */
-  private readonly keyReaders = new Map<string, () => void>();
+  private readonly keyReaders = new Map<string, (() => void) | null>();
 
   /** @param directory of the file, for the paths in it */
   constructor(
@@ -24,16 +24,18 @@ export class FleetFile {
     this.fleet = value as Fleet;
     this.lineOf = lineOf;
     for (const [entry, webhook] of this.entriesOf('webhooks')) {
-      this.readerOf(entry, webhook, 'url')();
-      this.readerOf(entry, webhook, 'credential')();
+      this.readerOf(entry, webhook, 'url')?.();
+      this.readerOf(entry, webhook, 'credential')?.();
     }
     for (const [entry, credential] of this.entriesOf('credentials'))
       this.keyReaders.set(entry, this.readerOf(entry, credential, 'privateKey'));
   }
 
-  /** Only for new credentials, so that a key file can be deleted once Umpire has its key. */
-  readKeysFor(changes: readonly FleetChange[]): void {
-    for (const { action, entry } of changes) if (action === 'add') this.keyReaders.get(entry)?.();
+  /** Only for new credentials, so that a key file can be deleted once Umpire has its key. @returns whether there was one */
+  readKeysFor(changes: readonly FleetChange[]): boolean {
+    const readers = changes.flatMap(({ action, entry }) => (action === 'add' && this.keyReaders.get(entry)) || []);
+    for (const read of readers) read();
+    return readers.length > 0;
   }
 
   /** Turns what the service says about entries into a message about lines. */
@@ -54,12 +56,13 @@ export class FleetFile {
     const detail = message.slice(message.indexOf(': ') + 2);
     if (typeof earlier === 'string') return `lines ${this.line(earlier)} and ${this.line(subject)}: ${detail}`;
     const field = code === 'invalid_field' ? `${subject.slice('fleet.'.length) || 'the file'} ` : '';
-    return `line ${this.line(subject)}: ${field}${detail}`;
+    const unknownKey = /^has no field "(.*?)"/.exec(detail)?.slice(1) ?? [];
+    return `line ${this.line(subject, ...unknownKey)}: ${field}${detail}`;
   }
 
   /** @param entry such as `fleet.customers.2` */
-  private line(entry: string): number {
-    return this.lineOf(...entry.split('.').slice(1));
+  private line(entry: string, ...within: string[]): number {
+    return this.lineOf(...entry.split('.').slice(1), ...within);
   }
 
   private entriesOf(section: 'webhooks' | 'credentials'): [string, Fields][] {
@@ -69,10 +72,10 @@ export class FleetFile {
   }
 
   /** Takes `urlFile` or its like out of an entry. @returns a function that puts the content of that file in as `url` */
-  private readerOf(entry: string, fields: Fields, field: string): () => void {
+  private readerOf(entry: string, fields: Fields, field: string): (() => void) | null {
     const named = `${field}File`;
     const path = fields[named];
-    if (path === undefined) return () => undefined;
+    if (path === undefined) return null;
     if (field in fields)
       throw wrongUsage(`line ${this.line(entry)}: has both ${field} and ${named}. Keep one of them.`);
     if (typeof path !== 'string' || path.trim() === '')

@@ -23,7 +23,10 @@ export const SHOWN_PROBLEMS = 20;
 const TOO_DEEP = 'The file is nested too deeply. "umpire export" shows the format.';
 
 const offsetOf = (document: Document, path: readonly PropertyKey[]): number => {
-  const found: unknown = document.getIn(path, true);
+  const outer: unknown = document.getIn(path.slice(0, -1), true);
+  // A value can begin on the line after its key.
+  const pair = isMap(outer) ? outer.items.find(({ key }) => isScalar(key) && key.value === path.at(-1)) : undefined;
+  const found: unknown = pair?.key ?? document.getIn(path, true);
   return isNode(found) ? (found.range?.[0] ?? 0) : path.length > 0 ? offsetOf(document, path.slice(0, -1)) : 0;
 };
 
@@ -54,6 +57,8 @@ const syntaxProblems = (yaml: string, errors: readonly YAMLError[]): Problem[] =
   // The parser's own words for a tab do not mention it.
   const tab = yaml.search(/^ *\t/m);
   if (tab >= 0) return [[tab, 'is indented with a tab. YAML allows only spaces there.']];
+  const star = yaml.search(/\bcron: +\*\S* +[\d*]/);
+  if (star >= 0) return [[star, 'YAML takes the * for an alias. Put the value of cron in quotes.']];
   const overflow = errors.find(({ code }) => code === 'RESOURCE_EXHAUSTION');
   if (overflow) return [[overflow.pos[0], TOO_DEEP]];
   // The parser's messages quote the text after a colon.

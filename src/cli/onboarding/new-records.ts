@@ -87,8 +87,7 @@ export class NewRecords {
   }
 
   async providerCredential(user: string): Promise<Credential> {
-    const create = () => this.session.umpire.credentials.create({ name: `umpire (${user})`, user, generate: true });
-    return this.records.credentialFor(null, user) ?? this.once(`credential ${user}`, create);
+    return this.once(`credential ${user}`, () => this.records.providerCredential(this.session.umpire, user));
   }
 
   private once<Thing>(key: string, make: () => Promise<Thing>): Promise<Thing> {

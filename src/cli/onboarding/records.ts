@@ -72,4 +72,12 @@ export class Records {
     // The oldest one, so that the choice stays the same.
     return fitting.toReversed().toSorted((a, b) => rank(a) - rank(b))[0];
   }
+
+  /** The provider's credential for this user, which is generated if there is none. */
+  async providerCredential({ credentials }: Umpire, user: string): Promise<Credential> {
+    const usual = `umpire (${user})`;
+    // Somebody may have given the one with the usual name another user.
+    const name = this.credentialFor(null, user, usual) ? `${usual} ${this.credentials.length + 1}` : usual;
+    return this.credentialFor(null, user) ?? credentials.create({ name, user, generate: true });
+  }
 }

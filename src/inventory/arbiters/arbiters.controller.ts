@@ -36,7 +36,11 @@ export class ArbitersController {
   ) {}
 
   @Post()
-  @Operation('arbiters.create', 'Register an arbiter', 'Afterwards, a `prepare-arbiter` job starts a qnetd on it.')
+  @Operation(
+    'arbiters.create',
+    'Register an arbiter',
+    'Afterwards, a `prepare-arbiter` job starts a qnetd on it. An onboarding starts that job by itself.',
+  )
   @Requires('admin')
   @Answers(201, 'The arbiter. The host was not changed.', arbiterSchema)
   @AnswersRepeat('name', arbiterSchema)

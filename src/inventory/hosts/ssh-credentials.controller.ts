@@ -1,8 +1,17 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import {
+  Answers,
+  AnswersRepeat,
+  LocatedIn,
+  Operation,
+  Requires,
+  statusOf,
+  TheCaller,
+} from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { idParam, pageQuery, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
@@ -36,9 +45,15 @@ export class SshCredentialsController {
   )
   @Requires('admin')
   @Answers(201, 'The credential: its public key and fingerprint, never its private key.', credentialSchema)
+  @AnswersRepeat('name and customer', credentialSchema)
   @LocatedIn('/v1/ssh-credentials')
-  async create(@TheCaller() caller: Caller, @Body({ schema: newCredential }) body: NewCredential) {
+  async create(
+    @TheCaller() caller: Caller,
+    @Body({ schema: newCredential }) body: NewCredential,
+    @Res({ passthrough: true }) response: Response,
+  ) {
     const credential = await this.credentials.create(caller, body);
+    response.status(statusOf(credential));
     return presentCredential(credential);
   }
 

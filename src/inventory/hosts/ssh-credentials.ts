@@ -4,18 +4,19 @@ import { CustomersStore } from '../../customers/customers.store.ts';
 import { Customers } from '../../customers/customers.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { requireMatch } from '../../kernel/expected-version.ts';
-import { error } from '../../kernel/finding.ts';
+import { nameKey } from '../../kernel/folded.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Keyring, seal } from '../../platform/crypto/sealing.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
-import { Secret } from '../../platform/crypto/secret.ts';
-import { generateSshKey, readSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
+import { generateSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { isForeignKeyViolation } from '../../platform/database/constraint.ts';
+import { alreadyExists, createOnce, lockCreation, type Created } from '../../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../../kernel/caller.ts';
-import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
+import { conflict, notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
+import { checkCredential } from './check-credential.ts';
 import { credentialValues, type CredentialChange, type NewCredential } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
 import { otherKeyPlace, ReachHosts, sealedKeyPlace } from './reach-hosts.ts';
@@ -50,21 +51,32 @@ export class SshCredentials implements OnModuleInit {
 
   /**
    * Stores the private key sealed. The API only ever returns the public key and its fingerprint.
-   * @throws a problem: `invalid_ssh_key` with the reason, or 404 for a customer outside the caller's scope
+   * @throws a problem: `invalid_ssh_key` with the reason, 404 for a customer outside the caller's scope, 409 `already_exists`
    */
-  async create(caller: Caller, asked: NewCredential): Promise<SshCredential> {
+  async create(caller: Caller, asked: NewCredential): Promise<Created<SshCredential>> {
     const before = await findFromEarlierAttempt(caller, (scope, id) =>
       this.hosts.findCredential(this.database.read, scope, id),
     );
-    if (before) return before;
+    if (before) return { ...before, isNew: true };
     const customerId = ownerFor(caller, asked.customerId);
-    requireShareable({ ...asked, customerId });
     const credential = await this.draft({ ...asked, customerId }, caller.newResourceId ?? undefined);
-    await this.database.write(async (tx) => {
+    const { user, isShared, generate } = asked;
+    return this.database.write(async (tx) => {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
-      await this.insert(tx, caller.actor, credential);
+      return createOnce(tx, {
+        noun: 'SSH credential',
+        twins: () => this.twinsOf(tx, credential),
+        asked: { user, isShared, generate, privateKey: generate ? undefined : credential.fingerprint },
+        settingsOf: (twin) => ({ ...twin, generate: isGenerated(twin), privateKey: twin.fingerprint }),
+        insert: () => this.insert(tx, caller.actor, credential),
+      });
     });
-    return credential;
+  }
+
+  /** Those of the same owner with the same name, oldest first. */
+  private async twinsOf(tx: Transaction, { name, customerId }: Wanted): Promise<SshCredential[]> {
+    const all = await this.hosts.credentialsOf(tx, EVERYTHING, customerId);
+    return all.filter((one) => nameKey(one.name) === nameKey(name)).toSorted((a, b) => a.id.localeCompare(b.id));
   }
 
   /**
@@ -118,7 +130,7 @@ export class SshCredentials implements OnModuleInit {
     const id = randomUUIDv7();
     const usual = automaticName(source.user, customerName);
     // A fleet file tells a customer's credentials apart by their names.
-    const isTaken = (await this.hosts.credentialsOf(tx, EVERYTHING, customerId)).some(({ name }) => name === usual);
+    const isTaken = (await this.twinsOf(tx, { ...source, name: usual, customerId })).length > 0;
     const name = isTaken ? `${usual} (${id.slice(-6)})` : usual;
     const publicKey = source.publicKey.replace(commentFor(source.id), commentFor(id));
     const key = this.keyColumns(id, { ...source, publicKey, privateKey: this.reach.privateKey(source) });
@@ -131,11 +143,15 @@ export class SshCredentials implements OnModuleInit {
     ifMatch: string | undefined,
     { privateKey, ...change }: CredentialChange,
   ): Promise<SshCredential> {
-    const key = privateKey === undefined ? null : this.keyColumns(id, given(privateKey));
     return this.database.write(async (tx) => {
+      await lockCreation(tx, 'SSH credential');
       const before = await this.hold(tx, caller, id);
       requireMatch(ifMatch, before.version);
-      requireShareable({ ...before, ...change });
+      const pair = checkCredential(before.customerId, { ...change, privateKey });
+      const key = pair && this.keyColumns(id, pair);
+      const twins = await this.twinsOf(tx, { ...before, ...change });
+      // Duplicates that are stored already can still be edited.
+      if (twins[0] && twins.every((twin) => twin.id !== id)) throw alreadyExists('SSH credential', twins[0], []);
       if (before.rotation && (key || change.user !== undefined)) throw conflict('key_rotation_under_way');
       const after = await this.hosts.changeCredential(tx, before, { ...change, ...key });
       await this.record(tx, caller.actor, 'changed', after, credentialValues(before, after));
@@ -187,7 +203,7 @@ export class SshCredentials implements OnModuleInit {
     { name, customerId, user, privateKey, isShared = false }: Wanted,
     id: string = randomUUIDv7(),
   ): Promise<SshCredential> {
-    const pair = privateKey === undefined ? await generateSshKey(commentFor(id)) : given(privateKey);
+    const pair = checkCredential(customerId, { isShared, privateKey }) ?? (await generateSshKey(commentFor(id)));
     return {
       id,
       name,
@@ -226,14 +242,3 @@ export class SshCredentials implements OnModuleInit {
     return (await this.hosts.credentialsOf(tx, EVERYTHING, customerId)).filter(isAutomatic);
   }
 }
-
-const requireShareable = ({ customerId, isShared }: Pick<Wanted, 'customerId' | 'isShared'>): void => {
-  if (isShared && customerId !== null)
-    throw invalid(error('invalid_field', 'isShared', { detail: 'a customer’s credential cannot be shared' }));
-};
-
-const given = (privateKey: string): SshKeyPair => {
-  const read = readSshKey(new Secret(privateKey), 'privateKey');
-  if (read.ok) return read.value;
-  throw invalid('invalid_ssh_key', { cause: read.findings[0]?.message }).withFindings(read.findings);
-};

@@ -92,7 +92,8 @@ export class MaintenanceWindows {
   }
 }
 
-const periodOf = (asked: NewWindow, now: Instant): Period => {
+/** @throws a problem: 400 for an impossible period */
+export const periodOf = (asked: NewWindow, now: Instant): Period => {
   const from = parseInstant(asked.from);
   const to = parseInstant(asked.to);
   if (from === null || to === null || from >= to) throw invalid('window_backwards');

@@ -23,7 +23,7 @@ export const RECORD_CONFLICTS = {
         ? `This would make it the same as the ${noun} ${id}. Choose another name.`
         : `This ${noun} already exists as ${id}, but differs in ${fields.join(', ')}. Nothing was changed.`,
     remedy:
-      'Change the existing one, or delete it and try again. A second customer, webhook or arbiter needs another name, unless both customers have references of their own.',
+      'Delete the existing one and try again, or change it, unless it is a schedule or a maintenance window. A second customer, SSH credential, webhook or arbiter needs another name, unless both customers have references of their own.',
     see: ['api.md#conventions'],
   },
   customer_in_use: {

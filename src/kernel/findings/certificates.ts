@@ -166,8 +166,8 @@ export const CERTIFICATES = {
     },
     {
       invalid_cron: {
-        message: (_subject: string, _params: { cron: string }) =>
-          'Enter five fields, separated by single spaces: minute, hour, day of the month, month, day of the week. For example, "0 2 * * 6" means Saturdays at 2:00.',
+        message: (_subject: string, { cron }: { cron: string }) =>
+          `${/^\S+( \S+){4}$/.test(cron) ? 'One of the five fields has an impossible value. They are' : 'Enter five fields, separated by single spaces'}: minute (0 to 59), hour (0 to 23), day of the month (1 to 31), month (1 to 12), day of the week (0 to 7). For example, "0 2 * * 6" means Saturdays at 2:00.`,
       },
       unknown_time_zone: {
         message: (_subject: string, _params: { timeZone: string }) =>

@@ -4,7 +4,7 @@ const see = ['how-to/add-clusters.md#the-fleet-as-a-file'];
 
 export const FLEET_FILE = {
   fleet_entry_refused: {
-    message: (subject: string, { detail, earlier }: { detail: string; earlier?: string }) =>
+    message: (subject: string, { detail, earlier }: { detail: string; earlier?: string; cause?: string }) =>
       `${earlier ? `${earlier} and ` : ''}${subject}: ${detail}`,
     status: 400,
     remedy: 'Nothing was changed. Correct this entry of the fleet file, and apply the file again.',

@@ -39,7 +39,7 @@ const DISCOVER = 'POST /v1/clusters/discovery';
 const discovered = answerTo(DISCOVER, ofFirstNode);
 
 export const sameKey = create('duplicate', 'POST /v1/ssh-credentials', async ({ world }) => ({
-  name: 'second',
+  name: `second ${crypto.randomUUID()}`,
   user: 'root',
   isShared: true,
   privateKey: await readFile(world.lab.privateKey, 'utf8'),

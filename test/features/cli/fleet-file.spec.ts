@@ -303,7 +303,17 @@ customers:
       await operator.feed(bank('yes'), 'apply', '-', '--yes');
       expect(await operator.feed(bank('no'), 'apply', '-', '--yes')).toMatchObject({
         exitCode: 1,
-        err: expect.stringMatching(/approval[^]*Failed: customer Bank\. The changes before it were made/),
+        err: expect.stringMatching(/approval[^]*customer Bank was refused[^]*Nothing was changed/),
+      });
+      // One qnetd cannot serve two clusters of the same name.
+      const nodesAt = (at: number) => [1, 2].map((node) => `{ address: 10.7.${at}.${node}, hostKey: ${key('K')} }`);
+      const customerAt = (at: number) =>
+        `{ name: Inn ${at}, clusters: [{ name: same, arbiter: common, kind: pve, nodes: [${nodesAt(at).join()}] }] }`;
+      const arbiter = `{ name: common, address: 192.0.2.77, hostKey: ${key('L')}, isolation: shared }`;
+      const twice = `credentials: [{ name: common, user: root }]\narbiters: [${arbiter}]\ncustomers: [${customerAt(1)}, ${customerAt(2)}]`;
+      expect(await operator.feed(twice, 'apply', '-', '--yes')).toMatchObject({
+        exitCode: 1,
+        err: expect.stringMatching(/name_taken[^]*Failed: cluster Inn 2\/same\. The changes before it were made/),
       });
     });
 

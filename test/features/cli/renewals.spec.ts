@@ -42,6 +42,37 @@ describe('umpire renewals', () => {
   });
 
   it.each([
+    [['--lifetime', '30d', '--hours', 'Mon 10:00', '--zone', 'Europe/Pariss'], /^Enter a time zone/m],
+    [['--lifetime', 'default', '--hours', 'Mon 10:00', '--hours', 'Tue 10:00-10:05'], /^The duration must/m],
+    [['--lifetime', '900d', '--hours', 'default'], /^The validity/m],
+  ])('changes nothing if a part of %j is refused', async (flags, says) => {
+    await set('--customer', app.customerId, '--lifetime', '90d', '--hours', 'Sat 01:00');
+    const { size } = await read('audit/checkpoint');
+    const refused = await set('--customer', app.customerId, ...flags);
+    expect(await read('audit/checkpoint')).toMatchObject({ size });
+    expect(refused).toMatchObject({ exitCode: 2, err: expect.stringMatching(says) });
+  });
+
+  it('takes the zone of the present hours, or else of the fleet’s', async () => {
+    const customer = ['--customer', app.customerId];
+    await set('--hours', 'daily 03:00', '--zone', 'Asia/Tokyo');
+    expect((await set(...customer, '--hours', 'Sat 01:00')).out).toContain('Saturdays 01:00-04:00 (Asia/Tokyo).');
+    await set(...customer, '--hours', 'Sat 01:00', '--zone', 'America/Lima');
+    expect((await set(...customer, '--hours', 'Sun 01:00')).out).toContain('Sundays 01:00-04:00 (America/Lima).');
+  });
+
+  it('says that a renewal will not wait for hours that come after its last call', async () => {
+    // By the command's own clock, the certificate must not have expired.
+    app.clock.advance(Math.max(0, Date.now() - app.clock.now()));
+    const now = app.clock.now();
+    const day = new Date(now + 4 * DAY_MS).toLocaleDateString('en', { weekday: 'short' });
+    await set('--hours', `${day} 02:30`);
+    await app.change({ notBefore: plus(now, -8 * DAY_MS), notAfter: plus(now, 2 * DAY_MS) });
+    await app.pass();
+    expect((await user.run('renewals')).out).toMatch(/by itself at 20.*, outside its hours/);
+  });
+
+  it.each([
     [[], /Say what to set/],
     [['--hours', 'at night'], /Write it like "Saturdays 02:30"/],
     [['--lifetime', '90'], /with its unit/],

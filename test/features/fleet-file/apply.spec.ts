@@ -2,6 +2,7 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { Customer } from '../../../src/customers/customer.entity.ts';
 import { Customers } from '../../../src/customers/customers.ts';
 import { Clusters } from '../../../src/inventory/clusters/clusters.ts';
+import { SshCredential } from '../../../src/inventory/hosts/ssh-credential.entity.ts';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { forAllTests } from '../../runner/set-up.ts';
 import type { Agent } from '../app.ts';
@@ -103,7 +104,7 @@ onEachDatabase('a fleet file sent to the API', (start) => {
     const answer = await send(app.admin, { customers: [{ name: 'Bank', requiresApproval: false }] }).expect(409);
     expect([answer.body.code, codesIn(answer)]).toEqual([
       'approvals_required',
-      ['approvals_required', 'fleet_change_failed'],
+      ['approvals_required', 'fleet_entry_refused'],
     ]);
   });
 
@@ -230,7 +231,9 @@ onEachDatabase('a fleet file sent to the API', (start) => {
     for (const name of ['One', 'Two'])
       await app.database.write(({ manager }) => manager.update(Customer, { name }, { name: 'Twin' }));
     for (const user of ['root', 'ops'])
-      await app.admin.post('/v1/ssh-credentials').send({ name: 'twice', user, generate: true }).expect(201);
+      await app.admin.post('/v1/ssh-credentials').send({ name: user, user, generate: true }).expect(201);
+    for (const name of ['root', 'ops'])
+      await app.database.write(({ manager }) => manager.update(SshCredential, { name }, { name: 'twice' }));
     const whole = await exported(app.admin);
     expect(whole.customers?.filter(({ id }) => id !== undefined).map(({ name }) => name)).toEqual(['Twin', 'Twin']);
     expect(whole.credentials?.map((one) => one.customer)).toEqual(expect.arrayContaining(['psa:6', 'psa:7']));

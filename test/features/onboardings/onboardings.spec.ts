@@ -63,6 +63,10 @@ onEachDatabase('an onboarding', (start) => {
     expect([one.jobId, other.jobId]).toEqual([expect.any(String), one.jobId]);
     expect(await afterJob(begun)).toMatchObject({ stage: 'done', findings: [] });
     expect([(await approve(planned)).stage, (await next(begun)).stage]).toEqual(['done', 'done']);
+    const { size } = await shown(app.admin, '/v1/audit/checkpoint');
+    for (const again of [CONFIRMED, { ...BY_ADDRESS, nodes: [{ address: SECOND }] }, { clusterId: planned.clusterId }])
+      expect(await create(again)).toMatchObject({ id: begun.id, stage: 'done' });
+    expect(await shown(app.admin, '/v1/audit/checkpoint')).toMatchObject({ size });
     expect(await next(await create(CONFIRMED))).toMatchObject({ stage: 'done', clusterId: planned.clusterId });
     expect([await jobsOnRecord(app), await customerNames()]).toEqual([1, ['ACME GmbH', 'The customer']]);
   });

@@ -42,6 +42,12 @@ onEachDatabase('creating something twice', (start) => {
     findings: [{ params: { id, fields } }],
   });
 
+  it('sets an alert rule once', async () => {
+    const settings = { enabled: true, severity: 'warning', afterSeconds: 90, resolveAfterSeconds: 60 };
+    const put = async () => (await app.admin.put('/v1/alert-rules/vote_lost').send(settings).expect(200)).body;
+    expect([await put(), await lastEvent()]).toEqual([await put(), await lastEvent()]);
+  });
+
   const KINDS: Record<string, Kind> = {
     customers: {
       body: () => ({ name: 'Praxis Müller', externalRefs: psa('1'), notes: 'Call first.' }),
@@ -66,6 +72,12 @@ onEachDatabase('creating something twice', (start) => {
       same: { deliver: ['webhook', 'mail'] },
       differing: { cron: '0 7 1 * *', timeZone: 'Europe/Paris', deliver: [], provider: 'Example MSP' },
       other: { format: 'csv' },
+    },
+    'ssh-credentials': {
+      body: () => ({ name: 'arbiters', user: 'root', generate: true }),
+      same: { name: 'Arbiters' },
+      differing: { user: 'ops', isShared: true },
+      other: { name: 'jump hosts' },
     },
     'rotation-schedules': {
       body: () => WEEKLY,

@@ -103,6 +103,14 @@ onEachDatabase('renewal policies', (start) => {
     await put(app.admin, FORTNIGHT, 'ca').expect(400);
   });
 
+  it('keep their version and log nothing if they are set again', async () => {
+    const first = await put(app.admin, FORTNIGHT).expect(200);
+    const { size } = (await app.admin.get('/v1/audit/checkpoint').expect(200)).body;
+    expect((await put(app.admin, FORTNIGHT).expect(200)).body).toEqual(first.body);
+    expect((await app.admin.get('/v1/audit/checkpoint')).body).toMatchObject({ size });
+    await clear();
+  });
+
   it('are logged when they are set and reset', async () => {
     await put(owner, FORTNIGHT).expect(200);
     await owner.delete(`${PATH}/client`).expect(428);

@@ -19,7 +19,7 @@ export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Co
 | Errors | RFC 9457, with a stable \`code\`, a \`remedy\`, and \`findings\` if there are several reasons. |
 | Lists | \`{items, nextCursor}\`. Pass \`cursor\` for the next page. |
 | Retries | Send an \`Idempotency-Key\` with each POST. After a 429 or 503, wait for \`Retry-After\` seconds. |
-| Repeats | Creating the same customer, webhook, mail recipient, schedule, arbiter or maintenance window again answers 200 with the first. With other settings it answers 409 \`already_exists\`, with the \`id\` and the \`fields\` that differ. |
+| Repeats | Creating the same customer, SSH credential, webhook, mail recipient, schedule, arbiter or maintenance window again answers 200 with the first. With other settings it answers 409 \`already_exists\`, with the \`id\` and the \`fields\` that differ. |
 | Changes | PATCH and DELETE need \`If-Match\` with the \`version\` that you read. |
 | Times | ISO 8601 with a zone. Answers use UTC. |
 | Values | In answers, \`x-extensible-enum\` lists the known values of a set that grows, so expect others. An \`enum\` is complete. |

@@ -28,7 +28,7 @@ describe('SSH credentials', () => {
   it('can be uploaded; the private key is kept and never returned (invariant 16)', async () => {
     const pair = await generateSshKey('mine');
     const privateKey = pair.privateKey.reveal();
-    const answer = await create({ privateKey }).expect(201);
+    const answer = await create({ name: 'uploaded', privateKey }).expect(201);
     expect(answer.body).toMatchObject({ publicKey: pair.publicKey, fingerprint: pair.fingerprint });
     const { id } = answer.body as { id: string };
     const keyLine = privateKey.split('\n')[2] ?? '';
@@ -44,7 +44,9 @@ describe('SSH credentials', () => {
 
   it('can be decrypted with the key-encryption key, but only in their own row', async () => {
     const pair = await generateSshKey('sealed');
-    const { id } = (await create({ privateKey: pair.privateKey.reveal() }).expect(201)).body as { id: string };
+    const { id } = (await create({ name: 'sealed', privateKey: pair.privateKey.reveal() }).expect(201)).body as {
+      id: string;
+    };
     const row = await app.database.read.manager.findOneByOrFail(SshCredential, { id });
     const keyring = app.umpire.app.get(Keyring);
     const opened = unseal(row.sealedPrivateKey, sealedKeyPlace(id), keyring);
@@ -72,6 +74,19 @@ describe('SSH credentials', () => {
     expect((await create({ privateKey: publicKey }).expect(400)).body).toMatchObject({
       findings: [{ code: 'ssh_key_public' }],
     });
+  });
+
+  it('keep their name to themselves: another key can neither be created with it nor be given it', async () => {
+    const [one, other] = await Promise.all([generateSshKey('one'), generateSshKey('other')]);
+    const asked = { name: 'taken', privateKey: one.privateKey.reveal() };
+    const { id } = (await create(asked).expect(201)).body;
+    expect((await create(asked).expect(200)).body.id).toBe(id);
+    for (const key of [{ privateKey: other.privateKey.reveal() }, { generate: true }])
+      expect((await create({ name: 'taken', ...key }).expect(409)).body.code).toBe('already_exists');
+    await create({ ...asked, customerId: await app.customer('Owner') }).expect(201);
+    const { headers } = await create({ name: 'free', generate: true }).expect(201);
+    const renaming = app.admin.patch(headers['location'] ?? '').set('If-Match', '*');
+    expect((await renaming.send({ name: 'Taken' }).expect(409)).body.code).toBe('already_exists');
   });
 
   it('are refused for an unknown customer', async () => {
