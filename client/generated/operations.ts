@@ -243,7 +243,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Remove a cluster, and the SSH key from its nodes. Off-board it first. For a cluster that no longer exists, use `clusters.forget`. Needs the scope `operate`. */
     remove: (id: Ref, body: T.RemoveCluster = {}, options?: CallOptions) =>
       connection.json<T.Removal>('POST', '/v1/clusters/{id}/removal', { ...options, refs: [id], body }),
-    /** Rename a cluster. Only before onboarding. Afterwards, rename it on its nodes and run a `reconcile` job. Needs the scope `operate`. */
+    /** Tag or rename a cluster. The name can change only before onboarding. Afterwards, rename it on its nodes and run a `reconcile` job. Needs the scope `operate`. */
     update: (id: Ref, body: T.ClusterChange = {}, options?: CallOptions) =>
       connection.json<T.Cluster>('PATCH', '/v1/clusters/{id}', { ...options, refs: [id], body }),
     /** Change how a node is reached. Sets its SSH address, port, credential or host key. Takes the ETag of the cluster. Needs the scope `operate`. */

@@ -1217,6 +1217,10 @@ export type NewCluster = {
      */
     name?: string;
     kind?: 'pve' | 'corosync';
+    /**
+     * Words by which lists and campaigns select it. They are stored in lower case, and its customer sees them.
+     */
+    tags?: Array<string>;
     nodes?: Array<NewNode>;
 };
 
@@ -1258,6 +1262,7 @@ export type Cluster = {
     instanceId: string;
     name: string;
     kind: 'pve' | 'corosync';
+    tags: Array<string>;
     state: 'registered' | 'onboarded';
     device: {
         algorithm: 'ffsplit' | 'lms';
@@ -1328,6 +1333,10 @@ export type ClusterChange = {
      * totem.cluster_name from its corosync.conf, exactly as written there.
      */
     name?: string;
+    /**
+     * Replaces all of its tags.
+     */
+    tags?: Array<string>;
 };
 
 export type NewDiscovery = {
@@ -3612,6 +3621,7 @@ export type NewCampaign = {
     selector: {
         customerId?: string;
         arbiterId?: string;
+        tag?: string;
         /**
          * The first ones are the canaries.
          */
@@ -3721,6 +3731,7 @@ export type NewCampaign = {
     selector: {
         customerId?: string;
         arbiterId?: string;
+        tag?: string;
         /**
          * The first ones are the canaries.
          */
@@ -3779,6 +3790,7 @@ export type NewCampaign = {
     selector: {
         customerId?: string;
         arbiterId?: string;
+        tag?: string;
         /**
          * The first ones are the canaries.
          */
@@ -6219,6 +6231,10 @@ export type Fleet = {
             arbiter: string;
             kind: 'pve' | 'corosync';
             /**
+             * Replaces all of its tags.
+             */
+            tags?: Array<string>;
+            /**
              * true gives the jobs for its vote, if it has none.
              */
             onboarded?: boolean;
@@ -6472,6 +6488,10 @@ export type ExportedFleet = {
             arbiter: string;
             kind: 'pve' | 'corosync';
             /**
+             * Replaces all of its tags.
+             */
+            tags?: Array<string>;
+            /**
              * true gives the jobs for its vote, if it has none.
              */
             onboarded?: boolean;
@@ -6628,6 +6648,7 @@ export type ClusterWithVote = {
     instanceId: string;
     name: string;
     kind: 'pve' | 'corosync';
+    tags: Array<string>;
     state: 'registered' | 'onboarded';
     device: {
         algorithm: 'ffsplit' | 'lms';
@@ -8166,7 +8187,7 @@ export type ClustersListData = {
          */
         q?: string;
         /**
-         * Like `q`, but as people type it: `hansen at-risk arbiter:fra -customer:"Spedition Krüger"`. A minus excludes.
+         * Like `q`, but as people type it: `hansen at-risk arbiter:fra tag:ring-1 -customer:"Spedition Krüger"`. A minus excludes.
          */
         filter?: string;
         /**
@@ -8175,6 +8196,7 @@ export type ClustersListData = {
         state?: 'ok' | 'at-risk' | 'lost' | 'unknown' | 'not-ok' | 'in-maintenance' | 'registered' | 'onboarded';
         presence?: 'present' | 'degraded' | 'absent' | 'unknown';
         kind?: 'pve' | 'corosync';
+        tag?: string;
         customerId?: string;
         arbiterId?: string;
         /**

@@ -19,18 +19,19 @@ import {
   uuid,
   withNames,
 } from '../platform/http/schemas.ts';
+import { tag } from '../inventory/clusters/clusters.schema.ts';
 
 const selector = z
   .strictObject({
     customerId: uuid.optional(),
     arbiterId: uuid.optional(),
+    tag: tag.optional(),
     clusterIds: z.array(uuid).min(1).max(10_000).optional().describe('The first ones are the canaries.'),
     everything: z.literal(true).optional().describe('Every onboarded cluster that the token can see.'),
   })
   .refine(
-    ({ customerId, arbiterId, clusterIds, everything }) =>
-      [customerId, arbiterId, clusterIds, everything].some((given) => given !== undefined),
-    'give at least one of customerId, arbiterId, clusterIds and everything',
+    (conditions) => Object.values(conditions).some((given) => given !== undefined),
+    'give at least one of customerId, arbiterId, tag, clusterIds and everything',
   );
 
 /** Three months. */

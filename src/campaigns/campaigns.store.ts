@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In, type FindOptionsWhere } from 'typeorm';
+import { In, Raw, type FindOptionsWhere } from 'typeorm';
 import { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import {
   definedOnly,
@@ -20,6 +20,7 @@ import { entityRows, insertRows, marks, plainRows, updateRow, type PlainRow } fr
 import { broadFilters } from '../platform/database/index-choice.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Campaign, CampaignMember } from './campaign.entity.ts';
+import { withItem } from '../platform/database/like.ts';
 
 type CampaignFilter = Filter<Campaign, 'customerId' | 'state'>;
 type MemberFilter = Filter<CampaignMember, 'state' | 'phase'>;
@@ -98,13 +99,14 @@ export class CampaignsStore {
   }
 
   /** The onboarded clusters that match the selector, in order of registration. */
-  selected(session: Session, scope: Scope, { customerId, arbiterId, clusterIds }: Selector): Promise<Cluster[]> {
+  selected(session: Session, scope: Scope, { customerId, arbiterId, tag, clusterIds }: Selector): Promise<Cluster[]> {
     const visible = narrowed(scope, customerId);
     if (visible === null) return Promise.resolve([]);
     return session.manager.find(Cluster, {
       where: {
         state: 'onboarded',
         ...definedOnly({ arbiterId, id: clusterIds && In(clusterIds) }),
+        ...(tag && { tags: Raw((tags) => `${tags} LIKE :tag ESCAPE '!'`, { tag: withItem(tag) }) }),
         ...ownedBy(visible),
       },
       order: { id: 'ASC' },

@@ -19,7 +19,7 @@ export const TASKS: Readonly<Record<string, Tasks>> = {
     maintenance: [],
   },
   'Add, repair and remove clusters': {
-    onboard: ['import', 'apply', 'export'],
+    onboard: ['import', 'apply', 'export', 'tag'],
     invite: ['invitations', 'tunnels'],
     reconcile: ['start-device', 'move', 'keys', 'agent'],
     restrict: ['window'],

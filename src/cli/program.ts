@@ -36,6 +36,7 @@ import { addRestrict } from './commands/restrict.ts';
 import { addSet } from './commands/set.ts';
 import { addStatusPage } from './commands/status-page.ts';
 import { addStatus } from './commands/status.ts';
+import { addTag } from './commands/tag.ts';
 import { addTakeOver } from './commands/take-over.ts';
 import { addTls } from './commands/tls.ts';
 import { addTokens } from './commands/tokens.ts';
@@ -91,6 +92,7 @@ const ADDERS: readonly ((program: Command) => void)[] = [
   addSet,
   addStatus,
   addStatusPage,
+  addTag,
   addTakeOver,
   addTls,
   addTunnels,

@@ -1,4 +1,4 @@
-import { newCluster } from '../inventory/clusters/clusters.schema.ts';
+import { newCluster, clusterChange } from '../inventory/clusters/clusters.schema.ts';
 import { hostChange } from '../inventory/hosts/hosts.schema.ts';
 import { versionTag } from '../kernel/expected-version.ts';
 import { plan, type Comparison, type Known } from './comparison.ts';
@@ -6,6 +6,7 @@ import type { FleetEntry, FleetCluster, FleetHost } from './fleet-file.schema.ts
 import type { StoredCluster } from './fleet-state.ts';
 import type { HostAccess } from './host-access.ts';
 import { distinctNodes } from './match-records.ts';
+import { differences } from './differences.ts';
 
 /** A cluster of the file, with its customer. */
 interface Wanted extends FleetCluster {
@@ -36,12 +37,12 @@ export const compareClusters = (
 };
 
 const addCluster = (fleet: Comparison, access: HostAccess, wanted: Wanted, arbiter: Known): Known => {
-  const { what, owner, name, kind } = wanted;
+  const { what, owner, name, kind, tags } = wanted;
   const nodes = wanted.nodes.map((node) => access.ofNew(node, owner));
   const cluster = fleet.add(what, {
     needs: 'operate',
     schema: newCluster,
-    body: () => ({ customerId: owner.id, arbiterId: arbiter.id, name, kind, nodes: nodes.map((body) => body()) }),
+    body: () => ({ customerId: owner.id, arbiterId: arbiter.id, name, kind, tags, nodes: nodes.map((body) => body()) }),
     send: async (body) => {
       for (const node of body.nodes ?? []) node.credentialId ??= await access.defaultFor(owner.id);
       return (await fleet.use.clusters.register(fleet.caller, body)).cluster;
@@ -58,10 +59,16 @@ const compareCluster = (
   present: StoredCluster,
   arbiter: Known,
 ): void => {
-  const { what } = wanted;
+  const { what, tags } = wanted;
   if (wanted.onboarded === false && present.state === 'onboarded')
     throw fleet.refusal(`The ${what} is onboarded. A file never takes a vote away: use "umpire offboard".`);
-  compareNodes(fleet, access, wanted, present);
+  const latestVersion = compareNodes(fleet, access, wanted, present);
+  fleet.change(what, differences({ tags }, present), {
+    needs: 'operate',
+    schema: clusterChange,
+    body: () => ({ tags }),
+    send: (change) => fleet.use.clusters.change(fleet.caller, present.id, versionTag(latestVersion()), change),
+  });
   if (present.arbiterId === arbiter.id) return;
   if (present.state !== 'onboarded')
     throw fleet.refusal(`The ${what} is registered for another arbiter. Onboard it there first, or delete it.`);
@@ -69,7 +76,13 @@ const compareCluster = (
   fleet.jobs.push({ action: 'job', what, details, entry: fleet.entry, cluster: present, moveTo: arbiter });
 };
 
-const compareNodes = (fleet: Comparison, access: HostAccess, wanted: Wanted, present: StoredCluster): void => {
+/** @returns the version of the cluster after those changes that have been made */
+const compareNodes = (
+  fleet: Comparison,
+  access: HostAccess,
+  wanted: Wanted,
+  present: StoredCluster,
+): (() => number) => {
   const { what, owner, kind, nodes } = wanted;
   /** A node is recognised by its address, port and route or, if these have changed, by its host key. */
   const recordOf = ({ address, sshPort, via, hostKey }: FleetHost) => {
@@ -102,4 +115,5 @@ const compareNodes = (fleet: Comparison, access: HostAccess, wanted: Wanted, pre
         ({ version } = await fleet.use.nodes.change(fleet.caller, path, versionTag(version), change)),
     });
   });
+  return () => version;
 };

@@ -83,6 +83,7 @@ const inventoryOf = (state: FleetState) => ({
       ...named(state.clusters, cluster),
       arbiter: arbiterName(state, cluster.arbiterId),
       kind: cluster.kind,
+      tags: unlessEmpty(cluster.tags),
       onboarded: cluster.state === 'onboarded',
       nodes: cluster.nodes.map((node) => hostOf(state, customer.id, node)),
     })),

@@ -7,6 +7,7 @@ import { toJsonSchema } from '../platform/http/openapi/json-schema.ts';
 import { RENEWED_KINDS } from '../renewal/rules/policy.ts';
 import { newReportSchedule } from '../reports/report-schedules.schema.ts';
 import { address, entry, flag, label, list, text, time, unique, whole, word } from './written-values.ts';
+import { tag, tags } from '../inventory/clusters/clusters.schema.ts';
 
 const named = {
   name: label,
@@ -33,6 +34,7 @@ const cluster = entry({
   ...named,
   arbiter: text.describe('Another one than on record gives the jobs that move the cluster.'),
   kind: word(['pve', 'corosync']),
+  tags: list(tag).pipe(tags).optional().describe('Replaces all of its tags.'),
   onboarded: flag.optional().describe('true gives the jobs for its vote, if it has none.'),
   nodes: list(node),
 });

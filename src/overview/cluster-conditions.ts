@@ -4,7 +4,7 @@ import type { Bound } from '../platform/database/prepared.ts';
 import { countsSince } from '../votes/rules/state-now.ts';
 import { MAY_BE_UNWELL } from '../votes/store/unwell-clusters.ts';
 import type { ClusterFilter } from './cluster-list.schema.ts';
-import { literally } from './like.ts';
+import { literally, withItem } from '../platform/database/like.ts';
 import { termsIn, wordsIn, type Term } from './rules/filter-terms.ts';
 
 export type Condition = readonly [sql: string, ...values: Bound[]];
@@ -20,6 +20,8 @@ const CONTAINS = {
   customer: `owner ${LIKE}`,
   arbiter: `arbiter_id IN (SELECT id FROM arbiters WHERE LOWER(name) ${LIKE})`,
 };
+
+const HAS_TAG = `tags ${LIKE}`;
 
 const OPEN_WINDOWS = 'FROM maintenance_windows WHERE from_at <= ? AND to_at > ?';
 const IN_MAINTENANCE = `(id IN (SELECT cluster_id ${OPEN_WINDOWS}) OR arbiter_id IN (SELECT arbiter_id ${OPEN_WINDOWS})
@@ -40,6 +42,7 @@ const inState = (state: ClusterFilter['state'], now: Instant): Condition[] => {
 const meets = (scope: Scope, { where, text, isNegated }: Term): Condition => {
   const not = isNegated ? 'NOT ' : '';
   if (where === 'state') return [`${not}(vote = ?)`, text];
+  if (where === 'tag') return [`${not}(${HAS_TAG})`, withItem(text)];
   // A customer must not be able to guess the names of arbiters.
   if (where === 'arbiter' && scope.kind === 'customer') return [`${not}(1 = 0)`];
   return allAre(`${not}(${CONTAINS[where]})`, `%${literally(text)}%`);
@@ -57,6 +60,7 @@ export const conditionsOf = (
   ...equal('arbiter_id', wish.arbiterId),
   ...equal('kind', wish.kind),
   ...equal('presence', wish.presence),
+  ...(wish.tag ? [[HAS_TAG, withItem(wish.tag)] as const] : []),
   ...inState(wish.state, now),
   ...[...wordsIn(q), ...termsIn(filter)].map((term) => meets(scope, term)),
 ];

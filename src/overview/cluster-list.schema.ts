@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { optionalDiagnosis } from '../diagnosis/diagnosis.schema.ts';
-import { clusterSchema, kind } from '../inventory/clusters/clusters.schema.ts';
+import { clusterSchema, kind, tag } from '../inventory/clusters/clusters.schema.ts';
 import { parseJson } from '../kernel/json.ts';
 import { isoOrNull, type Instant } from '../kernel/time.ts';
 import { invalidCursor, pageOf, pageQuery, pageRequest, resource, uuid } from '../platform/http/schemas.ts';
@@ -28,13 +28,14 @@ const filter = z
       .max(200)
       .refine((text) => termsIn(text).length <= MAX_WORDS, `can have at most ${MAX_WORDS} words`)
       .describe(
-        'Like `q`, but as people type it: `hansen at-risk arbiter:fra -customer:"Spedition Krüger"`. A minus excludes.',
+        'Like `q`, but as people type it: `hansen at-risk arbiter:fra tag:ring-1 -customer:"Spedition Krüger"`. A minus excludes.',
       ),
     state: z
       .enum([...state.options, 'not-ok', 'in-maintenance', 'registered', 'onboarded'])
       .describe('The state of the vote or of the record. `not-ok`: at risk, lost or unknown.'),
     presence,
     kind,
+    tag,
     customerId: uuid,
     arbiterId: uuid,
   })

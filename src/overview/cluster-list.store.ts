@@ -12,7 +12,7 @@ import type { State } from '../votes/rules/vote-state.ts';
 import { freshUntilOf } from '../votes/store/shared-times/shared-time.entity.ts';
 
 /** A state without recent reports counts as unknown (invariant 21), as in `stateNow`. */
-const CLUSTERS = `(SELECT c.id, c.customer_id, c.arbiter_id, c.kind, c.state, c.name, c.folded_name, o.folded_name AS owner,
+const CLUSTERS = `(SELECT c.id, c.customer_id, c.arbiter_id, c.kind, c.tags, c.state, c.name, c.folded_name, o.folded_name AS owner,
     CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN ${freshUntilOf('v')} >= ? THEN v.state ELSE 'unknown' END AS vote,
     CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN ${freshUntilOf('v')} >= ? THEN v.presence ELSE 'unknown' END AS presence,
     COALESCE(v.since, c.updated_at) AS since

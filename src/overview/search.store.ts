@@ -6,7 +6,7 @@ import { folded } from '../kernel/folded.ts';
 import { customerOf, ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Session } from '../platform/database/database.ts';
 import { plainRows } from '../platform/database/rows.ts';
-import { literally } from './like.ts';
+import { literally } from '../platform/database/like.ts';
 import { MATCHES, type Hit, type SearchQuery } from './search.schema.ts';
 
 const MOST = 20;

@@ -16,7 +16,7 @@ interface Correction {
 const CSV_HEADINGS = {
   alerts: 'customer,severity,name,since,taken,what',
   arbiters: 'name,address,vote address,qnetds,standby for',
-  clusters: 'customer,state,name,vote,since,arbiter',
+  clusters: 'customer,state,name,vote,since,arbiter,tags',
   guests: 'customer,name,would keep quorum,guests',
   history: 'name,since,lasted,message,source,what,since at the latest,incident',
   invitations: 'customer,state,unused commands,expires,made by,connected,id,reusable',

@@ -24,6 +24,7 @@ import { age, counted } from '../terminal/text.ts';
 interface CampaignFlags extends JobFlags {
   readonly customer?: string;
   readonly arbiter?: string;
+  readonly tag?: string;
   readonly all?: true;
   readonly to?: string;
   readonly reason: string;
@@ -78,17 +79,17 @@ export const followCampaign = async (
 export const selectorOf = async (
   session: Session,
   clusters: readonly string[],
-  flags: Pick<CampaignFlags, 'customer' | 'arbiter' | 'all'>,
+  flags: Pick<CampaignFlags, 'customer' | 'arbiter' | 'tag' | 'all'>,
 ) => {
   const customerId = await idOf(session, flags.customer, 'customer');
   const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
-  if (!(customerId ?? arbiterId ?? flags.all) && clusters.length === 0)
-    throw wrongUsage('Name the clusters, or choose them with --customer, --arbiter or --all.');
+  if (!(customerId ?? arbiterId ?? flags.tag ?? flags.all) && clusters.length === 0)
+    throw wrongUsage('Name the clusters, or choose them with --customer, --arbiter, --tag or --all.');
   const clusterIds =
     clusters.length > 0
       ? ((await Promise.all(clusters.map((name) => idOf(session, name, 'cluster')))) as string[])
       : undefined;
-  return { customerId, arbiterId, clusterIds, everything: flags.all };
+  return { customerId, arbiterId, tag: flags.tag, clusterIds, everything: flags.all };
 };
 
 const requestOf = async (
@@ -193,6 +194,7 @@ export const addCampaign = (program: Command): void => {
   const ofClusters = (verb: string, kind: 'rotation' | 'move', description: string, name?: string): Command =>
     starter(`${verb} [clusters...]`, description)
       .option('--arbiter <name>', 'only the clusters on this arbiter')
+      .option('--tag <tag>', 'only the clusters with this tag')
       .option('--all', 'every cluster')
       .action(
         action((session, clusters: string[], flags: CampaignFlags) => start(session, kind, clusters, flags, name)),

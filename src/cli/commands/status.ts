@@ -173,19 +173,30 @@ export const addStatus = (program: Command): void => {
     )
     .option('--customer <name>', 'only of this customer')
     .option('--arbiter <name>', 'only on this arbiter')
+    .option('--tag <tag>', 'only with this tag')
     .action(
       action(
         async (
           session,
           words: string[],
-          { state, sort, customer, arbiter }: Pick<Query, 'state' | 'sort'> & { customer?: string; arbiter?: string },
+          {
+            state,
+            sort,
+            tag,
+            customer,
+            arbiter,
+          }: Pick<Query, 'state' | 'sort' | 'tag'> & { customer?: string; arbiter?: string },
         ) => {
           const customerId = await idOf(session, customer, 'customer');
           const arbiterId = await idOf(session, arbiter, 'arbiter');
           const items = await Array.fromAsync(
-            session.umpire.clusters.all({ q: words.join(' '), state, sort, customerId, arbiterId, limit: 500 }),
+            session.umpire.clusters.all({ q: words.join(' '), state, sort, tag, customerId, arbiterId, limit: 500 }),
           );
-          const columns = { ...COLUMNS, arbiter: ({ arbiterName }: ClusterWithVote) => arbiterName };
+          const columns: Columns<ClusterWithVote> = {
+            ...COLUMNS,
+            arbiter: ({ arbiterName }) => arbiterName,
+            tags: ({ tags }) => tags.join(' '),
+          };
           session.terminal.show({
             json: { items, total: items.length },
             rows: items,

@@ -18,6 +18,8 @@ export const Cluster = table('clusters', {
   /** The name in one letter case, because NSS ignores case when it compares names. */
   foldedName: word().indexed({ name: 'clusters_folded_name' }),
   kind: word<ClusterKind>(),
+  /** In lower case, and sorted. */
+  tags: json<readonly string[]>().default('[]'),
   /** `onboarded`: its nodes have the quorum device and certificates from this service. */
   state: word<'registered' | 'onboarded'>(),
   /** The settings of the quorum device; null before onboarding. */

@@ -61,8 +61,8 @@ export class ClustersController {
   @Patch(':id')
   @Operation(
     'clusters.update',
-    'Rename a cluster',
-    'Only before onboarding. Afterwards, rename it on its nodes and run a `reconcile` job.',
+    'Tag or rename a cluster',
+    'The name can change only before onboarding. Afterwards, rename it on its nodes and run a `reconcile` job.',
   )
   @Requires('operate')
   @Answers(200, 'The cluster as it is now.', clusterSchema)

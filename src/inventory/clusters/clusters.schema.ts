@@ -36,6 +36,16 @@ const name = named(clusterName, 'totem.cluster_name from its corosync.conf, exac
 
 export const kind = z.enum(['pve', 'corosync']);
 
+export const tag = z
+  .string()
+  .regex(/^[A-Za-z0-9][\w.:-]{0,49}$/, 'must be up to 50 letters, digits and _ . : -, such as ring-1')
+  .toLowerCase();
+export const tags = z
+  .array(tag)
+  .max(20, 'can have at most 20 tags')
+  .overwrite((given) => [...new Set(given)].toSorted())
+  .describe('Words by which lists and campaigns select it. They are stored in lower case, and its customer sees them.');
+
 export const newDiscovery = z
   .strictObject({
     customerId: uuid,
@@ -71,6 +81,7 @@ export const newCluster = newDiscovery
     arbiterId: uuid,
     name,
     kind,
+    tags: tags.optional(),
     nodes: z
       .array(newNode)
       .min(2, 'must list at least two nodes')
@@ -89,7 +100,9 @@ export const newCluster = newDiscovery
   .meta({ id: 'NewCluster' });
 export type NewCluster = z.output<typeof newCluster>;
 
-export const clusterChange = z.strictObject({ name: name.optional() }).meta({ id: 'ClusterChange' });
+export const clusterChange = z
+  .strictObject({ name: name.optional(), tags: tags.optional().describe('Replaces all of its tags.') })
+  .meta({ id: 'ClusterChange' });
 export type ClusterChange = z.output<typeof clusterChange>;
 
 export const clusterSchema = resource('Cluster', {
@@ -99,6 +112,7 @@ export const clusterSchema = resource('Cluster', {
   instanceId: uuid.describe('The qnetd of that arbiter which serves it.'),
   name: z.string(),
   kind,
+  tags: z.array(z.string()),
   state: z.enum(['registered', 'onboarded']),
   device: z.object({ algorithm: z.enum(['ffsplit', 'lms']), votes: z.int() }).nullable(),
   restricted: z.boolean().describe('Whether its nodes run only what a person has signed.'),

@@ -57,11 +57,11 @@ export class Clusters {
   /** Registers a cluster that has been discovered. */
   async store(
     caller: Caller,
-    owners: Owners,
+    owners: Owners & Pick<NewCluster, 'tags'>,
     draft: ClusterDraft,
     id: string = randomUUIDv7(),
   ): Promise<ClusterWithNodes> {
-    const { customerId, arbiterId } = owners;
+    const { customerId, arbiterId, tags = [] } = owners;
     const { name, kind, nodes: hosts, findings } = draft;
     const arbiter = await this.references.check(caller, owners);
     if (hasError(findings)) throw refused(findings);
@@ -76,6 +76,7 @@ export class Clusters {
         name,
         foldedName: foldClusterName(name as ClusterName),
         kind,
+        tags,
         state: 'registered',
         device: null,
         setAside: null,
@@ -97,20 +98,21 @@ export class Clusters {
     return registering.catch(explainTakenName(name));
   }
 
-  /** Renames a cluster. Once it is onboarded, the name is part of its certificates and cannot change. */
+  /** Renames or tags a cluster. Once it is onboarded, the name is part of its certificates and cannot change. */
   async change(
     caller: Caller,
     id: string,
     ifMatch: string | undefined,
-    { name }: ClusterChange,
+    change: ClusterChange,
   ): Promise<ClusterWithNodes> {
     const changing = this.database.write(async (tx) => {
       const before = await this.clusters.require(tx, caller.scope, id);
       requireMatch(ifMatch, before.version);
-      if (name === undefined || name === before.name) return before;
-      requireIdle(before, 'rename');
+      const { name = before.name, tags = before.tags } = change;
+      if (name !== before.name) requireIdle(before, 'rename');
+      else if (tags.join() === before.tags.join()) return before;
       const foldedName = foldClusterName(name as ClusterName);
-      const after = { ...before, name, foldedName, version: before.version + 1, updatedAt: this.clock.now() };
+      const after = { ...before, name, foldedName, tags, version: before.version + 1, updatedAt: this.clock.now() };
       requireWritten(await this.clusters.update(tx, after, before.version));
       const data = { clusterId: id, name };
       await this.audit.record(tx, caller.actor, before.customerId, {
@@ -120,7 +122,7 @@ export class Clusters {
       });
       return after;
     });
-    return changing.catch(explainTakenName(name ?? ''));
+    return changing.catch(explainTakenName(change.name ?? ''));
   }
 
   /** Only a cluster without a quorum device can be deleted. With one, it would keep a vote that nobody watches. */

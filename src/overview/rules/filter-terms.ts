@@ -2,7 +2,7 @@ import { folded } from '../../kernel/folded.ts';
 
 /** One condition of a filter. `anywhere`: in a name, an address or a reference. */
 export interface Term {
-  readonly where: 'anywhere' | 'customer' | 'arbiter' | 'state';
+  readonly where: 'anywhere' | 'customer' | 'arbiter' | 'tag' | 'state';
   readonly text: string;
   readonly isNegated: boolean;
 }
@@ -10,7 +10,7 @@ export interface Term {
 const STATES = ['ok', 'at-risk', 'lost', 'unknown'];
 
 /** A quote that is still open counts as closed, because a filter is read while it is being typed. */
-const TERM = /(?=\S)(?<minus>-?)(?:(?<field>customer|arbiter):\s*)?(?:["“„](?<quoted>[^"“”]*)["“”]?|(?<word>\S*))/g;
+const TERM = /(?=\S)(?<minus>-?)(?:(?<field>customer|arbiter|tag):\s*)?(?:["“„](?<quoted>[^"“”]*)["“”]?|(?<word>\S*))/g;
 
 /** Reads `hansen at-risk -customer:"Spedition Krüger" arbiter:fra`. Any text is a valid filter. */
 export const termsIn = (filter: string): Term[] =>
