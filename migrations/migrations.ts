@@ -97,6 +97,7 @@ import { UndeliveredReports1764000124100 } from './1764000124100-undelivered-rep
 import { LastLogCheck1764000125000 } from './1764000125000-last-log-check.ts';
 import { AuditFeeds1764000126000 } from './1764000126000-audit-feeds.ts';
 import { ClusterTags1764000130000 } from './1764000130000-cluster-tags.ts';
+import { PeriodIndexes1764000131000 } from './1764000131000-period-indexes.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -199,4 +200,5 @@ export const MIGRATIONS = [
   LastLogCheck1764000125000,
   AuditFeeds1764000126000,
   ClusterTags1764000130000,
+  PeriodIndexes1764000131000,
 ];

@@ -559,7 +559,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get a maintenance window. It covers one customer, cluster or arbiter. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.MaintenanceWindow>('GET', '/v1/maintenance-windows/{id}', { ...options, refs: [id] }),
-    /** List maintenance windows. Includes those that are over. Needs the scope `read`. */
+    /** List maintenance windows. Includes those that are over. Filter by `state=open` for the present ones. Needs the scope `read`. */
     list: (query?: T.MaintenanceWindowsListData['query'], options?: CallOptions) =>
       connection.json<T.MaintenanceWindowPage>('GET', '/v1/maintenance-windows', { ...options, query }),
     /** The items of all pages of `list`. */

@@ -7931,8 +7931,23 @@ export type AuditListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'request.refused' | 'request.refusals-counted' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.retried' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.guest-confirmed' | 'cluster.guest-unconfirmed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'restore.access-kept' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those about this cluster, or its jobs, alerts and incidents.
+         */
+        clusterId?: string;
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'request.refused' | 'request.refusals-counted' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.retried' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.guest-confirmed' | 'cluster.guest-unconfirmed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'restore.access-kept' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         /**
          * Only what was done with this token, or by this user of the identity provider.
          */
@@ -7941,8 +7956,6 @@ export type AuditListData = {
          * Only what this job did.
          */
         jobId?: string;
-        from?: string;
-        to?: string;
     };
     url: '/v1/audit/events';
 };
@@ -7959,6 +7972,14 @@ export type AuditCheckpointsData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
     };
     url: '/v1/audit/checkpoints';
 };
@@ -7993,14 +8014,23 @@ export type AuditExportData = {
     body?: never;
     path?: never;
     query?: {
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'request.refused' | 'request.refusals-counted' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.retried' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.guest-confirmed' | 'cluster.guest-unconfirmed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'restore.access-kept' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'request.refused' | 'request.refusals-counted' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.retried' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.guest-confirmed' | 'cluster.guest-unconfirmed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'restore.access-kept' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         /**
          * Only what was done with this token, or by this user of the identity provider.
          */
         tokenId?: string;
-        from?: string;
-        to?: string;
         format?: 'ndjson' | 'csv' | 'cef';
         /**
          * people: without what jobs, campaigns and Umpire did.
@@ -8026,6 +8056,10 @@ export type CustomersListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
     };
     url: '/v1/customers';
 };
@@ -8042,7 +8076,14 @@ export type TokensListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
         /**
          * The id of a token, or the `tokenId` of a blocked user. Only the tokens that it created or rotated, directly or through others.
          */
@@ -8079,6 +8120,14 @@ export type CredentialsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
     };
     url: '/v1/ssh-credentials';
 };
@@ -8095,6 +8144,10 @@ export type HostKeysListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
         /**
          * `unconfirmed` includes hosts whose key has changed.
          */
@@ -8115,6 +8168,10 @@ export type ArbitersListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
     };
     url: '/v1/arbiters';
 };
@@ -8131,7 +8188,14 @@ export type JumpHostsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
     };
     url: '/v1/jump-hosts';
 };
@@ -8148,7 +8212,11 @@ export type InvitationsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        state?: 'open' | 'used' | 'expired' | 'revoked';
     };
     url: '/v1/invitations';
 };
@@ -8165,7 +8233,11 @@ export type TunnelsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        state?: 'connected' | 'absent' | 'contested';
     };
     url: '/v1/tunnels';
 };
@@ -8197,8 +8269,15 @@ export type ClustersListData = {
         presence?: 'present' | 'degraded' | 'absent' | 'unknown';
         kind?: 'pve' | 'corosync';
         tag?: string;
-        customerId?: string;
         arbiterId?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
         /**
          * `trouble`: most urgent first. `since`: latest change of state first.
          */
@@ -8232,6 +8311,13 @@ export type CertificatesListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
         clusterId?: string;
         arbiterId?: string;
         expiresBefore?: string;
@@ -8257,6 +8343,7 @@ export type CertificatesOfClusterData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        state?: 'reserved' | 'issued' | 'installed' | 'superseded' | 'discarded' | 'revoked' | 'found';
     };
     url: '/v1/clusters/{id}/certificates';
 };
@@ -8290,7 +8377,13 @@ export type VotesHistoryData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Leaves out those that were over before this time.
+         */
         from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
         to?: string;
         /**
          * true: what Umpire saw at the time, without the corrections from the journals.
@@ -8313,9 +8406,13 @@ export type VotesOutagesData = {
          */
         cursor?: string;
         /**
-         * Leaves out those that ended earlier.
+         * Leaves out those that were over before this time.
          */
         from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
     };
     url: '/v1/clusters/{id}/outages';
 };
@@ -8332,8 +8429,22 @@ export type ClusterEventsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
         clusterId?: string;
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
         /**
          * Those of the clusters that this arbiter serves now.
          */
@@ -8343,14 +8454,6 @@ export type ClusterEventsListData = {
          * false: leave out the kind `split_brain`, unless `kind` asks for it.
          */
         withSplitBrains?: 'true' | 'false';
-        /**
-         * Leaves out those that had ended by then.
-         */
-        from?: string;
-        /**
-         * Leaves out those that had not begun by then.
-         */
-        to?: string;
     };
     url: '/v1/cluster-events';
 };
@@ -8367,9 +8470,24 @@ export type MaintenanceWindowsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
         clusterId?: string;
         arbiterId?: string;
+        state?: 'planned' | 'open' | 'over';
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
     };
     url: '/v1/maintenance-windows';
 };
@@ -8383,6 +8501,14 @@ export type ArbitersClientsData = {
          */
         limit?: number;
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
+        clusterId?: string;
     };
     url: '/v1/arbiters/{id}/clients';
 };
@@ -8431,8 +8557,19 @@ export type ApprovalsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        state?: 'awaiting' | 'approved' | 'rejected' | 'refused' | 'expired';
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        state?: 'awaiting' | 'approved' | 'rejected' | 'refused' | 'expired';
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
     };
     url: '/v1/approvals';
 };
@@ -8449,10 +8586,25 @@ export type JobsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
         clusterId?: string;
+        state?: 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
         arbiterId?: string;
         kind?: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect' | 'start-device' | 'restrict';
-        state?: 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
         /**
          * `hide` leaves out the scheduled proofs and tests of standbys that passed.
          */
@@ -8483,7 +8635,26 @@ export type OnboardingsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
+        clusterId?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
     };
     url: '/v1/onboardings';
 };
@@ -8492,7 +8663,22 @@ export type WaitingClustersListData = {
     body?: never;
     path?: never;
     query?: {
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
+        clusterId?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
+        /**
+         * `reading`: Umpire has not asked the host yet. `incomplete`: a node has not connected. `held`: it conflicts with another cluster, and is never approved with the others. `blocked`: a host cannot be read, or the last plan or job has failed. `ready`: it waits for a person. `running`: its job runs.
+         */
+        state?: 'reading' | 'incomplete' | 'held' | 'blocked' | 'ready' | 'running';
     };
     url: '/v1/waiting-clusters';
 };
@@ -8509,8 +8695,19 @@ export type CampaignsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
         state?: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
     };
     url: '/v1/campaigns';
 };
@@ -8527,7 +8724,23 @@ export type CampaignsMembersData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
+        clusterId?: string;
         state?: 'waiting' | 'under-way' | 'done' | 'failed' | 'refused' | 'dropped';
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
         phase?: 'rotation' | 'trust' | 'clients' | 'server' | 'distrust' | 'instances' | 'clusters' | 'firewalls' | 'restriction';
     };
     url: '/v1/campaigns/{id}/members';
@@ -8545,7 +8758,13 @@ export type RenewalsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
         clusterId?: string;
         /**
          * The qnetds of this arbiter, and every cluster that they serve.
@@ -8589,7 +8808,13 @@ export type RotationSchedulesListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
         clusterId?: string;
         arbiterId?: string;
     };
@@ -8608,6 +8833,14 @@ export type ArbitersProofsData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
     };
     url: '/v1/arbiters/{id}/proofs';
 };
@@ -8648,16 +8881,30 @@ export type AlertsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
+        clusterId?: string;
         state?: 'open' | 'resolved';
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
         rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         severity?: 'critical' | 'error' | 'warning' | 'info';
-        clusterId?: string;
         /**
          * Up to 100 ids, separated by commas.
          */
         clusterIds?: string;
         arbiterId?: string;
-        customerId?: string;
         incidentId?: string;
     };
     url: '/v1/alerts';
@@ -8733,6 +8980,14 @@ export type IncidentsListData = {
         cursor?: string;
         state?: 'open' | 'resolved';
         /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
+        /**
          * Those that affect this customer.
          */
         customerId?: string;
@@ -8760,6 +9015,15 @@ export type WebhooksListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
+        state?: 'active' | 'disabled';
     };
     url: '/v1/webhooks';
 };
@@ -8777,6 +9041,14 @@ export type WebhooksDeliveriesData = {
          */
         cursor?: string;
         state?: 'pending' | 'delivered' | 'failed' | 'cancelled';
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
     };
     url: '/v1/webhooks/{id}/deliveries';
 };
@@ -8793,6 +9065,10 @@ export type MailRecipientsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
     };
     url: '/v1/mail-recipients';
 };
@@ -8810,6 +9086,14 @@ export type MailRecipientsDeliveriesData = {
          */
         cursor?: string;
         state?: 'pending' | 'delivered' | 'failed' | 'cancelled';
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
     };
     url: '/v1/mail-recipients/{id}/deliveries';
 };
@@ -8826,9 +9110,20 @@ export type ReportsListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
-        kind?: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary' | 'audit';
         state?: 'queued' | 'running' | 'done' | 'failed';
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
+        kind?: 'certificates' | 'rotations' | 'access' | 'availability' | 'conformance' | 'changes' | 'exposure' | 'summary' | 'audit';
         scheduleId?: string;
     };
     url: '/v1/reports';
@@ -8858,6 +9153,9 @@ export type ReportSchedulesListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
     };
     url: '/v1/report-schedules';
@@ -8872,6 +9170,10 @@ export type SearchFindData = {
          */
         q: string;
         type?: 'cluster' | 'customer' | 'arbiter';
+        /**
+         * Only those of this customer.
+         */
+        customerId?: string;
     };
     url: '/v1/search';
 };
@@ -8908,6 +9210,9 @@ export type FleetCheckData = {
     body?: never;
     path?: never;
     query?: {
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
         arbiterId?: string;
         /**
@@ -8958,14 +9263,27 @@ export type AuditActivityData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'request.refused' | 'request.refusals-counted' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.retried' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.guest-confirmed' | 'cluster.guest-unconfirmed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'restore.access-kept' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those about this cluster, or its jobs, alerts and incidents.
+         */
+        clusterId?: string;
+        /**
+         * Leaves out those that were over before this time.
+         */
+        from?: string;
+        /**
+         * Leaves out those that began after this time.
+         */
+        to?: string;
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'request.refused' | 'request.refusals-counted' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.retried' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.guest-confirmed' | 'cluster.guest-unconfirmed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'restore.access-kept' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         /**
          * Only what was done with this token, or by this user of the identity provider.
          */
         tokenId?: string;
-        from?: string;
-        to?: string;
         /**
          * all: also what jobs, campaigns and Umpire did.
          */
@@ -9054,7 +9372,14 @@ export type FleetExposureData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
+        clusterId?: string;
     };
     url: '/v1/fleet/exposure';
 };
@@ -9071,7 +9396,14 @@ export type FleetGuestsData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those of this customer.
+         */
         customerId?: string;
+        /**
+         * Only those of this cluster.
+         */
+        clusterId?: string;
     };
     url: '/v1/fleet/guests';
 };

@@ -4,6 +4,7 @@ import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
 import { label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { Token } from './token.entity.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
+import { by } from '../platform/http/filters.ts';
 
 const scope = z.enum(TOKEN_SCOPES);
 
@@ -64,7 +65,8 @@ export const issuedTokenSchema = tokenSchema
   })
   .meta({ id: 'IssuedToken' });
 export const tokenQuery = pageQuery.extend({
-  customerId: uuid.optional(),
+  ...by.customer,
+  ...by.name,
   seenBy: uuid
     .optional()
     .describe(

@@ -3,13 +3,14 @@ import { IsNull, Raw } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, insertRows } from '../platform/database/rows.ts';
-import { pageInScope, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { IdempotentAnswer } from './idempotency.entity.ts';
 import { RevokedToken, Token } from './token.entity.ts';
+import { listPage } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
-interface TokenFilter {
-  readonly customerId?: string;
+interface TokenFilter extends ListFilter {
   readonly seenBy?: string;
 }
 
@@ -20,15 +21,10 @@ export class TokensStore {
     return token && covers(scope, token.customerId) ? token : null;
   }
 
-  page(
-    session: Session,
-    scope: Scope,
-    { customerId, seenBy }: TokenFilter,
-    request: PageRequest,
-  ): Promise<Page<Token>> {
+  page(session: Session, scope: Scope, { seenBy, ...filter }: TokenFilter, request: PageRequest): Promise<Page<Token>> {
     const lineage =
       seenBy === undefined ? undefined : Raw((column) => `${column} LIKE :seenBy`, { seenBy: `%"${seenBy}"%` });
-    return pageInScope(session, Token, scope, { customerId, lineage }, request);
+    return listPage(session, { table: Token }, scope, filter, request, { other: { lineage } });
   }
 
   /** By its current or previous secret. Takes no scope, because the scope follows from the token. */

@@ -64,6 +64,7 @@ export const Alert = table('alerts', {
   .index(['arbiterId', 'id'], { name: 'alerts_by_arbiter' })
   .index(['rule', 'id'], { name: 'alerts_by_rule', where: optional('rule') })
   .index(['severity', 'id'], { name: 'alerts_by_severity', where: optional('severity') })
+  .index(['since'], { name: 'alerts_by_begin' })
   .index(['state', 'id']);
 export type Alert = Row<typeof Alert>;
 

@@ -29,8 +29,7 @@ export class AlertsController {
   @Requires('read')
   @Answers(200, 'The alerts, open and resolved, newest first.', alertPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: alertQuery }) query: z.output<typeof alertQuery>) {
-    const { limit, cursor, ...filter } = query;
-    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+    const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
     return presentPage(mapPage(page, (alert) => presentAlert(scope, alert)));
   }
 

@@ -6,19 +6,21 @@ import type { Alert } from './alert.entity.ts';
 import { actorSchema } from '../audit/audit.schema.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { notesFor } from './rules/notes.ts';
+import { by } from '../platform/http/filters.ts';
 
 export const ruleName = z.enum(ALERT_RULE_NAMES);
 export const severity = z.enum(ALERT_SEVERITIES);
 const state = z.enum(['open', 'resolved']);
 
 export const alertQuery = pageQuery.extend({
-  state: state.optional(),
+  ...by.customer,
+  ...by.cluster,
+  ...by.state(state),
+  ...by.period,
   rule: ruleName.optional(),
   severity: severity.optional(),
-  clusterId: uuid.optional(),
   clusterIds: idList.optional(),
   arbiterId: uuid.optional(),
-  customerId: uuid.optional(),
   incidentId: uuid.optional(),
 });
 

@@ -1,19 +1,22 @@
 import { Injectable } from '@nestjs/common';
-import { In, LessThan, type FindOptionsWhere } from 'typeorm';
+import { In, LessThan } from 'typeorm';
 import type { AlertRuleName, AlertSeverity } from './rules/rule.ts';
 import type { AlertSubject } from './rules/symptom.ts';
 import { type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { definedOnly, findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest, Filter } from '../platform/database/page.ts';
 import { insertRows, marks, plainRows, replaceRow, rowsWhere } from '../platform/database/rows.ts';
-import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
+import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { Alert, PendingAlert } from './alert.entity.ts';
 import { changeRows } from '../platform/database/each-row.ts';
-import { broadFilters } from '../platform/database/index-choice.ts';
+import { listPage, type List } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
-type AlertFilter = Partial<
-  Pick<Alert, 'state' | 'rule' | 'severity'> & Record<'customerId' | 'clusterId' | 'arbiterId' | 'incidentId', string>
-> & { readonly clusterIds?: string[] };
+interface AlertFilter extends ListFilter, Filter<Alert, 'rule' | 'severity' | 'arbiterId' | 'incidentId'> {
+  readonly clusterIds?: string[];
+}
+
+const ALERTS: List<Alert> = { table: Alert, begin: 'since', end: 'resolvedAt', common: ['resolved'] };
 
 export interface Known {
   readonly open: readonly Alert[];
@@ -26,15 +29,12 @@ export class AlertsStore {
     return session.manager.findOneBy(Alert, { id, ...ownedBy(scope) });
   }
 
-  async page(session: Session, scope: Scope, asked: AlertFilter, request: PageRequest): Promise<Page<Alert>> {
-    const { customerId, clusterIds, state, rule, arbiterId, severity, ...filter } = asked;
-    const visible = narrowed(scope, customerId);
-    if (visible === null) return { items: [], next: null };
-    const where: FindOptionsWhere<Alert> = { ...definedOnly(filter), ...ownedBy(visible) };
-    if (clusterIds) where.clusterId = In(clusterIds.filter((id) => id === (filter.clusterId ?? id)));
-    const isNarrowed = Object.keys(where).length > 0;
-    const broad = broadFilters({ state, rule, arbiterId, severity }, { isNarrowed, common: ['resolved'] });
-    return findPage(session.manager, Alert, { ...broad, ...where }, request);
+  page(session: Session, scope: Scope, filter: AlertFilter, request: PageRequest): Promise<Page<Alert>> {
+    const { clusterIds, incidentId, rule, arbiterId, severity } = filter;
+    return listPage(session, ALERTS, scope, filter, request, {
+      narrow: { incidentId, clusterId: clusterIds && In(clusterIds) },
+      broad: { rule, arbiterId, severity },
+    });
   }
 
   async known(session: Session, dedupKeys: readonly string[]): Promise<Known> {

@@ -22,7 +22,7 @@ export const AuditCheckpointRow = table('audit_checkpoints', {
   rootHash: word(),
   /** A signed note in the format of C2SP tlog-checkpoint. */
   text: text(),
-  createdAt: instant(),
+  createdAt: instant().indexed({ name: 'audit_checkpoints_by_begin' }),
   /** When it was written to `UMPIRE_AUDIT_CHECKPOINT_DIR`; null if it was not, or no directory is configured. */
   filedAt: instant().nullable().indexed(),
 });

@@ -4,7 +4,7 @@ import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { timeBound, auditPageSchema, auditQuery, presentAuditEvent } from './audit.schema.ts';
+import { auditPageSchema, auditQuery, presentAuditEvent } from './audit.schema.ts';
 import { AuditStore } from './audit.store.ts';
 import type { z } from 'zod';
 
@@ -24,8 +24,7 @@ export class AuditController {
   @Requires('read')
   @Answers(200, 'The events, newest first.', auditPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: auditQuery }) query: z.output<typeof auditQuery>) {
-    const filter = { ...query, from: timeBound(query.from), to: timeBound(query.to) };
-    const page = await this.audit.page(this.database.read, caller.scope, filter, pageRequest(query));
+    const page = await this.audit.page(this.database.read, caller.scope, query, pageRequest(query));
     return presentPage(mapPage(page, (event) => presentAuditEvent(caller.scope, event)));
   }
 }

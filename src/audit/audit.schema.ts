@@ -1,21 +1,22 @@
 import { z } from 'zod';
 import { AUDIT_KINDS } from './rules/event.ts';
-import { parseInstant, type Instant, iso } from '../kernel/time.ts';
+import { iso } from '../kernel/time.ts';
 import { pageOf, pageQuery, resource, time, uuid, withNames } from '../platform/http/schemas.ts';
 import type { AuditEventRow } from './audit-event.entity.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { eventFor } from './rules/withheld.ts';
 import { detailsOf } from './rules/details.ts';
+import { by } from '../platform/http/filters.ts';
 
 const kinds = z.enum(AUDIT_KINDS);
 
 export const auditQuery = pageQuery.extend({
+  ...by.customer,
+  clusterId: by.cluster.clusterId.describe('Only those about this cluster, or its jobs, alerts and incidents.'),
+  ...by.period,
   kind: kinds.optional(),
-  customerId: uuid.optional(),
   tokenId: uuid.optional().describe('Only what was done with this token, or by this user of the identity provider.'),
   jobId: uuid.optional().describe('Only what this job did.'),
-  from: time.optional(),
-  to: time.optional(),
 });
 
 export const actorSchema = z
@@ -63,6 +64,3 @@ export const presentAuditEvent = (scope: Scope, row: AuditEventRow) => {
   const event = eventFor(scope, row);
   return { ...event, at: iso(row.at), details: detailsOf(event.kind, event.data) };
 };
-
-/** A bound of a time filter, which may be missing. */
-export const timeBound = (text: string | undefined): Instant | undefined => parseInstant(text ?? '') ?? undefined;

@@ -14,6 +14,7 @@ import { LogKey } from './log-key.ts';
 import { Prove } from './prove.ts';
 import { vkeyText, type VerifierKey } from './rules/signed-note.ts';
 import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
+import { by } from '../platform/http/filters.ts';
 
 const size = z.coerce.number().int().min(1).max(Number.MAX_SAFE_INTEGER);
 const hash = z.string().describe('SHA-256, base64.');
@@ -47,6 +48,7 @@ const keptCheckpointSchema = resource('StoredCheckpoint', {
   text: note,
   createdAt: time,
 });
+const keptQuery = pageQuery.extend(by.period);
 const keptCheckpointPageSchema = pageOf(keptCheckpointSchema);
 
 const inclusionSchema = resource('InclusionProof', {
@@ -117,8 +119,8 @@ export class CheckpointsController {
   @Operation('audit.checkpoints', 'List stored checkpoints', 'Umpire stores one at regular intervals.')
   @Requires('read')
   @Answers(200, 'The stored checkpoints, newest first.', keptCheckpointPageSchema)
-  async list(@Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    return presentPage(mapPage(await this.kept.page(this.database.read, pageRequest(query)), presentKept));
+  async list(@Query({ schema: keptQuery }) query: z.output<typeof keptQuery>) {
+    return presentPage(mapPage(await this.kept.page(this.database.read, query, pageRequest(query)), presentKept));
   }
 
   @Get('proofs/inclusion')

@@ -2,9 +2,12 @@ import { Injectable } from '@nestjs/common';
 import { Between, IsNull, LessThanOrEqual } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import { insertRows, updateRow } from '../platform/database/rows.ts';
 import { AuditCheckpointRow, AuditLogKeyRow } from './audit-checkpoint.entity.ts';
+import { listPage } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
 
 @Injectable()
 export class CheckpointsStore {
@@ -33,8 +36,8 @@ export class CheckpointsStore {
     return (await session.manager.findOne(AuditCheckpointRow, { where, order: { size: 'DESC' } }))?.size ?? 0;
   }
 
-  page(session: Session, request: PageRequest): Promise<Page<AuditCheckpointRow>> {
-    return findPage(session.manager, AuditCheckpointRow, {}, request);
+  page(session: Session, filter: ListFilter, request: PageRequest): Promise<Page<AuditCheckpointRow>> {
+    return listPage(session, { table: AuditCheckpointRow, begin: 'createdAt' }, EVERYTHING, filter, request);
   }
 
   /** Checkpoints that were not written to a file yet, oldest first. */

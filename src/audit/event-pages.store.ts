@@ -1,40 +1,47 @@
-import { Between, LessThanOrEqual, MoreThanOrEqual, Raw, type FindOptionsWhere } from 'typeorm';
+import { Raw, type FindOptionsWhere } from 'typeorm';
 import { theJob } from '../kernel/actor.ts';
-import { customerOf, type Scope } from '../kernel/scope.ts';
-import type { Instant } from '../kernel/time.ts';
+import { customerOf, covers, type Scope } from '../kernel/scope.ts';
 import type { Session } from '../platform/database/database.ts';
 import { definedOnly, findPage, mergedPage, pageFrom, type Page, type PageRequest } from '../platform/database/page.ts';
 import { plainRows } from '../platform/database/rows.ts';
-import { indexed } from '../platform/database/index-choice.ts';
+import { indexed, optional } from '../platform/database/index-choice.ts';
 import { AuditEventRow, byAJob, byAPerson, byAToken } from './audit-event.entity.ts';
 import type { InTurn } from './audit-tree.store.ts';
 import { canonicalJson } from './rules/leaf.ts';
 import type { LeafRange } from './rules/merkle.ts';
+import { inPeriod, type List } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
-export interface AuditFilter {
+export interface AuditFilter extends ListFilter {
   readonly kind?: string | undefined;
-  readonly customerId?: string | undefined;
   readonly tokenId?: string | undefined;
   readonly jobId?: string | undefined;
   readonly onlyPeople?: boolean;
-  readonly from?: Instant | undefined;
-  readonly to?: Instant | undefined;
 }
 
 type Where = FindOptionsWhere<AuditEventRow>;
 
-const within = ({ from, to }: AuditFilter): Where => {
-  if (from !== undefined && to !== undefined) return { at: Between(from, to) };
-  if (from !== undefined) return { at: MoreThanOrEqual(from) };
-  return to === undefined ? {} : { at: LessThanOrEqual(to) };
-};
+const EVENTS: List<AuditEventRow> = { table: AuditEventRow, begin: 'at' };
 
-/** The `+ 0` keeps SQLite from preferring the index of times. */
-const withinUnindexed = ({ from, to }: AuditFilter): Where => {
-  if (from === undefined && to === undefined) return {};
-  const bounds = { from: from ?? Number.MIN_SAFE_INTEGER, to: to ?? Number.MAX_SAFE_INTEGER };
-  return { at: Raw((at) => `${at} + 0 BETWEEN :from AND :to`, bounds) };
-};
+/** The log outlives the record of a cluster. */
+const OWNER = `SELECT customer_id FROM clusters WHERE id = ? UNION ALL SELECT customer_id FROM audit_events
+  WHERE kind IN ('cluster.deleted', 'cluster.forgotten') AND ${optional('kind')} AND data LIKE ?`;
+
+const naming = (clusterId: string): string => `%"clusterId":"${clusterId}"%`;
+
+const ITS_JOBS = 'FROM jobs WHERE cluster_id = :clusterId';
+const ITS_THINGS = `SELECT id ${ITS_JOBS} UNION ALL SELECT id FROM alerts WHERE cluster_id = :clusterId
+  UNION ALL SELECT id FROM incidents WHERE cluster_id = :clusterId`;
+
+/** Many events name only their job, alert or incident. Most are by jobs, and are spared the slow comparison. */
+const about = (clusterId: string): Where => ({
+  data: Raw(
+    (data) => `(CASE WHEN ${data} LIKE :naming THEN TRUE
+      WHEN ${byAJob('actor')} THEN actor IN (SELECT :beforeJob || id || :afterJob ${ITS_JOBS})
+      ELSE EXISTS (SELECT 1 FROM (${ITS_THINGS}) AS things WHERE ${data} LIKE '%' || things.id || '%') END)`,
+    { clusterId, naming: naming(clusterId), beforeJob: '{"jobId":"', afterJob: '","kind":"job"}' },
+  ),
+});
 
 const byActor = ({ tokenId, jobId, onlyPeople }: AuditFilter): Where => {
   const conditions = [
@@ -57,7 +64,9 @@ const pageByTime = async (
   if (last === null) return { items: [], next: null };
   const to = last && last.at < (filter.to ?? Infinity) ? last.at : filter.to;
   const kind = filter.kind === undefined ? {} : { kind: indexed(filter.kind) };
-  const query = manager.createQueryBuilder(AuditEventRow, 'row').where({ ...within({ ...filter, to }), ...kind });
+  const query = manager
+    .createQueryBuilder(AuditEventRow, 'row')
+    .where({ ...inPeriod(EVENTS, { ...filter, to }), ...kind });
   if (last) query.andWhere('NOT (row.at = :at AND row.id >= :id)', { at: last.at, id: last.id });
   query.orderBy({ 'row.at': 'DESC', 'row.id': 'DESC' }).limit(limit + 1);
   return pageFrom(await query.getMany(), limit);
@@ -75,11 +84,16 @@ export const findEvents = async (
   filter: AuditFilter,
   request: PageRequest,
 ): Promise<Page<AuditEventRow>> => {
-  const { kind, from, to } = filter;
+  const { kind, clusterId, from, to } = filter;
   const customerId = customerOf(scope);
-  const matching = { ...withinUnindexed(filter), ...definedOnly({ kind }), ...byActor(filter) };
+  const matching = { ...inPeriod(EVENTS, filter, false), ...definedOnly({ kind }), ...byActor(filter) };
   const pageOf = (whose: Where): Promise<Page<AuditEventRow>> =>
     findPage(session.manager, AuditEventRow, { ...matching, ...whose }, request);
+  if (clusterId !== undefined) {
+    const [owner] = await plainRows<{ customer_id: string }>(session, OWNER, [clusterId, naming(clusterId)]);
+    if (!owner || !covers(scope, owner.customer_id)) return { items: [], next: null };
+    return pageOf({ customerId: owner.customer_id, ...about(clusterId) });
+  }
   if (customerId !== null)
     return mergedPage(await pageOf({ customerId }), await pageOf(sharedWith(customerId)), request);
   const isByTime = matching.actor === undefined && (kind ?? from ?? to) !== undefined;

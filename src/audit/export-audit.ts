@@ -18,7 +18,7 @@ import { NamedEvents } from './named-events.ts';
 export const EXPORT_FORMATS = ['ndjson', 'csv', 'cef'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
-export interface ExportAsked extends Omit<AuditFilter, 'jobId'> {
+export interface ExportAsked extends Omit<AuditFilter, 'jobId' | 'clusterId'> {
   readonly format: ExportFormat;
   /** Only the events with a higher `seq`. */
   readonly after?: number | undefined;

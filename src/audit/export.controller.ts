@@ -7,10 +7,10 @@ import { AnswersWithFile, Operation, Requires, TheCaller } from '../platform/htt
 import type { Caller } from '../kernel/caller.ts';
 import { customerOf, type Scope } from '../kernel/scope.ts';
 import { tooOften } from '../kernel/refusal.ts';
-import { auditQuery, timeBound } from './audit.schema.ts';
+import { auditQuery } from './audit.schema.ts';
 import { EXPORT_FORMATS, ExportAudit, type ExportFormat } from './export-audit.ts';
 
-const exportQuery = auditQuery.omit({ limit: true, cursor: true, jobId: true }).extend({
+const exportQuery = auditQuery.omit({ limit: true, cursor: true, jobId: true, clusterId: true }).extend({
   format: z.enum(EXPORT_FORMATS).default('ndjson'),
   by: z.enum(['people', 'all']).default('all').describe('people: without what jobs, campaigns and Umpire did.'),
   after: z.coerce.number().int().min(0).optional().describe('Only the events with a higher `seq`.'),
@@ -72,7 +72,7 @@ export class ExportController {
     @Res() response: Response,
   ) {
     const { format } = query;
-    const asked = { ...query, onlyPeople: query.by === 'people', from: timeBound(query.from), to: timeBound(query.to) };
+    const asked = { ...query, onlyPeople: query.by === 'people' };
     return this.atOnce.run(caller.scope, async () => {
       const { size, chunks } = await this.exportAudit.begin(caller.scope, asked);
       response.set({

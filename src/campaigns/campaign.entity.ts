@@ -31,7 +31,10 @@ export const Campaign = table('campaigns', {
   version: count(),
   createdAt: instant(),
   endedAt: instant().nullable(),
-}).index(['lossesSince'], { name: 'campaigns_open', where: 'ended_at IS NULL' });
+})
+  .index(['createdAt'], { name: 'campaigns_by_begin' })
+  .index(['endedAt'], { name: 'campaigns_by_end' })
+  .index(['lossesSince'], { name: 'campaigns_open', where: 'ended_at IS NULL' });
 export type Campaign = Row<typeof Campaign>;
 
 export const CampaignMember = table('campaign_members', {

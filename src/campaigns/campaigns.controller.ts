@@ -72,8 +72,7 @@ export class CampaignsController {
   @Requires('read')
   @Answers(200, 'The campaigns, newest first.', campaignPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: campaignQuery }) query: z.output<typeof campaignQuery>) {
-    const { limit, cursor, ...filter } = query;
-    const page = await this.campaigns.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+    const page = await this.campaigns.page(this.database.read, scope, query, pageRequest(query));
     return presentPage(mapPage(page, presentListed));
   }
 
@@ -92,10 +91,10 @@ export class CampaignsController {
   async members(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
-    @Query({ schema: memberQuery }) { state, phase, ...query }: z.output<typeof memberQuery>,
+    @Query({ schema: memberQuery }) query: z.output<typeof memberQuery>,
   ) {
     await this.require(caller, id);
-    const page = await this.campaigns.memberPage(this.database.read, id, { state, phase }, pageRequest(query));
+    const page = await this.campaigns.memberPage(this.database.read, id, query, pageRequest(query));
     return presentPage(mapPage(page, presentMember));
   }
 

@@ -20,6 +20,7 @@ import {
   withNames,
 } from '../platform/http/schemas.ts';
 import { tag } from '../inventory/clusters/clusters.schema.ts';
+import { by } from '../platform/http/filters.ts';
 
 const selector = z
   .strictObject({
@@ -120,10 +121,16 @@ export type NewRollover = z.output<typeof newRollover>;
 const state = z.enum(CAMPAIGN_STATES);
 const memberState = z.enum(MEMBER_STATES);
 
-export const campaignQuery = pageQuery.extend({ customerId: uuid.optional(), state: state.optional() });
+export const campaignQuery = pageQuery.extend({ ...by.customer, ...by.state(state), ...by.period });
 const phase = z.enum(ROLLOVER_PHASES);
 const memberPhase = z.enum(MEMBER_PHASES);
-export const memberQuery = pageQuery.extend({ state: memberState.optional(), phase: memberPhase.optional() });
+export const memberQuery = pageQuery.extend({
+  ...by.customer,
+  ...by.cluster,
+  ...by.state(memberState),
+  ...by.period,
+  phase: memberPhase.optional(),
+});
 
 const clusterInWave = withNames({ clusterId: uuid, name: z.string(), customerId: uuid });
 

@@ -1,14 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In, Raw, type FindOptionsWhere } from 'typeorm';
 import { Cluster } from '../inventory/clusters/cluster.entity.ts';
-import {
-  definedOnly,
-  findPage,
-  pageInScope,
-  type Filter,
-  type Page,
-  type PageRequest,
-} from '../platform/database/page.ts';
+import { definedOnly, type Filter, type Page, type PageRequest } from '../platform/database/page.ts';
 import type { NewClusterCampaign } from './campaigns.schema.ts';
 import { NOT_BEGUN } from './members.ts';
 import type { MemberState } from './rules/campaign.ts';
@@ -17,13 +10,16 @@ import type { Presence } from '../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, insertRows, marks, plainRows, updateRow, type PlainRow } from '../platform/database/rows.ts';
-import { broadFilters } from '../platform/database/index-choice.ts';
-import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
+import { narrowed, ownedBy, EVERYTHING, type Scope } from '../kernel/scope.ts';
 import { Campaign, CampaignMember } from './campaign.entity.ts';
 import { withItem } from '../platform/database/like.ts';
+import { listPage, type List } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
-type CampaignFilter = Filter<Campaign, 'customerId' | 'state'>;
-type MemberFilter = Filter<CampaignMember, 'state' | 'phase'>;
+const CAMPAIGNS: List<Campaign> = { table: Campaign, begin: 'createdAt', end: 'endedAt', common: ['done'] };
+const MEMBERS: List<CampaignMember> = { table: CampaignMember, begin: 'begunAt', end: 'endedAt' };
+
+type MemberFilter = ListFilter & Filter<CampaignMember, 'phase'>;
 type CampaignChange = Partial<Pick<Campaign, 'state' | 'stoppedBecause' | 'lossesSince' | 'endedAt'>>;
 
 /** Which clusters a campaign changes: those that match every given condition. */
@@ -45,15 +41,8 @@ export class CampaignsStore {
     return session.manager.findOneBy(Campaign, { id, ...ownedBy(scope) });
   }
 
-  page(
-    session: Session,
-    scope: Scope,
-    { state, customerId }: CampaignFilter,
-    request: PageRequest,
-  ): Promise<Page<Campaign>> {
-    const isNarrowed = scope.kind !== 'all' || customerId !== undefined;
-    const broad = broadFilters({ state }, { isNarrowed, common: ['done'] });
-    return pageInScope(session, Campaign, scope, { ...broad, customerId }, request);
+  page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<Campaign>> {
+    return listPage(session, CAMPAIGNS, scope, filter, request);
   }
 
   /** Running campaigns, and those with changes still under way. */
@@ -90,12 +79,12 @@ export class CampaignsStore {
 
   memberPage(
     session: Session,
-    id: string,
-    { state, phase }: MemberFilter,
+    campaignId: string,
+    filter: MemberFilter,
     request: PageRequest,
   ): Promise<Page<CampaignMember>> {
-    const broad = broadFilters({ state, phase }, { isNarrowed: true, common: [] });
-    return findPage(session.manager, CampaignMember, { ...broad, campaignId: id }, request);
+    const own = { narrow: { campaignId }, broad: { phase: filter.phase } };
+    return listPage(session, MEMBERS, EVERYTHING, filter, request, own);
   }
 
   /** The onboarded clusters that match the selector, in order of registration. */

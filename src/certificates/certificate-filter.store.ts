@@ -1,13 +1,23 @@
 import { LessThan, Raw, type FindOperator, type FindOptionsWhere } from 'typeorm';
 import type { Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
-import { definedOnly, type Filter } from '../platform/database/page.ts';
-import { broadFilters } from '../platform/database/index-choice.ts';
-import type { Certificate } from './certificate.entity.ts';
+import { mergedPage, type Filter, type Page, type PageRequest } from '../platform/database/page.ts';
+import { Certificate } from './certificate.entity.ts';
+import { listPage, type List } from '../platform/database/list.ts';
+import type { Session } from '../platform/database/database.ts';
 
-export interface CertificateFilter extends Filter<Certificate, 'clusterId' | 'arbiterId' | 'state' | 'purpose'> {
+export interface CertificateFilter extends Filter<
+  Certificate,
+  'customerId' | 'clusterId' | 'arbiterId' | 'state' | 'purpose'
+> {
   readonly expiresBefore?: Instant;
 }
+
+/** Earlier releases stored a discarded certificate for each nightly proof. */
+const CERTIFICATES: List<Certificate> = { table: Certificate, common: ['discarded', 'client'] };
+
+const OWN_AUTHORITIES = `SELECT a.id FROM certificate_authorities a JOIN qnetd_instances i ON i.id = a.instance_id
+  WHERE i.customer_id = :qnetdsOf`;
 
 /** Pages are in the order of ids. So that they skip the newer certificates, the index of ends finds where to begin. */
 const endingBefore = (end: Instant): FindOperator<Instant> =>
@@ -17,14 +27,24 @@ const endingBefore = (end: Instant): FindOperator<Instant> =>
     { end },
   ) as FindOperator<Instant>;
 
-/** The conditions for a page of certificates, apart from its scope. */
-export const certificatesWhere = (
+/** The certificate of a customer's own qnetd belongs to the provider, so its row has no customer. */
+const ofOwnQnetds = (qnetdsOf: string): FindOptionsWhere<Certificate> => ({
+  caId: Raw((caId) => `${caId} IN (${OWN_AUTHORITIES})`, { qnetdsOf }),
+  purpose: Raw((purpose) => `${purpose} || '' = 'server'`),
+});
+
+export const certificatesPage = async (
+  session: Session,
   scope: Scope,
-  { expiresBefore, state, purpose, arbiterId, ...owner }: CertificateFilter,
-): Omit<FindOptionsWhere<Certificate>, 'customerId'> => {
-  const isNarrowed = scope.kind !== 'all' || Object.keys(definedOnly(owner)).length > 0;
-  // Earlier releases stored a discarded certificate for each nightly proof.
-  const broad = broadFilters({ state, purpose, arbiterId }, { isNarrowed, common: ['discarded', 'client'] });
+  { customerId, expiresBefore, purpose, arbiterId, ...filter }: CertificateFilter,
+  request: PageRequest,
+): Promise<Page<Certificate>> => {
+  const isNarrowed = scope.kind !== 'all' || (customerId ?? filter.clusterId) !== undefined;
   const before = isNarrowed ? LessThan : endingBefore;
-  return { ...broad, ...owner, ...(expiresBefore === undefined ? {} : { notAfter: before(expiresBefore) }) };
+  const other = expiresBefore === undefined ? {} : { notAfter: before(expiresBefore) };
+  const own = { broad: { purpose, arbiterId }, other };
+  const owned = await listPage(session, CERTIFICATES, scope, { ...filter, customerId }, request, own);
+  if (customerId === undefined || scope.kind !== 'all') return owned;
+  const narrow = ofOwnQnetds(customerId);
+  return mergedPage(owned, await listPage(session, CERTIFICATES, scope, filter, request, { ...own, narrow }), request);
 };

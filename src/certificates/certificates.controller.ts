@@ -4,13 +4,14 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
 import {
   authorityPageSchema,
   authorityQuery,
   certificatePageSchema,
   certificateQuery,
+  ofClusterQuery,
   type CertificateQuery,
 } from './certificates.schema.ts';
 import { ListCertificates } from './list-certificates.ts';
@@ -49,10 +50,12 @@ export class CertificatesController {
   async ofCluster(
     @TheCaller() { scope }: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
-    @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>,
+    @Query({ schema: ofClusterQuery }) query: z.output<typeof ofClusterQuery>,
   ) {
     if (!(await this.clusters.find(this.database.read, scope, id))) throw notFound('cluster');
-    return presentPage(await this.certificates.run(scope, { clusterId: id, origin: 'ours' }, pageRequest(query)));
+    return presentPage(
+      await this.certificates.run(scope, { ...query, clusterId: id, origin: 'ours' }, pageRequest(query)),
+    );
   }
 
   @Get('authorities')

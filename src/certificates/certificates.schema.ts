@@ -8,16 +8,18 @@ import type { Certificate, CertificateAuthority } from './certificate.entity.ts'
 import type { RevocationListRow } from './revocation-list.entity.ts';
 import type { SightedCertificate } from './sighted-certificate.entity.ts';
 import { hasNoKey } from './rules/found-authority.ts';
+import { by } from '../platform/http/filters.ts';
 
 const state = z.enum(['reserved', 'issued', 'installed', 'superseded', 'discarded', 'revoked', 'found']);
 const origin = z.enum(ORIGINS);
 const purpose = z.enum(['server', 'client', 'ca', 'unknown']);
 
 export const certificateQuery = pageQuery.extend({
-  clusterId: uuid.optional(),
+  ...by.customer,
+  ...by.cluster,
   arbiterId: uuid.optional(),
   expiresBefore: time.optional(),
-  state: state.optional(),
+  ...by.state(state),
   origin: origin
     .optional()
     .describe('Who issued it. ours: Umpire; stock: corosync-qnetd-certutil; foreign: anybody else.'),
@@ -103,6 +105,7 @@ export const authoritySchema = resource('Authority', {
   sightings: z.array(sightingSchema),
 });
 export const authorityPageSchema = pageOf(authoritySchema);
+export const ofClusterQuery = certificateQuery.pick({ limit: true, cursor: true, state: true });
 export const authorityQuery = pageQuery.extend({ instanceId: uuid.optional() });
 
 const presentSighting = ({ hostId, host, nickname, trust, firstSeenAt, lastSeenAt, goneAt }: SightedCertificate) =>

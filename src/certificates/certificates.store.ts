@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThanOrEqual, MoreThan, Not, Raw, type FindOptionsWhere } from 'typeorm';
 import { entityRows, insertRows, lockIfShared } from '../platform/database/rows.ts';
-import { findPage, pageInScope, type Page, type PageRequest } from '../platform/database/page.ts';
+import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { covers, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Certificate, CertificateAuthority, wasDelivered, type CertificateState } from './certificate.entity.ts';
-import { certificatesWhere, type CertificateFilter } from './certificate-filter.store.ts';
+import { certificatesPage, type CertificateFilter } from './certificate-filter.store.ts';
 
 /** Certificates in these states are, or were last, in a live database. */
 const SHOWN = ['installed', 'revoked'] satisfies CertificateState[];
@@ -32,7 +32,7 @@ export class CertificatesStore {
   }
 
   page(session: Session, scope: Scope, filter: CertificateFilter, request: PageRequest): Promise<Page<Certificate>> {
-    return pageInScope(session, Certificate, scope, certificatesWhere(scope, filter), request);
+    return certificatesPage(session, scope, filter, request);
   }
 
   /** The certificate that a job ordered for a host, unless it was discarded. */

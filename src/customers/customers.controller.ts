@@ -13,7 +13,7 @@ import {
   TheCaller,
 } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
 import {
   customerChange,
@@ -22,6 +22,7 @@ import {
   newCustomer,
   presentCustomer,
   refParams,
+  customerQuery,
   type CustomerChange,
   type NewCustomer,
 } from './customers.schema.ts';
@@ -60,8 +61,8 @@ export class CustomersController {
   @Operation('customers.list', 'List customers', 'To find one by its name, use `search.find`.')
   @Requires('read')
   @Answers(200, 'The customers, newest first.', customerPageSchema)
-  async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    const page = await this.store.page(this.database.read, caller.scope, pageRequest(query));
+  async list(@TheCaller() caller: Caller, @Query({ schema: customerQuery }) query: z.output<typeof customerQuery>) {
+    const page = await this.store.page(this.database.read, caller.scope, query, pageRequest(query));
     const findingsOf = await this.customers.duplicates(caller, page.items);
     return presentPage(mapPage(page, (customer) => presentCustomer(caller.scope, customer, findingsOf(customer))));
   }

@@ -2,9 +2,10 @@ import { z } from 'zod';
 import type { Finding } from '../kernel/finding.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { iso } from '../kernel/time.ts';
-import { findingSchema, label, pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, label, pageOf, resource, time, uuid, pageQuery } from '../platform/http/schemas.ts';
 import type { CustomerWithRefs } from './customers.store.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
+import { by } from '../platform/http/filters.ts';
 
 const externalRef = z.strictObject({
   system: z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'is 1 to 63 lower-case letters, digits or "-"'),
@@ -56,6 +57,7 @@ export const customerSchema = resource('Customer', {
   createdAt: time,
   updatedAt: time,
 });
+export const customerQuery = pageQuery.extend({ ...by.name });
 export const customerPageSchema = pageOf(customerSchema);
 
 export type NewCustomer = z.output<typeof newCustomer>;

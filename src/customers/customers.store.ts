@@ -2,11 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, insertRows, lockIfShared, plainRows, rowsWhere, rowWhere } from '../platform/database/rows.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import type { ColumnsExcept } from '../platform/database/table.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { Customer, CustomerRef } from './customer.entity.ts';
 import { folded, nameKey } from '../kernel/folded.ts';
+import { listPage } from '../platform/database/list.ts';
+import { matching, type ListFilter } from '../kernel/list-filter.ts';
 
 export interface ExternalRef {
   readonly system: string;
@@ -35,12 +37,17 @@ export class CustomersStore {
     return row ? this.find(session, scope, row.customerId) : null;
   }
 
-  async page(session: Session, scope: Scope, request: PageRequest): Promise<Page<CustomerWithRefs>> {
+  async page(
+    session: Session,
+    scope: Scope,
+    filter: ListFilter,
+    request: PageRequest,
+  ): Promise<Page<CustomerWithRefs>> {
     if (scope.kind === 'customer') {
       const own = request.after === null ? await this.find(session, scope, scope.customerId) : null;
-      return { items: own ? [own] : [], next: null };
+      return { items: own ? [own].filter(matching(filter)) : [], next: null };
     }
-    const page = await findPage(session.manager, Customer, {}, request);
+    const page = await listPage(session, { table: Customer }, scope, filter, request);
     return { items: await this.withRefs(session, page.items), next: page.next };
   }
 

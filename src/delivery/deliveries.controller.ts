@@ -47,7 +47,7 @@ abstract class DeliveriesOfTarget {
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: deliveryQuery }) query: z.output<typeof deliveryQuery>,
   ) {
-    const page = await this.deliveries.page(caller, { channel: this.channel, id }, query.state, pageRequest(query));
+    const page = await this.deliveries.page(caller, { channel: this.channel, id }, query, pageRequest(query));
     return presentPage(mapPage(page, presentDelivery));
   }
 

@@ -3,11 +3,12 @@ import { NOTICE_EVENTS } from '../kernel/notice.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { DeliveryWithLog } from './deliveries.ts';
+import { by } from '../platform/http/filters.ts';
 
 const state = z.enum(['pending', 'delivered', 'failed', 'cancelled']);
 
 export const deliveryParams = z.strictObject({ id: uuid, deliveryId: uuid });
-export const deliveryQuery = pageQuery.extend({ state: state.optional() });
+export const deliveryQuery = pageQuery.extend({ ...by.state(state), ...by.period });
 
 export const deliverySchema = resource('Delivery', {
   id: uuid,

@@ -1,11 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, LessThan, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
+import { In, IsNull, LessThan, MoreThan, Not } from 'typeorm';
 import type { Finding } from '../kernel/finding.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, insertRows, marks, updateRow } from '../platform/database/rows.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import { Delivery, DeliveryAttempt, NoticeRow, type Channel } from './delivery.entity.ts';
+import { listPage } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
 
 /** Earlier deliveries of the same thread to the same target. */
 const EARLIER = `SELECT 1 FROM deliveries e
@@ -43,14 +46,10 @@ export class DeliveriesStore {
     return session.manager.findOne(Delivery, { where: { targetId, ...(event && { event }) }, order: { id: 'DESC' } });
   }
 
-  page(
-    session: Session,
-    targetId: string,
-    state: Delivery['state'] | undefined,
-    request: PageRequest,
-  ): Promise<Page<Delivery>> {
-    const where: FindOptionsWhere<Delivery> = { targetId, ...(state === undefined ? {} : { state }) };
-    return findPage(session.manager, Delivery, where, request);
+  page(session: Session, targetId: string, filter: ListFilter, request: PageRequest): Promise<Page<Delivery>> {
+    return listPage(session, { table: Delivery, begin: 'createdAt' }, EVERYTHING, filter, request, {
+      narrow: { targetId },
+    });
   }
 
   /** Oldest first. */

@@ -22,6 +22,7 @@ import { TRIED_FOR_MS } from './rules/retry.ts';
 import { testNotice } from './rules/test-words.ts';
 import { auditOwnerOf, type WebhookWithUrl } from './webhook.entity.ts';
 import { auditedWebhook, Webhooks } from './webhooks.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
 export type DeliveryWithLog = Delivery & { readonly log: readonly DeliveryAttempt[] };
 
@@ -57,14 +58,9 @@ export class Deliveries {
     return mapPage(page, (receiver) => ({ ...receiver, lastFailure: failures.get(receiver.id) }));
   }
 
-  async page(
-    caller: Caller,
-    target: Target,
-    state: Delivery['state'] | undefined,
-    request: PageRequest,
-  ): Promise<Page<DeliveryWithLog>> {
+  async page(caller: Caller, target: Target, filter: ListFilter, request: PageRequest): Promise<Page<DeliveryWithLog>> {
     const { id } = await this.subscriber(caller, target);
-    const page = await this.deliveries.page(this.database.read, id, state, request);
+    const page = await this.deliveries.page(this.database.read, id, filter, request);
     return { items: await this.withLogs(target, page.items), next: page.next };
   }
 

@@ -13,13 +13,14 @@ import {
   TheCaller,
 } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   mailRecipientChange,
   mailRecipientPageSchema,
   mailRecipientSchema,
   newMailRecipient,
   presentMailRecipient,
+  mailRecipientQuery,
   type MailRecipientChange,
   type NewMailRecipient,
 } from './mail-recipients.schema.ts';
@@ -59,8 +60,11 @@ export class MailRecipientsController {
     'A recipient without a customer gets the notices of all customers.',
   )
   @Answers(200, 'The recipients, newest first.', mailRecipientPageSchema)
-  async list(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    const page = await this.store.page(this.database.read, scope, pageRequest(query));
+  async list(
+    @TheCaller() { scope }: Caller,
+    @Query({ schema: mailRecipientQuery }) query: z.output<typeof mailRecipientQuery>,
+  ) {
+    const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
     return presentPage(await this.deliveries.withLastFailures(mapPage(page, presentMailRecipient)));
   }
 

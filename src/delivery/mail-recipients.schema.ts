@@ -4,10 +4,11 @@ import { mailAddress } from '../kernel/mail-text.ts';
 import { CHOSEN_EVENTS } from '../kernel/notice.ts';
 import { iso } from '../kernel/time.ts';
 import { named } from '../inventory/hosts/hosts.schema.ts';
-import { pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
+import { pageOf, resource, time, uuid, pageQuery } from '../platform/http/schemas.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
 import { chosenEvents, lastFailure, monthlyTest } from './webhooks.schema.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
+import { by } from '../platform/http/filters.ts';
 
 const mailedEvents = chosenEvents.refine(
   (events) => !events.includes('audit.events'),
@@ -43,6 +44,7 @@ export const mailRecipientSchema = resource('MailRecipient', {
   version: z.int(),
   createdAt: time,
 });
+export const mailRecipientQuery = pageQuery.extend({ ...by.customer });
 export const mailRecipientPageSchema = pageOf(mailRecipientSchema);
 
 export const presentMailRecipient = (recipient: MailRecipient) => ({

@@ -1,10 +1,12 @@
 import { IsNull, type FindOptionsWhere } from 'typeorm';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, insertRows } from '../platform/database/rows.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import type { Table } from '../platform/database/table.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Subscriber } from './subscriber.entity.ts';
+import { listPage } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
 /** The queries that webhooks and mail recipients share. */
 export abstract class SubscribersStore<T extends Subscriber> {
@@ -21,8 +23,8 @@ export abstract class SubscribersStore<T extends Subscriber> {
     return session.manager.findOneBy(this.entity, { id, ...this.visibleIn(scope) });
   }
 
-  page(session: Session, scope: Scope, request: PageRequest): Promise<Page<T>> {
-    return findPage(session.manager, this.entity, this.visibleIn(scope), request);
+  page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<T>> {
+    return listPage(session, { table: this.entity }, scope, filter, request, { other: this.visibleIn(scope) });
   }
 
   /** Those that listen to just this customer, or with null to all, oldest first. */

@@ -12,7 +12,7 @@ import {
   TheCaller,
 } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { Deliveries } from './deliveries.ts';
 import {
   newWebhook,
@@ -23,6 +23,7 @@ import {
   webhookPageSchema,
   webhookSchema,
   webhookWithSecretSchema,
+  webhookQuery,
   type NewWebhook,
   type SecretRotation,
   type WebhookChange,
@@ -60,8 +61,8 @@ export class WebhooksController {
   @Get()
   @Operation('webhooks.list', 'List webhooks', 'A webhook without a customer gets the notices of all customers.')
   @Answers(200, 'The webhooks, newest first.', webhookPageSchema)
-  async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    const page = mapPage(await this.webhooks.page(caller, pageRequest(query)), presentWebhook);
+  async list(@TheCaller() caller: Caller, @Query({ schema: webhookQuery }) query: z.output<typeof webhookQuery>) {
+    const page = mapPage(await this.webhooks.page(caller, query, pageRequest(query)), presentWebhook);
     return presentPage(await this.deliveries.withLastFailures(page));
   }
 

@@ -3,11 +3,12 @@ import { CHOSEN_EVENTS } from '../kernel/notice.ts';
 import { iso } from '../kernel/time.ts';
 import { shownUrl } from '../kernel/webhook-url.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
-import { findingSchema, label, pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, label, pageOf, resource, time, uuid, pageQuery } from '../platform/http/schemas.ts';
 import type { WebhookWithUrl } from './webhook.entity.ts';
 import { FORMAT_NAMES } from './rules/receivers/format.ts';
 import { isTemplate } from './rules/receivers/template.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
+import { by } from '../platform/http/filters.ts';
 
 export const chosenEvents = z
   .array(z.enum(CHOSEN_EVENTS))
@@ -51,6 +52,8 @@ const options = z
   .partial()
   .meta({ id: 'WebhookOptions' });
 
+const state = z.enum(['active', 'disabled']);
+
 export const newWebhook = z
   .strictObject({
     name: label,
@@ -83,7 +86,7 @@ export const webhookChange = z
       .nullable()
       .optional()
       .describe('null: `alert.*` or `incident.*`, `report.ready` and `audit.damaged`.'),
-    state: z.enum(['active', 'disabled']).optional(),
+    state: state.optional(),
     monthlyTest: monthlyTest.optional(),
   })
   .meta({ id: 'WebhookChange' });
@@ -119,7 +122,7 @@ export const webhookSchema = resource('Webhook', {
   lastFailure,
   events: z.array(z.enum(CHOSEN_EVENTS)).nullable(),
   monthlyTest,
-  state: z.enum(['active', 'disabled']),
+  state,
   disabledBy: findingSchema.nullable().describe('Why Umpire disabled it; null if a user did.'),
   oldSecretUntil: time.nullable().describe('When the previous secret stops signing.'),
   version: z.int(),
@@ -136,6 +139,7 @@ export const repeatedWebhookSchema = webhookSchema
     secret: z.string().nullable().describe('Always null. If you have lost it, call `webhooks.rotateSecret`.'),
   })
   .meta({ id: 'RepeatedWebhook' });
+export const webhookQuery = pageQuery.extend({ ...by.customer, ...by.name, ...by.state(state) });
 export const webhookPageSchema = pageOf(webhookSchema);
 
 /** Leaves out the sealed secrets. */

@@ -23,6 +23,7 @@ import { ForgetReceiver } from './forget-receiver.ts';
 import { ALARMS } from './rules/notice.ts';
 import { FORMATS } from './rules/receivers/formats.ts';
 import { isSameReceiver, requireWorkable, type Receiver } from './receiver-settings.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
 export interface WebhookWithSecret {
   readonly webhook: WebhookWithUrl;
@@ -54,8 +55,8 @@ export class Webhooks {
     return this.secrets.withUrl(webhook);
   }
 
-  async page({ scope }: Caller, request: PageRequest): Promise<Page<WebhookWithUrl>> {
-    return mapPage(await this.webhooks.page(this.database.read, scope, request), (webhook) =>
+  async page({ scope }: Caller, filter: ListFilter, request: PageRequest): Promise<Page<WebhookWithUrl>> {
+    return mapPage(await this.webhooks.page(this.database.read, scope, filter, request), (webhook) =>
       this.secrets.withUrl(webhook),
     );
   }

@@ -10,7 +10,7 @@ import { DAY_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam, pageQuery, presentPage } from '../platform/http/schemas.ts';
+import { idParam, presentPage } from '../platform/http/schemas.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import {
   presentTests,
@@ -22,6 +22,7 @@ import {
   parseCursor,
   presentProof,
   proofPageSchema,
+  proofQuery,
   type Promotion,
   type Rebuild,
   type Replacement,
@@ -102,11 +103,12 @@ export class FailoverController {
   async listProofs(
     @TheCaller() { scope }: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
-    @Query({ schema: pageQuery }) { limit, cursor }: z.output<typeof pageQuery>,
+    @Query({ schema: proofQuery }) { limit, cursor, ...period }: z.output<typeof proofQuery>,
   ) {
     const session = this.database.read;
     if (!(await this.arbiters.find(session, scope, id))) throw notFound('arbiter');
-    const rows = await this.proofs.latest(session, id, cursor === undefined ? null : parseCursor(cursor), limit + 1);
+    const before = cursor === undefined ? null : parseCursor(cursor);
+    const rows = await this.proofs.latest(session, id, before, limit + 1, period);
     const last = rows.length > limit ? rows.at(-2) : undefined;
     return presentPage({ items: rows.slice(0, limit).map(presentProof), next: last ? cursorOf(last) : null });
   }

@@ -5,13 +5,23 @@ import type { QnetdNeed } from '../inventory/arbiters/dependencies.store.ts';
 import { addressField } from '../inventory/hosts/hosts.schema.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { iso, instant } from '../kernel/time.ts';
-import { findingSchema, resource, time, uuid, withNames, invalidCursor, pageOf } from '../platform/http/schemas.ts';
+import {
+  findingSchema,
+  resource,
+  time,
+  uuid,
+  withNames,
+  invalidCursor,
+  pageOf,
+  pageQuery,
+} from '../platform/http/schemas.ts';
 import type { ArbiterTest } from './arbiter-tests.store.ts';
 import type { TestKind } from './rules/test-result.ts';
 import { arbiterHostChange } from '../inventory/arbiters/arbiters.schema.ts';
 import type { Proof } from '../changes/engine/proofs/proof.entity.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { COPY_STATES, type CopyStatus } from './rules/copy-status.ts';
+import { by } from '../platform/http/filters.ts';
 
 const asked = {
   oldHostIsOff: z
@@ -104,6 +114,7 @@ export const presentTests = (
   return { standby: standby && { id: standby.id, name: standby.name, ready, neededBy }, proofs, instances };
 };
 
+export const proofQuery = pageQuery.extend(by.period);
 export const proofPageSchema = pageOf(
   resource('Proof', {
     id: uuid,

@@ -24,7 +24,7 @@ export class ReadFleetState {
   }
 
   private async webhooksOf(caller: Caller, after: string | null = null): Promise<WebhookWithUrl[]> {
-    const { items, next } = await this.webhooks.page(caller, { limit: 500, after });
+    const { items, next } = await this.webhooks.page(caller, {}, { limit: 500, after });
     return next === null ? [...items] : [...items, ...(await this.webhooksOf(caller, next))];
   }
 }

@@ -58,6 +58,7 @@ export const Incident = table('incidents', {
 })
   .index(['clusterId'], { name: 'incidents_by_cluster' })
   .index(['arbiterId', 'id'], { name: 'incidents_by_arbiter', where: optional('arbiter_id') })
+  .index(['since'], { name: 'incidents_by_begin' })
   .index(['state', 'id']);
 export type Incident = Row<typeof Incident>;
 

@@ -26,8 +26,7 @@ export class IncidentsController {
   @Requires('read')
   @Answers(200, 'The incidents, open and resolved, newest first.', incidentPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: incidentQuery }) query: z.output<typeof incidentQuery>) {
-    const { limit, cursor, ...filter } = query;
-    const { items, next } = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+    const { items, next } = await this.store.page(this.database.read, scope, query, pageRequest(query));
     const presented = [];
     for (const incident of items) presented.push(await this.incidents.present(scope, incident));
     return presentPage({ items: presented, next });

@@ -3,13 +3,15 @@ import { diagnosisSchema } from '../diagnosis/diagnosis.schema.ts';
 import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import { guestRecoverySchema } from '../votes/serve/events/cluster-events.schema.ts';
 import { alertSchema, severity } from '../alerts/alerts.schema.ts';
+import { by } from '../platform/http/filters.ts';
 
 const { state, ticket, takenBy, takenAt, note, customerNote, mutedUntil } = alertSchema.shape;
 
 export const incidentQuery = pageQuery.extend({
-  state: state.optional(),
-  customerId: uuid.optional().describe('Those that affect this customer.'),
-  clusterId: uuid.optional().describe('Those that affect this cluster.'),
+  ...by.state(state),
+  ...by.period,
+  customerId: by.customer.customerId.describe('Those that affect this customer.'),
+  clusterId: by.cluster.clusterId.describe('Those that affect this cluster.'),
   arbiterId: uuid.optional().describe('Those about this arbiter or one of its clusters.'),
 });
 

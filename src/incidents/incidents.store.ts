@@ -1,16 +1,17 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThan, Raw, type FindOptionsWhere } from 'typeorm';
-import { customerOf, narrowed, type Scope } from '../kernel/scope.ts';
+import { customerOf, narrowed, EVERYTHING, type Scope } from '../kernel/scope.ts';
 import type { Instant, Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, insertRows, replaceRow, rowsWhere } from '../platform/database/rows.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { broadFilters } from '../platform/database/index-choice.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import { Incident, SightingRow } from './incident.entity.ts';
+import { listPage, type List } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
-export type IncidentFilter = Partial<
-  Pick<Incident, 'state'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>
->;
+export type IncidentFilter = ListFilter & { readonly arbiterId?: string };
+
+const INCIDENTS: List<Incident> = { table: Incident, begin: 'since', end: 'resolvedAt', common: ['resolved'] };
 
 /**
  * An incident concerns its own customer and cluster, and those of its alerts and sightings. The condition is attached to `key`, because paging sets the
@@ -36,12 +37,11 @@ export class IncidentsStore {
   }
 
   async page(session: Session, scope: Scope, filter: IncidentFilter, request: PageRequest): Promise<Page<Incident>> {
-    const { state, customerId, clusterId = null, arbiterId } = filter;
+    const { customerId, clusterId = null, arbiterId, ...rest } = filter;
     const visible = narrowed(scope, customerId);
     if (visible === null) return { items: [], next: null };
-    const where = concerning(customerOf(visible), clusterId);
-    const broad = broadFilters({ state, arbiterId }, { isNarrowed: 'key' in where, common: ['resolved'] });
-    const page = await findPage(session.manager, Incident, { ...broad, ...where }, request);
+    const own = { narrow: concerning(customerOf(visible), clusterId), broad: { arbiterId } };
+    const page = await listPage(session, INCIDENTS, EVERYTHING, rest, request, own);
     // Few are left out, and a condition in the query would let it read past any number of rows.
     return { ...page, items: page.items.filter((incident) => !isReplaced(incident)) };
   }

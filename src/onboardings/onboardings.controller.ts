@@ -23,6 +23,7 @@ import { OnboardingsStore } from './onboardings.store.ts';
 import { Onboardings } from './onboardings.ts';
 import { PreviewOnboarding } from './preview-onboarding.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
+import { pageMatching } from '../platform/database/list.ts';
 
 @Controller('v1/onboardings')
 export class OnboardingsController {
@@ -67,12 +68,13 @@ export class OnboardingsController {
   @Answers(200, 'The onboardings, newest first.', onboardingPageSchema)
   async list(
     @TheCaller() { scope }: Caller,
-    @Query({ schema: onboardingQuery }) { limit, cursor, ...filter }: z.output<typeof onboardingQuery>,
+    @Query({ schema: onboardingQuery }) { name, ...filter }: z.output<typeof onboardingQuery>,
   ) {
-    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
-    const items = [];
-    for (const onboarding of page.items) items.push(presentOnboarding(await this.read.of(onboarding)));
-    return presentPage({ ...page, items });
+    const page = await pageMatching({ name }, pageRequest(filter), async (request) => {
+      const { items, next } = await this.store.page(this.database.read, scope, filter, request);
+      return { items: await Array.fromAsync(items, async (one) => presentOnboarding(await this.read.of(one))), next };
+    });
+    return presentPage(page);
   }
 
   @Get(':id')

@@ -8,6 +8,7 @@ import { iso } from '../kernel/time.ts';
 import { confirmed, findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { OnboardingState } from './read-onboarding.ts';
 import { closedNodesIn, STAGES, unconfirmedKeysIn } from './rules/stage.ts';
+import { by } from '../platform/http/filters.ts';
 
 const nodes = z
   .array(newNode.pick({ address: true, sshPort: true, via: true }))
@@ -95,7 +96,7 @@ export const onboardingApproval = z
   .strictObject({ confirmed: confirmed.unwrap().describe('The `outline` of the plan that you have read.') })
   .meta({ id: 'OnboardingApproval' });
 
-export const onboardingQuery = pageQuery.extend({ customerId: uuid.optional() });
+export const onboardingQuery = pageQuery.extend({ ...by.customer, ...by.cluster, ...by.name, ...by.period });
 
 const stage = z
   .enum(STAGES)

@@ -4,9 +4,11 @@ import { notFound } from '../kernel/refusal.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { pageInScope, type Filter, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import { insertRows, lockIfShared, updateRow } from '../platform/database/rows.ts';
 import { Onboarding } from './onboarding.entity.ts';
+import { listPage } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
 /** The findings of the provider's onboardings may name its arbiters and its other customers. */
 const visibleIn = (scope: Scope) => (scope.kind === 'customer' ? { ...ownedBy(scope), byCustomer: true } : {});
@@ -34,13 +36,10 @@ export class OnboardingsStore {
     return onboarding;
   }
 
-  page(
-    session: Session,
-    scope: Scope,
-    filter: Filter<Onboarding, 'customerId'>,
-    request: PageRequest,
-  ): Promise<Page<Onboarding>> {
-    return pageInScope(session, Onboarding, scope, { ...visibleIn(scope), ...filter }, request);
+  page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<Onboarding>> {
+    return listPage(session, { table: Onboarding, begin: 'createdAt' }, scope, filter, request, {
+      other: visibleIn(scope),
+    });
   }
 
   /** Those that the caller's side, the customer or the provider, has created for this customer. Newest first. */

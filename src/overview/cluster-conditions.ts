@@ -23,7 +23,7 @@ const CONTAINS = {
 
 const HAS_TAG = `tags ${LIKE}`;
 
-const OPEN_WINDOWS = 'FROM maintenance_windows WHERE from_at <= ? AND to_at > ?';
+const OPEN_WINDOWS = 'FROM maintenance_windows WHERE +from_at <= ? AND to_at > ?';
 const IN_MAINTENANCE = `(id IN (SELECT cluster_id ${OPEN_WINDOWS}) OR arbiter_id IN (SELECT arbiter_id ${OPEN_WINDOWS})
   OR customer_id IN (SELECT customer_id ${OPEN_WINDOWS} AND cluster_id IS NULL))`;
 
@@ -58,6 +58,7 @@ export const conditionsOf = (
   ...equal('customer_id', customerOf(scope)),
   ...equal('customer_id', wish.customerId),
   ...equal('arbiter_id', wish.arbiterId),
+  ...equal('folded_name', wish.name?.toLowerCase()),
   ...equal('kind', wish.kind),
   ...equal('presence', wish.presence),
   ...(wish.tag ? [[HAS_TAG, withItem(wish.tag)] as const] : []),

@@ -8,6 +8,7 @@ import { isCurrent } from '../votes/rules/state-now.ts';
 import type { VoteStateRow } from '../votes/store/vote.entity.ts';
 import { presence, state, voteSchema } from '../votes/serve/votes.schema.ts';
 import { termsIn } from './rules/filter-terms.ts';
+import { by } from '../platform/http/filters.ts';
 
 const MAX_WORDS = 6;
 
@@ -36,10 +37,10 @@ const filter = z
     presence,
     kind,
     tag,
-    customerId: uuid,
     arbiterId: uuid,
   })
-  .partial();
+  .partial()
+  .extend({ ...by.customer, ...by.name });
 export type ClusterFilter = z.output<typeof filter>;
 
 export const clusterQuery = pageQuery.extend({

@@ -13,6 +13,7 @@ import { FollowChanges, type LiveChange } from './follow-changes.ts';
 import { ListClusters } from './list-clusters.ts';
 import { hitsSchema, searchQuery, type SearchQuery } from './search.schema.ts';
 import { SearchStore } from './search.store.ts';
+import { narrowed } from '../kernel/scope.ts';
 
 @Controller('v1')
 @Requires('read')
@@ -49,7 +50,8 @@ export class OverviewController {
   @Operation('search.find', 'Find a cluster, customer or arbiter', 'Ignores letter case and accents.')
   @Answers(200, 'At most 20 matches, exact ones first.', hitsSchema)
   async find(@TheCaller() { scope }: Caller, @Query({ schema: searchQuery }) query: SearchQuery) {
-    return { items: await this.search.find(this.database.read, scope, query) };
+    const visible = narrowed(scope, query.customerId);
+    return { items: visible ? await this.search.find(this.database.read, visible, query) : [] };
   }
 
   @Get('events')

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { diagnosedVoteSchema } from '../diagnosis/diagnosis.schema.ts';
 import { resource, uuid } from '../platform/http/schemas.ts';
 import { checkSchema } from './monitoring/checks.schema.ts';
+import { by } from '../platform/http/filters.ts';
 
 const type = z.enum(['cluster', 'customer', 'arbiter']);
 
@@ -13,6 +14,7 @@ export const searchQuery = z.strictObject({
     .max(300)
     .describe('A name, `customer/cluster`, a node, an address, a reference or ticket such as `psa:4711`, or an id.'),
   type: type.optional(),
+  ...by.customer,
 });
 export type SearchQuery = z.output<typeof searchQuery>;
 

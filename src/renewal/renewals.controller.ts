@@ -20,18 +20,19 @@ import { RenewalsStore } from './renewals.store.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { RENEWAL_REASONS } from './rules/reasons.ts';
 import type { Renewal } from './renewal.entity.ts';
+import { by } from '../platform/http/filters.ts';
 
 const reason = z.enum(RENEWAL_REASONS);
 const state = z.enum(['resting', 'due', 'asked']);
 
 const renewalQuery = pageQuery.extend({
-  customerId: uuid.optional(),
-  clusterId: uuid.optional(),
+  ...by.customer,
+  ...by.cluster,
   arbiterId: uuid.optional().describe('The qnetds of this arbiter, and every cluster that they serve.'),
   reason: reason.optional(),
-  state: state
-    .optional()
-    .describe('resting: no certificate needs replacing; due: at least one does; asked: a job was requested.'),
+  ...by.state(
+    state.describe('resting: no certificate needs replacing; due: at least one does; asked: a job was requested.'),
+  ),
   failing: z
     .enum(['true'])
     .optional()

@@ -66,8 +66,7 @@ export class RotationSchedulesController {
   @Requires('read')
   @Answers(200, 'The schedules, newest first.', schedulePageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: scheduleQuery }) query: z.output<typeof scheduleQuery>) {
-    const { limit, cursor, ...filter } = query;
-    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+    const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
     return presentPage(mapPage(page, (schedule) => presentSchedule(scope, schedule, this.clock.now())));
   }
 

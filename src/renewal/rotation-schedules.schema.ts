@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { subjects, countSubjects, shownReason } from '../inventory/maintenance/maintenance.schema.ts';
+import { subjects, countSubjects, shownReason, bySubject } from '../inventory/maintenance/maintenance.schema.ts';
 import { nextOpening } from '../kernel/schedule.ts';
 import { iso, type Instant } from '../kernel/time.ts';
 import { readSchedule } from '../platform/clock/cron.ts';
@@ -38,7 +38,7 @@ export const newSchedule = z
   .meta({ id: 'NewRotationSchedule' });
 export type NewSchedule = z.output<typeof newSchedule>;
 
-export const scheduleQuery = pageQuery.extend(subjects);
+export const scheduleQuery = pageQuery.extend(bySubject);
 
 export const scheduleSchema = resource('RotationSchedule', {
   id: uuid,

@@ -1,12 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { IsNull } from 'typeorm';
-import { pageInScope, type Filter, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Filter, Page, PageRequest } from '../platform/database/page.ts';
 import type { WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { insertRows } from '../platform/database/rows.ts';
 import { nameKey } from '../kernel/folded.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { count, flag, id, instant, table, text, word, type Row } from '../platform/database/table.ts';
+import { listPage } from '../platform/database/list.ts';
 
 /** When automatic rotations may begin: for one cluster, one arbiter, all clusters and own qnetds of a customer, or everything. */
 export const RotationSchedule = table('rotation_schedules', {
@@ -41,7 +42,8 @@ export class RotationSchedulesStore {
   }
 
   page(session: Session, scope: Scope, filter: ScheduleFilter, request: PageRequest): Promise<Page<RotationSchedule>> {
-    return pageInScope(session, RotationSchedule, scope, filter, request);
+    const narrow = { arbiterId: filter.arbiterId };
+    return listPage(session, { table: RotationSchedule }, scope, filter, request, { narrow });
   }
 
   /** The most specific schedules that exist: the cluster’s, then the customer’s, then for a qnetd its arbiter’s, then the general ones. */

@@ -57,9 +57,9 @@ export class ReportSchedulesController {
   @Answers(200, 'The schedules, newest first.', reportSchedulePageSchema)
   async list(
     @TheCaller() { scope }: Caller,
-    @Query({ schema: reportScheduleQuery }) { customerId, ...query }: z.output<typeof reportScheduleQuery>,
+    @Query({ schema: reportScheduleQuery }) query: z.output<typeof reportScheduleQuery>,
   ) {
-    const page = await this.store.page(this.database.read, scope, customerId, pageRequest(query));
+    const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
     const items = await Array.fromAsync(page.items, (schedule) => this.present(schedule));
     return { ...presentPage({ ...page, items }), provider: await this.schedules.provider() };
   }

@@ -6,6 +6,7 @@ import { findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '.
 import type { ReportSchedule } from './report.entity.ts';
 import { reportOptions } from './reports.schema.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
+import { by } from '../platform/http/filters.ts';
 
 const fields = {
   covers: z.enum(COVERED).describe('The last complete day, week (from Monday) or month in `timeZone`.'),
@@ -46,7 +47,7 @@ export const newReportSchedule = z
   .meta({ id: 'NewReportSchedule' });
 export type NewReportSchedule = z.output<typeof newReportSchedule>;
 
-export const reportScheduleQuery = pageQuery.extend({ customerId: uuid.optional() });
+export const reportScheduleQuery = pageQuery.extend(by.customer);
 
 export const reportScheduleSchema = resource('ReportSchedule', {
   id: uuid,

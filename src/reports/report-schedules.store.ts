@@ -4,10 +4,12 @@ import type { Bound } from '../platform/database/prepared.ts';
 import type { Moments } from '../kernel/schedule.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import { insertRows, plainRows } from '../platform/database/rows.ts';
-import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
+import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { ReportSchedule } from './report.entity.ts';
+import { listPage } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
 @Injectable()
 export class ReportSchedulesStore {
@@ -15,15 +17,8 @@ export class ReportSchedulesStore {
     return session.manager.findOneBy(ReportSchedule, { id, ...ownedBy(scope) });
   }
 
-  async page(
-    session: Session,
-    scope: Scope,
-    customerId: string | undefined,
-    request: PageRequest,
-  ): Promise<Page<ReportSchedule>> {
-    const visible = narrowed(scope, customerId);
-    if (visible === null) return { items: [], next: null };
-    return findPage(session.manager, ReportSchedule, ownedBy(visible), request);
+  page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<ReportSchedule>> {
+    return listPage(session, { table: ReportSchedule }, scope, filter, request);
   }
 
   async latestProvider(session: Session): Promise<string | null> {

@@ -47,11 +47,8 @@ export class ReportsController {
   @Operation('reports.list', 'List reports', 'Includes those that schedules have made.')
   @Requires('report')
   @Answers(200, 'The reports, newest first.', reportPageSchema)
-  async list(
-    @TheCaller() { scope }: Caller,
-    @Query({ schema: reportQuery }) { limit, cursor, ...filter }: z.output<typeof reportQuery>,
-  ) {
-    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+  async list(@TheCaller() { scope }: Caller, @Query({ schema: reportQuery }) query: z.output<typeof reportQuery>) {
+    const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
     return presentPage(mapPage(page, presentReport));
   }
 

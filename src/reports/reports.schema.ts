@@ -4,6 +4,7 @@ import { warning } from '../kernel/finding.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { FinishedReport, Report } from './report.entity.ts';
+import { by } from '../platform/http/filters.ts';
 
 const kind = z.enum(ORDERED_KINDS);
 const format = z.enum(FILE_FORMATS);
@@ -45,9 +46,10 @@ export const fileQuery = z.strictObject({
 });
 
 export const reportQuery = pageQuery.extend({
-  customerId: uuid.optional(),
+  ...by.customer,
+  ...by.state(state),
+  ...by.period,
   kind: kind.optional(),
-  state: state.optional(),
   scheduleId: uuid.optional(),
 });
 

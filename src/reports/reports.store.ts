@@ -3,13 +3,18 @@ import { In, IsNull, LessThan, LessThanOrEqual, Not } from 'typeorm';
 import type { Undelivered } from '../kernel/findings/reports.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { definedOnly, findPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { broadFilters, indexed } from '../platform/database/index-choice.ts';
+import type { Page, PageRequest, Filter } from '../platform/database/page.ts';
+import { indexed } from '../platform/database/index-choice.ts';
 import { insertRows } from '../platform/database/rows.ts';
-import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
+import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { Report, ReportPart } from './report.entity.ts';
+import { listPage, type List } from '../platform/database/list.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 
-type ReportFilter = Partial<Pick<Report, 'kind' | 'state'> & Record<'customerId' | 'scheduleId', string>>;
+type ReportFilter = ListFilter & Filter<Report, 'kind' | 'scheduleId'>;
+
+/** A report is in the period that it covers. */
+const REPORTS: List<Report> = { table: Report, begin: 'from', end: 'to', common: ['done'] };
 
 @Injectable()
 export class ReportsStore {
@@ -17,17 +22,9 @@ export class ReportsStore {
     return session.manager.findOneBy(Report, { id, ...ownedBy(scope) });
   }
 
-  async page(
-    session: Session,
-    scope: Scope,
-    { customerId, scheduleId, state, kind }: ReportFilter,
-    request: PageRequest,
-  ): Promise<Page<Report>> {
-    const visible = narrowed(scope, customerId);
-    if (visible === null) return { items: [], next: null };
-    const narrow = { ...definedOnly({ scheduleId }), ...ownedBy(visible) };
-    const broad = broadFilters({ state, kind }, { isNarrowed: Object.keys(narrow).length > 0, common: ['done'] });
-    return findPage(session.manager, Report, { ...broad, ...narrow }, request);
+  page(session: Session, scope: Scope, filter: ReportFilter, request: PageRequest): Promise<Page<Report>> {
+    const { scheduleId, kind } = filter;
+    return listPage(session, REPORTS, scope, filter, request, { narrow: { scheduleId }, broad: { kind } });
   }
 
   /** @param customerId null for reports about all customers */

@@ -41,5 +41,7 @@ export const Approval = table('approvals', {
   /** Why it could not begin. */
   finding: json<Finding>().nullable(),
   version: count(),
-}).index(['expiresAt'], { name: 'approvals_undecided', where: 'decided_at IS NULL' });
+})
+  .index(['askedAt'], { name: 'approvals_by_begin' })
+  .index(['expiresAt'], { name: 'approvals_undecided', where: 'decided_at IS NULL' });
 export type Approval = Row<typeof Approval>;

@@ -26,9 +26,8 @@ export class ApprovalsController {
   @Requires('read')
   @Answers(200, 'The approvals, newest first.', approvalPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: approvalQuery }) query: z.output<typeof approvalQuery>) {
-    const { limit, cursor, ...filter } = query;
     const now = this.clock.now();
-    const page = await this.approvals.page(this.database.read, scope, filter, now, pageRequest({ limit, cursor }));
+    const page = await this.approvals.page(this.database.read, scope, query, now, pageRequest(query));
     return presentPage(mapPage(page, (approval) => presentApproval(scope, approval, now)));
   }
 

@@ -5,10 +5,11 @@ import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../../pl
 import type { Approval, Party } from './approval.entity.ts';
 import { WITHHELD } from '../../kernel/own-words.ts';
 import type { Scope } from '../../kernel/scope.ts';
+import { by } from '../../platform/http/filters.ts';
 
 const state = z.enum([...APPROVAL_STATES, 'expired']);
 
-export const approvalQuery = pageQuery.extend({ state: state.optional(), customerId: uuid.optional() });
+export const approvalQuery = pageQuery.extend({ ...by.customer, ...by.state(state), ...by.period });
 
 export const rejection = z
   .strictObject({

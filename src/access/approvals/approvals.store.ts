@@ -3,15 +3,16 @@ import { LessThanOrEqual, MoreThan, type FindOptionsWhere } from 'typeorm';
 import type { ApprovalState } from '../../kernel/approval.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
+import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import type { ColumnsExcept } from '../../platform/database/table.ts';
-import { narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
+import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import { Approval } from './approval.entity.ts';
+import { listPage } from '../../platform/database/list.ts';
+import type { ListFilter } from '../../kernel/list-filter.ts';
 
-export interface ApprovalFilter {
-  readonly state?: ApprovalState | 'expired' | undefined;
-  readonly customerId?: string | undefined;
+export interface ApprovalFilter extends ListFilter {
+  readonly state?: ApprovalState | 'expired';
 }
 
 /** What was requested never changes. */
@@ -26,16 +27,16 @@ export class ApprovalsStore {
     return session.manager.findOneBy(Approval, { id, ...ownedBy(scope) });
   }
 
-  async page(
+  page(
     session: Session,
     scope: Scope,
-    { state, customerId }: ApprovalFilter,
+    { state, ...filter }: ApprovalFilter,
     now: Instant,
     request: PageRequest,
   ): Promise<Page<Approval>> {
-    const visible = narrowed(scope, customerId);
-    if (visible === null) return { items: [], next: null };
-    return findPage(session.manager, Approval, { ...inState(state, now), ...ownedBy(visible) }, request);
+    return listPage(session, { table: Approval, begin: 'askedAt' }, scope, filter, request, {
+      narrow: inState(state, now),
+    });
   }
 
   async insert(tx: Transaction, approval: Approval): Promise<void> {

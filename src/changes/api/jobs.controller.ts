@@ -88,11 +88,8 @@ export class JobsController {
   @Operation('jobs.list', 'List jobs', 'Filter by `state=frozen` to see those that need a person.')
   @Requires('read')
   @Answers(200, 'The jobs without their steps, newest first.', jobPageSchema)
-  async list(
-    @TheCaller() { scope }: Caller,
-    @Query({ schema: jobQuery }) { limit, cursor, ...filter }: z.output<typeof jobQuery>,
-  ) {
-    const page = await this.jobs.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+  async list(@TheCaller() { scope }: Caller, @Query({ schema: jobQuery }) query: z.output<typeof jobQuery>) {
+    const page = await this.jobs.page(this.database.read, scope, query, pageRequest(query));
     return presentPage(mapPage(page, presentJobHead));
   }
 

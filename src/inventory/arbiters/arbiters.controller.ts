@@ -12,7 +12,7 @@ import {
   TheCaller,
 } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam, pageQuery, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import {
   arbiterChange,
@@ -21,6 +21,7 @@ import {
   changedArbiterSchema,
   newArbiter,
   presentArbiter,
+  arbiterQuery,
   type ArbiterChange,
   type NewArbiter,
 } from './arbiters.schema.ts';
@@ -55,8 +56,8 @@ export class ArbitersController {
   @Operation('arbiters.list', 'List arbiters', "A customer's token sees none.")
   @Requires('read')
   @Answers(200, 'The arbiters, newest first.', arbiterPageSchema)
-  async list(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    const page = await this.store.page(this.database.read, scope, pageRequest(query));
+  async list(@TheCaller() { scope }: Caller, @Query({ schema: arbiterQuery }) query: z.output<typeof arbiterQuery>) {
+    const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
     const items = await Promise.all(
       page.items.map(async (arbiter) =>
         presentArbiter(arbiter, await this.store.instancesOf(this.database.read, scope, arbiter.id)),

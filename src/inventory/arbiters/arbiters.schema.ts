@@ -2,10 +2,11 @@ import { z } from 'zod';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import { iso } from '../../kernel/time.ts';
 import { addressField, hostChange, sshAccess, viaField } from '../hosts/hosts.schema.ts';
-import { findingSchema, label, pageOf, resource, time, uuid } from '../../platform/http/schemas.ts';
+import { findingSchema, label, pageOf, resource, time, uuid, pageQuery } from '../../platform/http/schemas.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { isLoopback, votePortOf } from './rules/vote-address.ts';
 import { valuesAsShown } from '../../audit/rules/values.ts';
+import { by } from '../../platform/http/filters.ts';
 
 const VOTE_ADDRESS = 'The address that nodes dial for their vote; null if that is `address`.';
 
@@ -78,6 +79,7 @@ export const arbiterSchema = resource('Arbiter', {
 export const changedArbiterSchema = arbiterSchema
   .extend({ findings: z.array(findingSchema) })
   .meta({ id: 'ChangedArbiter' });
+export const arbiterQuery = pageQuery.extend({ ...by.name });
 export const arbiterPageSchema = pageOf(arbiterSchema);
 
 export const presentArbiter = (arbiter: Arbiter, instances: readonly QnetdInstance[]) => ({

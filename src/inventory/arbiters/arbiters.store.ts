@@ -3,12 +3,14 @@ import { In, IsNull } from 'typeorm';
 import { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { insertRows, plainRows, rowsWhere, rowWhere } from '../../platform/database/rows.ts';
-import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
+import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
 import { Cluster } from '../clusters/cluster.entity.ts';
 import { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { indexed } from '../../platform/database/index-choice.ts';
 import type { ColumnsExcept } from '../../platform/database/table.ts';
+import { listPage } from '../../platform/database/list.ts';
+import type { ListFilter } from '../../kernel/list-filter.ts';
 
 /** Arbiters belong to the MSP: a customer's scope contains none. */
 /** These columns never change, or have a method of their own. */
@@ -23,8 +25,10 @@ export class ArbitersStore {
     return scope.kind === 'all' ? rowWhere(session, Arbiter, { id }) : null;
   }
 
-  async page(session: Session, scope: Scope, request: PageRequest): Promise<Page<Arbiter>> {
-    return scope.kind === 'all' ? findPage(session.manager, Arbiter, {}, request) : { items: [], next: null };
+  async page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<Arbiter>> {
+    return scope.kind === 'all'
+      ? listPage(session, { table: Arbiter }, scope, filter, request)
+      : { items: [], next: null };
   }
 
   all(session: Session): Promise<Arbiter[]> {

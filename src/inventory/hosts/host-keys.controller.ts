@@ -36,7 +36,7 @@ export class HostKeysController {
   @Requires('read')
   @Answers(200, 'The SSH host keys, newest first.', hostKeyPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: hostKeyQuery }) query: z.output<typeof hostKeyQuery>) {
-    const page = await this.hosts.pageOfHostKeys(this.database.read, caller.scope, query.status, pageRequest(query));
+    const page = await this.hosts.pageOfHostKeys(this.database.read, caller.scope, query, pageRequest(query));
     return presentPage(mapPage(page, presentHostKey));
   }
 

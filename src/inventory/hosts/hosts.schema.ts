@@ -6,6 +6,7 @@ import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { HostKey } from './host-key.entity.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
 import { valuesAsShown } from '../../audit/rules/values.ts';
+import { by } from '../../platform/http/filters.ts';
 
 /** A field that is checked by one of the functions in `kernel/names.ts`. */
 export const named = <T>(make: (text: string) => Result<T>, description: string) =>
@@ -113,6 +114,7 @@ export const credentialSchema = resource('Credential', {
   version: z.int(),
   createdAt: time,
 });
+export const credentialQuery = pageQuery.extend({ ...by.customer, ...by.name });
 export const credentialPageSchema = pageOf(credentialSchema);
 
 /** Leaves out the private keys. */
@@ -128,6 +130,7 @@ export const presentCredential = ({
 
 const status = z.enum(['unconfirmed', 'confirmed']);
 export const hostKeyQuery = pageQuery.extend({
+  ...by.customer,
   status: status.optional().describe('`unconfirmed` includes hosts whose key has changed.'),
 });
 export const confirmation = z

@@ -5,12 +5,14 @@ import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows, insertRows, lockIfShared, plainRows, rowWhere, updateRow } from '../../platform/database/rows.ts';
 import type { ColumnsExcept } from '../../platform/database/table.ts';
-import { findPage, pageInScope, type Page, type PageRequest } from '../../platform/database/page.ts';
+import type { Page, PageRequest, Filter } from '../../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { HostKey, type HostPlace } from './host-key.entity.ts';
 import { InstallationRow } from './installation.entity.ts';
 import { SshCredential } from './ssh-credential.entity.ts';
 import { optional } from '../../platform/database/index-choice.ts';
+import { listPage } from '../../platform/database/list.ts';
+import type { ListFilter } from '../../kernel/list-filter.ts';
 
 type Confirmation = Pick<HostKey, 'fingerprint' | 'byCustomer'>;
 
@@ -24,8 +26,13 @@ export class HostsStore {
     return credential && covers(scope, credential.customerId) ? credential : null;
   }
 
-  pageOfCredentials(session: Session, scope: Scope, request: PageRequest): Promise<Page<SshCredential>> {
-    return findPage(session.manager, SshCredential, ownedBy(scope), request);
+  pageOfCredentials(
+    session: Session,
+    scope: Scope,
+    filter: ListFilter,
+    request: PageRequest,
+  ): Promise<Page<SshCredential>> {
+    return listPage(session, { table: SshCredential }, scope, filter, request);
   }
 
   async insertCredential(tx: Transaction, credential: SshCredential): Promise<void> {
@@ -135,12 +142,12 @@ export class HostsStore {
   pageOfHostKeys(
     session: Session,
     scope: Scope,
-    status: HostKey['status'] | undefined,
+    { status, ...filter }: ListFilter & Filter<HostKey, 'status'>,
     request: PageRequest,
   ): Promise<Page<HostKey>> {
     const isConfirmed = (column: string): string => `(${column} = 'confirmed' AND changed_to IS NULL)`;
     const wanted = status && Raw((column) => `${status === 'confirmed' ? '' : 'NOT '}${isConfirmed(column)}`);
-    return pageInScope(session, HostKey, scope, { status: wanted }, request);
+    return listPage(session, { table: HostKey }, scope, filter, request, { other: { status: wanted } });
   }
 
   /**

@@ -4,7 +4,7 @@ import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam, pageQuery, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { SshCredentials } from './ssh-credentials.ts';
 import {
@@ -14,6 +14,7 @@ import {
   defaultCredential,
   newCredential,
   presentCredential,
+  credentialQuery,
   type CredentialChange,
   type DefaultCredential,
 } from './hosts.schema.ts';
@@ -61,8 +62,8 @@ export class SshCredentialsController {
   @Operation('credentials.list', 'List SSH credentials', 'One without a customer is the provider’s.')
   @Requires('read')
   @Answers(200, 'The SSH credentials, newest first.', credentialPageSchema)
-  async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    const page = await this.hosts.pageOfCredentials(this.database.read, caller.scope, pageRequest(query));
+  async list(@TheCaller() caller: Caller, @Query({ schema: credentialQuery }) query: z.output<typeof credentialQuery>) {
+    const page = await this.hosts.pageOfCredentials(this.database.read, caller.scope, query, pageRequest(query));
     return presentPage(mapPage(page, presentCredential));
   }
 

@@ -41,7 +41,7 @@ export class JumpHostsController {
   @Requires('read')
   @Answers(200, 'The jump hosts, newest first.', jumpHostPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: jumpHostQuery }) query: z.output<typeof jumpHostQuery>) {
-    const page = await this.store.page(this.database.read, scope, query.customerId, pageRequest(query));
+    const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
     return presentPage(mapPage(page, presentJumpHost));
   }
 

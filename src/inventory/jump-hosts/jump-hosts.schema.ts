@@ -4,6 +4,7 @@ import { label, pageOf, pageQuery, resource, time, uuid } from '../../platform/h
 import { addressField, hostChange, sshAccess } from '../hosts/hosts.schema.ts';
 import type { JumpHost } from './jump-host.entity.ts';
 import { valuesAsShown } from '../../audit/rules/values.ts';
+import { by } from '../../platform/http/filters.ts';
 
 const owner = uuid.nullable().describe('The customer whose nodes it leads to; null if it leads to arbiters.');
 
@@ -24,7 +25,7 @@ export const jumpHostChange = hostChange
   .meta({ id: 'JumpHostChange' });
 export type JumpHostChange = z.output<typeof jumpHostChange>;
 
-export const jumpHostQuery = pageQuery.extend({ customerId: uuid.optional() });
+export const jumpHostQuery = pageQuery.extend({ ...by.customer, ...by.name });
 
 export const jumpHostSchema = resource('JumpHost', {
   id: uuid.describe('The `via` of the hosts behind it.'),

@@ -3,8 +3,10 @@ import { IsNull } from 'typeorm';
 import { covers, type Scope } from '../../kernel/scope.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { insertRows, plainRows, rowWhere } from '../../platform/database/rows.ts';
-import { pageInScope, type Page, type PageRequest } from '../../platform/database/page.ts';
+import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { JumpHost } from './jump-host.entity.ts';
+import { listPage } from '../../platform/database/list.ts';
+import type { ListFilter } from '../../kernel/list-filter.ts';
 
 /** A former host of an arbiter may still have to be stopped through it. */
 const USERS = `SELECT address FROM nodes WHERE via = ?
@@ -23,8 +25,8 @@ export class JumpHostsStore {
     return jumpHost && covers(scope, jumpHost.customerId) ? jumpHost : null;
   }
 
-  page(session: Session, scope: Scope, customerId: string | undefined, request: PageRequest): Promise<Page<JumpHost>> {
-    return pageInScope(session, JumpHost, scope, { customerId }, request);
+  page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<JumpHost>> {
+    return listPage(session, { table: JumpHost }, scope, filter, request);
   }
 
   /** Those of one customer, or with null those of the provider. */

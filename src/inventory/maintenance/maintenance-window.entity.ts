@@ -7,7 +7,7 @@ export const MaintenanceWindowRow = table('maintenance_windows', {
   customerId: id().nullable().indexed(),
   clusterId: id().nullable().indexed(),
   arbiterId: id().nullable().indexed(),
-  from: instant().named('from_at'),
+  from: instant().named('from_at').indexed({ name: 'maintenance_windows_by_begin' }),
   /** Exclusive. Ending a window early moves this. */
   to: instant().named('to_at').indexed(),
   reason: text(),

@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res, Inject } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
@@ -25,6 +25,8 @@ import {
   type NewWindow,
 } from './maintenance.schema.ts';
 import { MaintenanceStore } from './maintenance.store.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
 
 @Controller('v1/maintenance-windows')
 export class MaintenanceController {
@@ -32,6 +34,7 @@ export class MaintenanceController {
     private readonly database: Database,
     private readonly store: MaintenanceStore,
     private readonly windows: MaintenanceWindows,
+    @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   @Post()
@@ -55,12 +58,15 @@ export class MaintenanceController {
   }
 
   @Get()
-  @Operation('maintenanceWindows.list', 'List maintenance windows', 'Includes those that are over.')
+  @Operation(
+    'maintenanceWindows.list',
+    'List maintenance windows',
+    'Includes those that are over. Filter by `state=open` for the present ones.',
+  )
   @Requires('read')
   @Answers(200, 'The maintenance windows, newest first.', windowPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: windowQuery }) query: z.output<typeof windowQuery>) {
-    const { limit, cursor, ...filter } = query;
-    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
+    const page = await this.store.page(this.database.read, scope, query, this.clock.now(), pageRequest(query));
     return presentPage(mapPage(page, (window) => presentWindow(scope, window)));
   }
 

@@ -5,6 +5,8 @@ import type { Subject } from './find-subject.ts';
 import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 import { reasonFor, WITHHELD } from '../../kernel/own-words.ts';
 import type { Scope } from '../../kernel/scope.ts';
+import { by } from '../../platform/http/filters.ts';
+import { WINDOW_STATES } from './rules/window.ts';
 
 export const subjects = { customerId: uuid.optional(), clusterId: uuid.optional(), arbiterId: uuid.optional() };
 
@@ -27,7 +29,8 @@ export const newWindow = z
   .meta({ id: 'NewMaintenanceWindow' });
 export type NewWindow = z.output<typeof newWindow>;
 
-export const windowQuery = pageQuery.extend(subjects);
+export const bySubject = { ...by.customer, ...by.cluster, arbiterId: uuid.optional() };
+export const windowQuery = pageQuery.extend({ ...bySubject, ...by.state(z.enum(WINDOW_STATES)), ...by.period });
 
 export const shownReason = z
   .string()

@@ -1,13 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import { plus, type Instant, type Period } from '../../kernel/time.ts';
+import { plus, instant, type Instant, type Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { pageInScope, type Filter, type Page, type PageRequest } from '../../platform/database/page.ts';
+import { mapPage, type Filter, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { entityRows, insertRows, rowsWhere } from '../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import { MaintenanceWindowRow } from './maintenance-window.entity.ts';
-import { isSameSubject } from './rules/window.ts';
+import { isSameSubject, stateOfWindow } from './rules/window.ts';
+import { listPage, pageMatching, type List } from '../../platform/database/list.ts';
+import type { ListFilter } from '../../kernel/list-filter.ts';
 
-type WindowFilter = Filter<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'arbiterId'>;
+type WindowFilter = ListFilter & Filter<MaintenanceWindowRow, 'arbiterId'>;
+
+const WINDOWS: List<MaintenanceWindowRow> = { table: MaintenanceWindowRow, begin: 'from', end: 'to' };
 
 /** What a window can cover: a cluster with its customer and its arbiter, or an arbiter alone. */
 export type WindowSubject =
@@ -16,7 +20,7 @@ export type WindowSubject =
 
 /** A cluster's windows are its own, those of its customer as a whole, and those of its arbiter. With `=`, SQLite takes eight times as long. */
 const OVER = `WHERE (cluster_id IN (?) OR (customer_id IN (?) AND cluster_id IS NULL) OR arbiter_id IN (?))
-  AND from_at < ? AND to_at > ? ORDER BY id`;
+  AND +from_at < ? AND to_at > ? ORDER BY id`;
 
 @Injectable()
 export class MaintenanceStore {
@@ -27,10 +31,16 @@ export class MaintenanceStore {
   page(
     session: Session,
     scope: Scope,
-    filter: WindowFilter,
+    { state, arbiterId, ...filter }: WindowFilter,
+    now: Instant,
     request: PageRequest,
   ): Promise<Page<MaintenanceWindowRow>> {
-    return pageInScope(session, MaintenanceWindowRow, scope, filter, request);
+    // Nearly all windows are over, and the period finds the others without reading those.
+    const from = state === undefined || state === 'over' ? filter.from : instant(Math.max(now, filter.from ?? now));
+    return pageMatching({ state }, request, async (part) => {
+      const page = await listPage(session, WINDOWS, scope, { ...filter, from }, part, { narrow: { arbiterId } });
+      return mapPage(page, (window) => ({ ...window, state: stateOfWindow(window, now) }));
+    });
   }
 
   /** The windows for this cluster or arbiter that overlap the period, oldest first. */
@@ -46,7 +56,7 @@ export class MaintenanceStore {
 
   /** The windows of all subjects that are open at a moment. */
   openAt(session: Session, at: Instant): Promise<MaintenanceWindowRow[]> {
-    return entityRows(session, MaintenanceWindowRow, 'WHERE from_at <= ? AND to_at > ?', [at, at]);
+    return entityRows(session, MaintenanceWindowRow, 'WHERE +from_at <= ? AND to_at > ?', [at, at]);
   }
 
   /** The windows that people have planned for the same subject and period, oldest first. */

@@ -12,8 +12,9 @@ import {
   issuedInvitationSchema,
   newInvitation,
   presentInvitation,
-  tunnelQuery,
+  invitationQuery,
 } from './tunnels.schema.ts';
+import { pageMatching } from '../../platform/database/list.ts';
 
 @Controller('v1/invitations')
 export class InvitationsController {
@@ -42,8 +43,13 @@ export class InvitationsController {
   @Operation('invitations.list', 'List invitations', 'Each is listed until a week after it has expired.')
   @Requires('read')
   @Answers(200, 'The invitations, newest first, without their commands.', invitationPageSchema)
-  async list(@TheCaller() { scope }: Caller, @Query({ schema: tunnelQuery }) query: z.output<typeof tunnelQuery>) {
-    const page = await this.invitations.page(scope, query.customerId, pageRequest(query));
+  async list(
+    @TheCaller() { scope }: Caller,
+    @Query({ schema: invitationQuery }) query: z.output<typeof invitationQuery>,
+  ) {
+    const page = await pageMatching(query, pageRequest(query), (request) =>
+      this.invitations.page(scope, query.customerId, request),
+    );
     return presentPage(mapPage(page, presentInvitation));
   }
 

@@ -7,6 +7,8 @@ import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.t
 import { presentTunnel, tunnelPageSchema, tunnelQuery, tunnelSchema } from './tunnels.schema.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels } from './tunnels.ts';
+import { pageMatching } from '../../platform/database/list.ts';
+import { mapPage } from '../../platform/database/page.ts';
 
 @Controller('v1/tunnels')
 export class TunnelsController {
@@ -21,9 +23,12 @@ export class TunnelsController {
   @Requires('read')
   @Answers(200, 'The tunnels, newest first.', tunnelPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: tunnelQuery }) query: z.output<typeof tunnelQuery>) {
-    const { limit, cursor, ...filter } = query;
-    const page = await this.store.page(this.database.read, scope, filter, pageRequest({ limit, cursor }));
-    return presentPage({ ...page, items: (await this.tunnels.withStates(page.items)).map(presentTunnel) });
+    const { state, ...filter } = query;
+    const page = await pageMatching({ state }, pageRequest(query), async (request) => {
+      const { items, next } = await this.store.page(this.database.read, scope, filter, request);
+      return { items: await this.tunnels.withStates(items), next };
+    });
+    return presentPage(mapPage(page, presentTunnel));
   }
 
   @Get(':id')

@@ -6,6 +6,7 @@ import type { Invitation } from './invitations.ts';
 import { MAX_INVITATION_MS } from './rules/enrolment.ts';
 import { INVITATION_STATES } from './rules/invitation-state.ts';
 import type { TunnelWithState } from './tunnels.ts';
+import { by } from '../../platform/http/filters.ts';
 
 /** The login is percent-encoded ASCII. */
 const PROXY = /^http:\/\/((?:[\w.~!$&*+,;=:-]|%[2-7][\da-f])+@)?([a-z\d.-]+|\[[\da-f:]+\])(:\d{1,5})?\/?$/i;
@@ -57,8 +58,7 @@ export const newInvitation = lineOptions
   })
   .meta({ id: 'NewInvitation' });
 
-export const tunnelQuery = pageQuery.extend({ customerId: uuid.optional() });
-
+const tunnelState = z.enum(['connected', 'absent', 'contested']);
 const suspended = z.boolean().describe('Whether it is refused since a restore, until `restore.keep` names it.');
 
 export const tunnelSchema = resource('Tunnel', {
@@ -75,15 +75,16 @@ export const tunnelSchema = resource('Tunnel', {
     .describe('Where it connected from when it enrolled, if that is known.'),
   fingerprint: z.string().describe('Of the node’s SSH host key. The node has proven that it holds this key.'),
   credentialId: uuid.describe('The credential whose key the node has authorised.'),
-  state: z
-    .enum(['connected', 'absent', 'contested'])
-    .describe('`contested`: two hosts with the same key keep replacing each other, so neither is used.'),
+  state: tunnelState.describe(
+    '`contested`: two hosts with the same key keep replacing each other, so neither is used.',
+  ),
   wasUsed: z.boolean().describe('Whether a registered node has had it as its route. This is set with a short delay.'),
   waits: z.boolean().describe('Whether it has used a reusable invitation, and its cluster has not been approved yet.'),
   suspended,
   version: z.int(),
   enrolledAt: time,
 });
+export const tunnelQuery = pageQuery.extend({ ...by.customer, ...by.state(tunnelState) });
 export const tunnelPageSchema = pageOf(tunnelSchema);
 
 const invitation = {
@@ -100,6 +101,7 @@ const invitation = {
   tunnels: z.array(tunnelSchema).describe('Of the nodes that have enrolled, oldest first.'),
 };
 export const invitationSchema = resource('Invitation', invitation);
+export const invitationQuery = pageQuery.extend({ ...by.customer, ...by.state(z.enum(INVITATION_STATES)) });
 export const invitationPageSchema = pageOf(invitationSchema);
 export const issuedInvitationSchema = resource('IssuedInvitation', {
   ...invitation,

@@ -4,9 +4,11 @@ import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows, insertRows, plainRows, rowWhere, updateRow } from '../../platform/database/rows.ts';
-import { pageInScope, type Filter, type Page, type PageRequest } from '../../platform/database/page.ts';
+import type { Filter, Page, PageRequest } from '../../platform/database/page.ts';
 import { Node } from '../clusters/cluster.entity.ts';
 import { Tunnel } from './tunnel.entity.ts';
+import { listPage } from '../../platform/database/list.ts';
+import type { ListFilter } from '../../kernel/list-filter.ts';
 
 const ROUTES_OF_NODES = '(SELECT via FROM nodes WHERE via IS NOT NULL)';
 
@@ -20,8 +22,8 @@ export class TunnelsStore {
     return rowWhere(session, Tunnel, { fingerprint });
   }
 
-  page(session: Session, scope: Scope, filter: Filter<Tunnel, 'customerId'>, of: PageRequest): Promise<Page<Tunnel>> {
-    return pageInScope(session, Tunnel, scope, filter, of);
+  page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<Tunnel>> {
+    return listPage(session, { table: Tunnel }, scope, filter, request);
   }
 
   /** Oldest first. */

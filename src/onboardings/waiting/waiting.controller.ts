@@ -8,8 +8,8 @@ import { findingSchema, resource, time, uuid } from '../../platform/http/schemas
 import { ReadWaitingHosts } from './read-waiting-hosts.ts';
 import { WaitingClusters, type WaitingCluster } from './waiting-clusters.ts';
 import { WAITING_STATES } from './rules/state.ts';
-
-const waitingQuery = z.strictObject({ customerId: uuid.optional() });
+import { by } from '../../platform/http/filters.ts';
+import { matching } from '../../kernel/list-filter.ts';
 
 const state = z
   .enum(WAITING_STATES)
@@ -22,6 +22,8 @@ const state = z
       '`ready`: it waits for a person. `running`: its job runs.',
     ].join(' '),
   );
+
+const waitingQuery = z.strictObject({ ...by.customer, ...by.cluster, ...by.name, ...by.state(state) });
 
 const waitingNode = resource('WaitingNode', {
   name: z.string(),
@@ -72,7 +74,7 @@ export class WaitingController {
   @Answers(200, 'All of them, by customer.', waitingListSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: waitingQuery }) query: z.output<typeof waitingQuery>) {
     const visible = narrowed(scope, query.customerId);
-    return { items: visible ? (await this.waiting.all(visible)).map(presentWaiting) : [] };
+    return { items: visible ? (await this.waiting.all(visible)).filter(matching(query)).map(presentWaiting) : [] };
   }
 
   @Post('check')

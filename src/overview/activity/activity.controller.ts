@@ -1,6 +1,6 @@
 import { Controller, Get, Query } from '@nestjs/common';
 import { z } from 'zod';
-import { auditEventSchema, auditQuery, timeBound } from '../../audit/audit.schema.ts';
+import { auditEventSchema, auditQuery } from '../../audit/audit.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { pageOf, pageRequest, presentPage, resource, uuid } from '../../platform/http/schemas.ts';
@@ -32,12 +32,7 @@ export class ActivityController {
   @Requires('read')
   @Answers(200, 'The events, newest first, each with what it is about.', activityPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: activityQuery }) query: z.output<typeof activityQuery>) {
-    const filter = {
-      ...query,
-      onlyPeople: query.by === 'people',
-      from: timeBound(query.from),
-      to: timeBound(query.to),
-    };
+    const filter = { ...query, onlyPeople: query.by === 'people' };
     return presentPage(await this.activity.page(scope, filter, pageRequest(query)));
   }
 }

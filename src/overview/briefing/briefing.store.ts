@@ -53,7 +53,7 @@ export class BriefingStore {
     { from, to }: Period,
     limit: number,
   ): Promise<Excerpt<MaintenanceWindowRow>> {
-    const condition = within(scope, OWN, ['to_at > ? AND from_at < ?', from, to]);
+    const condition = within(scope, OWN, ['to_at > ? AND +from_at < ?', from, to]);
     const [sql, ...values] = condition;
     return {
       total: await count(session, 'maintenance_windows', condition),

@@ -2,10 +2,11 @@ import { z } from 'zod';
 import { resource, uuid } from '../../platform/http/schemas.ts';
 import { voteSchema } from '../../votes/serve/votes.schema.ts';
 import { WORST_FIRST } from './rules/check.ts';
+import { by } from '../../platform/http/filters.ts';
 
 export const checksQuery = z
   .strictObject({
-    customerId: uuid,
+    ...by.customer,
     arbiterId: uuid,
     state: z.enum(['not-ok']).describe('Leaves the clusters whose vote is ok out of `items`.'),
     votesOnly: z

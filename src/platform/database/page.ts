@@ -1,6 +1,4 @@
 import { LessThan, type EntityManager, type EntityTarget, type FindOptionsWhere, type ObjectLiteral } from 'typeorm';
-import { narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
-import type { Session } from './database.ts';
 
 /** How many rows, and after which one. */
 export interface PageRequest {
@@ -81,17 +79,3 @@ export type Filter<T, K extends keyof T> = { readonly [Column in K]?: NonNullabl
 /** Leaves out the conditions that are undefined, which TypeORM does not accept. */
 export const definedOnly = <T extends object>(conditions: T): Partial<T> =>
   Object.fromEntries(Object.entries(conditions).filter(([, value]) => value !== undefined)) as Partial<T>;
-
-/** One page of the rows in the scope that match the filter. A filter for a customer outside the scope matches nothing. */
-export const pageInScope = async <T extends { id: string; customerId: string | null }>(
-  session: Session,
-  entity: EntityTarget<T>,
-  scope: Scope,
-  filter: NoInfer<FindOptionsWhere<T>> & { readonly customerId?: string },
-  request: PageRequest,
-): Promise<Page<T>> => {
-  const visible = narrowed(scope, filter.customerId);
-  if (visible === null) return { items: [], next: null };
-  const where = { ...definedOnly(filter), ...ownedBy(visible) } as FindOptionsWhere<T>;
-  return findPage(session.manager, entity, where, request);
-};

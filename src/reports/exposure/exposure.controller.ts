@@ -8,8 +8,10 @@ import { invalidCursor, pageOf, pageQuery, resource, time, uuid } from '../../pl
 import { wordsIn } from '../rules/words/words.ts';
 import { FindExposed, type ExposedCluster } from './find-exposed.ts';
 import { EXPOSURES, FIXES, rankOf } from './rules/exposure.ts';
+import { by } from '../../platform/http/filters.ts';
+import { matching } from '../../kernel/list-filter.ts';
 
-const exposureQuery = pageQuery.extend({ customerId: uuid.optional() });
+const exposureQuery = pageQuery.extend({ ...by.customer, ...by.cluster });
 
 const exposure = z.enum(EXPOSURES);
 const exposedSchema = resource('ExposedCluster', {
@@ -49,7 +51,7 @@ export class ExposureController {
     const { customerId, limit, cursor = '' } = query;
     if (!/^(\d\d\.[0-9a-f-]{36})?$/.test(cursor)) throw invalidCursor();
     const visible = narrowed(scope, customerId);
-    const all = visible ? await this.exposed.run(visible) : [];
+    const all = visible ? (await this.exposed.run(visible)).filter(matching(query)) : [];
     const rest = all.filter((cluster) => placeOf(cluster) > cursor);
     const last = rest.length > limit ? rest[limit - 1] : undefined;
     return {

@@ -7,8 +7,10 @@ import { narrowed } from '../../kernel/scope.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { invalidCursor, pageOf, pageQuery, resource, uuid } from '../../platform/http/schemas.ts';
 import { FindGuestExposure, type ClusterGuests } from './find-guest-exposure.ts';
+import { by } from '../../platform/http/filters.ts';
+import { matching } from '../../kernel/list-filter.ts';
 
-const guestExposureQuery = pageQuery.extend({ customerId: uuid.optional() });
+const guestExposureQuery = pageQuery.extend({ ...by.customer, ...by.cluster });
 
 const clusterGuestsSchema = resource('ClusterGuests', {
   clusterId: uuid,
@@ -46,11 +48,16 @@ export class GuestExposureController {
   @Answers(200, 'Those that are known to be exposed come first.', pageSchema)
   async list(
     @TheCaller() { scope }: Caller,
-    @Query({ schema: guestExposureQuery }) { customerId, limit, cursor = '' }: z.output<typeof guestExposureQuery>,
+    @Query({ schema: guestExposureQuery }) {
+      customerId,
+      clusterId,
+      limit,
+      cursor = '',
+    }: z.output<typeof guestExposureQuery>,
   ) {
     if (!/^(\d\.[0-9a-f-]{36})?$/.test(cursor)) throw invalidCursor();
     const visible = narrowed(scope, customerId);
-    const all = visible ? await this.exposure.run(visible) : [];
+    const all = visible ? (await this.exposure.run(visible)).filter(matching({ clusterId })) : [];
     const withVerdict = (verdict: GuestVerdict): ClusterGuests[] => all.filter((one) => one.verdict === verdict);
     const rest = LISTED.flatMap(withVerdict).filter((cluster) => placeOf(cluster) > cursor);
     const last = rest.length > limit ? rest[limit - 1] : undefined;

@@ -56,7 +56,7 @@ export class AnnouncedStore {
 
   /** By the id of their cluster, arbiter or customer. */
   async openWindows(session: Session, now: Instant): Promise<Map<string | null, MaintenanceWindowRow[]>> {
-    const rows = await entityRows(session, MaintenanceWindowRow, 'WHERE to_at > ? AND from_at <= ?', [now, now]);
+    const rows = await entityRows(session, MaintenanceWindowRow, 'WHERE to_at > ? AND +from_at <= ?', [now, now]);
     return Map.groupBy(rows, ({ clusterId, arbiterId, customerId }) => clusterId ?? arbiterId ?? customerId);
   }
 }

@@ -9,14 +9,7 @@ import { type Caller } from '../../kernel/caller.ts';
 import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { ClusterEventsStore } from '../store/events/cluster-events.store.ts';
-import {
-  historyQuery,
-  historySchema,
-  instantOf,
-  outageQuery,
-  outagesSchema,
-  presentTransition,
-} from './votes.schema.ts';
+import { historyQuery, historySchema, outageQuery, outagesSchema, presentTransition } from './votes.schema.ts';
 import { VotesStore } from '../store/votes.store.ts';
 
 @Controller('v1/clusters/:id')
@@ -42,7 +35,7 @@ export class VotesController {
     @Query({ schema: historyQuery }) query: z.output<typeof historyQuery>,
   ) {
     await this.require(caller, id);
-    const filter = { from: instantOf(query.from), to: instantOf(query.to), asSeen: query.asSeen === 'true' };
+    const filter = { ...query, asSeen: query.asSeen === 'true' };
     const page = await this.votes.transitions(this.database.read, caller.scope, id, filter, pageRequest(query));
     return presentPage(mapPage(page, presentTransition));
   }
@@ -57,7 +50,7 @@ export class VotesController {
     @Query({ schema: outageQuery }) query: z.output<typeof outageQuery>,
   ) {
     await this.require(caller, id);
-    const filter = { clusterId: id, kind: 'node_down', from: instantOf(query.from) } as const;
+    const filter = { ...query, clusterId: id, kind: 'node_down' } as const;
     const page = await this.events.page(this.database.read, caller.scope, filter, pageRequest(query));
     return presentPage(mapPage(page, (outage) => withIsoTimes(outage, 'from', 'to')));
   }

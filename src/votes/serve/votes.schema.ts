@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { EVENT_SOURCES } from '../rules/events/event.ts';
 import type { VoteState } from '../rules/vote-state.ts';
-import { iso, parseInstant, type Instant } from '../../kernel/time.ts';
+import { iso, type Instant } from '../../kernel/time.ts';
 import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { VoteTransition } from '../store/vote.entity.ts';
+import { by } from '../../platform/http/filters.ts';
 
 export const state = z.enum(['ok', 'at-risk', 'lost', 'unknown']).meta({ id: 'VoteState' });
 export const presence = z.enum(['present', 'degraded', 'absent', 'unknown']);
@@ -44,12 +45,8 @@ export const presentVote = ({ sources, ...vote }: VoteState, since: Instant | nu
   sources: sources.map((source) => ({ ...source, at: iso(source.at) })),
 });
 
-export const instantOf = (text: string | undefined): Instant | undefined =>
-  text === undefined ? undefined : (parseInstant(text) ?? undefined);
-
 export const historyQuery = pageQuery.extend({
-  from: time.optional(),
-  to: time.optional(),
+  ...by.period,
   asSeen: z
     .enum(['true', 'false'])
     .optional()
@@ -78,7 +75,7 @@ export const presentTransition = ({ at, learnedAt, ...transition }: VoteTransiti
   learnedAt: iso(learnedAt ?? at),
 });
 
-export const outageQuery = pageQuery.extend({ from: time.optional().describe('Leaves out those that ended earlier.') });
+export const outageQuery = pageQuery.extend(by.period);
 
 export const outagesSchema = pageOf(
   resource('NodeOutage', {

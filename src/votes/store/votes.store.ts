@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { Between, In, IsNull, Like, Not } from 'typeorm';
-import { instant, type Instant, type Period } from '../../kernel/time.ts';
+import { In, IsNull, Like, Not } from 'typeorm';
+import { instant, type Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../../platform/database/each-row.ts';
 import { findPageByTime, type Page, type PageRequest } from '../../platform/database/page.ts';
@@ -26,6 +26,8 @@ import {
   TRANSITION_COLUMNS,
 } from './vote-statements.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
+import { inPeriod } from '../../platform/database/list.ts';
+import type { ListFilter } from '../../kernel/list-filter.ts';
 
 const bound = (value: Bound | object = null): Bound =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
@@ -141,12 +143,12 @@ export class VotesStore {
     session: Session,
     scope: Scope,
     clusterId: string,
-    { from, to, asSeen }: Partial<Period> & { readonly asSeen: boolean },
+    { asSeen, ...filter }: ListFilter & { readonly asSeen: boolean },
     request: PageRequest,
   ): Promise<Page<VoteTransition>> {
-    const at = Between(from ?? instant(0), to ?? instant(Number.MAX_SAFE_INTEGER));
+    const period = inPeriod({ table: VoteTransition, begin: 'at' }, filter);
     const version = asSeen ? { learnedAt: IsNull() } : { correctedAt: IsNull() };
-    const where = { clusterId, at, ...version, ...ownedBy(scope) };
+    const where = { clusterId, ...period, ...version, ...ownedBy(scope) };
     return findPageByTime(session.manager, VoteTransition, 'at', where, request);
   }
 

@@ -68,6 +68,9 @@ onEachDatabase('Clusters that wait for approval', (start) => {
     });
     await app.tick('drop-waiting-hosts');
     expect(await records()).toEqual([1, 2]);
+    const all = await waiting();
+    expect((await shown(app.admin, `/v1/waiting-clusters?clusterId=${all[0]?.clusterId}`)).items).toEqual(all);
+    expect((await shown(app.admin, `/v1/waiting-clusters?clusterId=${all[0]?.id}`)).items).toEqual([]);
     await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
     await expire();
     expect([await waiting(), removals()]).toEqual([[], 0]);

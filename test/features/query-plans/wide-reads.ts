@@ -11,6 +11,8 @@ const ALLOWED: readonly RegExp[] = [
   /^UPDATE "deliveries" SET "claim"/,
   // The filter `scheduledTests`. Before its page is full it skips only the tests that ran as jobs, which few do any more.
   /"is_scheduled_test" AND state = 'done'\)+( AND \("jobs"\."id" < \S+\))? ORDER BY "jobs"\."id" DESC LIMIT \d+$/,
+  // The same filter before some time, in the order of the index of times.
+  /"is_scheduled_test" AND state = 'done'\) AND "r"\."created_at" < \S+ ORDER BY "r"\."created_at" DESC, "r"\."id" DESC LIMIT \d+$/,
   // The filter `expiresBefore`. An index finds the newest certificate that matches, and most of those before it match too.
   /SELECT MAX\(id \|\| ''\) FROM certificates WHERE not_after </,
 ];

@@ -60,6 +60,10 @@ onEachDatabase('a customer’s own qnetd', (start) => {
     ]);
     expect(await listed(`/v1/renewals?customerId=${await app.customer('Another')}`)).toEqual([]);
     expect(await listed('/v1/certificates?purpose=server')).toMatchObject([{ customerId, customerName }]);
+    const ofCustomer = `/v1/certificates?customerId=${customerId}`;
+    expect(await listed(ofCustomer)).toEqual(await listed('/v1/certificates'));
+    expect(await listed(`${ofCustomer}&purpose=server`)).toHaveLength(1);
+    expect(await listed(`${ofCustomer}&purpose=client`)).toHaveLength(2);
     app.clock.advance(10 * MINUTE_MS);
     await app.tick('evaluate-alerts');
     expect(JSON.stringify(await listed('/v1/alerts?rule=certificate_ends_soon'))).toContain(

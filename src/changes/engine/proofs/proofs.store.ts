@@ -10,6 +10,8 @@ import { CLOCK } from '../../../platform/clock/clock.ts';
 import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
 import { insertRows, plainRows, updateRow, type PlainRow } from '../../../platform/database/rows.ts';
+import { inPeriod } from '../../../platform/database/list.ts';
+import type { ListFilter } from '../../../kernel/list-filter.ts';
 
 /** PostgreSQL returns 64-bit numbers as text. */
 interface Counted extends PlainRow {
@@ -76,8 +78,10 @@ export class ProofsStore {
     arbiterId: string,
     before: Pick<Proof, 'at' | 'id'> | null,
     limit: number,
+    filter: ListFilter = {},
   ): Promise<Proof[]> {
-    const query = session.manager.createQueryBuilder(Proof, 'row').where('row.arbiterId = :arbiterId', { arbiterId });
+    const period = inPeriod({ table: Proof, begin: 'at' }, filter);
+    const query = session.manager.createQueryBuilder(Proof, 'row').where({ arbiterId, ...period });
     if (before) query.andWhere('row.at <= :at AND (row.at < :at OR row.id < :id)', before);
     return query.orderBy('row.at', 'DESC').addOrderBy('row.id', 'DESC').limit(limit).getMany();
   }

@@ -20,14 +20,17 @@ import {
   time,
   uuid,
 } from '../../../platform/http/schemas.ts';
+import { by } from '../../../platform/http/filters.ts';
 
 const state = z.enum(['queued', 'running', 'done', 'undone', 'frozen', 'cancelled']);
 
 export const jobQuery = pageQuery.extend({
-  clusterId: uuid.optional(),
+  ...by.customer,
+  ...by.cluster,
+  ...by.state(state),
+  ...by.period,
   arbiterId: uuid.optional(),
   kind: kind.optional(),
-  state: state.optional(),
   scheduledTests: z
     .enum(['show', 'hide'])
     .optional()

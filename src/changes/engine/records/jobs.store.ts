@@ -3,19 +3,19 @@ import { In, MoreThan, Raw } from 'typeorm';
 import { withoutOutput, type CommandEvidence } from '../../rules/jobs/evidence.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
 import { entityRows, insertRows, rowsWhere, rowWhere, updateRow } from '../../../platform/database/rows.ts';
-import { definedOnly, findPage, type Page, type PageRequest } from '../../../platform/database/page.ts';
-import { broadFilters } from '../../../platform/database/index-choice.ts';
+import type { Page, PageRequest, Filter } from '../../../platform/database/page.ts';
 import { ownedBy, type Scope } from '../../../kernel/scope.ts';
 import { JobArchivesStore } from '../archive/job-archives.store.ts';
 import { Job, JobEvent, JobStep, TranscriptEntry } from './job.entity.ts';
+import { listPage, type List } from '../../../platform/database/list.ts';
+import type { ListFilter } from '../../../kernel/list-filter.ts';
 
-export interface JobFilter {
-  readonly clusterId?: string | undefined;
-  readonly arbiterId?: string | undefined;
-  readonly kind?: string | undefined;
-  readonly state?: Job['state'] | undefined;
+export interface JobFilter extends ListFilter, Filter<Job, 'arbiterId' | 'kind'> {
   readonly scheduledTests?: 'show' | 'hide' | undefined;
 }
+
+/** Earlier releases ran a proof as a job, for each qnetd and night. */
+const JOBS: List<Job> = { table: Job, begin: 'createdAt', end: 'endedAt', common: ['done', 'prove-arbiter'] };
 
 /** Jobs with their steps, events and transcripts. A job about an arbiter belongs to no customer, so customers' tokens do not see it. */
 @Injectable()
@@ -39,13 +39,9 @@ export class JobsStore {
   }
 
   page(session: Session, scope: Scope, filter: JobFilter, request: PageRequest): Promise<Page<Job>> {
-    const { clusterId, arbiterId, kind, state, scheduledTests } = filter;
-    const isNarrowed = scope.kind !== 'all' || clusterId !== undefined;
-    // Earlier releases ran a proof as a job, for each qnetd and night.
-    const broad = broadFilters({ state, kind, arbiterId }, { isNarrowed, common: ['done', 'prove-arbiter'] });
-    const hidden = scheduledTests === 'hide' && { isScheduledTest: Raw((is) => `NOT (${is} AND state = 'done')`) };
-    const where = { ...broad, ...hidden, ...definedOnly({ clusterId }), ...ownedBy(scope) };
-    return findPage(session.manager, Job, where, request);
+    const { arbiterId, kind, scheduledTests } = filter;
+    const other = scheduledTests === 'hide' ? { isScheduledTest: Raw((is) => `NOT (${is} AND state = 'done')`) } : {};
+    return listPage(session, JOBS, scope, filter, request, { broad: { kind, arbiterId }, other });
   }
 
   stepsOf(session: Session, jobId: string): Promise<JobStep[]> {

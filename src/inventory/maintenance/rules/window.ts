@@ -35,6 +35,13 @@ export const appliesTo = (window: Subject, { customerId, clusterId, arbiterId }:
 export const coversAt = ({ from, to }: Pick<MaintenanceWindow, 'from' | 'to'>, at: Instant): boolean =>
   from <= at && at < to;
 
+export const WINDOW_STATES = ['planned', 'open', 'over'] as const;
+
+export const stateOfWindow = (window: MaintenanceWindow, now: Instant): (typeof WINDOW_STATES)[number] => {
+  if (coversAt(window, now)) return 'open';
+  return now < window.to ? 'planned' : 'over';
+};
+
 /**
  * How much of the period the windows cover, in milliseconds. Overlapping windows count once.
  * @param to exclusive

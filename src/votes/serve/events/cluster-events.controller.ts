@@ -6,7 +6,6 @@ import { mapPage } from '../../../platform/database/page.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../../platform/http/decorators.ts';
 import { pageRequest, presentPage } from '../../../platform/http/schemas.ts';
 import { ClusterEventsStore } from '../../store/events/cluster-events.store.ts';
-import { instantOf } from '../votes.schema.ts';
 import { clusterEventPageSchema, clusterEventQuery, presentClusterEvent } from './cluster-events.schema.ts';
 
 @Controller('v1/cluster-events')
@@ -28,12 +27,7 @@ export class ClusterEventsController {
     @TheCaller() { scope }: Caller,
     @Query({ schema: clusterEventQuery }) query: z.output<typeof clusterEventQuery>,
   ) {
-    const filter = {
-      ...query,
-      withSplitBrains: query.withSplitBrains === 'true',
-      from: instantOf(query.from),
-      to: instantOf(query.to),
-    };
+    const filter = { ...query, withSplitBrains: query.withSplitBrains === 'true' };
     const page = await this.events.page(this.database.read, scope, filter, pageRequest(query));
     return presentPage(mapPage(page, presentClusterEvent));
   }

@@ -10,20 +10,20 @@ import {
   type ClusterEvent,
 } from '../../rules/events/event.ts';
 import { withoutActions, RECOVERY_STATES, type GuestRecovery } from '../../rules/events/guest-recovery.ts';
+import { by } from '../../../platform/http/filters.ts';
 
 const kind = z.enum(EVENT_KINDS);
 
 export const clusterEventQuery = pageQuery.extend({
-  customerId: uuid.optional(),
-  clusterId: uuid.optional(),
+  ...by.customer,
+  ...by.cluster,
+  ...by.period,
   arbiterId: uuid.optional().describe('Those of the clusters that this arbiter serves now.'),
   kind: kind.optional(),
   withSplitBrains: z
     .enum(['true', 'false'])
     .default('true')
     .describe('false: leave out the kind `split_brain`, unless `kind` asks for it.'),
-  from: time.optional().describe('Leaves out those that had ended by then.'),
-  to: time.optional().describe('Leaves out those that had not begun by then.'),
 });
 
 export const guestRecoverySchema = resource('GuestRecovery', {

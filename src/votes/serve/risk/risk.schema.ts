@@ -13,6 +13,8 @@ import {
   type ListedClients,
 } from './arbiter-risk.ts';
 import { clientPage } from './client-page.ts';
+import { by } from '../../../platform/http/filters.ts';
+import { matching } from '../../../kernel/list-filter.ts';
 
 const impactSchema = resource('ClusterImpact', {
   clusterId: uuid.nullable().describe('null for a connected cluster that is not registered.'),
@@ -21,7 +23,11 @@ const impactSchema = resource('ClusterImpact', {
   reason: findingSchema,
 });
 
-export const clientQuery = pageQuery.extend({ cursor: z.string().max(1_000).optional() });
+export const clientQuery = pageQuery.extend({
+  ...by.customer,
+  ...by.cluster,
+  cursor: z.string().max(1_000).optional(),
+});
 export type ClientQuery = z.output<typeof clientQuery>;
 
 const clientSchema = resource('ArbiterClient', {
@@ -89,8 +95,9 @@ const presentView = ({ instance, view, isFresh }: InstanceView, isWhole: boolean
   connected: isWhole && view?.status?.kind === 'known' ? view.status.value.connectedClients : null,
 });
 
-export const presentClients = (listed: ListedClients, { limit, cursor }: ClientQuery, now: Instant) => {
-  const { items, nextCursor } = clientPage(listed.clients, limit, cursor);
+export const presentClients = (listed: ListedClients, { limit, cursor, ...filter }: ClientQuery, now: Instant) => {
+  const wanted = listed.clients.filter((row) => matching(filter)(presentClient(row)));
+  const { items, nextCursor } = clientPage(wanted, limit, cursor);
   return {
     items: items.map(presentClient),
     nextCursor,

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, LessThan, MoreThan, Or, Raw } from 'typeorm';
+import { In, LessThan, Raw } from 'typeorm';
 import { narrowed, ownedBy, type Scope } from '../../../kernel/scope.ts';
 import { DAY_MS, type Instant, type Period } from '../../../kernel/time.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
@@ -11,18 +11,14 @@ import { broadFilters } from '../../../platform/database/index-choice.ts';
 import type { ClusterEvent, EventDraft, EventKind } from '../../rules/events/event.ts';
 import type { GuestRecovery } from '../../rules/events/guest-recovery.ts';
 import { ClusterEventRow } from './cluster-event.entity.ts';
+import { inPeriod, notEndedBy, type List } from '../../../platform/database/list.ts';
+import type { ListFilter } from '../../../kernel/list-filter.ts';
 
-export interface EventFilter {
-  readonly clusterId?: string;
-  readonly customerId?: string;
+export interface EventFilter extends ListFilter {
   readonly arbiterId?: string;
   readonly kind?: EventKind;
   /** If false, split brains are listed only if they are asked for by their kind. */
   readonly withSplitBrains?: boolean;
-  /** Leaves out those that had ended by then. */
-  readonly from?: Instant;
-  /** Leaves out those that had not begun by then. */
-  readonly to?: Instant;
 }
 
 /** What the events of a cluster were, and what they are to be. */
@@ -37,8 +33,7 @@ const DAILY_EVENTS = 100;
 const MAKE_ROOM = `DELETE FROM cluster_events WHERE id IN (SELECT id FROM cluster_events
   WHERE cluster_id = ? AND to_at > ? AND kind = ? AND id <> ? ORDER BY from_at LIMIT 100000 OFFSET ${DAILY_EVENTS})`;
 
-const NOT_ENDED =
-  'SELECT id FROM cluster_events WHERE to_at > :from UNION ALL SELECT id FROM cluster_events WHERE to_at IS NULL';
+const EVENTS: List<ClusterEvent> = { table: ClusterEventRow, begin: 'from', end: 'to' };
 
 const FIELDS = ['nodeName', 'cause', 'from', 'fromLatest', 'to', 'savedByVote', 'source'] as const;
 const PUT = `INSERT INTO cluster_events
@@ -127,7 +122,7 @@ export class ClusterEventsStore {
 
   /** The latest to begin come first. */
   async page(session: Session, scope: Scope, filter: EventFilter, request: PageRequest): Promise<Page<ClusterEvent>> {
-    const { clusterId, arbiterId, kind, from, to, withSplitBrains = true } = filter;
+    const { clusterId, arbiterId, kind, from, withSplitBrains = true } = filter;
     const visible = narrowed(scope, filter.customerId);
     if (visible === null) return { items: [], next: null };
     const isNarrowed = (clusterId ?? arbiterId) !== undefined || visible.kind !== 'all';
@@ -135,10 +130,8 @@ export class ClusterEventsStore {
       `${column} IN (SELECT id FROM clusters WHERE arbiter_id = :arbiterId${clusterId ? ' AND id = :clusterId' : ''})`;
     const where = definedOnly({
       clusterId: arbiterId === undefined ? clusterId : Raw(atArbiter, { arbiterId, clusterId }),
-      from: to === undefined ? undefined : LessThan(to),
-      to: from === undefined ? undefined : Or(IsNull(), MoreThan(from)),
-      // Otherwise the last page would go through the whole history, in search of an event that has lasted for years.
-      id: from === undefined || isNarrowed ? undefined : Raw((column) => `${column} IN (${NOT_ENDED})`, { from }),
+      ...inPeriod(EVENTS, filter),
+      ...(!isNarrowed && notEndedBy(EVENTS, filter)),
       ...broadFilters({ kind }, { isNarrowed: isNarrowed || from !== undefined, common: [] }),
     });
     const page = await findPageByTime(

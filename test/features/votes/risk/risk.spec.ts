@@ -101,6 +101,13 @@ onEachDatabasePreferringPostgres('an arbiter with clusters of two customers', (s
     (await agent.get(`/v1/arbiters/${app.arbiterId}/restart-impact`).expect(200)).body;
   const clients = (agent: Agent, query = '') => agent.get(`/v1/arbiters/${app.arbiterId}/clients${query}`);
 
+  it('lists the clients of one customer or cluster', async () => {
+    const queries = [`customerId=${app.customerId}`, `clusterId=${app.clusterId}`];
+    for (const query of queries) expect((await clients(app.admin, `?${query}`)).body.items).toHaveLength(2);
+    for (const query of [`customerId=${customerId}`, `clusterId=${otherCluster}`])
+      expect((await clients(app.admin, `?${query}`)).body.items).toEqual([]);
+  });
+
   it('is unsafe to stop while the impact on one cluster is unknown (invariant 21)', async () => {
     const { safe, instances } = await impact(app.admin);
     expect(safe).toBe(false);
