@@ -2685,7 +2685,7 @@ export type OffboardJob = {
          */
         removeKey?: boolean;
         /**
-         * The inventory ids of nodes that are known to be dead. They are not contacted. What remains on them is listed as their leftovers.
+         * Nodes that are known to be dead, each by its name, address, node id or inventory id. They are not contacted. What remains on them is listed as their leftovers.
          */
         absentNodes?: Array<string>;
         /**
@@ -2865,9 +2865,9 @@ export type RevokeJob = {
         now?: boolean;
         certificateId?: string;
         /**
-         * Selects the certificate that the node with this Corosync id uses.
+         * Selects the certificate that this node uses: by its node id, name, address or inventory id.
          */
-        nodeId?: number;
+        nodeId?: number | string;
     };
     /**
      * Answer with the plan (200), and change nothing.
@@ -8854,7 +8854,7 @@ export type VotesWhatIfData = {
          */
         from?: 'now' | 'healthy';
         /**
-         * The ids of the nodes that fail: `1,2`.
+         * The nodes that fail, each by its node id, name, address or inventory id: `1,2` or `pve-1,pve-2`.
          */
         down?: string;
         /**
@@ -8862,7 +8862,7 @@ export type VotesWhatIfData = {
          */
         arbiter?: 'up' | 'down';
         /**
-         * How the running nodes are split: `1,2|3`. By default nothing changes.
+         * How the running nodes are split: `1,2|3`, or with their names. By default nothing changes.
          */
         partitions?: string;
     };

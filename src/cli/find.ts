@@ -88,12 +88,3 @@ export const idOf = async (session: Session, text: string | undefined, kind: Kin
 export const subjectOf = ({ type, id }: Hit): { clusterId?: string; arbiterId?: string; customerId?: string } => ({
   [`${type}Id`]: id,
 });
-
-/** A node by its name, its address or its id in corosync. */
-export const findNode = (cluster: Cluster, text: string): Cluster['nodes'][number] => {
-  const names = (node: Cluster['nodes'][number]) => [node.name?.toLowerCase(), node.address, String(node.nodeId)];
-  const [node, ...others] = cluster.nodes.filter((one) => names(one).includes(text.toLowerCase()));
-  if (node && others.length === 0) return node;
-  const nodes = cluster.nodes.map(({ name, address }) => name ?? address).join(', ');
-  throw new Stop(EXIT.usage, 'not_found', `"${text}" is not one node of ${cluster.name}. Its nodes are ${nodes}.`);
-};

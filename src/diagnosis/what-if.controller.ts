@@ -38,7 +38,7 @@ export class WhatIfController {
   ) {
     const cluster = await this.clusters.require(this.database.read, scope, id);
     const answer = await this.whatIf.run(cluster, query);
-    const guests = await this.guests.afterFailure(cluster, answer, failureIn(query).down ?? []);
+    const guests = await this.guests.afterFailure(cluster, answer, failureIn(cluster, query).down ?? []);
     return { ...presentWhatIf(answer), guests: presentGuests(guests) };
   }
 }

@@ -49,6 +49,8 @@ export interface JobKind<Options = unknown> {
   /** If true, no other job may change the same target at the same time. */
   readonly changes: boolean;
   readonly options: z.ZodType<Options>;
+  /** Replaces the names of nodes by their ids, so that the stored job means the same nodes whatever happens to them. */
+  withNodeIds?(cluster: ClusterWithNodes, options: Options): Options;
   /**
    * The nodes that must prove to be one running cluster before a job may change a cluster: all recorded ones, unless the kind names
    * others.

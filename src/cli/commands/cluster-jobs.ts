@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import type { Cluster, NewJob, NewRevocation } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
 import { wrongUsage, EXIT, Stop, worstOf, type ExitCode } from '../exit.ts';
-import { find, findCluster, findNode, idOf } from '../find.ts';
+import { find, findCluster, idOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
 import {
   completeJob,
@@ -42,8 +42,7 @@ export const withOffboardFlags = (command: Command): Command =>
     .option('--arbiter-gone', 'the arbiter is dead for good');
 
 export const offboarding = (cluster: Cluster, flags: OffboardFlags): NewJob => {
-  const { absent, removePackages, removeKey, arbiterGone } = flags;
-  const absentNodes = absent?.map((node) => findNode(cluster, node).id);
+  const { absent: absentNodes, removePackages, removeKey, arbiterGone } = flags;
   return { kind: 'offboard', clusterId: cluster.id, options: { absentNodes, removePackages, removeKey, arbiterGone } };
 };
 
@@ -74,13 +73,12 @@ const revoke = async (
   flags: JobFlags & Pick<NewRevocation, 'reason' | 'now'> & { node: string },
 ) => {
   const cluster = await findCluster(session, name);
-  const node = findNode(cluster, flags.node);
-  if (node.nodeId === null)
+  if (cluster.nodes.every(({ nodeId }) => nodeId === null))
     throw wrongUsage(`${fullName(cluster)} is not onboarded, so its nodes have no certificates.`);
-  const options = { nodeId: node.nodeId, reason: flags.reason, now: flags.now };
+  const options = { nodeId: flags.node, reason: flags.reason, now: flags.now };
   return runJob(
     session,
-    `${node.name ?? node.address} of ${fullName(cluster)}`,
+    `${flags.node} of ${fullName(cluster)}`,
     { kind: 'revoke', clusterId: cluster.id, options },
     flags,
   );

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { Guests, WhatIf } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
-import { findCluster, findNode, pathOf, quoted } from '../find.ts';
+import { findCluster, pathOf, quoted } from '../find.ts';
 import { readGuestsNow } from '../read-guests.ts';
 import type { Session } from '../session.ts';
 import { unprotectedText } from '../terminal/guests.ts';
@@ -56,29 +56,23 @@ const whatIf = async (
   if (countsGuests && down.length === 0 && split === undefined)
     throw wrongUsage('Name a failure with --down or --split. "umpire guests" answers for the loss of any node.');
   const cluster = await findCluster(session, name);
-  const idsOf = (nodes: readonly string[]): string =>
-    nodes
-      .map((text) => {
-        const { nodeId } = findNode(cluster, text);
-        if (nodeId === null)
-          throw new Stop(
-            EXIT.unknown,
-            'node_ids_unknown',
-            `${cluster.name} is not onboarded. "umpire onboard --plan" says what it would survive.`,
-          );
-        return nodeId;
-      })
-      .join();
   const isArbiter = (text: string): boolean =>
     ['arbiter', cluster.arbiterName?.toLowerCase()].includes(text.toLowerCase());
+  const failing = down.filter((text) => !isArbiter(text));
+  if ((failing.length > 0 || split) && cluster.nodes.some(({ nodeId }) => nodeId === null))
+    throw new Stop(
+      EXIT.unknown,
+      'node_ids_unknown',
+      `${cluster.name} is not onboarded. "umpire onboard --plan" says what it would survive.`,
+    );
   await readGuestsNow(session, cluster);
   const answer = await session.umpire.votes.whatIf(cluster, {
     from: healthy ? 'healthy' : 'now',
-    down: idsOf(down.filter((text) => !isArbiter(text))),
+    down: failing.join(),
     arbiter: down.some(isArbiter) ? 'down' : 'up',
     partitions: split
       ?.split(/[|/]/)
-      .map((side) => idsOf(several(side)))
+      .map((side) => several(side).join())
       .join('|'),
   });
   const nameOf = (id: number): string => cluster.nodes.find(({ nodeId }) => nodeId === id)?.name ?? `node ${id}`;

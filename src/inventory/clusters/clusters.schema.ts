@@ -28,7 +28,8 @@ export const newNode = z
   })
   .meta({ id: 'NewNode' });
 export type NewNode = z.output<typeof newNode>;
-export const nodeParams = z.strictObject({ id: uuid, nodeId: uuid });
+export const nodeName = z.string().trim().min(1).max(255).describe('A node’s name, address, node id or inventory id.');
+export const nodeParams = z.strictObject({ id: uuid, nodeId: nodeName });
 
 const distinct = (nodes: readonly SshEndpoint[]): boolean => new Set(nodes.map(endpointKey)).size === nodes.length;
 

@@ -21,6 +21,7 @@ import type { Cluster, Node } from './cluster.entity.ts';
 import { nodeValues, type NewNode } from './clusters.schema.ts';
 import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
 import { MAX_NODES } from './rules/discovery.ts';
+import { isAmong, namedNode } from './rules/named-node.ts';
 
 /** A node that is not on record yet. */
 export interface NodeDraft extends Pick<Node, 'address' | 'sshPort' | 'via' | 'credentialId' | 'nodeId' | 'name'> {
@@ -30,6 +31,7 @@ export interface NodeDraft extends Pick<Node, 'address' | 'sshPort' | 'via' | 'c
 export interface NodePath {
   /** Of the cluster. */
   readonly id: string;
+  /** Any name of the node. */
   readonly nodeId: string;
 }
 
@@ -118,8 +120,8 @@ export class Nodes {
 
   async find(caller: Caller, { id, nodeId }: NodePath, ifMatch: string | undefined) {
     const cluster = await this.clusters.require(this.database.read, caller.scope, id);
-    const node = cluster.nodes.find((candidate) => candidate.id === nodeId);
-    if (!node) throw notFound('node');
+    if (!cluster.nodes.some((one) => isAmong([nodeId], one))) throw notFound('node');
+    const node = namedNode(cluster, nodeId, 'nodeId');
     requireMatch(ifMatch, cluster.version);
     return { cluster, node };
   }

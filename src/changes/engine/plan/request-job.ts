@@ -110,12 +110,14 @@ export class RequestJob {
 
   private async make(caller: Caller, asked: NewJob, approved: string | null): Promise<DryRun | PlannedJob> {
     const kind = this.kinds.named(asked.kind);
+    const options = parseOptions(kind, asked);
+    const target = await this.stores.target(caller, kind, asked);
     const draft: Draft = {
       id: caller.newResourceId ?? randomUUIDv7(),
       asked,
       kind,
-      options: parseOptions(kind, asked),
-      target: await this.stores.target(caller, kind, asked),
+      options: (target.cluster && kind.withNodeIds?.(target.cluster, options)) ?? options,
+      target,
     };
     if (!asked.dryRun) await this.stores.requireUnfrozen();
     const busy = draft.kind.changes ? await this.stores.busy(caller.scope, kind, draft.target) : null;

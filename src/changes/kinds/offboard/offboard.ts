@@ -39,6 +39,9 @@ import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
+import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
+import { nodeName } from '../../../inventory/clusters/clusters.schema.ts';
+import { uuid } from '../../../platform/http/schemas.ts';
 
 const options = z.strictObject({
   removePackages: z.boolean().default(false).describe('Also purge the packages that the onboarding installed.'),
@@ -49,11 +52,11 @@ const options = z.strictObject({
       'At the end, remove Umpire’s SSH key and any tunnel from the nodes. It cannot log in to them afterwards.',
     ),
   absentNodes: z
-    .array(z.uuid().toLowerCase())
+    .array(nodeName)
     .max(32)
     .default([])
     .describe(
-      'The inventory ids of nodes that are known to be dead. They are not contacted. What remains on them is listed as their leftovers.',
+      'Nodes that are known to be dead, each by its name, address, node id or inventory id. They are not contacted. What remains on them is listed as their leftovers.',
     ),
   arbiterGone,
   restoreAfterSeconds,
@@ -90,6 +93,12 @@ export class Offboard implements JobKind<Options> {
     private readonly firewall: LeaveFirewall,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  withNodeIds(cluster: ClusterWithNodes, given: Options): Options {
+    // An unknown id is left to the plan, which has a finding for it.
+    const idOf = (text: string) => uuid.safeParse(text).data ?? namedNode(cluster, text, 'options.absentNodes').id;
+    return { ...given, absentNodes: given.absentNodes.map(idOf) };
+  }
 
   nodesToProve({ nodes }: ClusterWithNodes, { absentNodes }: Options): readonly Node[] {
     return nodes.filter(({ id }) => !absentNodes.includes(id));

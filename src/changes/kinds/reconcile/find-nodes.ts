@@ -32,7 +32,8 @@ import { notOneCluster, notProven } from '../../rules/gates/one-cluster.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import { withRecords, type KeysByNode, type ReachedNode, type Reached } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
-import { isNamed, membershipFindings, membershipOf, namesOf, type Membership } from './rules/membership.ts';
+import { membershipFindings, membershipOf, namesOf, type Membership } from './rules/membership.ts';
+import { isAmong, isNamed } from '../../../inventory/clusters/rules/named-node.ts';
 
 export interface Census {
   readonly config: ReadConfig;
@@ -62,7 +63,7 @@ export class FindNodes {
 
   async run(request: Request, cluster: ClusterWithNodes): Promise<Result<Census>> {
     const { deadNodes } = request.options;
-    const isDead = ({ id, address, name, nodeId }: Node): boolean => isNamed(deadNodes, [id, address, name, nodeId]);
+    const isDead = (node: Node): boolean => isAmong(deadNodes, node);
     const keys = await this.confirmedKeys(cluster);
     const visits = await this.search(
       request,

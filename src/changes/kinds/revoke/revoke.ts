@@ -37,11 +37,16 @@ import { theJob } from '../../../kernel/actor.ts';
 import { endConnection } from './end-connection.ts';
 import { revocationOptions } from './revocation-options.ts';
 import { arbiterFindings, databaseFindings } from './rules/arbiter.ts';
+import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
+import { nodeName } from '../../../inventory/clusters/clusters.schema.ts';
 
 const options = revocationOptions
   .extend({
     certificateId: z.uuid().toLowerCase().optional(),
-    nodeId: z.int().positive().optional().describe('Selects the certificate that the node with this Corosync id uses.'),
+    nodeId: z
+      .union([z.int().positive(), nodeName])
+      .optional()
+      .describe('Selects the certificate that this node uses: by its node id, name, address or inventory id.'),
   })
   .refine(
     ({ certificateId, nodeId }) => (certificateId === undefined) !== (nodeId === undefined),
@@ -96,7 +101,10 @@ export class Revoke implements JobKind<Options> {
       const found = await this.certificates.find(this.database.read, EVERYTHING, certificateId);
       return found?.clusterId === cluster.id ? found : null;
     }
-    const node = cluster.nodes.find((candidate) => candidate.nodeId === nodeId);
+    const node =
+      typeof nodeId === 'string'
+        ? namedNode(cluster, nodeId, 'options.nodeId')
+        : cluster.nodes.find((candidate) => candidate.nodeId === nodeId);
     const shown = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
     return shown.findLast((certificate) => certificate.nodeId === node?.id) ?? null;
   }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { invalid, conflict } from '../../../kernel/refusal.ts';
+import { invalid } from '../../../kernel/refusal.ts';
 import { EvaluateVotes } from '../../evaluate/evaluate-votes.ts';
 import { answerWhatIf, type WhatIfAnswer } from '../../rules/what-if-answer.ts';
 import { WatchRegistered } from '../../watch/watch-registered.ts';
@@ -18,10 +18,10 @@ export class AnswerWhatIf {
    * @throws `invalid` for nodes that the cluster does not have; `conflict` while its node ids are unknown
    */
   async run(cluster: ClusterWithNodes, query: WhatIfQuery): Promise<WhatIfAnswer> {
-    if (cluster.nodes.some(({ nodeId }) => nodeId === null)) throw conflict('node_ids_unknown');
+    const failure = failureIn(cluster, query);
     const views =
       cluster.state === 'onboarded' ? (await this.evaluate.run(cluster)).views : await this.watch.onRequest(cluster);
-    const result = answerWhatIf(views, query.from, failureIn(query));
+    const result = answerWhatIf(views, query.from, failure);
     if (result.ok) return result.value;
     throw invalid(result.findings);
   }

@@ -5,10 +5,13 @@ import { QUORUM_VERDICTS, type Failure } from '../../rules/prediction.ts';
 import type { WhatIfAnswer } from '../../rules/what-if-answer.ts';
 import { findingSchema, time } from '../../../platform/http/schemas.ts';
 import { lossesSchema } from '../votes.schema.ts';
+import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
+import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { conflict } from '../../../kernel/refusal.ts';
 
 const startingPoint = z.enum(['now', 'healthy']);
 
-const ids = String.raw`\d{1,10}(?:,\d{1,10})*`;
+const nodes = '[^,|]+(?:,[^,|]+)*';
 
 export const whatIfQuery = z.strictObject({
   from: startingPoint
@@ -17,33 +20,38 @@ export const whatIfQuery = z.strictObject({
   down: z
     .string()
     .max(500)
-    .regex(new RegExp(`^(?:${ids})?$`), 'must be node ids separated by commas')
+    .regex(new RegExp(`^(?:${nodes})?$`), 'must be nodes separated by commas')
     .optional()
-    .describe('The ids of the nodes that fail: `1,2`.'),
+    .describe('The nodes that fail, each by its node id, name, address or inventory id: `1,2` or `pve-1,pve-2`.'),
   arbiter: z.enum(['up', 'down']).default('up').describe('`down`: no node reaches qnetd. `up`: it stays as it is.'),
   partitions: z
     .string()
     .max(500)
     .regex(
-      new RegExp(String.raw`^${ids}(?:\|${ids})*$`),
-      'must be node ids separated by commas, with | between partitions',
+      new RegExp(String.raw`^${nodes}(?:\|${nodes})*$`),
+      'must be nodes separated by commas, with | between partitions',
     )
     .optional()
-    .describe('How the running nodes are split: `1,2|3`. By default nothing changes.'),
+    .describe('How the running nodes are split: `1,2|3`, or with their names. By default nothing changes.'),
 });
 export type WhatIfQuery = z.output<typeof whatIfQuery>;
 
-const idsIn = (text: string): NodeId[] =>
+/** A number is always a node id, even if another node has it as its name. */
+const idsIn = (cluster: ClusterWithNodes, text: string, field: string): NodeId[] =>
   text
     .split(',')
-    .filter((id) => id !== '')
-    .map((id) => Number(id) as NodeId);
+    .filter((node) => node !== '')
+    .map((node) => (/^\d{1,10}$/.test(node) ? Number(node) : namedNode(cluster, node, field).nodeId) as NodeId);
 
-export const failureIn = ({ down = '', arbiter, partitions }: WhatIfQuery): Failure => ({
-  down: idsIn(down),
-  isArbiterDown: arbiter === 'down',
-  sides: partitions?.split('|').map(idsIn),
-});
+/** @throws `conflict` while the node ids of the cluster are unknown; `invalid` for a name that is not that of one node */
+export const failureIn = (cluster: ClusterWithNodes, { down = '', arbiter, partitions }: WhatIfQuery): Failure => {
+  if (cluster.nodes.some(({ nodeId }) => nodeId === null)) throw conflict('node_ids_unknown');
+  return {
+    down: idsIn(cluster, down, 'down'),
+    isArbiterDown: arbiter === 'down',
+    sides: partitions?.split('|').map((side) => idsIn(cluster, side, 'partitions')),
+  };
+};
 
 const nodeIds = z.array(z.int());
 

@@ -4,9 +4,7 @@ import type { SeenNode, ClusterSituation } from '../../../rules/gates/situation.
 import type { ConfNode } from '../../../../corosync/conf/read-nodes.ts';
 import type { QuorumStatus } from '../../../../corosync/tools/quorumtool.ts';
 import { error, type Finding } from '../../../../kernel/finding.ts';
-
-/** Ways to name a node: by its name, an address, its node id or its inventory id. */
-export type NodeNames = readonly (string | number | null)[];
+import type { NodeNames } from '../../../../inventory/clusters/rules/named-node.ts';
 
 export interface ReconcilingSituation extends ClusterSituation {
   /** As the first node has it. `cluster` has the name from this file, and `arbiter` is the instance that should serve it. */
@@ -24,11 +22,6 @@ export interface ReconcilingSituation extends ClusterSituation {
   readonly nodesWillChange: boolean;
   readonly acceptOddNodeRisk: boolean;
 }
-
-export const isNamed = (given: NodeNames, own: NodeNames): boolean =>
-  own.some(
-    (name) => name !== null && given.some((other) => String(other).toLowerCase() === String(name).toLowerCase()),
-  );
 
 export const statusOf = ({ facts: { quorum } }: SeenNode): QuorumStatus | null =>
   quorum.kind === 'known' ? quorum.value : null;
