@@ -12,6 +12,7 @@ export interface Flags {
   readonly quiet?: boolean;
   readonly yes?: boolean;
   readonly context?: string;
+  readonly customer?: string;
 }
 
 /** One run of the command: where it sends requests, and how it talks to its user. */

@@ -8,12 +8,14 @@ import type { Session } from '../session.ts';
 import { handlingOf, subjectText } from '../terminal/incidents.ts';
 import { noteWith, type NoteParts } from '../terminal/note.ts';
 import { age, counted, duration, fullName } from '../terminal/text.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const SEVERITIES: readonly Alert['severity'][] = ['critical', 'error', 'warning', 'info'];
 
 const list = async (session: Session, name: string | undefined) => {
   const subject = name === undefined ? {} : subjectOf(await findToShow(session, name));
-  const open = await Array.fromAsync(session.umpire.alerts.all({ ...subject, state: 'open', limit: 500 }));
+  const whose = await customerFilter(session);
+  const open = await Array.fromAsync(session.umpire.alerts.all({ ...whose, ...subject, state: 'open', limit: 500 }));
   const items = open.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
   session.terminal.show({
     json: { items },
@@ -138,8 +140,7 @@ const resolve = async (session: Session, name: string): Promise<void> => {
 };
 
 export const addAlerts = (program: Command): void => {
-  program
-    .command('alerts [name]')
+  withCustomerFilter(program.command('alerts [name]'))
     .summary('the open alerts')
     .description('Lists the open alerts. Exits with 1 if there are any.')
     .action(action(list));

@@ -11,13 +11,14 @@ import { canOfferWindow, neededWindow, needsIn, offerAwaitedWindow, planInWindow
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, fullName, oneLine } from '../terminal/text.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
   subject ? nameWithSubject(subject, userName) : tokenLabel(tokenName ?? 'somebody');
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
 
-export const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
-  Array.fromAsync(umpire.approvals.all({ state: 'awaiting' }));
+export const awaiting = ({ umpire }: Session, whose = {}): Promise<Approval[]> =>
+  Array.fromAsync(umpire.approvals.all({ ...whose, state: 'awaiting' }));
 
 export const approvalLine = (approval: Approval): string =>
   oneLine(
@@ -76,12 +77,11 @@ const ensureWindow = async (session: Session, { kind, request }: Approval): Prom
 };
 
 export const addApprovals = (program: Command): void => {
-  program
-    .command('approvals')
+  withCustomerFilter(program.command('approvals'))
     .description('what waits for a second person')
     .action(
       action(async (session) => {
-        const items = await awaiting(session);
+        const items = await awaiting(session, await customerFilter(session));
         session.terminal.show({
           json: { items },
           rows: items,

@@ -20,6 +20,7 @@ import { planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 interface CampaignFlags extends JobFlags {
   readonly customer?: string;
@@ -163,9 +164,9 @@ const current = async ({ umpire }: Session, text = ''): Promise<CampaignSummary>
   );
 };
 
-const list = async ({ umpire, terminal }: Session): Promise<void> => {
-  const page = await umpire.campaigns.list({ limit: 20 });
-  terminal.show({
+const list = async (session: Session): Promise<void> => {
+  const page = await session.umpire.campaigns.list({ ...(await customerFilter(session)), limit: 20 });
+  session.terminal.show({
     json: page,
     rows: page.items,
     columns: {
@@ -181,7 +182,9 @@ export const addCampaign = (program: Command): void => {
   const campaign = program
     .command('campaign')
     .description('run one kind of job on many clusters in waves, canaries first');
-  campaign.command('list', { isDefault: true }).description('the latest campaigns').action(action(list));
+  withCustomerFilter(campaign.command('list', { isDefault: true }))
+    .description('the latest campaigns')
+    .action(action(list));
   const starter = (usage: string, description: string): Command =>
     campaign
       .command(usage)

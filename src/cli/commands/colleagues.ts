@@ -9,12 +9,13 @@ import { isInContainer } from '../in-container.ts';
 import type { Session } from '../session.ts';
 import { addressForPeople, forwardingLine, isLoopback } from '../sign-in/address-for-people.ts';
 import { age } from '../terminal/text.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const isColleague = ({ origin }: Token): boolean => origin === 'colleague';
 
-const list = async ({ umpire, terminal }: Session): Promise<void> => {
-  const items = (await Array.fromAsync(umpire.tokens.all())).filter(isColleague);
-  terminal.show({
+const list = async (session: Session): Promise<void> => {
+  const items = (await Array.fromAsync(session.umpire.tokens.all(await customerFilter(session)))).filter(isColleague);
+  session.terminal.show({
     json: { items },
     rows: items,
     columns: {
@@ -89,8 +90,7 @@ const remove = async (session: Session, name: string, { keepTokens }: { keepToke
 };
 
 export const addColleagues = (program: Command): void => {
-  const colleagues = program
-    .command('colleagues')
+  const colleagues = withCustomerFilter(program.command('colleagues'))
     .summary('list, add and remove the people who have access')
     .description('Lists the people who have a token of their own. What they do is recorded under their name.')
     .action(action(list));

@@ -7,6 +7,7 @@ import { find, idOf, quoted } from '../find.ts';
 import { suspendedText } from '../keep-suspended.ts';
 import type { Session } from '../session.ts';
 import { counted, duration, oneLine } from '../terminal/text.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const hostsOf = ({ tunnels }: Invitation): string[] => tunnels.map(({ hostname }) => hostname);
 
@@ -15,9 +16,7 @@ const timeLeft = ({ state, expiresAt }: Invitation): string =>
 
 const list = async (session: Session, customer: string | undefined): Promise<void> => {
   const { umpire, terminal } = session;
-  const items = await Array.fromAsync(
-    umpire.invitations.all({ customerId: await idOf(session, customer, 'customer') }),
-  );
+  const items = await Array.fromAsync(umpire.invitations.all(await customerFilter(session, customer)));
   terminal.show({
     json: { items },
     rows: items,
@@ -83,8 +82,7 @@ const keep = async (session: Session, customer: string | undefined): Promise<voi
 };
 
 export const addInvitations = (program: Command): void => {
-  const invitations = program
-    .command('invitations [customer]')
+  const invitations = withCustomerFilter(program.command('invitations [customer]'))
     .description('list the invitations of the last week, and who has used them')
     .action(action(list));
   invitations

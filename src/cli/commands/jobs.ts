@@ -10,6 +10,7 @@ import { awaitJob, exitCodeOfJob, followJob, jobOf, outcomeOf, type JobFlags } f
 import type { Session } from '../session.ts';
 import { age, indented } from '../terminal/text.ts';
 import { actorName } from '../terminal/actors.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const list = async (
   session: Session,
@@ -17,7 +18,8 @@ const list = async (
   { state, limit }: { state?: JobSummary['state']; limit: number },
 ): Promise<void> => {
   const subject = name === undefined ? {} : subjectOf(await find(session, name, 'cluster', 'arbiter'));
-  const page = await session.umpire.jobs.list({ ...subject, state, limit, scheduledTests: 'hide' });
+  const whose = await customerFilter(session);
+  const page = await session.umpire.jobs.list({ ...whose, ...subject, state, limit, scheduledTests: 'hide' });
   session.terminal.show({
     json: page,
     rows: page.items,
@@ -106,8 +108,7 @@ const abandon = async (session: Session, name: string): Promise<void> => {
 };
 
 export const addJobs = (program: Command): void => {
-  program
-    .command('jobs [name]')
+  withCustomerFilter(program.command('jobs [name]'))
     .description('the latest jobs, of one cluster or arbiter or of all')
     .addOption(
       new Option('--state <state>', 'only in this state').choices([

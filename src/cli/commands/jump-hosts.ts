@@ -8,6 +8,7 @@ import { jumpLoginOf } from '../onboarding/jump-logins.ts';
 import { nameKey, Records } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { loginOf, withTrustFlags } from './onboard.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 /** A jump host is often the first thing that a new customer gets. */
 const customerCalled = async ({ umpire }: Session, name: string): Promise<Customer> =>
@@ -62,9 +63,9 @@ const addJumpHost = async (
   session.terminal.done(`Added the jump host ${jumpHost.name}.`, jumpHost);
 };
 
-const listJumpHosts = async ({ umpire, terminal }: Session): Promise<void> => {
-  const items = await Array.fromAsync(umpire.jumpHosts.all());
-  terminal.show({
+const listJumpHosts = async (session: Session): Promise<void> => {
+  const items = await Array.fromAsync(session.umpire.jumpHosts.all(await customerFilter(session)));
+  session.terminal.show({
     json: { items },
     rows: items,
     columns: {
@@ -84,5 +85,5 @@ export const addJumpHosts = (program: Command, add: Command): void => {
     .option('--name <name>', 'by default its address')
     .option('--customer <name>', 'whose nodes it serves; added if it is new. Without it, it serves arbiters')
     .action(action(addJumpHost));
-  program.command('jump-hosts').description('list jump hosts').action(action(listJumpHosts));
+  withCustomerFilter(program.command('jump-hosts')).description('list jump hosts').action(action(listJumpHosts));
 };

@@ -8,6 +8,7 @@ import { localTime, parseTime } from '../parse-time.ts';
 import { serviceNow } from '../service-time.ts';
 import type { Session } from '../session.ts';
 import { fullName, oneLine } from '../terminal/text.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 /** A cluster may be named after its customer, and is then meant. */
 const findSubject = (session: Session, name: string): Promise<Hit> =>
@@ -66,7 +67,8 @@ const announce = async (session: Session, name: string, time: string, words: str
 
 /** Those that are not over, the earliest first. */
 const windowsOf = async (session: Session, hit: Hit | null, now: number): Promise<MaintenanceWindow[]> => {
-  const all = await Array.fromAsync(session.umpire.maintenanceWindows.all({ ...(hit && subjectOf(hit)), limit: 500 }));
+  const whose = { ...(await customerFilter(session)), ...(hit && subjectOf(hit)) };
+  const all = await Array.fromAsync(session.umpire.maintenanceWindows.all({ ...whose, limit: 500 }));
   // The time of the service is known only to the second, and a window may have been ended within it.
   const isOver = ({ to }: MaintenanceWindow): boolean => Date.parse(to) < now + 1_000;
   return all.filter((window) => !isOver(window)).toSorted((a, b) => Date.parse(a.from) - Date.parse(b.from));
@@ -119,20 +121,23 @@ Examples:
   umpire maintenance arbiter-1 2h new disks --at 22:00`;
 
 export const addMaintenance = (program: Command): void => {
-  const maintenance = program
-    .command('maintenance [name] [duration] [reason...]')
+  const maintenance = withCustomerFilter(program.command('maintenance [name] [duration] [reason...]'))
     .summary('announce a reboot or other work, and suppress its alerts')
     .description(DESCRIPTION)
     .option('--at <time>', 'when it begins, in your time zone: 22:00, or "2027-01-09 22:00"; by default now')
     .addHelpText('after', EXAMPLES)
     .action(
       action((session, name: string | undefined, time: string | undefined, words: string[], flags: { at?: string }) => {
+        if (time !== undefined && session.flags.customer !== undefined)
+          throw wrongUsage('--customer only filters the list. To announce work, give the customer as the name.');
         if (name !== undefined && time !== undefined) return announce(session, name, time, words, flags.at);
         if (flags.at !== undefined) throw wrongUsage('Give a name and a duration, such as: acme-pve 30m');
         return list(session, name);
       }),
     );
-  maintenance.command('list [name]').description('list what is announced, and not over').action(action(list));
+  withCustomerFilter(maintenance.command('list [name]'))
+    .description('list what is announced, and not over')
+    .action(action(list));
   maintenance
     .command('cancel <name>')
     .description('end it now, or call it off if it has not begun')

@@ -19,6 +19,7 @@ import {
 import { sendTest } from '../receivers/send-test.ts';
 import type { Session } from '../session.ts';
 import type { Columns } from '../terminal/terminal.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const COLUMNS: Columns<ListedReceiver> = {
   name: nameOf,
@@ -31,7 +32,7 @@ const COLUMNS: Columns<ListedReceiver> = {
 };
 
 const list = async (session: Session): Promise<void> => {
-  const items = await allReceivers(session);
+  const items = await allReceivers(session, await customerFilter(session));
   const none = 'There are no receivers. Add one with: umpire notify';
   session.terminal.show({ json: { items }, rows: items, columns: COLUMNS, none });
   if (items.length > 0) await warnOfSilence(session);
@@ -119,7 +120,7 @@ export const addNotify = (program: Command): void => {
       '\nExamples:\n  sudo umpire notify noc@msp.example\n  umpire notify https://events.pagerduty.com',
     )
     .action(action(addReceiver));
-  notify.command('list').description('list the receivers').action(action(list));
+  withCustomerFilter(notify.command('list')).description('list the receivers').action(action(list));
   notify
     .command('test <receiver>')
     .description('send a test, and show its result')

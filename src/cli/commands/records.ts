@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Arbiter, Customer, HostKey } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
-import { EXIT, Stop, yesIf, type ExitCode } from '../exit.ts';
+import { EXIT, Stop, yesIf, wrongUsage, type ExitCode } from '../exit.ts';
 import { find, idOf, pathOf, quoted } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
 import { fingerprintsInFile, HOW_TO_COMPARE, textOfFile } from '../hosts/fingerprints.ts';
@@ -18,6 +18,7 @@ import { addJumpHosts } from './jump-hosts.ts';
 import { wantedAt, withClusterFlags, type ClusterFlags } from './onboard.ts';
 import { addLocalArbiter } from './local-arbiter.ts';
 import { addSeparateKeys } from './separate-keys.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const addCustomer = async (
   { umpire, terminal }: Session,
@@ -64,7 +65,9 @@ const labelOf = ({ address, port }: HostKey): string => hostLabel({ address, ssh
 /** Those of a cluster or an arbiter; without a name, all that are unconfirmed or have changed. */
 const keysOf = async (session: Session, name: string | undefined): Promise<HostKey[]> => {
   const { hostKeys, clusters, arbiters } = session.umpire;
-  if (name === undefined) return Array.fromAsync(hostKeys.all({ status: 'unconfirmed' }));
+  if (name === undefined)
+    return Array.fromAsync(hostKeys.all({ ...(await customerFilter(session)), status: 'unconfirmed' }));
+  if (session.flags.customer !== undefined) throw wrongUsage('Give either a name or --customer.');
   const { type, id } = await find(session, name, 'cluster', 'arbiter');
   const hosts = type === 'cluster' ? (await clusters.get(id)).nodes : [await arbiters.get(id)];
   return Promise.all(hosts.map(({ hostKeyId }) => hostKeys.get(hostKeyId)));
@@ -160,8 +163,7 @@ export const addRecords = (program: Command): void => {
     .action(action(addLogin));
   addJumpHosts(program, add);
 
-  const keys = program
-    .command('keys [name]')
+  const keys = withCustomerFilter(program.command('keys [name]'))
     .description('the host keys of a cluster or an arbiter, or all unconfirmed and changed ones')
     .action(action(listKeys));
   keys

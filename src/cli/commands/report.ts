@@ -10,6 +10,7 @@ import { idOf } from '../find.ts';
 import { periodOf, withPeriodFlags, type PeriodFlags } from '../report-period.ts';
 import type { Session } from '../session.ts';
 import { localTime } from '../parse-time.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const KINDS: readonly NewReport['kind'][] = [
   'summary',
@@ -102,11 +103,11 @@ const audienceOf = ({ customerName, forEachCustomer }: ReportSchedule): string =
 
 const nameOf = (schedule: ReportSchedule): string => `the ${schedule.kind} report for ${audienceOf(schedule)}`;
 
-const allSchedules = ({ umpire }: Session): Promise<ReportSchedule[]> =>
-  Array.fromAsync(umpire.reportSchedules.all({ limit: 500 }));
+const allSchedules = ({ umpire }: Session, whose = {}): Promise<ReportSchedule[]> =>
+  Array.fromAsync(umpire.reportSchedules.all({ ...whose, limit: 500 }));
 
 const list = async (session: Session): Promise<void> => {
-  const items = await allSchedules(session);
+  const items = await allSchedules(session, await customerFilter(session));
   session.terminal.show({
     json: { items },
     rows: items,
@@ -193,7 +194,9 @@ const withAudience = (command: Command): Command =>
 
 export const addReportSchedules = (program: Command): void => {
   const schedules = program.command('schedules').description('reports that are sent every month');
-  schedules.command('list', { isDefault: true }).description('list them').action(action(list));
+  withCustomerFilter(schedules.command('list', { isDefault: true }))
+    .description('list them')
+    .action(action(list));
   withContentFlags(withAudience(schedules.command('add')))
     .summary('send a report every month')
     .description('Sends a PDF about the last month to the receivers, on the first of each month at 06:00 UTC.')

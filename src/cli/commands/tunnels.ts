@@ -3,14 +3,14 @@ import type { Tunnel } from '../../../client/umpire.ts';
 import { onHostOfTunnel } from '../../kernel/guarded-commands.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
-import { idOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
 import type { Session } from '../session.ts';
 import { addMoveTunnels } from './move-tunnels.ts';
 import { addReplaceTunnelKeys } from './replace-tunnel-keys.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const tunnelsOf = async (session: Session, customer: string | undefined): Promise<Tunnel[]> =>
-  Array.fromAsync(session.umpire.tunnels.all({ customerId: await idOf(session, customer, 'customer') }));
+  Array.fromAsync(session.umpire.tunnels.all(await customerFilter(session, customer)));
 
 const nameOf = ({ hostname: name, customerName }: Tunnel): string => fullName({ name, customerName });
 
@@ -48,8 +48,7 @@ const deleteTunnel = async (session: Session, name: string, { customer }: { cust
 };
 
 export const addTunnels = (program: Command): void => {
-  const tunnels = program
-    .command('tunnels [customer]')
+  const tunnels = withCustomerFilter(program.command('tunnels [customer]'))
     .description('list the nodes that have a tunnel, and whether they are connected')
     .action(action(listTunnels));
   tunnels

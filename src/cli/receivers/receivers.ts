@@ -17,9 +17,9 @@ export const nameOf = (receiver: ListedReceiver): string => (isWebhook(receiver)
 export const routesOf = ({ umpire }: Session, receiver: ListedReceiver) =>
   isWebhook(receiver) ? umpire.webhooks : umpire.mailRecipients;
 
-export const allReceivers = async ({ umpire }: Session): Promise<ListedReceiver[]> => [
-  ...(await Array.fromAsync(umpire.webhooks.all({ limit: 500 }))),
-  ...(await Array.fromAsync(umpire.mailRecipients.all({ limit: 500 }))),
+export const allReceivers = async ({ umpire }: Session, whose = {}): Promise<ListedReceiver[]> => [
+  ...(await Array.fromAsync(umpire.webhooks.all({ ...whose, limit: 500 }))),
+  ...(await Array.fromAsync(umpire.mailRecipients.all({ ...whose, limit: 500 }))),
 ];
 
 /** By its name, its mail address or its id. */

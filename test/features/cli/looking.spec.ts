@@ -61,7 +61,7 @@ describe('the umpire command on a small fleet', () => {
       /^CUSTOMER +STATE +NAME .*\nSpedition Krüger /,
     );
     expect((await user.run('clusters', 'lab', '--csv')).out).toBe(
-      'customer,state,name,vote,since,arbiter\nBäckerei Hansen,registered,hansen-lab,,,arb-fra-1\n',
+      'customer,state,name,vote,since,arbiter,tags\nBäckerei Hansen,registered,hansen-lab,,,arb-fra-1,\n',
     );
     expect(await user.json('clusters', '--arbiter', '192.0.2.2')).toMatchObject({ total: 5 });
     expect((await user.run('arbiters', '-q')).out).toBe('arb-fra-1\n');

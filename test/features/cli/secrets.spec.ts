@@ -29,7 +29,7 @@ const LINES =
   tunnels replace-keys --status; tunnels move; reconcile $C; start-device $C; move $C --to north; keys; keys confirm $C; keys separate
   agent install $C --report-to $UMPIRE_URL; agent remove $C; restrict $C; window; remove $C; offboard $C; forget $C; retire north --customer Other; erase Other
   add arbiter $HOST; add standby $HOST; add cluster $HOST --customer Other; add jump-host $HOST; add login own --key key.pem
-  rename north north; jump-hosts; prepare north; vote-address north; firewall north; redirect north --customer Other; test-arbiter north
+  rename north north; tag ring-1 $C; jump-hosts; prepare north; vote-address north; firewall north; redirect north --customer Other; test-arbiter north
   test-standby north; proofs north; rebuild north $HOST; promote north; renewals list; renewals set --lifetime 90d; certificates; rotate $C; revoke $C --node 1 --reason superseded
   jobs; watch $C; log $C; stop $C; retry $C; undo $C; abandon $C; campaign list; campaign rotate $C --reason r
   campaign move $C --to north --reason r; campaign reconcile $C --reason r; campaign ca-rollover --arbiter north --reason r
