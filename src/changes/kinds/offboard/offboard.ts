@@ -41,7 +41,8 @@ import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
 import { nodeName } from '../../../inventory/clusters/clusters.schema.ts';
-import { uuid } from '../../../platform/http/schemas.ts';
+
+const inventoryId = z.uuid().toLowerCase();
 
 const options = z.strictObject({
   removePackages: z.boolean().default(false).describe('Also purge the packages that the onboarding installed.'),
@@ -96,7 +97,8 @@ export class Offboard implements JobKind<Options> {
 
   withNodeIds(cluster: ClusterWithNodes, given: Options): Options {
     // An unknown id is left to the plan, which has a finding for it.
-    const idOf = (text: string) => uuid.safeParse(text).data ?? namedNode(cluster, text, 'options.absentNodes').id;
+    const idOf = (text: string) =>
+      inventoryId.safeParse(text).data ?? namedNode(cluster, text, 'options.absentNodes').id;
     return { ...given, absentNodes: given.absentNodes.map(idOf) };
   }
 

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
-import { z } from 'zod';
+import type { z } from 'zod';
 import type { Certificate, CertificateState } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { judgeRevocation } from '../../../certificates/rules/judge-revocation.ts';
@@ -35,24 +35,11 @@ import { AuditStore } from '../../../audit/audit.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { endConnection } from './end-connection.ts';
-import { revocationOptions } from './revocation-options.ts';
+import { revokeOptions } from './revocation-options.ts';
 import { arbiterFindings, databaseFindings } from './rules/arbiter.ts';
 import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
-import { nodeName } from '../../../inventory/clusters/clusters.schema.ts';
 
-const options = revocationOptions
-  .extend({
-    certificateId: z.uuid().toLowerCase().optional(),
-    nodeId: z
-      .union([z.int().positive(), nodeName])
-      .optional()
-      .describe('Selects the certificate that this node uses: by its node id, name, address or inventory id.'),
-  })
-  .refine(
-    ({ certificateId, nodeId }) => (certificateId === undefined) !== (nodeId === undefined),
-    'give either certificateId or nodeId',
-  );
-type Options = z.output<typeof options>;
+type Options = z.output<typeof revokeOptions>;
 
 interface Decided {
   readonly certificate: Certificate;
@@ -68,7 +55,7 @@ export class Revoke implements JobKind<Options> {
     'Makes the arbiter refuse one certificate of a cluster, and verifies this from the node that uses it.';
   readonly about = 'cluster';
   readonly changes = true;
-  readonly options = options;
+  readonly options = revokeOptions;
 
   constructor(
     private readonly database: Database,

@@ -70,6 +70,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   ...same([], 'Onboarding.lines', 'unconfirmedKeys', 'nodesWithoutKey'),
   advice: 'Start qnetd on the arbiter. This helps all of its clusters.',
   paragraphs: ['Nothing differs between the backup and the hosts.'],
+  tags: ['ring-1'],
   recommendation: 'Recommended answer: yes.',
   pageUrl: 'https://umpire.msp.example/status?key=…',
   badgeUrl: 'https://umpire.msp.example/status/badge.svg?key=…',
