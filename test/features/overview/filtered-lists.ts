@@ -108,7 +108,7 @@ export const putHistory = async (world: World): Promise<void> => {
     await manager.update(RotationSchedule, { id: theirs.scheduleId }, { clusterId: theirs.clusterId });
     const nodes = [{ nodeId: 1, name: 'borealis-3', isMember: true, hostKeys: [] }];
     const reading = { at: to, cluster: { name: 'newcomer', self: 1, nodes }, findings: [] };
-    await manager.update(Tunnel, { id: theirs.tunnelId }, { reading } as never);
+    await manager.update(Tunnel, { id: theirs.tunnelId }, { reading });
     const step = { kind: 'step.started', data: { jobId, step: 'look', subject: 'aurora-1', attempt: 1 } } as const;
     await world.umpire.app.get(AuditStore, { strict: false }).record(tx, theJob(jobId), customerId, step);
     const proof = {

@@ -39,6 +39,9 @@ const meaningfulIn = ({ route, fields }: List): string[] => [
   ...(TIMES.some((field) => fields.includes(field)) ? ['from', 'to'] : []),
 ];
 
+/** What has not happened yet sorts after every time. */
+const timeIn = (item: Item, field: string): string => (item[field] as string | null) ?? 'never';
+
 const inAnyOrder = (items: readonly Item[]): string[] => items.map((item) => JSON.stringify(item)).toSorted();
 
 onEachDatabase('the filters of lists', (start) => {
@@ -100,9 +103,7 @@ onEachDatabase('the filters of lists', (start) => {
         expect(all[0] ?? {}, `${list.route} has nothing to filter`).toHaveProperty(begin);
         for (const period of periods) {
           const { from = past, to = future } = period;
-          const wanted = all.filter(
-            (item) => (!period.to || String(item[begin] ?? 'never') <= to) && String(item[end] ?? 'never') >= from,
-          );
+          const wanted = all.filter((item) => (!period.to || timeIn(item, begin) <= to) && timeIn(item, end) >= from);
           const found = await itemsOf(list, { ...whose, ...period });
           expect(inAnyOrder(found), `${list.route} ${JSON.stringify(period)}`).toEqual(inAnyOrder(wanted));
         }
