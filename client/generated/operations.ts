@@ -243,7 +243,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Remove a cluster, and the SSH key from its nodes. Off-board it first. For a cluster that no longer exists, use `clusters.forget`. Needs the scope `operate`. */
     remove: (id: Ref, body: T.RemoveCluster = {}, options?: CallOptions) =>
       connection.json<T.Removal>('POST', '/v1/clusters/{id}/removal', { ...options, refs: [id], body }),
-    /** Rename a cluster. Only before onboarding. Afterwards, rename it on its nodes and run a `reconcile` job. Needs the scope `operate`. */
+    /** Tag or rename a cluster. The name can change only before onboarding. Afterwards, rename it on its nodes and run a `reconcile` job. Needs the scope `operate`. */
     update: (id: Ref, body: T.ClusterChange = {}, options?: CallOptions) =>
       connection.json<T.Cluster>('PATCH', '/v1/clusters/{id}', { ...options, refs: [id], body }),
     /** Change how a node is reached. Sets its SSH address, port, credential or host key. Takes the ETag of the cluster. Needs the scope `operate`. */
@@ -565,7 +565,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get a maintenance window. It covers one customer, cluster or arbiter. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.MaintenanceWindow>('GET', '/v1/maintenance-windows/{id}', { ...options, refs: [id] }),
-    /** List maintenance windows. Includes those that are over. Needs the scope `read`. */
+    /** List maintenance windows. Includes those that are over. Filter by `state=open` for the present ones. Needs the scope `read`. */
     list: (query?: T.MaintenanceWindowsListData['query'], options?: CallOptions) =>
       connection.json<T.MaintenanceWindowPage>('GET', '/v1/maintenance-windows', { ...options, query }),
     /** The items of all pages of `list`. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { optionalDiagnosis } from '../diagnosis/diagnosis.schema.ts';
-import { clusterSchema, kind } from '../inventory/clusters/clusters.schema.ts';
+import { clusterSchema, kind, tag } from '../inventory/clusters/clusters.schema.ts';
 import { parseJson } from '../kernel/json.ts';
 import { isoOrNull, type Instant } from '../kernel/time.ts';
 import { invalidCursor, pageOf, pageQuery, pageRequest, resource, uuid } from '../platform/http/schemas.ts';
@@ -8,6 +8,7 @@ import { isCurrent } from '../votes/rules/state-now.ts';
 import type { VoteStateRow } from '../votes/store/vote.entity.ts';
 import { presence, state, voteSchema } from '../votes/serve/votes.schema.ts';
 import { termsIn } from './rules/filter-terms.ts';
+import { by } from '../platform/http/filters.ts';
 
 const MAX_WORDS = 6;
 
@@ -28,17 +29,18 @@ const filter = z
       .max(200)
       .refine((text) => termsIn(text).length <= MAX_WORDS, `can have at most ${MAX_WORDS} words`)
       .describe(
-        'Like `q`, but as people type it: `hansen at-risk arbiter:fra -customer:"Spedition Krüger"`. A minus excludes.',
+        'Like `q`, but as people type it: `hansen at-risk arbiter:fra tag:ring-1 -customer:"Spedition Krüger"`. A minus excludes.',
       ),
     state: z
       .enum([...state.options, 'not-ok', 'in-maintenance', 'registered', 'onboarded'])
       .describe('The state of the vote or of the record. `not-ok`: at risk, lost or unknown.'),
     presence,
     kind,
-    customerId: uuid,
+    tag,
     arbiterId: uuid,
   })
-  .partial();
+  .partial()
+  .extend({ ...by.customer, ...by.name });
 export type ClusterFilter = z.output<typeof filter>;
 
 export const clusterQuery = pageQuery.extend({

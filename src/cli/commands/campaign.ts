@@ -20,10 +20,12 @@ import { planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 interface CampaignFlags extends JobFlags {
   readonly customer?: string;
   readonly arbiter?: string;
+  readonly tag?: string;
   readonly all?: true;
   readonly to?: string;
   readonly reason: string;
@@ -78,17 +80,17 @@ export const followCampaign = async (
 export const selectorOf = async (
   session: Session,
   clusters: readonly string[],
-  flags: Pick<CampaignFlags, 'customer' | 'arbiter' | 'all'>,
+  flags: Pick<CampaignFlags, 'customer' | 'arbiter' | 'tag' | 'all'>,
 ) => {
   const customerId = await idOf(session, flags.customer, 'customer');
   const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
-  if (!(customerId ?? arbiterId ?? flags.all) && clusters.length === 0)
-    throw wrongUsage('Name the clusters, or choose them with --customer, --arbiter or --all.');
+  if (!(customerId ?? arbiterId ?? flags.tag ?? flags.all) && clusters.length === 0)
+    throw wrongUsage('Name the clusters, or choose them with --customer, --arbiter, --tag or --all.');
   const clusterIds =
     clusters.length > 0
       ? ((await Promise.all(clusters.map((name) => idOf(session, name, 'cluster')))) as string[])
       : undefined;
-  return { customerId, arbiterId, clusterIds, everything: flags.all };
+  return { customerId, arbiterId, tag: flags.tag, clusterIds, everything: flags.all };
 };
 
 const requestOf = async (
@@ -162,9 +164,9 @@ const current = async ({ umpire }: Session, text = ''): Promise<CampaignSummary>
   );
 };
 
-const list = async ({ umpire, terminal }: Session): Promise<void> => {
-  const page = await umpire.campaigns.list({ limit: 20 });
-  terminal.show({
+const list = async (session: Session): Promise<void> => {
+  const page = await session.umpire.campaigns.list({ ...(await customerFilter(session)), limit: 20 });
+  session.terminal.show({
     json: page,
     rows: page.items,
     columns: {
@@ -180,7 +182,9 @@ export const addCampaign = (program: Command): void => {
   const campaign = program
     .command('campaign')
     .description('run one kind of job on many clusters in waves, canaries first');
-  campaign.command('list', { isDefault: true }).description('the latest campaigns').action(action(list));
+  withCustomerFilter(campaign.command('list', { isDefault: true }))
+    .description('the latest campaigns')
+    .action(action(list));
   const starter = (usage: string, description: string): Command =>
     campaign
       .command(usage)
@@ -193,6 +197,7 @@ export const addCampaign = (program: Command): void => {
   const ofClusters = (verb: string, kind: 'rotation' | 'move', description: string, name?: string): Command =>
     starter(`${verb} [clusters...]`, description)
       .option('--arbiter <name>', 'only the clusters on this arbiter')
+      .option('--tag <tag>', 'only the clusters with this tag')
       .option('--all', 'every cluster')
       .action(
         action((session, clusters: string[], flags: CampaignFlags) => start(session, kind, clusters, flags, name)),
