@@ -39,7 +39,7 @@ export class Webhooks {
     private readonly webhooks: WebhooksStore,
     private readonly deliveries: DeliveriesStore,
     private readonly customers: CustomersStore,
-    private readonly check: CheckReceiver,
+    readonly check: CheckReceiver,
     private readonly secrets: WebhookSecrets,
     private readonly forgetReceiver: ForgetReceiver,
     private readonly audit: AuditStore,

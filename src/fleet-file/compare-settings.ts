@@ -55,7 +55,7 @@ const compareWebhook = (fleet: Comparison, wanted: FleetEntry<'webhooks'>): void
       needs: 'admin',
       schema: webhookChange,
       body: () => ({ ...settings, url, state }),
-      check: async (change) => use.receiverCheck.ofChange(await use.webhooks.get(caller, present.id), change),
+      check: async (change) => use.webhooks.check.ofChange(await use.webhooks.get(caller, present.id), change),
       send: (change) => use.webhooks.change(caller, present.id, versionTag(present.version), change),
     });
   }
@@ -67,7 +67,7 @@ const compareWebhook = (fleet: Comparison, wanted: FleetEntry<'webhooks'>): void
     needs: 'admin',
     schema: newWebhook,
     body: () => ({ ...settings, name, url, customerId: owner?.id }),
-    check: (body) => use.receiverCheck.ofNew(caller, body),
+    check: (body) => use.webhooks.check.ofNew(caller, body),
     send: async (body) => {
       const { id, version } = (await use.webhooks.create(caller, body)).webhook;
       fleet.findings.push(info('fleet_secret_hidden', name, { webhookId: id }));

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AlertRules } from '../alerts/alert-rules.ts';
 import { Customers } from '../customers/customers.ts';
-import { CheckReceiver } from '../delivery/check-receiver.ts';
 import { Webhooks } from '../delivery/webhooks.ts';
 import { Arbiters } from '../inventory/arbiters/arbiters.ts';
 import { Clusters } from '../inventory/clusters/clusters.ts';
@@ -25,7 +24,6 @@ export class UseCases {
     readonly nodes: Nodes,
     readonly windows: MaintenanceWindows,
     readonly webhooks: Webhooks,
-    readonly receiverCheck: CheckReceiver,
     readonly renewalPolicies: RenewalPolicies,
     readonly rotationSchedules: RotationSchedules,
     readonly reportSchedules: ReportSchedules,
