@@ -31,7 +31,7 @@ export const eventText = (event: ClusterEvent, t: Translate): string => {
 };
 
 /** If the incident gives the same reason as the event, or the event gives none, its sentence says more: it names the host. */
-export const isExplainedBy = ({ kind, reasons }: ClusterEvent, { diagnosis }: Incident): boolean =>
+export const isExplainedBy = ({ kind, reasons }: ClusterEvent, { diagnosis }: Pick<Incident, 'diagnosis'>): boolean =>
   kind === 'no_vote' && reasons.every((reason) => reason === diagnosis.cause);
 
 const eventEndText = (event: ClusterEvent, t: Translate): string => {

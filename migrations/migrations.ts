@@ -96,6 +96,7 @@ import { ReportZones1764000124000 } from './1764000124000-report-zones.ts';
 import { UndeliveredReports1764000124100 } from './1764000124100-undelivered-reports.ts';
 import { LastLogCheck1764000125000 } from './1764000125000-last-log-check.ts';
 import { AuditFeeds1764000126000 } from './1764000126000-audit-feeds.ts';
+import { EventLinks1764000134000 } from './1764000134000-event-links.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -197,4 +198,5 @@ export const MIGRATIONS = [
   UndeliveredReports1764000124100,
   LastLogCheck1764000125000,
   AuditFeeds1764000126000,
+  EventLinks1764000134000,
 ];

@@ -373,6 +373,9 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `guests`. */
     allGuests: (query?: T.FleetGuestsData['query'], options?: CallOptions) =>
       connection.all<T.ClusterGuestsPage['items'][number]>('/v1/fleet/guests', { ...options, query }),
+    /** Get all that needs attention. `umpire status` shows this. No host is contacted. Needs the scope `read`. */
+    status: (query?: T.FleetStatusData['query'], options?: CallOptions) =>
+      connection.json<T.FleetStatus>('GET', '/v1/fleet/status', { ...options, query }),
     /** Get an overview of the fleet. One request for a status page or a wall display. Needs the scope `read`. */
     summary: (options?: CallOptions) =>
       connection.json<T.FleetSummary>('GET', '/v1/fleet/summary', { ...options }),
@@ -404,6 +407,14 @@ export const operationsOn = (connection: Connection) => ({
     /** Withdraw the confirmation of a guest. Its outcome is unknown again. Needs the scope `operate`. */
     unconfirm: (id: Ref, guestId: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/clusters/{id}/guests/{guestId}/confirmation', { ...options, refs: [id, guestId] }),
+  },
+  history: {
+    /** List what has happened. Events and incidents as one list, in which each fault appears once. `umpire history` and the dashboard show it. Needs the scope `read`. */
+    list: (query?: T.HistoryListData['query'], options?: CallOptions) =>
+      connection.json<T.HistoryRowPage>('GET', '/v1/history', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.HistoryListData['query'], options?: CallOptions) =>
+      connection.all<T.HistoryRowPage['items'][number]>('/v1/history', { ...options, query }),
   },
   hostKeys: {
     /** Confirm an SSH host key. Send the fingerprint that you compared. This also accepts the new key of a reinstalled host. Needs the scope `operate`. */

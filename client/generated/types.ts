@@ -5667,6 +5667,7 @@ export type FleetSummary = {
      * Whether an incident lasts, a vote or a qnetd is not ok, guests are down, a job is frozen, or a change freeze is in force. Votes and qnetds with `isAnnounced` do not count.
      */
     needsAttention: boolean;
+    headline: Headline;
     clusters: {
         /**
          * Clusters whose vote is monitored.
@@ -5761,6 +5762,18 @@ export type FleetSummary = {
      * null for a customer’s token, and unless Umpire’s own server is an arbiter.
      */
     standbyCopy: StandbyCopy | null;
+};
+
+export type Headline = {
+    /**
+     * What to say first. maintenance: the only votes that are not ok have `isAnnounced`.
+     */
+    kind: 'no_clusters' | 'votes_not_ok' | 'guests_may_run_twice' | 'guests_down' | 'guests_down_and_maintenance' | 'other_trouble_and_maintenance' | 'maintenance' | 'other_trouble' | 'ok';
+    severity: 'ok' | 'unknown' | 'warning' | 'error' | 'critical';
+    /**
+     * Of the guests that are down, or else of the clusters that are not ok, announced, or ok.
+     */
+    count: number;
 };
 
 export type ClusterInTrouble = {
@@ -7128,6 +7141,172 @@ export type TimelineEntry = {
      * For `incident.muted`; null if muting was ended.
      */
     until?: string | null;
+};
+
+export type FleetStatus = {
+    /**
+     * As in `summary`, or Umpire is not ready.
+     */
+    needsAttention: boolean;
+    /**
+     * The findings of `/readyz`. No incident reports these.
+     */
+    notReady: Array<Finding>;
+    summary: FleetSummary;
+    freeze: Freeze;
+    /**
+     * The open ones: the most severe first, and last those that are over.
+     */
+    incidents: Array<Incident>;
+    /**
+     * The clusters that are not ok and have no incident for it, by their diagnosis.
+     */
+    troubles: Array<Trouble>;
+    /**
+     * Those that are not ok, unless an incident or a diagnosis already says so.
+     */
+    qnetds: Array<InstanceHealth>;
+    /**
+     * All that are not ok, the most urgent first.
+     */
+    clusters?: Array<ClusterWithVote>;
+    /**
+     * The recent onboardings by invitation that are unfinished.
+     */
+    invitations: Array<Onboarding>;
+    waiting: Array<WaitingCluster>;
+    /**
+     * Those that wait for a decision.
+     */
+    approvals: Array<Approval>;
+};
+
+export type Trouble = {
+    total: number;
+    /**
+     * At most 5, the most urgent first.
+     */
+    first: Array<ClusterWithVote>;
+    /**
+     * Those of `first` for which a maintenance window is open.
+     */
+    inMaintenance: Array<string>;
+};
+
+export type HistoryRowPage = {
+    items: Array<HistoryRow>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type HistoryRow = {
+    /**
+     * When the event began, or else the last cause of the incident.
+     */
+    from: string;
+    /**
+     * null while it lasts.
+     */
+    to: string | null;
+    /**
+     * null for an incident that no event shows, such as a full disk.
+     */
+    event: ClusterEvent | null;
+    /**
+     * The one that is about the event; of several, one that has sent a message. null if there was none.
+     */
+    incident: IncidentInHistory | null;
+};
+
+export type IncidentInHistory = {
+    id: string;
+    /**
+     * What its cause belongs to. At most one incident with the same key is open.
+     */
+    key: string;
+    state: 'open' | 'resolved';
+    /**
+     * That of its worst alert, or `error` if it has none.
+     */
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    /**
+     * The last one that showed its cause. If that has ended but another fault remains, that of this fault.
+     */
+    diagnosis: Diagnosis;
+    /**
+     * null if the cause is the provider’s, such as an arbiter.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    arbiterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    /**
+     * When the problem began.
+     */
+    since: string;
+    /**
+     * When the cause in `diagnosis` began. Later than `since` if it followed another one.
+     */
+    causeSince: string;
+    openedAt: string;
+    /**
+     * Since when its cause is gone; null while another fault remains. It is resolved a little later.
+     */
+    clearedAt: string | null;
+    resolvedAt: string | null;
+    /**
+     * As for alerts. merged: the problem is not over, and goes on in another incident.
+     */
+    resolution: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
+    /**
+     * Whether its first message was sent. One that ends within its grace period sends none.
+     */
+    notified: boolean;
+    /**
+     * Its first message was due, but nobody had subscribed to it.
+     */
+    hadNoReceiver: boolean;
+    /**
+     * When the first message is due if the problem lasts. null if it was sent, the problem is over, or a maintenance window covers it.
+     */
+    notifyAt: string | null;
+    ticket: {
+        system: string;
+        id: string;
+        /**
+         * As the ticket system has last reported it.
+         */
+        state?: 'open' | 'closed';
+        url?: string;
+    } | null;
+    /**
+     * Who is working on it.
+     */
+    takenBy: Actor | null;
+    takenAt: string | null;
+    /**
+     * The provider’s note; for a customer’s token, the customer’s.
+     */
+    note: string | null;
+    /**
+     * The customer’s note, for the provider; null for a customer’s token.
+     */
+    customerNote: string | null;
+    mutedUntil: string | null;
+    version: number;
 };
 
 export type RenewalPolicyPage = {
@@ -8950,6 +9129,48 @@ export type AuditActivityData = {
         by?: 'people' | 'all';
     };
     url: '/v1/audit/activity';
+};
+
+export type FleetStatusData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * true: add `clusters`, which can be thousands.
+         */
+        withClusters?: 'true' | 'false';
+    };
+    url: '/v1/fleet/status';
+};
+
+export type HistoryListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+        clusterId?: string;
+        /**
+         * Of this arbiter and its clusters.
+         */
+        arbiterId?: string;
+        /**
+         * Leaves out what had ended by then.
+         */
+        from?: string;
+        /**
+         * Leaves out what had not begun by then.
+         */
+        to?: string;
+    };
+    url: '/v1/history';
 };
 
 export type RenewalPoliciesListData = {

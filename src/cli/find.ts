@@ -84,10 +84,18 @@ export const findCluster = async (session: Session, text: string): Promise<Clust
 export const idOf = async (session: Session, text: string | undefined, kind: Kind): Promise<string | undefined> =>
   text === undefined ? undefined : (await find(session, text, kind)).id;
 
+export type ListSubject = { clusterId?: string; arbiterId?: string; customerId?: string };
+
 /** The field by which the API names what was found. */
-export const subjectOf = ({ type, id }: Hit): { clusterId?: string; arbiterId?: string; customerId?: string } => ({
-  [`${type}Id`]: id,
-});
+export const subjectOf = ({ type, id }: Hit): ListSubject => ({ [`${type}Id`]: id });
+
+/** For a list that takes a name, `--customer`, or both. */
+export const subjectIn = async (session: Session, name?: string, customer?: string): Promise<ListSubject> => {
+  const customerId = await idOf(session, customer, 'customer');
+  if (name === undefined) return { customerId };
+  if (customerId === undefined) return subjectOf(await findToShow(session, name));
+  return { ...subjectOf(await findPreferring(session, name, ['cluster'], ['arbiter'])), customerId };
+};
 
 /** A node by its name, its address or its id in corosync. */
 export const findNode = (cluster: Cluster, text: string): Cluster['nodes'][number] => {

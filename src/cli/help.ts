@@ -7,7 +7,7 @@ type Tasks = Readonly<Record<string, readonly string[]>>;
 /** The headings and the order of `umpire help all`, and of the reference. */
 export const TASKS: Readonly<Record<string, Tasks>> = {
   'See what is going on': {
-    status: ['alerts', 'clusters', 'customers', 'arbiters', 'check'],
+    status: ['incidents', 'alerts', 'clusters', 'customers', 'arbiters', 'check'],
     open: [],
     vote: ['verify', 'wait', 'conformance'],
     history: [],

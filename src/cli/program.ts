@@ -17,6 +17,7 @@ import { addFreeze } from './commands/freeze.ts';
 import { addGuests } from './commands/guests.ts';
 import { addHistory } from './commands/history.ts';
 import { addImport } from './commands/import.ts';
+import { addIncidents } from './commands/incidents.ts';
 import { addInvitations } from './commands/invitations.ts';
 import { addInvite } from './commands/invite.ts';
 import { addJobs } from './commands/jobs.ts';
@@ -69,6 +70,7 @@ const ADDERS: readonly ((program: Command) => void)[] = [
   addHelp,
   addHistory,
   addImport,
+  addIncidents,
   addInvitations,
   addInvite,
   addJobs,

@@ -9,11 +9,13 @@ import { VotesModule } from '../votes/votes.module.ts';
 import { BreaksSource } from './breaks-source.ts';
 import { CompleteIncident, UpdateIncidents } from './update-incidents.ts';
 import { DigestStore } from './digest.store.ts';
+import { EventLinksStore } from './event-links.store.ts';
 import { GatherEvidence, GatherFacts } from './gather-facts.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { Incidents } from './incidents.ts';
+import { LinkEvents } from './link-events.ts';
 import { MembersStore } from './members.store.ts';
 import { ReportOutages } from './report-outages.ts';
 import { SendDigest } from './send-digest.ts';
@@ -33,6 +35,8 @@ import { StoreOutage } from './store-outage.ts';
     BreaksSource,
     IncidentsStore,
     MembersStore,
+    EventLinksStore,
+    LinkEvents,
     Incidents,
     IncidentGuests,
     GatherEvidence,
@@ -41,6 +45,6 @@ import { StoreOutage } from './store-outage.ts';
     UpdateIncidents,
     SendIncidentNotice,
   ],
-  exports: [IncidentsStore, MembersStore, Incidents, SendIncidentNotice],
+  exports: [IncidentsStore, MembersStore, EventLinksStore, Incidents, SendIncidentNotice],
 })
 export class IncidentsModule {}

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, LessThan, Raw, type FindOptionsWhere } from 'typeorm';
+import { In, IsNull, LessThan, MoreThanOrEqual, Raw, type FindOptionsWhere } from 'typeorm';
 import { customerOf, narrowed, type Scope } from '../kernel/scope.ts';
-import type { Instant, Period } from '../kernel/time.ts';
+import { instant, type Instant, type Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, insertRows, replaceRow, rowsWhere } from '../platform/database/rows.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import { allPages, definedOnly, findPage, pageFrom, type Page, type PageRequest } from '../platform/database/page.ts';
 import { broadFilters } from '../platform/database/index-choice.ts';
 import { Incident, SightingRow } from './incident.entity.ts';
 
@@ -24,7 +24,7 @@ const concerning = (customerId: string | null, clusterId: string | null): FindOp
   return terms.length === 0 ? {} : { key: Raw(() => `"incidents"."id" IN (${ids})`, { customerId, clusterId }) };
 };
 
-const isReplaced = ({ replacedBy, notified, state }: Incident): boolean =>
+export const isReplaced = ({ replacedBy, notified, state }: Incident): boolean =>
   Boolean(replacedBy) && notified === null && state === 'resolved';
 
 const visibleIn = (scope: Scope): FindOptionsWhere<Incident> => concerning(customerOf(scope), null);
@@ -48,6 +48,36 @@ export class IncidentsStore {
 
   open(session: Session): Promise<Incident[]> {
     return rowsWhere(session, Incident, { state: 'open' }, 'ORDER BY id');
+  }
+
+  /** Newest first. */
+  allOpen(session: Session, scope: Scope, filter: IncidentFilter = {}): Promise<Incident[]> {
+    return allPages((page) => this.page(session, scope, { ...filter, state: 'open' }, page));
+  }
+
+  /** The open ones that are more than a warning, or may be about guests that run twice. */
+  grave(session: Session, scope: Scope): Promise<Incident[]> {
+    const isGrave = (column: string): string =>
+      `(${column} IN ('critical', 'error') OR assessment LIKE '%split_brain_unchecked%')`;
+    return session.manager.findBy(Incident, { state: 'open', severity: Raw(isGrave), ...visibleIn(scope) });
+  }
+
+  /** Of those that overlap the period, with the replaced ones. The last to be resolved comes first. */
+  async lastResolved(
+    session: Session,
+    scope: Scope,
+    { customerId, clusterId, arbiterId, from = instant(0), to }: IncidentFilter & Partial<Period>,
+    limit: number,
+  ): Promise<Page<Incident>> {
+    const visible = narrowed(scope, customerId);
+    if (visible === null) return { items: [], next: null };
+    const where = {
+      ...concerning(customerOf(visible), clusterId ?? null),
+      ...definedOnly({ arbiterId, since: to === undefined ? undefined : LessThan(to) }),
+      resolvedAt: MoreThanOrEqual(from),
+    };
+    const order = { resolvedAt: 'DESC' } as const;
+    return pageFrom(await session.manager.find(Incident, { where, order, take: limit + 1 }), limit);
   }
 
   /** Whether the cause of some incident is still there. */

@@ -9,7 +9,7 @@ import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { covers, customerOf, EVERYTHING, type Scope } from '../kernel/scope.ts';
-import { earliestOf, iso, isoOrNull, type Clock } from '../kernel/time.ts';
+import { earliestOf, iso, isoOrNull, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
@@ -24,6 +24,30 @@ import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { endOf } from './rules/grace-period.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
+
+/** When the cause that its diagnosis shows began. */
+export const shownSince = (incident: Incident): Instant =>
+  incident.assessment.remaining ? (incident.clearedAt ?? incident.since) : causeSinceOf(incident);
+
+/** Without its clusters and guests, which take queries. */
+export const presentIncident = (scope: Scope, incident: Incident) => {
+  const { remaining } = incident.assessment;
+  const shown = {
+    ...incident,
+    ...(remaining && { clearedAt: null }),
+    ...notesFor(scope, incident),
+    // What the provider has noted on its own incident is not for the customers that it affects.
+    ...(!covers(scope, incident.customerId) && NO_NOTES),
+  };
+  return {
+    ...withIsoTimes(shown, 'since', 'openedAt', 'clearedAt', 'resolvedAt', 'takenAt', 'mutedUntil'),
+    causeSince: iso(shownSince(incident)),
+    diagnosis: diagnosisOf(remaining ?? incident.assessment, readerIn(scope)),
+    notified: incident.notified !== null,
+    hadNoReceiver: incident.hadNoReceiver ?? false,
+    notifyAt: isoOrNull(earliestOf(incident.waiting?.timers.map(endOf) ?? [])),
+  };
+};
 
 @Injectable()
 export class Incidents implements OnModuleInit {
@@ -56,23 +80,10 @@ export class Incidents implements OnModuleInit {
   /** A customer sees only their own part. */
   async present(scope: Scope, incident: Incident) {
     const affected = await this.members.affected(this.database.read, incident, customerOf(scope), this.clock.now());
-    const { remaining } = incident.assessment;
-    const shown = {
-      ...incident,
-      ...(remaining && { clearedAt: null }),
-      ...notesFor(scope, incident),
-      // What the provider has noted on its own incident is not for the customers that it affects.
-      ...(!covers(scope, incident.customerId) && NO_NOTES),
-    };
     return {
-      ...withIsoTimes(shown, 'since', 'openedAt', 'clearedAt', 'resolvedAt', 'takenAt', 'mutedUntil'),
-      causeSince: iso(remaining ? (incident.clearedAt ?? incident.since) : causeSinceOf(incident)),
-      diagnosis: diagnosisOf(remaining ?? incident.assessment, readerIn(scope)),
+      ...presentIncident(scope, incident),
       affected: summarise(affected),
       guests: presentRecoveries(await this.guests.of(this.database.read, incident)),
-      notified: incident.notified !== null,
-      hadNoReceiver: incident.hadNoReceiver ?? false,
-      notifyAt: isoOrNull(earliestOf(incident.waiting?.timers.map(endOf) ?? [])),
     };
   }
 

@@ -7,6 +7,7 @@ import { plus, SECOND_MS, type Instant } from '../kernel/time.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { BLANK, type Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
+import { LinkEvents } from './link-events.ts';
 import { MembersStore } from './members.store.ts';
 import { causesOf, isAboutOutage, periodOf, type Outage } from './rules/outages.ts';
 import { showsOnly } from './rules/unreported.ts';
@@ -35,6 +36,7 @@ export class StoreOutage {
     private readonly members: MembersStore,
     private readonly alerts: KeepAlerts,
     private readonly notices: SendIncidentNotice,
+    private readonly links: LinkEvents,
   ) {}
 
   /** @throws Overtaken or a unique violation when another worker was faster: both rows get the id of the first event */
@@ -65,6 +67,7 @@ export class StoreOutage {
     await this.notices.run(tx, isSent ? 'resolve' : null, resolved, resolved, now, { onlyEndsAlarm: true, dueAt });
     for (const other of report.during)
       if (await this.isReplaced(tx, other, report, now)) await this.change(tx, other, { replacedBy: incident.id });
+    await this.links.afterIncidents(tx, [resolved], []);
   }
 
   /** The incident of a site stays listed if it has a cluster that kept running. */

@@ -42,6 +42,6 @@ import { WaitingStore } from './waiting/waiting.store.ts';
     ReadWaitingHosts,
     DropWaitingHosts,
   ],
-  exports: [ReadOnboarding],
+  exports: [ReadOnboarding, WaitingClusters],
 })
 export class OnboardingsModule {}

@@ -24,6 +24,9 @@ export interface OnboardingState {
   readonly unusedLines: number;
 }
 
+/** The stage of each takes several queries, and there are thousands after an import. */
+const RECENT = 50;
+
 const factsOf = (
   { clusterId, given, progress }: Onboarding,
   cluster: ClusterWithNodes | null,
@@ -48,6 +51,14 @@ export class ReadOnboarding {
   /** @throws a refusal: 404 */
   async withId(scope: Scope, id: string): Promise<OnboardingState> {
     return this.of(await this.onboardings.require(this.database.read, scope, id));
+  }
+
+  /** Only among the most recent onboardings. Newest first. */
+  async unfinishedInvitations(scope: Scope): Promise<OnboardingState[]> {
+    const { items } = await this.onboardings.page(this.database.read, scope, {}, { limit: RECENT, after: null });
+    const states = [];
+    for (const one of items) if (one.given.invitationIds.length > 0) states.push(await this.of(one));
+    return states.filter(({ stage }) => stage !== 'done' && stage !== 'removed');
   }
 
   /** @returns the id of the onboarding whose last job this was, if that is done now */

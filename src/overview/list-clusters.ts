@@ -6,6 +6,7 @@ import { presentCluster } from '../inventory/clusters/clusters.schema.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
 import { NamesStore } from '../names/names.store.ts';
+import { chunksOf } from '../kernel/chunks.ts';
 import { notFound } from '../kernel/refusal.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
@@ -49,6 +50,24 @@ export class ListClusters {
       nextCursor: last ? cursorAt(last, sort) : null,
       total: isFirstPage ? Number(places[0]?.total ?? 0) : await this.list.count(session, scope, query, now),
     };
+  }
+
+  /** All that are at risk, lost or unknown, the most urgent first, each with the key of its diagnosis or else its id. */
+  async notOk(scope: Scope): Promise<{ id: string; key: string }[]> {
+    const session = this.database.read;
+    const now = this.clock.now();
+    const all = { sort: 'trouble', after: null, limit: Number.MAX_SAFE_INTEGER, now } as const;
+    const places = await this.list.places(session, scope, { state: 'not-ok' }, all);
+    const keys = [];
+    for (const ids of chunksOf(places.map(({ id }) => id))) {
+      const votes = await this.list.votesOf(session, ids);
+      const clusters = await this.clusters.findAll(session, scope, ids);
+      const assessments = await this.assess.clusters(
+        clusters.map((cluster) => ({ cluster, vote: voteNow(votes.get(cluster.id), now) })),
+      );
+      keys.push(...ids.map((id) => ({ id, key: assessments.get(id)?.key ?? id })));
+    }
+    return keys;
   }
 
   async field(scope: Scope) {

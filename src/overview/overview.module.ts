@@ -12,11 +12,14 @@ import { IncidentsModule } from '../incidents/incidents.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../names/names.module.ts';
+import { OnboardingsModule } from '../onboardings/onboardings.module.ts';
 import { ExposureModule } from '../reports/exposure/exposure.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { FleetModule } from '../reports/fleet/fleet.module.ts';
 import { ActivityController } from './activity/activity.controller.ts';
 import { ListActivity } from './activity/list-activity.ts';
+import { FleetStatusController } from './attention/fleet-status.controller.ts';
+import { MakeFleetStatus } from './attention/make-fleet-status.ts';
 import { BriefingController } from './briefing/briefing.controller.ts';
 import { BriefingStore } from './briefing/briefing.store.ts';
 import { MakeBriefing } from './briefing/make-briefing.ts';
@@ -27,6 +30,8 @@ import { DaysController } from './days/days.controller.ts';
 import { DaysStore } from './days/days.store.ts';
 import { FindVoteController } from './find-vote.controller.ts';
 import { FollowChanges, ReadThings } from './follow-changes.ts';
+import { HistoryController } from './history/history.controller.ts';
+import { ListHistory } from './history/list-history.ts';
 import { ListClusters } from './list-clusters.ts';
 import { CheckFleet } from './monitoring/check-fleet.ts';
 import { ChecksController } from './monitoring/checks.controller.ts';
@@ -57,6 +62,7 @@ import { TimelineStore } from './timeline/timeline.store.ts';
     DiagnosisModule,
     VotesModule,
     ExposureModule,
+    OnboardingsModule,
   ],
   controllers: [
     OverviewController,
@@ -68,6 +74,8 @@ import { TimelineStore } from './timeline/timeline.store.ts';
     ActivityController,
     BriefingController,
     TimelineController,
+    FleetStatusController,
+    HistoryController,
   ],
   providers: [
     ClusterListStore,
@@ -85,6 +93,8 @@ import { TimelineStore } from './timeline/timeline.store.ts';
     StatusPages,
     TimelineStore,
     MakeTimeline,
+    MakeFleetStatus,
+    ListHistory,
   ],
 })
 export class OverviewModule {}

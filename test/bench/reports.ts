@@ -1,13 +1,10 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
 import { DAY_MS } from '../../src/kernel/time.ts';
 import { until } from '../lab/waiting.ts';
-import { ageDatabase } from './footprint/age-database.ts';
-import { NIGHTLY, readSample, subjectsIn } from './footprint/sample.ts';
-import { optionsOf, PATIENTLY, record, RESULTS, shown, temporaryDirectory } from './harness/bench.ts';
-import { figureOf, MB, MeasuredService, processorMsOf } from './harness/measured-service.ts';
-import { seedFleet } from './harness/seed.ts';
+import { withAgedService } from './aged/aged-service.ts';
+import { subjectsIn } from './footprint/sample.ts';
+import { optionsOf, PATIENTLY, record, shown } from './harness/bench.ts';
+import { figureOf, MB, processorMsOf, type MeasuredService } from './harness/measured-service.ts';
 
 /*
  * What yearly reports as PDF and exports of the audit log cost, in a service that does nothing else. The history is that of `footprint`,
@@ -19,7 +16,6 @@ const options = optionsOf({
   kinds: 'certificates,rotations,availability,access,changes,conformance',
   sample: '',
 });
-const MAIN = join(import.meta.dirname, 'reports/idle-service.ts');
 const MOST_MB = 150;
 const LONGEST_BLOCK_MS = 200;
 /** Writing this to `clear_refs` resets the peak of the resident memory (proc(5)). */
@@ -63,25 +59,11 @@ const exportLog = async ({ client: { url, token } }: MeasuredService, query: str
   return (await response.bytes()).length;
 };
 
-const file = resolve(options.sample || `${RESULTS}/footprint.sample`);
-mkdirSync(RESULTS, { recursive: true });
-if (!existsSync(file))
-  execFileSync(process.execPath, [...process.execArgv, join(import.meta.dirname, 'footprint/record-sample.ts'), file], {
-    stdio: 'inherit',
+for (const clusters of options.clusters)
+  await withAgedService(clusters, options, async (service) => {
+    const customerId = subjectsIn(service.file)[0]?.customerId ?? '';
+    for (const query of [`from=${daysAgo(2)}`, `from=${daysAgo(20)}`, `from=${daysAgo(90)}&customerId=${customerId}`])
+      await measure(service, { clusters, query }, () => exportLog(service, query));
+    for (const kind of options.kinds.split(','))
+      await measure(service, { clusters, kind }, () => makeReport(service, { kind }));
   });
-
-for (const clusters of options.clusters) {
-  using directory = temporaryDirectory();
-  using _ = await seedFleet(directory.path, clusters);
-  ageDatabase(directory.path, readSample(file), options.years);
-  await using service = await MeasuredService.start({
-    dataDirectory: directory.path,
-    env: NIGHTLY,
-    main: MAIN,
-  });
-  const customerId = subjectsIn(service.file)[0]?.customerId ?? '';
-  for (const query of [`from=${daysAgo(2)}`, `from=${daysAgo(20)}`, `from=${daysAgo(90)}&customerId=${customerId}`])
-    await measure(service, { clusters, query }, () => exportLog(service, query));
-  for (const kind of options.kinds.split(','))
-    await measure(service, { clusters, kind }, () => makeReport(service, { kind }));
-}

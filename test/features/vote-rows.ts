@@ -1,6 +1,7 @@
 import type { Finding } from '../../src/kernel/finding.ts';
 import type { Presence, State } from '../../src/votes/rules/vote-state.ts';
 import { plus, type Instant } from '../../src/kernel/time.ts';
+import { LinkEvents } from '../../src/incidents/link-events.ts';
 import { Cluster } from '../../src/inventory/clusters/cluster.entity.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
 import { insertRows } from '../../src/platform/database/rows.ts';
@@ -44,12 +45,12 @@ export const putTransition = (
 
 /** Writes an event of a cluster as the watch would. */
 export const putEvent = (
-  { database, clock }: TestApp,
+  { database, clock, umpire }: TestApp,
   { clusterId, customerId }: Whose,
   event: Partial<ClusterEvent>,
 ): Promise<void> =>
-  database.write((tx) =>
-    insertRows(tx, ClusterEventRow, {
+  database.write(async (tx) => {
+    const row: ClusterEvent = {
       id: randomUUIDv7(),
       clusterId,
       customerId,
@@ -61,8 +62,10 @@ export const putEvent = (
       source: 'check',
       learnedAt: clock.now(),
       ...event,
-    }),
-  );
+    };
+    await insertRows(tx, ClusterEventRow, row);
+    await umpire.app.get(LinkEvents, { strict: false }).afterEvents(tx, [row]);
+  });
 
 /** `freshUntil` is computed, so it is written through the columns behind it. */
 export const withOwnTime = (row: Partial<VoteStateRow>): Partial<VoteStateRow> => ({

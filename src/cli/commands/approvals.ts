@@ -16,7 +16,7 @@ const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): strin
   subject ? nameWithSubject(subject, userName) : tokenLabel(tokenName ?? 'somebody');
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
 
-export const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
+const awaiting = ({ umpire }: Session): Promise<Approval[]> =>
   Array.fromAsync(umpire.approvals.all({ state: 'awaiting' }));
 
 export const approvalLine = (approval: Approval): string =>

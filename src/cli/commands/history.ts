@@ -1,11 +1,10 @@
 import type { Command } from 'commander';
 import { eventText, isExplainedBy } from '../../../client/history-text.ts';
-import { endOf, readEvents, readHistory, startOf, type HistoryRow, type Subject } from '../../../client/history.ts';
-import { UmpireError, type Incident, type Timeline } from '../../../client/umpire.ts';
-import { HOUR_MS, SECOND_MS } from '../../kernel/time.ts';
+import { UmpireError, type HistoryRow, type Incident, type Timeline } from '../../../client/umpire.ts';
+import { DAY_MS, HOUR_MS, SECOND_MS } from '../../kernel/time.ts';
 import { inUnits } from '../../kernel/written-span.ts';
 import { action, milliseconds } from '../command.ts';
-import { findToShow, pathOf, subjectOf } from '../find.ts';
+import { pathOf, subjectIn, type ListSubject } from '../find.ts';
 import type { Session } from '../session.ts';
 import { subjectText } from '../terminal/incidents.ts';
 import type { Columns } from '../terminal/terminal.ts';
@@ -16,6 +15,7 @@ const MOST_ROWS = 50;
 const ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
 
 interface Flags {
+  readonly customer?: string;
   readonly since?: number;
   readonly timeline?: boolean;
 }
@@ -26,11 +26,9 @@ const spanText = (from: string, to: string): string => {
   return ms < HOUR_MS ? inUnits(ms, ['minute', 'second']) : duration(ms);
 };
 
-const lengthOf = (row: HistoryRow): string => {
-  const end = endOf(row);
-  if (end === null) return 'ongoing';
-  const longest = spanText(startOf(row), end);
-  return row.event?.fromLatest ? `${spanText(row.event.fromLatest, end)} to ${longest}` : longest;
+const lengthOf = ({ from, to, event }: HistoryRow): string => {
+  if (to === null) return 'ongoing';
+  return event?.fromLatest ? `${spanText(event.fromLatest, to)} to ${spanText(from, to)}` : spanText(from, to);
 };
 
 const messageOf = ({ incident }: HistoryRow): string => {
@@ -38,8 +36,8 @@ const messageOf = ({ incident }: HistoryRow): string => {
   return incident?.state === 'open' ? 'not yet' : 'none';
 };
 
-const whatOf = ({ event, incident }: HistoryRow): string => {
-  if (!event) return incident.diagnosis.what;
+const whatOf = ({ event, incident }: HistoryRow): string | undefined => {
+  if (!event) return incident?.diagnosis.what;
   return incident && isExplainedBy(event, incident)
     ? `${eventText({ ...event, reasons: [] }, inEnglish)} ${incident.diagnosis.what}`
     : eventText(event, inEnglish);
@@ -49,8 +47,8 @@ const latestStartOf = ({ event }: HistoryRow): string => (event?.fromLatest ? to
 
 const COLUMNS: Columns<HistoryRow> = {
   name: ({ event, incident }) =>
-    event ? pathOf({ ...event, name: event.clusterName ?? event.clusterId }) : subjectText(incident),
-  since: (row) => toSecond(startOf(row)),
+    event ? pathOf({ ...event, name: event.clusterName ?? event.clusterId }) : incident && subjectText(incident),
+  since: ({ from }) => toSecond(from),
   lasted: lengthOf,
   message: messageOf,
   source: ({ event }) => event?.source ?? 'check',
@@ -63,7 +61,8 @@ const ONLY_IN_CSV: Columns<HistoryRow> = {
   incident: ({ incident }) => incident?.id,
 };
 
-const showTimelines = async ({ umpire, terminal }: Session, items: readonly Incident[], more = {}): Promise<void> => {
+const showTimelines = async ({ umpire, terminal }: Session, records: { items: Incident[] }): Promise<void> => {
+  const { items } = records;
   const timelines: Record<string, Timeline> = {};
   const texts: string[] = [];
   for (const incident of items) {
@@ -72,7 +71,7 @@ const showTimelines = async ({ umpire, terminal }: Session, items: readonly Inci
     texts.push(timelineText(incident, timeline));
   }
   terminal.show({
-    json: { items, ...more, timelines },
+    json: { ...records, timelines },
     rows: items.flatMap(({ id }) => timelines[id]?.items.map((entry) => ({ ...entry, id })) ?? []),
     columns: { ...TIMELINE_COLUMNS, incident: ({ id }) => id },
     text: texts.join('\n\n') || undefined,
@@ -89,29 +88,38 @@ const incidentCalled = async ({ umpire }: Session, name: string): Promise<Incide
   });
 };
 
-/** Where to begin without `--since`: far enough back for the latest incidents, and for the latest events. */
-const startOfLatest = async ({ umpire }: Session, subject: Subject): Promise<number> => {
-  const incidents = await umpire.incidents.list({ ...subject, limit: MOST_ROWS });
-  const events = await readEvents(umpire, subject, MOST_ROWS);
-  const times = [...incidents.items.map(({ openedAt }) => openedAt), ...events.map(({ from }) => from)];
-  return Math.min(Date.now(), ...times.map(Date.parse));
+/** The incidents and the events as their own lists have them, oldest first. Programs get these instead of the rows. */
+const recordsOf = async ({ umpire, terminal }: Session, subject: ListSubject, start: string | undefined) => {
+  const items: Incident[] = [];
+  for await (const incident of umpire.incidents.all({ ...subject, limit: start ? 100 : MOST_ROWS })) {
+    // The report of a past outage is listed by the time of its event, but opened later.
+    if (start && Date.parse(incident.openedAt) < Date.parse(start) - DAY_MS) break;
+    if (incident.openedAt >= (start ?? '')) items.unshift(incident);
+    if (!start && items.length === MOST_ROWS) break;
+  }
+  if (terminal.format !== 'json') return { items };
+  const latest = start ? [] : (await umpire.clusterEvents.list({ ...subject, limit: MOST_ROWS })).items;
+  const from = start ?? [...items.map(({ openedAt }) => openedAt), ...latest.map((event) => event.from)].toSorted()[0];
+  const events = await Array.fromAsync(umpire.clusterEvents.all({ ...subject, from, limit: 500 }));
+  return { items, events: events.reverse() };
 };
 
-const show = async (session: Session, name: string | undefined, { since, timeline }: Flags): Promise<void> => {
+const show = async (session: Session, name: string | undefined, flags: Flags): Promise<void> => {
+  const { umpire, terminal } = session;
   const incident = await incidentCalled(session, name ?? '');
-  if (incident) return showTimelines(session, [incident]);
-  const subject = name === undefined ? {} : subjectOf(await findToShow(session, name));
-  const from = since === undefined ? await startOfLatest(session, subject) : Date.now() - since;
-  const past = await readHistory(session.umpire, subject, from);
-  const most = since === undefined ? MOST_ROWS : Infinity;
-  const items = past.incidents.filter(({ openedAt }) => Date.parse(openedAt) >= from).slice(0, most);
-  const json = { items: items.reverse(), events: past.events.reverse() };
-  if (timeline) return showTimelines(session, items, json);
-  session.terminal.show({
-    json,
-    rows: past.rows.slice(-most),
-    columns: session.terminal.format === 'csv' ? { ...COLUMNS, ...ONLY_IN_CSV } : COLUMNS,
-    forPeople: { since: (row) => [toSecond(startOf(row)), latestStartOf(row).slice(11)].filter(Boolean).join(' to ') },
+  if (incident) return showTimelines(session, { items: [incident] });
+  const subject = await subjectIn(session, name, flags.customer);
+  const from = flags.since === undefined ? undefined : new Date(Date.now() - flags.since).toISOString();
+  if (flags.timeline) return showTimelines(session, await recordsOf(session, subject, from));
+  if (terminal.format === 'json') return terminal.json(await recordsOf(session, subject, from));
+  const items = from
+    ? await Array.fromAsync(umpire.history.all({ ...subject, from, limit: 500 }))
+    : (await umpire.history.list({ ...subject, limit: MOST_ROWS })).items;
+  terminal.show({
+    json: { items },
+    rows: items.toReversed(),
+    columns: terminal.format === 'csv' ? { ...COLUMNS, ...ONLY_IN_CSV } : COLUMNS,
+    forPeople: { since: (row) => [toSecond(row.from), latestStartOf(row).slice(11)].filter(Boolean).join(' to ') },
     none: 'Nothing has happened.',
   });
 };
@@ -123,6 +131,7 @@ export const addHistory = (program: Command): void => {
     .description(
       `Lists the latest ${MOST_ROWS} events and incidents of a cluster, an arbiter, a customer or the fleet, oldest first. With the id of an incident, shows its timeline.`,
     )
+    .option('--customer <name>', 'only of this customer')
     .option('--since <duration>', 'all of this last period, such as 7d', milliseconds)
     .option('--timeline', 'show the timeline of each incident instead')
     .action(action(show));

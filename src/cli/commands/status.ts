@@ -1,13 +1,11 @@
 import { Option, type Command } from 'commander';
-import type { ClustersListData, ClusterWithVote, FleetSummary, Freeze, Incident } from '../../../client/umpire.ts';
+import type { ClustersListData, ClusterWithVote, FleetStatus, FleetSummary, Headline } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
-import { clustersInMaintenance } from '../in-maintenance.ts';
 import { silenceLines } from '../receivers/receivers.ts';
-import { invitationText, unfinishedInvitations } from '../onboarding/invitations.ts';
+import { invitationText } from '../onboarding/invitations.ts';
 import { waitingLines } from '../onboarding/waiting-text.ts';
-import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import { briefingText } from '../terminal/briefing.ts';
 import { guestsDownText } from '../terminal/guests.ts';
@@ -16,7 +14,7 @@ import { standbyCopyLines } from '../terminal/standby-copy.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, type Columns } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
-import { approvalLine, awaiting } from './approvals.ts';
+import { approvalLine } from './approvals.ts';
 import { keepShowing } from './keep-showing.ts';
 
 type Query = NonNullable<ClustersListData['query']>;
@@ -34,82 +32,51 @@ const FOR_PEOPLE: Columns<ClusterWithVote> = {
   since: ({ vote }) => age(vote?.since),
 };
 
-const isAnnounced = ({ vote }: ClusterWithVote): boolean => vote?.isAnnounced === true;
-
-const headline = (unwell: readonly ClusterWithVote[], summary: FleetSummary, open: readonly Incident[]): string => {
-  const { onboarded } = summary.clusters;
-  const down = summary.guestsDown.flatMap(({ guests }) => guests).length;
-  const announced = unwell.filter(isAnnounced).length;
-  const troubled = unwell.length - announced;
-  if (onboarded === 0)
-    return 'No cluster has its vote yet. Start with: umpire onboard --customer NAME --arbiter HOST root@NODE\nOr, if it is behind a router: umpire invite --customer NAME';
-  if (troubled === 0 && open.some(({ diagnosis }) => diagnosis.cause === 'split_brain_unchecked'))
-    return 'The votes are ok, but guests may run twice.';
-  if (troubled === 0 && down > 0)
-    return `${announced === 0 ? 'The votes are ok, but ' : ''}${counted(down, 'guest')} ${down === 1 ? 'is' : 'are'} down.`;
-  if (troubled === 0 && announced > 0)
-    return onboarded === 1
-      ? 'The cluster is in announced maintenance.'
-      : `${announced.toLocaleString('en')} of ${counted(onboarded, 'cluster')} ${announced === 1 ? 'is' : 'are'} in announced maintenance.`;
-  if (troubled === 0) return onboarded === 1 ? 'The cluster is ok.' : `All ${counted(onboarded, 'cluster')} are ok.`;
-  return `${troubled.toLocaleString('en')} of ${counted(onboarded, 'cluster')} ${troubled === 1 ? 'needs' : 'need'} attention`;
+const headlineText = ({ headline: { kind, count }, clusters: { onboarded } }: FleetSummary): string => {
+  const some = `${count.toLocaleString('en')} of ${counted(onboarded, 'cluster')}`;
+  const are = count === 1 ? 'is' : 'are';
+  const down = `${counted(count, 'guest')} ${are} down.`;
+  const announced = `${onboarded === 1 ? 'The cluster' : some} ${are} in announced maintenance.`;
+  const ok = onboarded === 1 ? 'The cluster is ok.' : `All ${counted(onboarded, 'cluster')} are ok.`;
+  const texts: Record<Headline['kind'], string> = {
+    no_clusters:
+      'No cluster has its vote yet. Start with: umpire onboard --customer NAME --arbiter HOST root@NODE\nOr, if it is behind a router: umpire invite --customer NAME',
+    votes_not_ok: `${some} ${count === 1 ? 'needs' : 'need'} attention`,
+    guests_may_run_twice: 'The votes are ok, but guests may run twice.',
+    guests_down: `The votes are ok, but ${down}`,
+    guests_down_and_maintenance: down,
+    other_trouble_and_maintenance: announced,
+    maintenance: announced,
+    other_trouble: ok,
+    ok,
+  };
+  return texts[kind];
 };
 
 /** What has no incident yet, or none at all. */
-const otherTrouble = ({ arbiters, jobs }: FleetSummary, freeze: Freeze, keys: ReadonlySet<string>): string[] => [
+const otherTrouble = ({ summary: { jobs }, freeze, qnetds }: FleetStatus): string[] => [
   ...(freeze.frozen
     ? [`Change freeze: ${freeze.reason ?? 'your provider has stopped all jobs. The votes continue.'}`]
     : []),
-  ...(arbiters?.notOk ?? [])
-    .filter(({ arbiterId }) => !keys.has(`arbiter:${arbiterId}`) && !keys.has('umpire'))
-    .map(
-      (one) =>
-        `The qnetd "${one.instance}" on ${one.arbiter} is ${one.state}${one.isAnnounced ? ', as announced' : ''}.`,
-    ),
+  ...qnetds.map(
+    (one) => `The qnetd "${one.instance}" on ${one.arbiter} is ${one.state}${one.isAnnounced ? ', as announced' : ''}.`,
+  ),
   ...(jobs.frozen > 0 ? [`Frozen: ${counted(jobs.frozen, 'job')}. See "umpire jobs --state frozen".`] : []),
 ];
 
-const SEVERITIES: readonly Incident['severity'][] = ['critical', 'error', 'warning', 'info'];
-
-const urgencyOf = ({ severity, clearedAt }: Incident): number =>
-  clearedAt === null ? SEVERITIES.indexOf(severity) : SEVERITIES.length;
-
-/** The service works out the stage of each, and there are thousands after an import. */
-const RECENT_ONBOARDINGS = 50;
-
-const NOT_HANDLED = { takenBy: null, ticket: null, mutedUntil: null };
-
-const keyOf = ({ id, vote }: ClusterWithVote): string => vote?.diagnosis?.key ?? id;
-
-const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode> => {
-  const { umpire, terminal } = session;
-  const [summary, freeze, clusters, open, unready, onboardings, inMaintenance, waiting, approvals] = await Promise.all([
-    umpire.fleet.summary(),
-    umpire.freeze.get(),
-    Array.fromAsync(umpire.clusters.all({ state: 'not-ok', sort: 'trouble', limit: 500 })),
-    Array.fromAsync(umpire.incidents.all({ state: 'open', limit: 500 })),
-    readinessTrouble(session),
-    umpire.onboardings.list({ limit: RECENT_ONBOARDINGS }),
-    clustersInMaintenance(session),
-    umpire.waitingClusters.list().then(({ items }) => items),
-    awaiting(session),
-  ]);
-  const incidents = open.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
-  const lasting = new Map(
-    incidents.filter(({ clearedAt }) => clearedAt === null).map((one) => [one.diagnosis.key, one]),
-  );
-  const byKey = Map.groupBy(clusters, keyOf);
-  const withoutIncident = [...byKey]
-    .filter(([key]) => !lasting.has(key))
-    .map(([, alike]) => troubleText(alike, inMaintenance));
-  const others = otherTrouble(summary, freeze, new Set([...lasting.keys(), ...byKey.keys()]));
-  const columns = {
-    ...COLUMNS,
-    taken: (cluster: ClusterWithVote) => handlingOf(lasting.get(keyOf(cluster)) ?? NOT_HANDLED),
-    why: ({ vote }: ClusterWithVote) => vote?.diagnosis?.what,
+const status = async ({ umpire, terminal }: Session, hasBriefing: boolean): Promise<ExitCode> => {
+  const answer = await umpire.fleet.status({ withClusters: terminal.format === 'text' ? 'false' : 'true' });
+  const { summary, freeze, clusters = [], incidents, invitations, waiting, approvals } = answer;
+  const takenOf = ({ vote }: ClusterWithVote): string => {
+    const own = incidents.find(({ clearedAt, diagnosis }) => !clearedAt && diagnosis.key === vote?.diagnosis?.key);
+    return own ? handlingOf(own) : '';
   };
-  const blocks = [...unready, headline(clusters, summary, open), ...incidents.map(incidentText), ...withoutIncident];
-  const invitations = unfinishedInvitations(onboardings.items);
+  const blocks = [
+    ...answer.notReady.map(({ message }) => `Umpire is not ready. ${message}`),
+    headlineText(summary),
+    ...incidents.map(incidentText),
+    ...answer.troubles.map(troubleText),
+  ];
   const outdated = [...(summary.arbiters?.outdated ?? []), summary.supportFiles].flatMap((one) =>
     one?.finding ? findingsText([one.finding]) : [],
   );
@@ -117,7 +84,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
   const text = [
     blocks.join('\n\n'),
     ...summary.guestsDown.map(guestsDownText),
-    ...others,
+    ...otherTrouble(answer),
     ...outdated,
     ...[summary.sharedKeys, summary.oldTunnelAddress, summary.endOfLife].flatMap((finding) =>
       finding ? findingsText([finding]) : [],
@@ -132,11 +99,11 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
   terminal.show({
     json: { summary, freeze, clusters, incidents, invitations, waiting, approvals, briefing },
     rows: clusters,
-    columns,
+    columns: { ...COLUMNS, taken: takenOf, why: ({ vote }) => vote?.diagnosis?.what },
     nameOf: pathOf,
     text,
   });
-  return yesIf(!summary.needsAttention && unready.length === 0);
+  return yesIf(!answer.needsAttention);
 };
 
 export const addStatus = (program: Command): void => {

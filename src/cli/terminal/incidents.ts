@@ -1,4 +1,4 @@
-import type { Alert, ClusterWithVote, Incident } from '../../../client/umpire.ts';
+import type { Alert, ClusterWithVote, Incident, IncidentInHistory, Trouble } from '../../../client/umpire.ts';
 import { tokenLabel } from '../../kernel/bearer.ts';
 import { pathOf } from '../find.ts';
 import { diagnosisText } from './diagnosis.ts';
@@ -33,7 +33,7 @@ const affectedText = ({ clusterId, affected: { customers, clusters, first } }: I
 };
 
 /** What an incident is about. */
-export const subjectText = ({ clusterName, customerName, arbiterName }: Incident): string =>
+export const subjectText = ({ clusterName, customerName, arbiterName }: IncidentInHistory): string =>
   clusterName ? pathOf({ customerName, name: clusterName }) : (arbiterName ?? customerName ?? 'Umpire');
 
 const waitingText = ({ notifyAt }: Incident): string[] =>
@@ -57,12 +57,12 @@ export const incidentText = (incident: Incident): string => {
 };
 
 /** Clusters with one diagnosis that has no incident: its alert still waits, or maintenance was announced. */
-export const troubleText = (clusters: readonly ClusterWithVote[], inMaintenance: ReadonlySet<string>): string => {
-  const vote = clusters[0]?.vote;
+export const troubleText = ({ first, total, inMaintenance }: Trouble): string => {
+  const vote = first[0]?.vote;
   if (!vote?.diagnosis) return '';
   const nameOf = (cluster: ClusterWithVote): string =>
-    `${pathOf(cluster)}${inMaintenance.has(cluster.id) ? ' (in maintenance)' : ''}`;
-  const names = listed(clusters.map(nameOf), clusters.length);
+    `${pathOf(cluster)}${inMaintenance.includes(cluster.id) ? ' (in maintenance)' : ''}`;
+  const names = listed(first.map(nameOf), total);
   const lasting = vote.since ? `  for ${age(vote.since)}` : '';
   return `${names}  ${stateLabel(vote.state)}${lasting}\n${indented(diagnosisText(vote.diagnosis))}`;
 };

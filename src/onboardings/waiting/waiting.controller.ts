@@ -30,7 +30,7 @@ const waitingNode = resource('WaitingNode', {
   outsideAddress: z.string().nullable().describe('Where it has connected from.'),
 });
 
-const waitingCluster = resource('WaitingCluster', {
+export const waitingCluster = resource('WaitingCluster', {
   id: uuid.describe('Give it to `onboardings.create` as `waitingClusterId`.'),
   customerId: uuid,
   name: z.string().nullable().describe('As its hosts report it; null until one has been read.'),
@@ -44,7 +44,7 @@ const waitingCluster = resource('WaitingCluster', {
 
 const waitingListSchema = z.object({ items: z.array(waitingCluster) }).meta({ id: 'WaitingClusters' });
 
-const presentWaiting = ({ members, hosts: _, expiresAt, ...rest }: WaitingCluster) => ({
+export const presentWaiting = ({ members, hosts: _, expiresAt, ...rest }: WaitingCluster) => ({
   ...rest,
   nodes: members.map(({ name, host }) => ({
     name,

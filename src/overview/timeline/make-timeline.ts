@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Incident } from '../../incidents/incident.entity.ts';
+import { endedAt } from '../../incidents/rules/event-links.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { covers, customerOf } from '../../kernel/scope.ts';
 import { instant, iso, MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
@@ -25,9 +26,9 @@ export class MakeTimeline {
 
   async run({ scope, scopes }: Caller, incident: Incident) {
     const session = this.database.read;
-    const { since, openedAt, clearedAt, resolvedAt, resolution, assessment } = incident;
+    const { since, openedAt, resolvedAt, resolution } = incident;
     const now = this.clock.now();
-    const endedAt = (assessment.remaining ? null : clearedAt) ?? resolvedAt;
+    const end = endedAt(incident);
     const query = { incident, customerId: customerOf(scope), from: since, to: resolvedAt ?? now, limit: MOST_ROWS + 1 };
     const isOfFleet = (incident.customerId ?? query.customerId) === null;
     let complete = true;
@@ -37,19 +38,19 @@ export class MakeTimeline {
     };
 
     const mostEvents = isOfFleet ? MOST_EVENTS_OF_FLEET : MOST_ROWS;
-    const events = limited(await this.store.events(session, { ...query, to: endedAt ?? now }), mostEvents);
+    const events = limited(await this.store.events(session, { ...query, to: end ?? now }), mostEvents);
     // What led to the incident can be a little older than its first alert.
     const start = instant(Math.min(since, ...events.map(({ from }) => from)));
     const checks = { ...query, from: plus(start, -MINUTE_MS) };
     const transitions = isOfFleet ? [] : limited(await this.store.transitions(session, checks));
     const alerts = limited(await this.store.alerts(session, query));
-    const jobs = limited(await this.store.jobs(session, { ...query, from: start, to: endedAt ?? now }));
+    const jobs = limited(await this.store.jobs(session, { ...query, from: start, to: end ?? now }));
     const actions = covers(scope, incident.customerId) ? limited(await this.store.actions(session, query)) : [];
     // The last message is stored a moment after the time of the resolution.
     const messages = limited(await this.store.messages(session, { ...query, to: plus(query.to, MINUTE_MS) }));
 
     const entries: Entry[] = [
-      ...incidentEntries(openedAt, endedAt, resolution),
+      ...incidentEntries(openedAt, end, resolution),
       ...events.flatMap((event) => {
         const { from, to, source, clusterId, customerId } = event;
         return startAndEnd('event', from, to, { source, clusterId, customerId, event: presentClusterEvent(event) });

@@ -67,6 +67,18 @@ export const findPageByTime = async <T extends ObjectLiteral & { id: string }>(
   return pageFrom(rows, limit);
 };
 
+/** For lists that are short, such as that of the open incidents. */
+export const allPages = async <T>(read: (request: PageRequest) => Promise<Page<T>>): Promise<T[]> => {
+  const items: T[] = [];
+  let after: string | null = null;
+  do {
+    const page: Page<T> = await read({ limit: 500, after });
+    items.push(...page.items);
+    after = page.next;
+  } while (after !== null);
+  return items;
+};
+
 /** Merges the same page of two lists, newest first. */
 export const mergedPage = <T extends { id: string }>(one: Page<T>, other: Page<T>, { limit }: PageRequest): Page<T> => {
   const all = [...one.items, ...other.items].toSorted((a, b) => (a.id < b.id ? 1 : -1));

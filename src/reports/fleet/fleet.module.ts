@@ -43,6 +43,6 @@ import { WorkMetrics } from './work-metrics.ts';
     IncidentMetrics,
     WorkMetrics,
   ],
-  exports: [AnnouncedStore, OpenIncidents],
+  exports: [AnnouncedStore, OpenIncidents, SummariseFleet],
 })
 export class FleetModule {}

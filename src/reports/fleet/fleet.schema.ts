@@ -7,6 +7,7 @@ import { MAX_NAMED } from '../../kernel/in-order.ts';
 import { iso, isoOrNull } from '../../kernel/time.ts';
 import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { BadCluster, InstanceHealth } from './fleet.store.ts';
+import { HEADLINES } from './rules/headline.ts';
 import type { FleetSummary } from './summarise-fleet.ts';
 import { lossesSchema, presence, state } from '../../votes/serve/votes.schema.ts';
 
@@ -25,7 +26,7 @@ const badClusterSchema = resource('ClusterInTrouble', {
   lossesSurvived: lossesSchema,
 });
 
-const instanceSchema = resource('InstanceHealth', {
+export const instanceSchema = resource('InstanceHealth', {
   instanceId: uuid,
   instance: z.string(),
   arbiterId: uuid,
@@ -39,6 +40,14 @@ const instanceSchema = resource('InstanceHealth', {
   findings: z.array(findingSchema),
 });
 
+const headlineSchema = resource('Headline', {
+  kind: z
+    .enum(HEADLINES)
+    .describe('What to say first. maintenance: the only votes that are not ok have `isAnnounced`.'),
+  severity: z.enum(['ok', 'unknown', 'warning', 'error', 'critical']),
+  count: count.describe('Of the guests that are down, or else of the clusters that are not ok, announced, or ok.'),
+});
+
 export const fleetSummarySchema = resource('FleetSummary', {
   at: time,
   needsAttention: z
@@ -46,6 +55,7 @@ export const fleetSummarySchema = resource('FleetSummary', {
     .describe(
       'Whether an incident lasts, a vote or a qnetd is not ok, guests are down, a job is frozen, or a change freeze is in force. Votes and qnetds with `isAnnounced` do not count.',
     ),
+  headline: headlineSchema,
   clusters: z.object({
     onboarded: count.describe('Clusters whose vote is monitored.'),
     byState: z.object({ ok: count, 'at-risk': count, lost: count, unknown: count }),
@@ -147,6 +157,7 @@ const sharingOf = (uses: FleetSummary['sharedKeys']) => {
 export const presentFleet = ({
   at,
   needsAttention,
+  headline,
   announced,
   guestsDown,
   counts,
@@ -163,6 +174,7 @@ export const presentFleet = ({
 }: FleetSummary) => ({
   at: iso(at),
   needsAttention,
+  headline,
   clusters: {
     onboarded: counts.reduce((sum, { clusters }) => sum + clusters, 0),
     byState: totals(state.options, counts, (vote) => [vote.state, vote.clusters]),

@@ -6,7 +6,6 @@ import { IncidentsStore, type IncidentFilter } from '../../incidents/incidents.s
 import type { Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
-import type { Page } from '../../platform/database/page.ts';
 import { standingOf, type IncidentStanding } from './rules/standing.ts';
 
 export interface OpenIncident extends Pick<Incident, 'key' | 'severity' | 'customerId' | 'clusterId' | 'arbiterId'> {
@@ -14,22 +13,13 @@ export interface OpenIncident extends Pick<Incident, 'key' | 'severity' | 'custo
   readonly diagnosis: Diagnosis;
 }
 
-const PAGE = 500;
-
 /** The open incidents as monitoring systems see them. */
 @Injectable()
 export class OpenIncidents {
   constructor(private readonly incidents: IncidentsStore) {}
 
   async all(session: Session, scope: Scope, now: Instant, filter: IncidentFilter = {}): Promise<OpenIncident[]> {
-    const onlyOpen = { ...filter, state: 'open' } as const;
-    const open: Incident[] = [];
-    let after: string | null = null;
-    do {
-      const page: Page<Incident> = await this.incidents.page(session, scope, onlyOpen, { limit: PAGE, after });
-      open.push(...page.items);
-      after = page.next;
-    } while (after !== null);
+    const open = await this.incidents.allOpen(session, scope, filter);
     return open.map((incident) => ({
       ...incident,
       standing: standingOf(incident, now),

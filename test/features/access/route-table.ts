@@ -338,6 +338,8 @@ export const ROUTES: Readonly<Record<string, Row>> = {
 
   ...RECORD_ROUTES,
   ...RESTRICTION_ROUTES,
+  'get /v1/fleet/status': read('/v1/fleet/status?withClusters=true'),
+  'get /v1/history': read('/v1/history'),
   'get /v1/fleet/briefing': read('/v1/fleet/briefing'),
   'get /v1/fleet/check': read('/v1/fleet/check'),
   'get /v1/fleet/field': read('/v1/fleet/field'),

@@ -6,7 +6,8 @@ import { troubleText } from '../../../src/cli/terminal/incidents.ts';
 it('says for how long a cluster has been in its state only if that is known', () => {
   const diagnosis = { what: 'What.', meaning: 'Meaning.', next: 'Next.', action: null };
   const cluster = { name: 'duo', customerName: 'ACME', vote: { state: 'unknown', since: null, diagnosis } };
-  expect(troubleText([cluster as ClusterWithVote], new Set())).toMatch(/^ACME\/duo {2}◌ unknown\n/);
+  const trouble = { total: 1, first: [cluster as ClusterWithVote], inMaintenance: [] };
+  expect(troubleText(trouble)).toMatch(/^ACME\/duo {2}◌ unknown\n/);
 });
 
 it('promises no loss that a cluster survives while its vote is unknown', () => {

@@ -3,7 +3,7 @@ import { operationsOn } from '../../../client/generated/operations.ts';
 import type { Connection } from '../../../client/connection.ts';
 import { pathsIn, read } from '../../architecture/house.ts';
 
-const SHARED_WITH_COMMAND = ['client/history.ts', 'client/history-text.ts'];
+const SHARED_WITH_COMMAND = ['client/history-text.ts'];
 const source = [...pathsIn('web', '.ts'), ...pathsIn('web', '.tsx'), ...SHARED_WITH_COMMAND].map(read).join('\n');
 
 /** The operations that need no place in the dashboard, and why. */
@@ -14,6 +14,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'me.createLink',
     'onboardings.preview',
     'fleet.check',
+    'fleet.status',
     'votes.find',
     'votes.report',
     'webhooks.reportTicket',

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import { eventText, isExplainedBy } from '../../../client/history-text.ts';
-import { endOf, startOf, type HistoryRow } from '../../../client/history.ts';
 import { sentencesOf } from '../../parts/diagnosis.tsx';
 import { When } from '../../parts/section.tsx';
 import { Table } from '../../parts/table.tsx';
+import type { HistoryRow } from '../../service/umpire.ts';
 import { dayAndSecond, exactClock, exactDuration } from '../../words/format.ts';
 import { SOURCES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
@@ -12,12 +12,11 @@ import { silenceOf } from '../incidents/incident-state.ts';
 const FIRST_ROWS = 5;
 const MORE_ROWS = 50;
 
-const lengthOf = (row: HistoryRow) => {
-  const end = endOf(row);
-  if (end === null) return t('ongoing');
-  const after = (start: string): string => exactDuration(Date.parse(end) - Date.parse(start));
-  const longest = after(startOf(row));
-  const latest = row.event?.fromLatest;
+const lengthOf = ({ from, to, event }: HistoryRow) => {
+  if (to === null) return t('ongoing');
+  const after = (start: string): string => exactDuration(Date.parse(to) - Date.parse(start));
+  const longest = after(from);
+  const latest = event?.fromLatest;
   return latest ? (
     t('{shortest} to {longest}', { shortest: after(latest), longest })
   ) : (
@@ -26,18 +25,18 @@ const lengthOf = (row: HistoryRow) => {
 };
 
 const Summary = ({ of: row }: { of: HistoryRow }) => {
-  const { event, incident } = row;
+  const { from, event, incident } = row;
   const isExplained = event && incident && isExplainedBy(event, incident);
   const what = event
     ? eventText(isExplained ? { ...event, reasons: [] } : event, t)
-    : sentencesOf(incident.diagnosis).what;
+    : incident && sentencesOf(incident.diagnosis).what;
   const messages = incident ? (silenceOf(incident) ?? t('a message was sent')) : t('no message was sent');
   return (
     <>
       {incident ? <a href={`/incidents/${incident.id}`}>{what}</a> : what}
       {isExplained && ` ${sentencesOf(incident.diagnosis).what}`}
       <small>
-        <When at={startOf(row)} as={dayAndSecond} />
+        <When at={from} as={dayAndSecond} />
         {event?.fromLatest && ` – ${exactClock(event.fromLatest)}`}
         {[event && SOURCES[event.source], messages].map((part) => part && ` · ${part}`)}
       </small>
@@ -45,13 +44,12 @@ const Summary = ({ of: row }: { of: HistoryRow }) => {
   );
 };
 
-/** Newest first. @param rows oldest first */
 export const HistoryList = ({ rows }: { rows: readonly HistoryRow[] }) => {
   const [count, setCount] = useState(FIRST_ROWS);
   return (
     <div class="stack screen">
       <Table
-        items={rows.slice(-count).toReversed()}
+        items={rows.slice(0, count)}
         empty={t('Nothing happened in this period.')}
         columns={[
           [t('What happened'), (row) => <Summary of={row} />],

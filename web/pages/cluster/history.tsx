@@ -1,5 +1,4 @@
 import { eventText } from '../../../client/history-text.ts';
-import { endOf, readHistory, startOf, type HistoryRow } from '../../../client/history.ts';
 import { query } from '../../frame/address.ts';
 import { sentencesOf } from '../../parts/diagnosis.tsx';
 import { Waiting } from '../../parts/findings.tsx';
@@ -9,7 +8,15 @@ import { Chips, Section } from '../../parts/section.tsx';
 import { useOpenIncidents } from '../../service/fleet.tsx';
 import { useLive } from '../../service/live.ts';
 import { serviceNow } from '../../service/time.ts';
-import { umpire, type Availability, type Cluster, type ClusterEvent, type Vote } from '../../service/umpire.ts';
+import {
+  firstOf,
+  umpire,
+  type Availability,
+  type Cluster,
+  type ClusterEvent,
+  type HistoryRow,
+  type Vote,
+} from '../../service/umpire.ts';
 import {
   clock,
   DAY_MS,
@@ -52,8 +59,11 @@ const readPast = async (cluster: Cluster, asked: string | undefined) => {
   const period = PERIODS.find(({ key }) => key === asked) ?? (await periodFor(cluster.id));
   const to = serviceNow();
   const from = to - period.ms;
-  const [{ rows, events }, windows, availability] = await Promise.all([
-    readHistory(umpire, { clusterId: cluster.id }, from),
+  const inPeriod = { clusterId: cluster.id, from: iso(from) };
+  const [{ items: rows }, { items: events }, windows, availability] = await Promise.all([
+    firstOf(Infinity, (page) => umpire.history.list({ ...inPeriod, ...page })),
+    // The lanes also show the events that have no row.
+    firstOf(Infinity, (page) => umpire.clusterEvents.list({ ...inPeriod, ...page })),
     windowsOf(cluster),
     umpire.votes.availability(cluster.id, { from: iso(from), to: iso(to) }),
   ]);
@@ -71,10 +81,9 @@ const spansOf = (events: readonly ClusterEvent[]): Span[] =>
 
 /** An expired certificate, for example, is no event, but its time must not look like one in which all was well. */
 const incidentSpans = (rows: readonly HistoryRow[]): Span[] =>
-  rows.flatMap((row) => {
-    if (row.event) return [];
-    const { severity, diagnosis } = row.incident;
-    return spanOf(startOf(row), endOf(row), STATES[severity][0], sentencesOf(diagnosis).what);
+  rows.toReversed().flatMap(({ from, to, event, incident }) => {
+    if (event || !incident) return [];
+    return spanOf(from, to, STATES[incident.severity][0], sentencesOf(incident.diagnosis).what);
   });
 
 const Figures = ({ of }: { of: Availability }) => {

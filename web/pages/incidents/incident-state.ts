@@ -1,12 +1,12 @@
 import { useOpenIncidents } from '../../service/fleet.tsx';
 import { serviceNow } from '../../service/time.ts';
-import type { Diagnosis, Incident } from '../../service/umpire.ts';
+import type { Diagnosis, Incident, IncidentInHistory } from '../../service/umpire.ts';
 import { clock, dayAndTime, nameOf } from '../../words/format.ts';
 import type { StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
 /** One whose cause has ended stays open for a while in case it returns, but needs nobody. */
-export const isOpen = ({ state, clearedAt }: Incident): boolean => state === 'open' && clearedAt === null;
+export const isOpen = ({ state, clearedAt }: IncidentInHistory): boolean => state === 'open' && clearedAt === null;
 
 export const stateOf = (incident: Incident): StateName => {
   if (isOpen(incident)) return incident.severity;
@@ -33,7 +33,7 @@ export const seriousAmong = (incidents: readonly Incident[] = []): Incident[] =>
   incidents.filter((one) => isOpen(one) && SEVERITIES.indexOf(one.severity) < 2).toSorted(byUrgency);
 
 /** What may end by itself is shown at once, but its message waits. */
-export const silenceOf = (incident: Incident): string | null => {
+export const silenceOf = (incident: IncidentInHistory): string | null => {
   if (incident.notified) return incident.hadNoReceiver ? t('the message had no receiver') : null;
   if (!isOpen(incident)) return t('no message was sent');
   const { notifyAt } = incident;

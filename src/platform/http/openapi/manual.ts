@@ -35,6 +35,7 @@ export const NOUNS: Readonly<Record<string, string>> = {
   alerts: 'Problems that have lasted long enough to tell somebody.',
   clusterEvents: 'What happened to each cluster: losses of quorum, absent nodes, and absences of the vote.',
   incidents: 'The alerts that have one cause, with their diagnosis. People are told of these.',
+  history: 'The events and the incidents as one list, as people read them.',
   fleet: 'All clusters at a glance.',
   search: 'Find things by their name, address or reference.',
   events: 'One stream of everything that changes.',

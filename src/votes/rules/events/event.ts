@@ -59,6 +59,8 @@ export interface ClusterEvent extends EventDraft {
   readonly learnedAt: Instant;
   /** Only for `node_down` on Proxmox VE, and only if the guests were known before. */
   readonly guests?: readonly GuestRecovery[] | null | undefined;
+  /** The incidents that are about it, oldest first. They may have been deleted since. */
+  readonly incidentIds?: readonly string[] | null | undefined;
 }
 
 export const ofCluster = (kind: EventKind): Condition => ({ kind, address: null, nodeName: null, cause: null });

@@ -20,6 +20,7 @@ export const ClusterEventRow = table('cluster_events', {
   reasons: json<readonly SeenReason[]>().nullable().optional(),
   learnedAt: instant().indexed(),
   guests: json<readonly GuestRecovery[]>().nullable().optional(),
+  incidentIds: json<readonly string[]>().nullable().optional(),
 })
   .index(['clusterId', 'to'])
   .index(['customerId', 'from'])

@@ -64,6 +64,7 @@ const changedIn = ({ cluster, before, after }: Revision, now: Instant): ClusterE
       clusterId: cluster.id,
       customerId: cluster.customerId,
       learnedAt: now,
+      incidentIds: stored.get(id)?.incidentIds,
     }));
 };
 
@@ -72,8 +73,17 @@ const removedIn = ({ before, after }: Revision): string[][] => {
   return before.filter(({ id }) => !ids.has(id)).map(({ id }) => [id]);
 };
 
+type Listener = (tx: Transaction, changed: readonly ClusterEvent[]) => Promise<void>;
+
 @Injectable()
 export class ClusterEventsStore {
+  private readonly listeners: Listener[] = [];
+
+  /** The listener runs in the transaction that has stored the events. */
+  onChange(listener: Listener): void {
+    this.listeners.push(listener);
+  }
+
   /** Writes only what differs. */
   async revise(tx: Transaction, revisions: readonly Revision[], now: Instant): Promise<void> {
     const changed = revisions.flatMap((revision) => changedIn(revision, now));
@@ -94,6 +104,7 @@ export class ClusterEventsStore {
     await eachRow(tx, 'DELETE FROM cluster_events WHERE id = ?', revisions.flatMap(removedIn));
     await eachRow(tx, PUT, rows);
     await eachRow(tx, MAKE_ROOM, [...lastOfKind.values()]);
+    for (const listener of this.listeners) await listener(tx, changed);
   }
 
   async setGuests(tx: Transaction, id: string, guests: readonly GuestRecovery[]): Promise<void> {
