@@ -18,7 +18,7 @@ import { TestIssuer } from '../access/issuer.ts';
 
 /** In this order. `$C` is the cluster, `$HOOK` a secret URL, and `$HOST` a closed port. Jobs stop at their plan, as nobody says yes. */
 const LINES =
-  `status --briefing; alerts; clusters; customers; arbiters; check; open; vote $C; verify $C; wait $C; conformance $C; history
+  `status --briefing; incidents; alerts; clusters; customers; arbiters; check; open; vote $C; verify $C; wait $C; conformance $C; history
   what-if $C --down 1; guests; restart-safe north
   notify $HOOK; notify $HOOK --format slack --name new; notify $HOOK --format ntfy --name new --credential-file key --yes
   notify $HOOK/refuses --format slack; notify list; notify test chat; notify test $HOOK; notify monthly-test chat on
