@@ -98,6 +98,7 @@ import { LastLogCheck1764000125000 } from './1764000125000-last-log-check.ts';
 import { AuditFeeds1764000126000 } from './1764000126000-audit-feeds.ts';
 import { ClusterTags1764000130000 } from './1764000130000-cluster-tags.ts';
 import { PeriodIndexes1764000131000 } from './1764000131000-period-indexes.ts';
+import { EventLinks1764000134000 } from './1764000134000-event-links.ts';
 import { CustomerRemovals1764000137000 } from './1764000137000-customer-removals.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
@@ -202,5 +203,6 @@ export const MIGRATIONS = [
   AuditFeeds1764000126000,
   ClusterTags1764000130000,
   PeriodIndexes1764000131000,
+  EventLinks1764000134000,
   CustomerRemovals1764000137000,
 ];

@@ -17,7 +17,7 @@ const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): strin
   subject ? nameWithSubject(subject, userName) : tokenLabel(tokenName ?? 'somebody');
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
 
-export const awaiting = ({ umpire }: Session, whose = {}): Promise<Approval[]> =>
+const awaiting = ({ umpire }: Session, whose = {}): Promise<Approval[]> =>
   Array.fromAsync(umpire.approvals.all({ ...whose, state: 'awaiting' }));
 
 export const approvalLine = (approval: Approval): string =>
