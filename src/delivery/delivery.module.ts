@@ -104,15 +104,6 @@ import { Webhooks } from './webhooks.ts';
     HearTickets,
     RepeatIncidents,
   ],
-  exports: [
-    EnqueueNotice,
-    DeliveryOutcomes,
-    NoticeAttachments,
-    FindSilence,
-    PacesStore,
-    Webhooks,
-    CheckReceiver,
-    MailRecipients,
-  ],
+  exports: [EnqueueNotice, DeliveryOutcomes, NoticeAttachments, FindSilence, PacesStore, Webhooks, MailRecipients],
 })
 export class DeliveryModule {}
