@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
+import { requireProviderForTags } from '../inventory/clusters/rules/tags.ts';
 import { customerOf, EVERYTHING } from '../kernel/scope.ts';
 import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -105,6 +106,7 @@ export class StartCampaign {
   private async targets(session: Session, { scope }: Caller, asked: NewClusterCampaign): Promise<readonly Cluster[]> {
     if (asked.kind === 'move') await this.moves.requirePossible(session, scope, asked);
     const { selector } = asked;
+    requireProviderForTags(scope, selector.tag);
     const found = await this.campaigns.selected(session, scope, selector);
     const { clusterIds } = selector;
     if (clusterIds === undefined) return requireSome(found);
@@ -112,7 +114,7 @@ export class StartCampaign {
     // In the order of the request, because the first ones are the canaries.
     return [...new Set(clusterIds)].map((id) => {
       const cluster = byId.get(id);
-      if (!cluster) throw notFound(`onboarded cluster ${id}`);
+      if (!cluster) throw notFound(`onboarded cluster ${id}${selector.tag ? ' with that tag' : ''}`);
       return cluster;
     });
   }

@@ -1,4 +1,5 @@
 import { newCluster, clusterChange } from '../inventory/clusters/clusters.schema.ts';
+import { requireProviderForTags } from '../inventory/clusters/rules/tags.ts';
 import { hostChange } from '../inventory/hosts/hosts.schema.ts';
 import { versionTag } from '../kernel/expected-version.ts';
 import { plan, type Comparison, type Known } from './comparison.ts';
@@ -24,6 +25,7 @@ export const compareClusters = (
     // A customer's token cannot read arbiters, but knows the ids of those that it uses.
     const usedIds = new Set(fleet.state.clustersOf(owner.id).map(({ arbiterId }) => arbiterId));
     fleet.each('clusters', customer.clusters, (listed) => {
+      requireProviderForTags(fleet.caller.scope, listed.tags);
       const wanted = { ...listed, what: `cluster ${customer.name}/${listed.name}`, owner };
       const arbiter = usedIds.has(wanted.arbiter) ? { id: wanted.arbiter } : fleet.arbiter(wanted.arbiter);
       const present = fleet.stored(fleet.state.clusters, owner, wanted);

@@ -1,5 +1,6 @@
 import { mayDo } from '../access/rules/permission.ts';
 import { settingsOf } from '../alerts/rules/settings.ts';
+import { tagsFor } from '../inventory/clusters/rules/tags.ts';
 import type { Subject as StoredSubject } from '../inventory/maintenance/find-subject.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { reasonFor } from '../kernel/own-words.ts';
@@ -55,7 +56,7 @@ const hostOf = (state: FleetState, customerId: string | null, host: StoredHost) 
   };
 };
 
-const inventoryOf = (state: FleetState) => ({
+const inventoryOf = (state: FleetState, { scope }: Caller) => ({
   credentials: byName(state.credentials.all).map((credential) => ({
     ...named(state.credentials, credential),
     user: credential.user,
@@ -83,7 +84,7 @@ const inventoryOf = (state: FleetState) => ({
       ...named(state.clusters, cluster),
       arbiter: arbiterName(state, cluster.arbiterId),
       kind: cluster.kind,
-      tags: unlessEmpty(cluster.tags),
+      tags: unlessEmpty(tagsFor(scope, cluster)),
       onboarded: cluster.state === 'onboarded',
       nodes: cluster.nodes.map((node) => hostOf(state, customer.id, node)),
     })),
@@ -138,7 +139,7 @@ export const exportFleet = (state: FleetState, caller: Caller): object => {
     ...settingsOf(set),
   }));
   return {
-    ...inventoryOf(state),
+    ...inventoryOf(state, caller),
     maintenanceWindows: windows.map((window) => ({
       ...subjectOf(state, window),
       from: iso(window.from),

@@ -21,8 +21,6 @@ const CONTAINS = {
   arbiter: `arbiter_id IN (SELECT id FROM arbiters WHERE LOWER(name) ${LIKE})`,
 };
 
-const HAS_TAG = `tags ${LIKE}`;
-
 const OPEN_WINDOWS = 'FROM maintenance_windows WHERE +from_at <= ? AND to_at > ?';
 const IN_MAINTENANCE = `(id IN (SELECT cluster_id ${OPEN_WINDOWS}) OR arbiter_id IN (SELECT arbiter_id ${OPEN_WINDOWS})
   OR customer_id IN (SELECT customer_id ${OPEN_WINDOWS} AND cluster_id IS NULL))`;
@@ -42,9 +40,9 @@ const inState = (state: ClusterFilter['state'], now: Instant): Condition[] => {
 const meets = (scope: Scope, { where, text, isNegated }: Term): Condition => {
   const not = isNegated ? 'NOT ' : '';
   if (where === 'state') return [`${not}(vote = ?)`, text];
-  if (where === 'tag') return [`${not}(${HAS_TAG})`, withItem(text)];
-  // A customer must not be able to guess the names of arbiters.
-  if (where === 'arbiter' && scope.kind === 'customer') return [`${not}(1 = 0)`];
+  // A customer must not be able to guess tags, or the names of arbiters.
+  if ((where === 'arbiter' || where === 'tag') && scope.kind === 'customer') return [`${not}(1 = 0)`];
+  if (where === 'tag') return [`${not}(tags ${LIKE})`, withItem(text)];
   return allAre(`${not}(${CONTAINS[where]})`, `%${literally(text)}%`);
 };
 
@@ -61,7 +59,7 @@ export const conditionsOf = (
   ...equal('folded_name', wish.name?.toLowerCase()),
   ...equal('kind', wish.kind),
   ...equal('presence', wish.presence),
-  ...(wish.tag ? [[HAS_TAG, withItem(wish.tag)] as const] : []),
+  ...(wish.tag ? [meets(scope, { where: 'tag', text: wish.tag, isNegated: false })] : []),
   ...inState(wish.state, now),
   ...[...wordsIn(q), ...termsIn(filter)].map((term) => meets(scope, term)),
 ];

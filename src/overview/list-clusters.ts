@@ -123,7 +123,7 @@ export class ListClusters {
     return ids
       .flatMap((id) => found.get(id) ?? [])
       .map((cluster) => ({
-        ...presentCluster(cluster, findingsOf(cluster.id)),
+        ...presentCluster(scope, cluster, findingsOf(cluster.id)),
         vote: cluster.state === 'onboarded' ? voteOf(cluster.id) : null,
       }));
   }

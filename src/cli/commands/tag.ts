@@ -23,7 +23,7 @@ export const addTag = (program: Command): void => {
   program
     .command('tag <tag> <clusters...>')
     .summary('tag clusters, to select them in lists and campaigns')
-    .description('Gives clusters a tag, which "clusters" and "campaign" take as --tag. Their customers can see it.')
+    .description('Gives clusters a tag, which "clusters" and "campaign" take as --tag. Customers cannot see it.')
     .option('--remove', 'take the tag away')
     .addHelpText('after', '\nExample:\n  umpire tag ring-1 acme-pve hansen-pve')
     .action(action(changeTag));

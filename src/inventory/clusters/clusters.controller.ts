@@ -125,6 +125,6 @@ export class ClustersController {
 
   private async present({ scope }: Caller, cluster: ClusterWithNodes, more: readonly Finding[] = []) {
     const findingsOf = await this.duplicates.ofClusters(this.database.read, scope, [cluster.id]);
-    return presentCluster(cluster, [...more, ...findingsOf(cluster.id)]);
+    return presentCluster(scope, cluster, [...more, ...findingsOf(cluster.id)]);
   }
 }

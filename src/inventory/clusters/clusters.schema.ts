@@ -16,6 +16,8 @@ import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Node } from './cluster.entity.ts';
 import type { ClusterWithNodes } from './clusters.store.ts';
 import { MAX_NODES } from './rules/discovery.ts';
+import { tagsFor } from './rules/tags.ts';
+import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
 import { valuesAsShown } from '../../audit/rules/values.ts';
 
 export const newNode = z
@@ -45,7 +47,9 @@ export const tags = z
   .array(tag)
   .max(20, 'can have at most 20 tags')
   .overwrite((given) => [...new Set(given)].toSorted())
-  .describe('Words by which lists and campaigns select it. They are stored in lower case, and its customer sees them.');
+  .describe(
+    'Words by which lists and campaigns select it. They are stored in lower case. Only the provider can use them.',
+  );
 
 export const newDiscovery = z
   .strictObject({
@@ -113,7 +117,7 @@ export const clusterSchema = resource('Cluster', {
   instanceId: uuid.describe('The qnetd of that arbiter which serves it.'),
   name: z.string(),
   kind,
-  tags: z.array(z.string()),
+  tags: z.array(z.string()).describe('Always empty for a customer’s token.'),
   state: z.enum(['registered', 'onboarded']),
   device: z.object({ algorithm: z.enum(['ffsplit', 'lms']), votes: z.int() }).nullable(),
   restricted: z.boolean().describe('Whether its nodes run only what a person has signed.'),
@@ -163,14 +167,19 @@ export const discoverySchema = resource('Discovery', {
 const presentLeftovers = (leftovers: Node['leftovers']) =>
   leftovers && { ...leftovers, config: leftovers.configSha256 !== null, agent: leftovers.agent === true };
 
-export const presentCluster = (cluster: ClusterWithNodes, findings: readonly Finding[]) => ({
+export const presentCluster = (scope: Scope, cluster: ClusterWithNodes, findings: readonly Finding[]) => ({
   ...withIsoTimes(cluster, 'createdAt', 'updatedAt'),
+  tags: tagsFor(scope, cluster),
   restricted: cluster.restriction !== null,
   findings,
   nodes: cluster.nodes.map((node) => ({ ...node, leftovers: presentLeftovers(node.leftovers) })),
 });
 
-export const clusterValues = valuesAsShown(clusterSchema, (cluster: ClusterWithNodes) => presentCluster(cluster, []));
+export const clusterValues = valuesAsShown(
+  clusterSchema,
+  (cluster: ClusterWithNodes) => presentCluster(EVERYTHING, cluster, []),
+  ['tags'],
+);
 export const nodeValues = valuesAsShown(
   clusterSchema.shape.nodes.element,
   (node: ClusterWithNodes['nodes'][number]) => node,

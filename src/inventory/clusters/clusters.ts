@@ -17,6 +17,7 @@ import { HostKeys } from '../hosts/host-keys.ts';
 import type { Cluster } from './cluster.entity.ts';
 import { ClusterReferences, type Owners } from './cluster-references.ts';
 import { clusterValues, type ClusterChange, type NewCluster } from './clusters.schema.ts';
+import { requireProviderForTags } from './rules/tags.ts';
 import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
 import { DeleteUnusedInstance } from './delete-unused-instance.ts';
 import { DiscoverCluster, type ClusterDraft } from './discover-cluster.ts';
@@ -48,6 +49,7 @@ export class Clusters {
       this.clusters.find(this.database.read, scope, id),
     );
     if (before) return { cluster: before, findings: [] };
+    requireProviderForTags(caller.scope, asked.tags);
     await this.references.check(caller, asked);
     const draft = await this.draft(caller, asked);
     const cluster = await this.store(caller, asked, draft, caller.newResourceId ?? undefined);
@@ -107,6 +109,7 @@ export class Clusters {
   ): Promise<ClusterWithNodes> {
     const changing = this.database.write(async (tx) => {
       const before = await this.clusters.require(tx, caller.scope, id);
+      requireProviderForTags(caller.scope, change.tags);
       requireMatch(ifMatch, before.version);
       const { name = before.name, tags = before.tags } = change;
       if (name !== before.name) requireIdle(before, 'rename');

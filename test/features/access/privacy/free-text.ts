@@ -43,8 +43,8 @@ export const NOT_PRIVATE: Readonly<Record<string, RegExp>> = {
     /[ .](address|voteAddress|oldHostAddress|proxy|user|fingerprint|hostKeyFingerprint|hostKeys)$/,
   'a time, which has a syntax': /^post \/v1\/((rotation|report)-schedules (cron|timeZone)|reports period)$/,
   'lines of a plan that Umpire has written': / confirmed$/,
-  'the addresses of a job, and the options of a job that is requested later':
-    /^post \/v1\/(jobs options\.(admit|alsoAdmit|sources|deadNodes|addresses|reportTo)|(campaigns|onboardings(\/preview|\/\{id\}\/continue)?) options)$/,
+  'the addresses and nodes of a job, and the options of a job that is requested later':
+    /^post \/v1\/(jobs options\.(admit|alsoAdmit|sources|deadNodes|absentNodes|nodeId|addresses|reportTo)|(campaigns|onboardings(\/preview|\/\{id\}\/continue)?) options)$/,
   'the customer’s own name and references':
     /^\w+ \/v1\/(customers(\/\{id\}(\/erasure)?)? (name|externalRefs\.(system|id))|(invitations|onboardings(\/preview)?) customer)$/,
   'the name of a cluster or host, by which plans and findings call it':
@@ -58,6 +58,6 @@ export const NOT_PRIVATE: Readonly<Record<string, RegExp>> = {
   'a secret that no answer has: see cli/secrets.spec.ts':
     /^(post \/session\/by-link code|\w+ \/v1\/ssh-credentials(\/\{id\})? privateKey)$/,
   'the same names, times and keys in a fleet file, and its references to records':
-    /^post \/v1\/fleet\/apply fleet\.((credentials|jumpHosts|arbiters|customers|reportSchedules)\..+|\w+\.(id|customer|cluster|arbiter|cron|timeZone))$/,
+    /^post \/v1\/fleet\/apply fleet\.((credentials|jumpHosts|arbiters|customers|reportSchedules)\.(?!clusters\.tags).+|\w+\.(id|customer|cluster|arbiter|cron|timeZone))$/,
   'written by the customer’s nodes': /^post \/v1\/clusters\/\{id\}\/readings /,
 };

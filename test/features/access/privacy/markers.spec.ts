@@ -5,7 +5,8 @@ import { Mailer } from '../../../../src/platform/mail/mailer.ts';
 import { WebhookSender } from '../../../../src/platform/webhook/webhook-sender.ts';
 import { REPORT_FORMATS, REPORT_KINDS } from '../../../../src/reports/rules/report-kind.ts';
 import { startApp, TestClock, type Agent, type TestApp } from '../../app.ts';
-import { created, startJobsApp } from '../../changes/jobs-app.ts';
+import { created, FINGERPRINT as hostKeyFingerprint, startJobsApp } from '../../changes/jobs-app.ts';
+import { apply, exported } from '../../fleet-file/fleet.ts';
 import { TestIssuer } from '../issuer.ts';
 import { SCOPES, startWorld, type Things, type World } from '../world.ts';
 import { fetchAll, textAt, type Texts } from './fetch-all.ts';
@@ -63,6 +64,21 @@ const plantWebhooks = async ({ admin, ours: { customerId } }: World): Promise<vo
   }
 };
 
+const plantTags = async ({ admin, ours: { customerId, clusterId, arbiterId, credentialId } }: World): Promise<void> => {
+  const nodes = [1, 2].map((number) => ({ address: `tagged-${number}.example`, credentialId, hostKeyFingerprint }));
+  const cluster = { customerId, arbiterId, name: 'tagged', kind: 'corosync', nodes };
+  await plant(admin, 'post /v1/clusters', '', (marker) => ({ ...cluster, tags: [marker('tags')] }));
+  const tags = [markerFor('post /v1/fleet/apply fleet.customers.clusters.tags')];
+  const fleet = await exported(admin);
+  for (const own of fleet.customers?.flatMap(({ clusters = [] }) => clusters) ?? [])
+    if (own.name === 'aurora-cluster') Object.assign(own, { tags });
+  await apply(admin, { customers: fleet.customers });
+  const tag = markerFor('post /v1/campaigns selector.tag');
+  await plant(admin, 'patch /v1/clusters/{id}', clusterId, (marker) => ({ tags: [...tags, tag, marker('tags')] }));
+  const rotation = { kind: 'rotation', selector: { tag } };
+  await plant(admin, 'post /v1/campaigns', '', (marker) => ({ ...rotation, reason: marker('reason') }));
+};
+
 const plantEverywhere = async (world: World): Promise<string> => {
   const { admin, clock, ours } = world;
   const { customerId, clusterId, arbiterId } = ours;
@@ -73,8 +89,7 @@ const plantEverywhere = async (world: World): Promise<string> => {
   await plant(admin, 'patch /v1/incidents/{id}', ours.incidentId, (marker) => ({ note: marker('note') }));
   await plant(admin, 'post /v1/approvals/{id}/reject', ours.approvalId, reason);
   await plantWebhooks(world);
-  const rotation = { kind: 'rotation', selector: { clusterIds: [clusterId] } };
-  await plant(admin, 'post /v1/campaigns', '', (marker) => ({ ...rotation, ...reason(marker) }));
+  await plantTags(world);
   const weekly = { cron: '30 2 * * 6', timeZone: 'UTC', durationMinutes: 120 };
   for (const subject of [{ clusterId }, { customerId }, { arbiterId }]) {
     await plant(admin, 'post /v1/rotation-schedules', '', (marker) => ({ ...subject, ...weekly, ...reason(marker) }));
@@ -177,6 +192,21 @@ describe('a customer never gets the provider’s words (invariant 51)', () => {
   it('by searching for them', async () => {
     const search = (words: string) => world.customers.read.get(`/v1/search?q=${words}`).expect(200);
     for (const index of planted.keys()) expect((await search(`planted${index}x`)).body.items).toEqual([]);
+  });
+
+  it('by selecting clusters with a tag, or comparing them with a fleet file', async () => {
+    const { admin } = world.customers;
+    const { clusterId } = world.ours;
+    const { tags } = (await world.admin.get(`/v1/clusters/${clusterId}`)).body as { tags: string[] };
+    for (const query of [{ tag: tags[0] }, { filter: `tag:${tags[0]}` }])
+      expect((await admin.get('/v1/clusters').query(query).expect(200)).body.items).toEqual([]);
+    const campaign = { kind: 'rotation', reason: 'a test', selector: { tag: tags[0] }, dryRun: true };
+    await admin.post('/v1/campaigns').send(campaign).expect(403);
+    await admin.patch(`/v1/clusters/${clusterId}`).set('If-Match', '*').send({ tags }).expect(403);
+    const { customers = [] } = await exported(admin);
+    for (const own of customers.flatMap(({ clusters = [] }) => clusters)) Object.assign(own, { tags });
+    const { status, text } = await admin.post('/v1/fleet/apply').send({ fleet: { customers }, dryRun: true });
+    expect([status, text]).toEqual([403, expect.stringContaining('Only the provider can use tags')]);
   });
 
   it('from the answer to a change, or from a refusal', async () => {

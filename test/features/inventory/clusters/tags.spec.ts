@@ -24,7 +24,7 @@ onEachDatabase('the tags of clusters', (start) => {
     expect(body).toMatchObject({ state: 'onboarded', tags: ['lab', 'ring_1'], version: 2 });
     expect((await tag(0, ['ring_1', 'LAB']).expect(200)).body.version).toBe(2);
     expect((await app.admin.get('/v1/audit/events?kind=cluster.changed')).body.items).toMatchObject([
-      { data: { values: { tags: { from: [], to: ['lab', 'ring_1'] } } } },
+      { data: { values: { tags: 'changed' } } },
     ]);
     const tooMany = Array.from({ length: 21 }, (_, number) => `t${number}`);
     for (const wrong of [[''], ['a b'], ['a,b'], ['%'], ['a'.repeat(51)], tooMany]) await tag(0, wrong).expect(400);
