@@ -1218,7 +1218,7 @@ export type NewCluster = {
     name?: string;
     kind?: 'pve' | 'corosync';
     /**
-     * Words by which lists and campaigns select it. They are stored in lower case, and its customer sees them.
+     * Words by which lists and campaigns select it. They are stored in lower case. Only the provider can use them.
      */
     tags?: Array<string>;
     nodes?: Array<NewNode>;
@@ -1262,6 +1262,9 @@ export type Cluster = {
     instanceId: string;
     name: string;
     kind: 'pve' | 'corosync';
+    /**
+     * Always empty for a customer’s token.
+     */
     tags: Array<string>;
     state: 'registered' | 'onboarded';
     device: {
@@ -1891,6 +1894,10 @@ export type ClusterEvent = {
      * What has become of the guests of the node that was down; null if they are not known.
      */
     guests: Array<GuestRecovery> | null;
+    /**
+     * The incidents that are about it, oldest first. They may have been deleted since.
+     */
+    incidentIds: Array<string>;
 };
 
 export type GuestRecovery = {
@@ -6661,6 +6668,9 @@ export type ClusterWithVote = {
     instanceId: string;
     name: string;
     kind: 'pve' | 'corosync';
+    /**
+     * Always empty for a customer’s token.
+     */
     tags: Array<string>;
     state: 'registered' | 'onboarded';
     device: {

@@ -19,6 +19,9 @@ import type { ListFilter } from '../kernel/list-filter.ts';
 const CAMPAIGNS: List<Campaign> = { table: Campaign, begin: 'createdAt', end: 'endedAt', common: ['done'] };
 const MEMBERS: List<CampaignMember> = { table: CampaignMember, begin: 'begunAt', end: 'endedAt' };
 
+const OF_CUSTOMER = `SELECT id FROM campaigns WHERE customer_id = :customerId
+  UNION SELECT campaign_id FROM campaign_members WHERE customer_id = :customerId`;
+
 type MemberFilter = ListFilter & Filter<CampaignMember, 'phase'>;
 type CampaignChange = Partial<Pick<Campaign, 'state' | 'stoppedBecause' | 'lossesSince' | 'endedAt'>>;
 
@@ -41,8 +44,13 @@ export class CampaignsStore {
     return session.manager.findOneBy(Campaign, { id, ...ownedBy(scope) });
   }
 
+  /** For the provider, `customerId` also finds its own campaigns that change a cluster of that customer. */
   page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<Campaign>> {
-    return listPage(session, CAMPAIGNS, scope, filter, request);
+    const { customerId, ...rest } = filter;
+    if (scope.kind !== 'all' || customerId === undefined) return listPage(session, CAMPAIGNS, scope, filter, request);
+    // The condition is attached to `kind`, because paging sets that of `id`.
+    const kind = Raw(() => `"campaigns"."id" IN (${OF_CUSTOMER})`, { customerId });
+    return listPage(session, CAMPAIGNS, scope, rest, request, { narrow: { kind } });
   }
 
   /** Running campaigns, and those with changes still under way. */

@@ -19,7 +19,7 @@ import {
   type RemovalRequest,
 } from './customer-removal.schema.ts';
 import { CustomerRemovalsStore } from './customer-removals.store.ts';
-import { PlanRemoval } from './plan-removal.ts';
+import { PlanRemoval, withoutKeyNote } from './plan-removal.ts';
 import { WatchRemovals } from './watch-removals.ts';
 
 /** A customer's token would delete itself halfway. */
@@ -84,7 +84,7 @@ export class CustomerRemovalController {
     return {
       customerId: id,
       state,
-      jobs: jobs.map(presentJobHead),
+      jobs: jobs.map(presentJobHead).map(withoutKeyNote),
       approvals: approvals.filter((one) => isAwaited(one, now)).map((one) => presentApproval(caller.scope, one, now)),
       deletedClusters,
       leftOnHosts,

@@ -26,6 +26,11 @@ export const offboarding = (clusterId: string, { removePackages, arbiterGone }: 
   dryRun: false,
 });
 
+/** An off-boarding says that it leaves Umpire's key, but the removal takes that away later. */
+export const withoutKeyNote = <Planned extends { readonly findings: readonly { readonly code: string }[] }>(
+  planned: Planned,
+): Planned => ({ ...planned, findings: planned.findings.filter(({ code }) => code !== 'key_not_removed') });
+
 /** Reads the hosts, and says what the removal of a customer would do now. */
 @Injectable()
 export class PlanRemoval {
@@ -69,7 +74,7 @@ export class PlanRemoval {
     const request = { ...offboarding(clusterId, asked), dryRun: true };
     const planned = await this.requestJob.run({ ...caller, newResourceId: null }, request);
     if (planned.kind !== 'plan') throw new Error('a dry run starts no job');
-    const plan = presentPlan(planned.plan);
+    const plan = withoutKeyNote(presentPlan(planned.plan));
     return { clusterId, name, allowed: plan.allowed, findings: plan.findings, offboarding: plan };
   }
 }

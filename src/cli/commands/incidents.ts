@@ -38,7 +38,7 @@ const list = async (session: Session, name: string | undefined, { state, custome
     forPeople: { since: ({ since }) => age(since) },
     none: `No incident is ${state}.`,
   });
-  return yesIf(state === 'resolved' || items.length === 0);
+  return yesIf(state === 'resolved' || items.every(({ clearedAt }) => clearedAt !== null));
 };
 
 export const addIncidents = (program: Command): void => {
@@ -46,7 +46,7 @@ export const addIncidents = (program: Command): void => {
     .command('incidents [name]')
     .summary('the open incidents')
     .description(
-      'Lists the open incidents of a cluster, an arbiter, a customer or the fleet, newest first. Exits with 1 if there are any. "umpire history ID" shows the timeline of one.',
+      'Lists the open incidents of a cluster, an arbiter, a customer or the fleet, newest first. Exits with 1 while the cause of one lasts. "umpire history ID" shows the timeline of one.',
     )
     .addOption(
       new Option('--state <state>', `with "resolved", the latest ${MOST_RESOLVED} that are`)

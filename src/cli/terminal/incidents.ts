@@ -33,8 +33,11 @@ const affectedText = ({ clusterId, affected: { customers, clusters, first } }: I
 };
 
 /** What an incident is about. */
-export const subjectText = ({ clusterName, customerName, arbiterName }: IncidentInHistory): string =>
-  clusterName ? pathOf({ customerName, name: clusterName }) : (arbiterName ?? customerName ?? 'Umpire');
+export const subjectText = ({ clusterId, clusterName, customerName, arbiterName }: IncidentInHistory): string => {
+  // A cluster that has been removed has no name any more.
+  const name = clusterName ?? clusterId;
+  return name ? pathOf({ customerName, name }) : (arbiterName ?? customerName ?? 'Umpire');
+};
 
 const waitingText = ({ notifyAt }: Incident): string[] =>
   notifyAt ? [`No message yet. One is due in ${duration(Date.parse(notifyAt) - Date.now())} if this lasts.`] : [];

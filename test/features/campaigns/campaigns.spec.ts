@@ -89,6 +89,14 @@ describe('a campaign', () => {
     expect((await app.admin.get('/v1/campaigns').expect(200)).body.items).toEqual([]);
   });
 
+  it('is listed for the customers whose clusters it changes', async () => {
+    const id = await app.start({ selector: { clusterIds: app.clusterIds.slice(0, 1) } });
+    const listed = async (customerId: string | undefined) =>
+      (await app.admin.get('/v1/campaigns').query({ customerId }).expect(200)).body.items;
+    expect(await listed(app.customerIds[0])).toMatchObject([{ id }]);
+    expect(await listed(app.customerIds.at(-1))).toEqual([]);
+  });
+
   it('starts only once, even if the process died before it could answer', async () => {
     const body = { kind: 'rotation', reason: 'r', selector: { clusterIds: [idOf(0)] } };
     const start = () => app.admin.post('/v1/campaigns').set('Idempotency-Key', 'once').send(body).expect(202);

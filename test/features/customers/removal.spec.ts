@@ -80,10 +80,12 @@ describe('removing a customer with one request', () => {
       arbiters: [{ name: 'north' }],
       access: ['status page', 'token'].map((noun) => ({ noun, count: 1 })),
     });
+    expect(JSON.stringify(plan)).not.toContain('key_not_removed');
     const send = () => remove({ offboard: true, confirmed: plan.outline }, anna.agent).expect(202);
     await Promise.all([send(), send()]);
     await send();
     const done = await settled();
+    expect(JSON.stringify(done)).not.toContain('key_not_removed');
     expect(done).toMatchObject({
       state: 'done',
       jobs: ['offboard', 'retire-instance'].map((kind) => ({ kind, state: 'done', askedBy: { tokenId: anna.id } })),

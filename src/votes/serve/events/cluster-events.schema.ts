@@ -86,11 +86,15 @@ export const clusterEventSchema = resource('ClusterEvent', {
     .array(guestRecoverySchema)
     .nullable()
     .describe('What has become of the guests of the node that was down; null if they are not known.'),
+  incidentIds: z
+    .array(uuid)
+    .describe('The incidents that are about it, oldest first. They may have been deleted since.'),
 });
 export const clusterEventPageSchema = pageOf(clusterEventSchema);
 
 export const presentClusterEvent = (event: ClusterEvent) => ({
   ...withIsoTimes(event, 'from', 'fromLatest', 'to', 'learnedAt'),
   reasons: reasonsOf([event]),
+  incidentIds: event.incidentIds ?? [],
   guests: presentRecoveries(event.to === null ? event.guests : withoutActions(event.guests)),
 });
