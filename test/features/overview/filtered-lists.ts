@@ -46,6 +46,8 @@ export const TESTED_APART: readonly string[] = [
   ...each('/v1/search', 'customerId'),
   // It also takes the states of the vote: lists.spec.ts.
   ...each('/v1/clusters', 'state'),
+  // Its rows have the fields in their event or their incident: history.spec.ts.
+  ...each('/v1/history', 'customerId', 'clusterId'),
   // It takes only `not-ok`: ../monitoring.
   ...each('/v1/fleet/check', 'state'),
   // Whose settings are shown: ../alerts and ../renewal.
@@ -72,6 +74,7 @@ export const PERIODS: Readonly<Record<string, readonly [begin: string, end?: str
   '/v1/cluster-events': ['from', 'to'],
   '/v1/clusters/{id}/outages': ['from', 'to'],
   '/v1/clusters/{id}/vote-history': ['at'],
+  '/v1/history': ['from', 'to'],
   '/v1/incidents': ['since', 'resolvedAt'],
   '/v1/jobs': ['createdAt', 'endedAt'],
   '/v1/mail-recipients/{id}/deliveries': ['createdAt'],

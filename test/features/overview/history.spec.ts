@@ -179,6 +179,8 @@ onEachDatabasePreferringPostgres('the history', (start) => {
   /** Oldest first. */
   const rowsOf = async (query: Record<string, unknown> = {}, agent = app.admin): Promise<string[]> => {
     const { body } = await agent.get('/v1/history').query(query).expect(200);
+    for (const { event, incident } of body.items as HistoryRow[])
+      if (event && incident) expect(event.incidentIds).toContain(incident.id);
     const own = (body.items as HistoryRow[]).map((row) => `${row.event?.kind ?? '-'} ${row.incident?.key ?? '-'}`);
     const earlier = body.nextCursor ? await rowsOf({ ...query, cursor: body.nextCursor }, agent) : [];
     return [...earlier, ...own.toReversed()];
