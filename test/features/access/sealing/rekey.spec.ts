@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { AuditEventRow } from '../../../../src/audit/audit-event.entity.ts';
@@ -42,7 +43,7 @@ onEachDatabase('a new key-encryption key', (start) => {
     for (let i = 0; i < count; i += 1)
       await app.admin
         .post('/v1/ssh-credentials')
-        .send({ name: `c${i}`, user: 'root', generate: true })
+        .send({ name: randomUUID(), user: 'root', generate: true })
         .expect(201);
   };
 

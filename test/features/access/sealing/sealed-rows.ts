@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { Authorities } from '../../../../src/certificates/authorities.ts';
 import { CertificateAuthority } from '../../../../src/certificates/certificate.entity.ts';
@@ -25,7 +26,7 @@ export const putKeys = (app: TestApp, ...keys: readonly { readonly line: string 
 
 /** Fills every sealed column, over the API where there is a route. */
 export const fillSealedColumns = async (app: TestApp): Promise<void> => {
-  const credential = { name: 'c', user: 'root', generate: true };
+  const credential = { name: randomUUID(), user: 'root', generate: true };
   const { body } = await app.admin
     .post('/v1/ssh-credentials')
     .set('Idempotency-Key', randomUUIDv7())
