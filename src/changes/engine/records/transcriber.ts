@@ -19,6 +19,12 @@ const cut = (text: string, most: number): string =>
 /** PostgreSQL cannot store NUL in text, and a terminal that shows a transcript should not execute its escape sequences. */
 const printable = (text: string, most = MAX_CHARACTERS): string => cut(text, most).replace(/[^\P{Cc}\n\t]/gu, '\uFFFD');
 
+const BASE64_LINE = /^[A-Za-z0-9+/]+={0,2}$/gm;
+
+/** Nodes send corosync.conf as one line of Base64, and somebody may have put the cluster's key into it since the onboarding. */
+const withoutClusterKey = (output: string): string =>
+  output.replace(BASE64_LINE, (line) => (/\bkey\s*:/.test(Buffer.from(line, 'base64').toString()) ? '[secret]' : line));
+
 const entryOf = (jobId: string, step: string | null, record: CommandRecord, most: number): TranscriptEntry => ({
   id: randomUUIDv7(),
   jobId,
@@ -44,7 +50,13 @@ const entryMaker = (jobId: string): ((step: string | null, record: CommandRecord
     // Hosts behind tunnels may share an address.
     const host = `${record.host} ${record.login?.hostKey}`;
     const before = printed.get(host) ?? 0;
-    const entry = entryOf(jobId, step, record, before < HOST_CHARACTERS ? MAX_CHARACTERS : SHORT_CHARACTERS);
+    const stdout = withoutClusterKey(record.stdout);
+    const entry = entryOf(
+      jobId,
+      step,
+      { ...record, stdout },
+      before < HOST_CHARACTERS ? MAX_CHARACTERS : SHORT_CHARACTERS,
+    );
     printed.set(host, before + entry.stdout.length + entry.stderr.length);
     return entry;
   };
@@ -58,7 +70,7 @@ export interface HeldTranscript {
   readonly write: (tx: Transaction) => Promise<void>;
 }
 
-/** Records every remote command of a job with its output. Secrets were masked where the command ran. */
+/** Records every remote command of a job with its output. Umpire's own secrets were masked where the command ran. */
 @Injectable()
 export class Transcriber {
   constructor(
