@@ -14,6 +14,7 @@ import { CertificatesModule } from './certificates/certificates.module.ts';
 import { ClustersModule } from './inventory/clusters/clusters.module.ts';
 import { ConformanceModule } from './conformance/conformance.module.ts';
 import { CustomersModule } from './customers/customers.module.ts';
+import { PatchingModule } from './patching/patching.module.ts';
 import { CustomerRemovalModule } from './customer-removal/customer-removal.module.ts';
 import { ErasureModule } from './reports/erasure/erasure.module.ts';
 import { FleetModule } from './reports/fleet/fleet.module.ts';
@@ -64,6 +65,7 @@ const ROOMS = [
   ApprovalsModule,
   JobsModule,
   OnboardingsModule,
+  PatchingModule,
   CampaignsModule,
   RenewalModule,
   FailoverModule,

@@ -50,6 +50,7 @@ import { Restore } from './backups/restores.store.ts';
 import { Incident, SightingRow } from './incidents/incident.entity.ts';
 import { TicketRow } from './delivery/tickets/ticket.entity.ts';
 import { CustomerRemoval } from './customer-removal/customer-removal.entity.ts';
+import { RebootLock } from './inventory/reboot-locks/reboot-lock.entity.ts';
 import { Onboarding } from './onboardings/onboarding.entity.ts';
 import { GuestEvidenceRow, GuestState } from './guests/guests.entity.ts';
 import { StatusPageRow } from './overview/status/status-page.entity.ts';
@@ -122,6 +123,7 @@ export const ENTITIES = [
   SightingRow,
   Onboarding,
   CustomerRemoval,
+  RebootLock,
   Campaign,
   CampaignMember,
   Rollover,

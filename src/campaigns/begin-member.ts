@@ -21,7 +21,7 @@ import { withRetry } from './rules/failover.ts';
 import { AbandonJob } from '../changes/engine/run/abandon-job.ts';
 
 /** These refusals are temporary, so the target is postponed. */
-const TEMPORARY = ['change_in_progress', 'service_frozen'];
+const TEMPORARY = ['change_in_progress', 'lock_held', 'lock_at_qnetd', 'service_frozen'];
 export const POSTPONED_MS = MINUTE_MS;
 /** Clusters may be waiting for their vote. */
 const POSTPONED_URGENT_MS = 2 * SECOND_MS;

@@ -16,6 +16,7 @@ import type { JobKind } from './engine/job-kind.ts';
 import { JobKinds } from './engine/job-kinds.ts';
 import { JobTools } from './engine/job-tools.ts';
 import { InstanceOfJob } from './engine/plan/instance-of-job.ts';
+import { JobLocks } from './engine/plan/job-locks.ts';
 import { JobContext } from './engine/plan/job-context.ts';
 import { RequestJob } from './engine/plan/request-job.ts';
 import { SubmitJob } from './engine/plan/submit-job.ts';
@@ -64,6 +65,7 @@ import { FollowCluster } from '../inventory/clusters/follow-cluster.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { NamesModule } from '../names/names.module.ts';
 import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { JobPermits } from './engine/hosts/job-permits.ts';
 import { JobsInWindows } from './engine/hosts/jobs-in-windows.ts';
@@ -86,6 +88,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     FreezeModule,
     TunnelsModule,
     RestrictionsModule,
+    RebootLocksModule,
   ],
   controllers: [JobsController, RevokeCertificateController],
   providers: [
@@ -99,6 +102,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     JobsInWindows,
     InstanceOfJob,
     JobContext,
+    JobLocks,
     JobTools,
     Transcriber,
     RequestJob,
@@ -143,6 +147,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
   ],
   exports: [
     JobEnds,
+    JobControl,
     SubmitJob,
     JobsStore,
     Leases,

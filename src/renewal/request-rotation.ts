@@ -25,7 +25,7 @@ import { RenewalsStore } from './renewals.store.ts';
 import { chooseNow, Flights } from './rules/choose.ts';
 
 /** These refusals say nothing about the target itself: they are retried soon, and do not count as failures. */
-const TEMPORARY: readonly string[] = ['change_in_progress', 'service_frozen'];
+const TEMPORARY: readonly string[] = ['change_in_progress', 'lock_held', 'lock_at_qnetd', 'service_frozen'];
 const RETRY_MS = 2 * MINUTE_MS;
 const UNSIGNED_RETRY_MS = 10 * MINUTE_MS;
 

@@ -8,6 +8,7 @@ import { EVERY_MS as CONFORMANCE_MS } from '../conformance/rules/judge.ts';
 import { EVERY_MS as GUESTS_MS } from '../guests/rules/next-state.ts';
 import { SETTLING_MS } from '../incidents/rules/sighting.ts';
 import { INVITATION_MS, MAX_INVITATION_MS } from '../inventory/tunnels/rules/enrolment.ts';
+import { LONGEST_LOCK_MS } from '../inventory/reboot-locks/rules/states.ts';
 import { POSTPONED_MS } from '../campaigns/begin-member.ts';
 import { LONGEST_PAUSE_MS as RENEWAL_PAUSE_MS, LONGEST_REST_MS } from '../renewal/rules/progress.ts';
 import { LEASE_MS as REPORT_LEASE_MS } from '../reports/run-report.ts';
@@ -75,6 +76,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   jump_hosts: { created_at: RECORD },
   arbiters: { created_at: RECORD },
   clusters: { created_at: RECORD, updated_at: past("state = 'registered'") },
+  reboot_locks: { created_at: RECORD, granted_at: RECORD, due_at: limited(LONGEST_LOCK_MS), ended_at: RECORD },
   maintenance_windows: { created_at: RECORD, from_at: GIVEN, to_at: GIVEN },
   invitation_lines: {
     expires_at: [limited(INVITATION_MS, 'host_limit IS NULL'), limited(MAX_INVITATION_MS, 'host_limit IS NOT NULL')],

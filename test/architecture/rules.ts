@@ -45,6 +45,7 @@ const ORDER: readonly string[] = [
   'guests',
   'changes',
   'onboardings',
+  'patching',
   'campaigns',
   'renewal',
   'failover',

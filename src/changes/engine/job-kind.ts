@@ -58,6 +58,8 @@ export interface JobKind<Options = unknown> {
   nodesToProve?(cluster: ClusterWithNodes, options: Options): readonly Node[];
   /** Its steps only warn about a node that they cannot work on, so such a node need not prove anything. */
   readonly skipsFailingNodes?: boolean;
+  /** `needs`: only a reboot lock starts it. `ignores`: it takes no vote away, and a cluster with a lock may need it. Other changes wait. */
+  readonly rebootLock?: 'needs' | 'ignores';
   /** Gathers facts and decides, without changing anything. A plan with an error is a refusal. */
   plan(request: PlanRequest<Options>): Promise<Plan>;
 }

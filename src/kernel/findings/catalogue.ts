@@ -31,6 +31,7 @@ import { NOTIFICATIONS } from './notifications.ts';
 import { OFFBOARDING } from './offboarding.ts';
 import { ONBOARDINGS } from './onboardings.ts';
 import { PERMITS } from './permits.ts';
+import { REBOOT_LOCKS } from './reboot-locks.ts';
 import { RECORDS } from './records.ts';
 import { REDIRECTS } from './redirects.ts';
 import { REPORTS } from './reports.ts';
@@ -80,6 +81,7 @@ export const SUBJECTS = {
   DEVICE_WAIT,
   LINES,
   RESTARTS,
+  REBOOT_LOCKS,
   TOOLS,
   CERTIFICATES,
   ISSUING,

@@ -70,6 +70,7 @@ export const WORKER_LOOPS = {
     log: 'keys',
   },
   'revoke-deleted-nodes': { stage: null, every: MINUTE_MS, runsIn: workers, log: 'removal' },
+  'continue-locks': { stage: null, every: 5 * SECOND_MS, runsIn: workers, log: 'patching' },
   'continue-removals': { stage: null, every: 5 * SECOND_MS, runsIn: workers, log: 'removal' },
   'watch-backups': { stage: 'alerts', every: MINUTE_MS, runsIn: workers, log: 'backups' },
   'compare-restored-hosts': { stage: null, every: 10 * SECOND_MS, runsIn: workers, log: 'backups' },

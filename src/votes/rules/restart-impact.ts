@@ -1,3 +1,5 @@
+import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import { lockHeld } from '../../inventory/reboot-locks/rules/owner.ts';
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
 import { evidenceIn } from './evidence.ts';
 import { predict } from './prediction.ts';
@@ -41,6 +43,9 @@ export const whileOk = (name: string): RestartImpact => ({
   impact: 'stays-quorate',
   reason: info('restart_keeps_quorum', name, { allOnline: true }),
 });
+
+/** Its node may go at any moment, however well the cluster looks now (invariant 55). */
+export const whileLocked = (lock: RebootLock): RestartImpact => ({ impact: 'would-lose', reason: lockHeld(lock) });
 
 const impactIn = (views: ClusterViews): RestartImpact => {
   const evidence = evidenceIn(views);

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../../audit/audit.store.ts';
 import type { JobKind, JobTarget } from '../job-kind.ts';
+import { JobLocks } from './job-locks.ts';
 import { InstanceOfJob } from './instance-of-job.ts';
 import { ProofsStore } from '../proofs/proofs.store.ts';
 import type { NewJob } from '../records/job-requests.schema.ts';
@@ -20,6 +21,8 @@ import { invalid, conflict, notFound } from '../../../kernel/refusal.ts';
 import { covers, EVERYTHING, type Scope } from '../../../kernel/scope.ts';
 import { Database, type Session, type Transaction } from '../../../platform/database/database.ts';
 
+export type Write = (tx: Transaction) => Promise<unknown>;
+
 /** Finds the target of a job within the caller's scope, and locks it for the job. */
 @Injectable()
 export class JobContext {
@@ -33,6 +36,7 @@ export class JobContext {
     private readonly audit: AuditStore,
     private readonly freezes: FreezeStore,
     private readonly proofs: ProofsStore,
+    private readonly locks: JobLocks,
   ) {}
 
   /** @throws a refusal: 409 while the service is frozen */
@@ -59,8 +63,11 @@ export class JobContext {
     return { arbiter, instance, cluster, served: await this.servedBy(cluster, instance) };
   }
 
-  /** Which other job is changing this target, or null. */
-  async busy(scope: Scope, kind: JobKind, { arbiter, instance, cluster }: JobTarget): Promise<Finding | null> {
+  /** Which reboot lock or other job is in the way, or null. */
+  async busy(scope: Scope, kind: JobKind, target: JobTarget): Promise<Finding | null> {
+    const { arbiter, instance, cluster } = target;
+    const lock = await this.locks.inTheWay(this.database.read, kind, target);
+    if (lock) return lock;
     const jobId =
       cluster?.jobId ?? instance.jobId ?? (kind.name === 'prepare-arbiter' ? await this.standbyJobOf(instance) : null);
     if (jobId === null) return null;
@@ -125,11 +132,14 @@ export class JobContext {
     { kind, target }: { readonly kind: JobKind; readonly target: JobTarget },
     job: Job,
     steps: readonly JobStep[],
-    transcript: (tx: Transaction) => Promise<void>,
+    transcript: Write,
+    first?: Write,
   ): Promise<void> {
     await this.database.write(async (tx) => {
       await this.requireUnfrozen(tx);
+      await first?.(tx);
       if (kind.changes) await this.occupy(tx, caller.scope, job, target);
+      await this.locks.requireRoom(tx, kind, target, job.id);
       await this.requireSameStandby(tx, job);
       await this.jobs.insert(tx, job, steps);
       await transcript(tx);

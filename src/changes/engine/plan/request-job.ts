@@ -20,7 +20,7 @@ import type { NewJob } from '../records/job-requests.schema.ts';
 import { planDigest } from './plan-digest.ts';
 import { outlineOf, requireConfirmedOutline } from './plan-outline.ts';
 import { planWithProof } from './plan-with-proof.ts';
-import { JobContext } from './job-context.ts';
+import { JobContext, type Write } from './job-context.ts';
 import { parseOptions } from './parse-options.ts';
 import { Transcriber, type HeldTranscript } from '../records/transcriber.ts';
 import { RUN_JOB } from '../waking.ts';
@@ -36,8 +36,8 @@ export interface PlannedJob {
   readonly job: Job;
   readonly steps: readonly JobStep[];
   readonly transcript: HeldTranscript;
-  /** Stores the job as far as it has got, and wakes a worker. */
-  readonly store: (job: Job, steps: readonly JobStep[]) => Promise<void>;
+  /** Stores the job as far as it has got, and wakes a worker. @param first runs in the same transaction */
+  readonly store: (job: Job, steps: readonly JobStep[], first?: Write) => Promise<void>;
 }
 
 /** A process that has not created the job that it was planning by then is dead. */
@@ -157,9 +157,10 @@ export class RequestJob {
     transcript: HeldTranscript,
     job: Job,
     steps: readonly JobStep[],
+    first?: Write,
   ): Promise<void> {
     try {
-      await this.stores.insert(caller, draft, job, steps, transcript.write);
+      await this.stores.insert(caller, draft, job, steps, transcript.write, first);
     } catch (thrown) {
       void this.shelf.take(job.id)?.hosts.closeAll();
       throw thrown;

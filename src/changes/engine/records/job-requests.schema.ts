@@ -22,6 +22,8 @@ export const JOB_KINDS = [
   'redirect',
   'start-device',
   'restrict',
+  'drain-node',
+  'return-node',
 ] as const;
 export type JobKindName = (typeof JOB_KINDS)[number];
 

@@ -60,6 +60,7 @@ export class StartDevice implements JobKind<Options> {
     'Starts corosync-qdevice, now and at boot, on each node where it has stopped. This is allowed while other nodes are down. It is refused during a hand-over, while a node runs alone or waits for others, and if the nodes might then use two qnetds.';
   readonly about = 'cluster';
   readonly changes = true;
+  readonly rebootLock = 'ignores';
   readonly options = options;
 
   constructor(@Inject(CLOCK) private readonly clock: Clock) {}

@@ -28,6 +28,7 @@ export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Co
 /** In the order of reading. */
 export const NOUNS: Readonly<Record<string, string>> = {
   clusters: 'The Corosync clusters of your customers, and their nodes.',
+  rebootLocks: 'The right to upgrade and reboot one node of a cluster, which Umpire drains for that.',
   onboardings: 'The way of a cluster from an address or an invitation to its vote.',
   votes: 'Whether a cluster has its external vote, and whether it would keep its quorum after the next failure.',
   guests: 'Whether the guests of a Proxmox VE cluster would restart after the failure of a node.',

@@ -166,6 +166,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
     because:
       'reports about all customers mention this one, but are signed and cannot be changed; they are deleted after UMPIRE_REPORTS_DAYS or by hand',
   },
+  { table: 'reboot_locks', action: 'delete', where: OWN },
   { table: 'report_schedules', action: 'delete', where: OWN },
   { table: 'customer_removals', action: 'delete', where: 'id = ?' },
   { table: 'customer_refs', action: 'delete', where: OWN },

@@ -1,6 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { QnetdClient } from '../../../corosync/tools/qnetd-tool.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
+import type { RebootLock } from '../../../inventory/reboot-locks/reboot-lock.entity.ts';
+import { RebootLocksStore } from '../../../inventory/reboot-locks/reboot-locks.store.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../../../kernel/caller.ts';
@@ -17,6 +19,7 @@ import {
   notKnown,
   restartImpactFrom,
   restartVerdict,
+  whileLocked,
   whileOk,
   type Impact,
   type RestartImpact,
@@ -110,6 +113,7 @@ export class ArbiterRisk {
     private readonly clusters: ClustersStore,
     private readonly risk: RiskStore,
     private readonly views: InstanceViews,
+    private readonly locks: RebootLocksStore,
     private readonly evaluate: EvaluateVotes,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -125,9 +129,10 @@ export class ArbiterRisk {
   /** Which clusters would lose quorum if the arbiter's qnetd stopped now. */
   async restartImpact(caller: Caller, arbiterId: string): Promise<ArbiterImpact> {
     const arbiter = await this.find(caller, arbiterId);
+    const locks = new Map((await this.locks.held(this.database.read)).map((lock) => [lock.clusterId, lock]));
     const instances: InstanceImpact[] = [];
     for (const instance of arbiter.instances)
-      instances.push(await this.impactOfInstance(arbiter, await this.views.ofInstance(instance)));
+      instances.push(await this.impactOfInstance(arbiter, await this.views.ofInstance(instance), locks));
     const safe = instances.every((instance) => instance.safe);
     const verdict = restartVerdict(
       safe,
@@ -150,6 +155,7 @@ export class ArbiterRisk {
   private async impactOfInstance(
     { arbiter, clusters, isWhole }: VisibleArbiter,
     seen: InstanceView,
+    locks: ReadonlyMap<string, RebootLock>,
   ): Promise<InstanceImpact> {
     await this.yielder.yieldIfDue();
     const { instance } = seen;
@@ -157,7 +163,9 @@ export class ArbiterRisk {
     const impacts = unwatchedOn(seen, own).filter(({ clusterId }) => isWhole || clusterId !== null);
     for (const cluster of own.filter(isWatched)) {
       const { id: clusterId, customerId, name } = cluster;
-      impacts.push({ clusterId, customerId, name, ...(await this.impactOn(cluster)) });
+      const lock = locks.get(clusterId);
+      const impact = lock ? whileLocked(lock) : await this.impactOn(cluster);
+      impacts.push({ clusterId, customerId, name, ...impact });
     }
     const isListKnown = seen.isFresh && seen.view?.reading.kind === 'known';
     const findings = isWhole && instance.state === 'prepared' && !isListKnown ? [listUnknown(arbiter.name)] : [];

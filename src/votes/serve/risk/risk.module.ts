@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { RebootLocksModule } from '../../../inventory/reboot-locks/reboot-locks.module.ts';
 import { ArbitersModule } from '../../../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../../../inventory/clusters/clusters.module.ts';
 import { VotesModule } from '../../votes.module.ts';
@@ -8,7 +9,7 @@ import { ArbiterRisk, InstanceViews } from './arbiter-risk.ts';
 import { RiskStore } from './risk.store.ts';
 
 @Module({
-  imports: [ArbitersModule, ClustersModule, VotesModule],
+  imports: [RebootLocksModule, ArbitersModule, ClustersModule, VotesModule],
   controllers: [ArbiterRiskController],
   providers: [RiskStore, InstanceViews, AnswerWhatIf, ArbiterRisk],
   exports: [AnswerWhatIf, ArbiterRisk],

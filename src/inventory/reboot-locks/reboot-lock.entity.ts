@@ -1,0 +1,57 @@
+import type { Party } from '../../access/approvals/approval.entity.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import { count, flag, id, instant, json, table, text, word, type Row } from '../../platform/database/table.ts';
+
+export const LOCK_STATES = ['draining', 'granted', 'returning', 'released', 'failed'] as const;
+export type LockState = (typeof LOCK_STATES)[number];
+
+export interface DrainedGuest {
+  readonly id: number;
+  readonly type: 'vm' | 'ct';
+  readonly isUnderHa: boolean;
+}
+
+/** What the return has to reverse. It is stored before the first change. */
+export interface Drain {
+  readonly bootId: string;
+  /** Whether Umpire switches HA's maintenance mode on. */
+  readonly usesHa: boolean;
+  /** The guests that Umpire moves itself, because HA does not. */
+  readonly moved: readonly DrainedGuest[];
+  readonly stopped: readonly DrainedGuest[];
+}
+
+/** The right to upgrade and reboot one node of a cluster (invariant 55). It outlives its cluster, as history. */
+export const RebootLock = table('reboot_locks', {
+  id: id().primary(),
+  customerId: id().indexed(),
+  clusterId: id().indexed(),
+  /** The cluster's id until the lock ends. The index allows only one, whatever the processes do. */
+  heldClusterId: id().nullable().indexed({ name: 'reboot_locks_held', unique: true }),
+  /** The inventory id. */
+  nodeId: id(),
+  nodeName: word(),
+  state: word<LockState>(),
+  askedBy: json<Party>(),
+  /** Tells apart the programs that share a token. */
+  owner: text().nullable(),
+  /** Whether the release needs another boot id. */
+  reboots: flag(),
+  /** The ids of the guests that may be stopped if they cannot move. */
+  mayStop: json<readonly number[]>(),
+  /** Its latest job. The id is stored before the job is requested, so that no restart requests it twice. */
+  jobId: id(),
+  drain: json<Drain>().nullable(),
+  /** Why the drain has failed. */
+  failure: json<readonly Finding[]>(),
+  /** What it waits for, or what its owner should know. */
+  findings: json<readonly Finding[]>(),
+  isBroken: flag(),
+  version: count(),
+  createdAt: instant().indexed(),
+  grantedAt: instant().nullable(),
+  /** From then on it is overdue, which is an incident and permits nothing. */
+  dueAt: instant(),
+  endedAt: instant().nullable().indexed(),
+});
+export type RebootLock = Row<typeof RebootLock>;

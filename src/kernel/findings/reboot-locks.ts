@@ -1,0 +1,46 @@
+import type { Declarations } from './declaration.ts';
+
+const see = ['how-to/nodes.md#patch-a-cluster'];
+
+export const REBOOT_LOCKS = {
+  lock_held: {
+    message: (_subject: string, { node, owner }: { lockId: string; node: string; owner: string | null }) =>
+      `${node} is being patched${owner === null ? '' : ` by ${owner}`}, and has the reboot lock.`,
+    remedy:
+      'Wait until the lock is released. If its owner has given up, check that the node is back, and run `umpire locks break CLUSTER`.',
+    see,
+  },
+  lock_at_qnetd: {
+    message: () => 'A node of a cluster of this qnetd has the reboot lock, so the other may need the arbiter’s vote.',
+    remedy: 'Wait until the lock is released. `umpire locks` shows who has it.',
+    see,
+  },
+  lock_missing: {
+    message: () => 'Only a reboot lock starts this job.',
+    remedy: 'Take the lock with `umpire patch`, or with `POST /v1/reboot-locks`.',
+    see,
+  },
+  lock_of_another: {
+    refusal: () => 'Only the token that has taken this lock can release it, and it must name the same owner.',
+    remedy: 'Let its owner release it. If that has given up, check that the node is back, and break the lock.',
+    see,
+  },
+  arbiter_maintenance_near: {
+    message: (_subject: string, { from }: { from: string }) =>
+      `The arbiter has maintenance from ${from}. Without its vote, the cluster would stop while a node reboots.`,
+    remedy: 'Patch the cluster after that maintenance, or ask for a lock that is due before it.',
+    see,
+  },
+  lock_withdrawn: {
+    message: () => 'Its owner asked for the release before the lock was granted.',
+    remedy: 'Take the lock again when you want to patch the node.',
+    see,
+  },
+  lock_broken: {
+    message: (node: string) =>
+      `The lock was broken, so Umpire brings no guest back to ${node}, and does not end its maintenance mode.`,
+    remedy:
+      'When the node is back, run `ha-manager crm-command node-maintenance disable NODE` on it if it is in maintenance mode. Move back or start the guests in the lock’s `moved` and `stopped`.',
+    see,
+  },
+} satisfies Declarations;

@@ -1,0 +1,109 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { RequestJob } from '../changes/engine/plan/request-job.ts';
+import { JobEnds } from '../changes/engine/records/job-ends.ts';
+import type { Job } from '../changes/engine/records/job.entity.ts';
+import { JobsStore } from '../changes/engine/records/jobs.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { ChangeLock } from '../inventory/reboot-locks/change-lock.ts';
+import type { RebootLock } from '../inventory/reboot-locks/reboot-lock.entity.ts';
+import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
+import { broken, type LockChange } from '../inventory/reboot-locks/rules/states.ts';
+import { THE_SERVICE } from '../kernel/actor.ts';
+import { theServiceAsCaller } from '../kernel/caller.ts';
+import type { Finding } from '../kernel/finding.ts';
+import { Refusal } from '../kernel/refusal.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import type { Clock, Instant } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { Loops, type Repeat } from '../platform/clock/loops.ts';
+import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { Database } from '../platform/database/database.ts';
+import { VotesStore } from '../votes/store/votes.store.ts';
+import { nextFor } from './rules/next.ts';
+
+/** A plan waits 25 s for a node that is down. */
+const AT_ONCE = 16;
+
+/** Requests the jobs that take a lock to its end. It decides nothing about hosts: their plans and steps do, on what they have just read. */
+@Injectable()
+export class ContinueLocks {
+  private readonly repeat: Repeat;
+  /** When this process last planned a job for each lock. */
+  private plannedAt = new Map<string, Instant>();
+
+  constructor(
+    private readonly database: Database,
+    private readonly locks: RebootLocksStore,
+    private readonly changeLock: ChangeLock,
+    private readonly clusters: ClustersStore,
+    private readonly votes: VotesStore,
+    private readonly jobs: JobsStore,
+    private readonly requestJob: RequestJob,
+    @Inject(CLOCK) private readonly clock: Clock,
+    ends: JobEnds,
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('continue-locks', async () => {
+      const held = await this.locks.held(this.database.read);
+      this.plannedAt = new Map([...this.plannedAt].filter(([id]) => held.some((lock) => lock.id === id)));
+      await this.repeat.each(held, AT_ONCE, (lock) => this.run(lock).catch(unlessOvertaken));
+    });
+    ends.listen(({ kind }) => {
+      if (kind === 'drain-node') this.wake();
+    });
+  }
+
+  wake(): void {
+    void this.repeat.wake();
+  }
+
+  private async run(lock: RebootLock): Promise<void> {
+    const session = this.database.read;
+    const cluster = await this.clusters.find(session, EVERYTHING, lock.clusterId);
+    if (!cluster) return this.change(lock, broken(lock));
+    const job = await this.jobs.find(session, EVERYTHING, lock.jobId);
+    const now = this.clock.now();
+    const isPeerDown = await this.isPeerDown(cluster, lock);
+    const next = nextFor(lock, { job, isPeerDown, plannedAt: this.plannedAt.get(lock.id) }, now);
+    if (next === 'undo') return this.change(lock, { state: 'returning', failure: findingsOf(job) });
+    if (next === 'wait-for-person') return this.show(lock, findingsOf(job));
+    if (next === 'wait') return;
+    this.plannedAt.set(lock.id, now);
+    await this.requestReturn(lock, next === 'end-maintenance');
+  }
+
+  private async requestReturn(lock: RebootLock, peerIsDown: boolean): Promise<void> {
+    const { clusterId, nodeId, askedBy } = lock;
+    const caller = theServiceAsCaller(randomUUIDv7(), askedBy.actor);
+    const request = { kind: 'return-node', clusterId, options: { node: nodeId, peerIsDown }, dryRun: false } as const;
+    try {
+      const { job, steps, store } = await this.requestJob.withoutStoring(caller, request);
+      await store(job, steps, (tx) => this.changeLock.run(tx, THE_SERVICE, lock, { jobId: job.id, findings: [] }));
+    } catch (thrown) {
+      if (!(thrown instanceof Refusal)) throw thrown;
+      await this.show(lock, thrown.findings.length > 0 ? thrown.findings : [thrown.asFinding(lock.nodeName)]);
+    }
+  }
+
+  /** Only a reason to look: the plan of the job checks it. */
+  private async isPeerDown({ id, nodes }: ClusterWithNodes, { nodeId }: RebootLock): Promise<boolean> {
+    const peers = nodes.filter((node) => node.id !== nodeId).map(({ address }) => address);
+    const vote = await this.votes.findState(this.database.read, EVERYTHING, id);
+    return (vote?.findings ?? []).some(({ code, subject }) => code === 'node_offline' && peers.includes(subject));
+  }
+
+  private async show(lock: RebootLock, findings: readonly Finding[]): Promise<void> {
+    if (JSON.stringify(findings) !== JSON.stringify(lock.findings)) await this.change(lock, { findings });
+  }
+
+  private async change(lock: RebootLock, change: LockChange): Promise<void> {
+    await this.database.write((tx) => this.changeLock.run(tx, THE_SERVICE, lock, change));
+  }
+}
+
+const findingsOf = (job: Job | null): Finding[] => (job?.finding ? [job.finding] : []);
+
+/** Its owner, a job or another process has changed the lock meanwhile. The next round reads it again. */
+const unlessOvertaken = (thrown: unknown): void => {
+  if (!(thrown instanceof Refusal)) throw thrown;
+};
