@@ -632,6 +632,26 @@ export const operationsOn = (connection: Connection) => ({
     preview: (body: T.NewOnboarding = {}, options?: CallOptions) =>
       connection.json<T.OnboardingPreview>('POST', '/v1/onboardings/preview', { ...options, body }),
   },
+  rebootLocks: {
+    /** Break a reboot lock. Ends it without evidence, and changes no host. Make sure first that its owner will not reboot the node any more. Needs the scope `operate`. */
+    break: (id: Ref, options?: CallOptions) =>
+      connection.json<T.RebootLock>('POST', '/v1/reboot-locks/{id}/break', { ...options, refs: [id] }),
+    /** Take the reboot lock for a node. Umpire drains the node. Wait for `granted` before you upgrade or reboot it. Its owner can repeat the request: once the lock is granted, that reads the hosts again, and is refused if the node must not go now. Needs the scope `operate`. */
+    create: (body: T.NewRebootLock, options?: CallOptions) =>
+      connection.json<T.Plan | T.RebootLock>('POST', '/v1/reboot-locks', { ...options, body }),
+    /** Get a reboot lock. No host is contacted. Needs the scope `read`. */
+    get: (id: Ref, options?: CallOptions) =>
+      connection.json<T.RebootLock>('GET', '/v1/reboot-locks/{id}', { ...options, refs: [id] }),
+    /** List reboot locks. Includes those that have ended. Needs the scope `read`. */
+    list: (query?: T.RebootLocksListData['query'], options?: CallOptions) =>
+      connection.json<T.RebootLockPage>('GET', '/v1/reboot-locks', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.RebootLocksListData['query'], options?: CallOptions) =>
+      connection.all<T.RebootLockPage['items'][number]>('/v1/reboot-locks', { ...options, query }),
+    /** Ask for the release of a reboot lock. Umpire waits for the node, ends its maintenance mode and brings its guests back. Only its owner can ask, and can repeat that. Needs the scope `operate`. */
+    release: (id: Ref, body: T.RebootLockRelease = {}, options?: CallOptions) =>
+      connection.json<T.RebootLock>('POST', '/v1/reboot-locks/{id}/release', { ...options, refs: [id], body }),
+  },
   refusedSubjects: {
     /** Block a user of the identity provider. Takes effect at once, even if the user's token is still valid. Needs the scope `admin`. */
     create: (body: T.NewRefusedSubject, options?: CallOptions) =>

@@ -4,6 +4,7 @@ import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
 import { ChangeLock } from '../inventory/reboot-locks/change-lock.ts';
 import type { RebootLock } from '../inventory/reboot-locks/reboot-lock.entity.ts';
 import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
@@ -87,7 +88,7 @@ export class ContinueLocks {
 
   /** Only a reason to look: the plan of the job checks it. */
   private async isPeerDown({ id, nodes }: ClusterWithNodes, { nodeId }: RebootLock): Promise<boolean> {
-    const peers = nodes.filter((node) => node.id !== nodeId).map(({ address }) => address);
+    const peers = nodes.filter((node) => node.id !== nodeId).map((node) => subjectOf(node, nodes));
     const vote = await this.votes.findState(this.database.read, EVERYTHING, id);
     return (vote?.findings ?? []).some(({ code, subject }) => code === 'node_offline' && peers.includes(subject));
   }

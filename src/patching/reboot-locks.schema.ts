@@ -23,7 +23,12 @@ export const newLock = z
       .max(1_000)
       .default([])
       .describe('The ids of guests that may be stopped if they cannot move. They are started again.'),
-    minutes: z.int().min(5).max(LONGEST_LOCK_MS / MINUTE_MS).default(60).describe('After this time, the lock is overdue. It never expires.'),
+    minutes: z
+      .int()
+      .min(5)
+      .max(LONGEST_LOCK_MS / MINUTE_MS)
+      .default(60)
+      .describe('After this time, the lock is overdue. It never expires.'),
     dryRun,
   })
   .meta({ id: 'NewRebootLock' });

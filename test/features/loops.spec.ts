@@ -41,6 +41,7 @@ const IN_WORKERS = {
   'send-audit-log': 2,
   'rotate-ssh-keys': 10,
   'revoke-deleted-nodes': 60,
+  'continue-locks': 5,
   'continue-removals': 5,
   'watch-backups': 60,
   'compare-restored-hosts': 10,

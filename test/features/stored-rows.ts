@@ -1,6 +1,8 @@
 import type { Certificate } from '../../src/certificates/certificate.entity.ts';
 import type { Job } from '../../src/changes/engine/records/job.entity.ts';
-import type { Instant } from '../../src/kernel/time.ts';
+import type { RebootLock } from '../../src/inventory/reboot-locks/reboot-lock.entity.ts';
+import { isHeld } from '../../src/inventory/reboot-locks/rules/states.ts';
+import { HOUR_MS, plus, type Instant } from '../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
 
 type With<Row, Needed extends keyof Row> = Pick<Row, Needed> & Partial<Row>;
@@ -23,6 +25,33 @@ export const jobRow = (now: Instant, job: With<Job, 'kind' | 'state' | 'clusterI
   endedAt: null,
   ...job,
 });
+
+/** A reboot lock that exists only in the database. It was taken by a token of the provider, and is due in an hour. */
+export const lockRow = (
+  now: Instant,
+  lock: With<RebootLock, 'customerId' | 'clusterId' | 'nodeId' | 'nodeName' | 'state'>,
+): RebootLock => {
+  const actor = { kind: 'token', tokenId: randomUUIDv7(), requestId: 'a', remoteAddress: '192.0.2.1' } as const;
+  return {
+    id: randomUUIDv7(),
+    heldClusterId: isHeld(lock.state) ? lock.clusterId : null,
+    askedBy: { actor, bearer: { id: actor.tokenId, lineage: [] }, scopes: ['operate'], customerId: null },
+    owner: null,
+    reboots: true,
+    mayStop: [],
+    jobId: randomUUIDv7(),
+    drain: null,
+    failure: [],
+    findings: [],
+    isBroken: false,
+    version: 1,
+    createdAt: now,
+    grantedAt: ['draining', 'failed'].includes(lock.state) ? null : now,
+    dueAt: plus(now, HOUR_MS),
+    endedAt: isHeld(lock.state) ? null : now,
+    ...lock,
+  };
+};
 
 type Holder = 'arbiterId' | 'clusterId' | 'nodeId' | 'purpose' | 'subject';
 

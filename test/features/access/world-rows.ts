@@ -6,6 +6,7 @@ import { GuestEvidenceRow, GuestState } from '../../../src/guests/guests.entity.
 import { reportIn } from '../../../src/guests/rules/evidence/read-report.ts';
 import { firstState, nextState } from '../../../src/guests/rules/next-state.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
+import { RebootLock } from '../../../src/inventory/reboot-locks/reboot-lock.entity.ts';
 import { InvitationLine, Tunnel } from '../../../src/inventory/tunnels/tunnel.entity.ts';
 import { DAY_MS, HOUR_MS, plus } from '../../../src/kernel/time.ts';
 import { Job, JobEvent, JobStep, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
@@ -17,7 +18,7 @@ import { Renewal } from '../../../src/renewal/renewal.entity.ts';
 import { Report, ReportPart } from '../../../src/reports/report.entity.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import type { TestApp } from '../app.ts';
-import { certificateRow, jobRow } from '../stored-rows.ts';
+import { certificateRow, jobRow, lockRow } from '../stored-rows.ts';
 import { putState, putTransition, takeForOnboarded } from '../vote-rows.ts';
 import { putAlert } from './world-alerts.ts';
 
@@ -47,6 +48,7 @@ export interface OwnRows {
   readonly reportId: string;
   readonly invitationId: string;
   readonly tunnelId: string;
+  readonly lockId: string;
 }
 
 /** Inserts the rows that the service would create: jobs, certificates, alerts and so on. */
@@ -71,6 +73,7 @@ export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> =>
     reportId: randomUUIDv7(),
     invitationId: randomUUIDv7(),
     tunnelId: randomUUIDv7(),
+    lockId: randomUUIDv7(),
   };
   await app.database.write(async (tx) => {
     await putJob(tx, app, whose, ids);
@@ -82,6 +85,18 @@ export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> =>
     await putReport(tx, app, whose, ids);
     await putTunnel(tx, app, whose, ids);
     await putGuest(tx, app, whose);
+    // One that is held would refuse every job.
+    const { customerId, clusterId, nodeId } = whose;
+    const lock = {
+      customerId,
+      clusterId,
+      nodeId,
+      id: ids.lockId,
+      jobId: ids.jobId,
+      nodeName: `${low}-1`,
+      state: 'released',
+    } as const;
+    await insertRows(tx, RebootLock, lockRow(app.clock.now(), lock));
     for (const channel of ['webhook', 'mail'] as const) await putDelivery(tx, app, whose, ids, channel);
   });
   return ids;

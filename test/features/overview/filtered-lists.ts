@@ -80,6 +80,7 @@ export const PERIODS: Readonly<Record<string, readonly [begin: string, end?: str
   '/v1/mail-recipients/{id}/deliveries': ['createdAt'],
   '/v1/maintenance-windows': ['from', 'to'],
   '/v1/onboardings': ['createdAt'],
+  '/v1/reboot-locks': ['createdAt', 'endedAt'],
   '/v1/reports': ['from', 'to'],
   '/v1/webhooks/{id}/deliveries': ['createdAt'],
 };

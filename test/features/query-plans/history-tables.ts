@@ -73,4 +73,11 @@ export const HISTORY_TABLES: readonly string[] = ENTITIES.map(({ tableName }) =>
 );
 
 /** Nearly all rows of their tables have these values. */
-export const COMMON_VALUES: readonly unknown[] = ['done', 'resolved', 'delivered', 'discarded', 'prove-arbiter'];
+export const COMMON_VALUES: readonly unknown[] = [
+  'done',
+  'resolved',
+  'delivered',
+  'discarded',
+  'prove-arbiter',
+  'released',
+];

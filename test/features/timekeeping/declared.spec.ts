@@ -45,6 +45,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'conformance/watch-conformance.ts': STORED,
   'create-app.ts': INTERVAL,
   'customer-removal/watch-removals.ts': INTERVAL,
+  'patching/continue-locks.ts': INTERVAL,
   'failover/refuse-old-hosts.ts': INTERVAL,
   'failover/run-tests.ts': COMPARED,
   'failover/test-arbiters.ts': INTERVAL,

@@ -13,7 +13,7 @@ const WITHOUT_ACCESS = {
     arbiter_tests proofs restores job_events transcript_entries job_archives`,
   state: 'vote_states instance_states guest_states alerts pending_alerts incidents sightings tickets',
   work: `jobs job_steps campaigns campaign_members rollovers renewals onboardings customer_removals leases watch_leases
-    check_requests`,
+    check_requests reboot_locks`,
   'sent only to a receiver on record': 'notices deliveries delivery_attempts paces sent_labels mail_usage',
   settings: 'customer_refs alert_rules renewal_policies rotation_schedules maintenance_windows',
   'of Umpire itself':

@@ -115,6 +115,8 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   ...same(['step write-config on pve-1'], 'Plan.outline'),
   ...same(['delete the cluster hansen-pve (019ab2c0-…)'], 'CustomerRemovalPlan.outline'),
   ...same('token', 'CustomerRemovalPlan.noun'),
+  ...same('patch night', 'RebootLock.owner'),
+  ...same([], 'RebootLock.moved', 'RebootLock.stopped'),
   ...same([], 'CustomerRemoval.leftOnHosts', 'CustomerRemoval.approvals', 'CustomerRemoval.findings'),
   ...same(['wave 1 with hansen-pve (3f9a6c01d2b84e57)'], 'Waves.outline'),
   ...same('3f9a6c01d2b84e57', 'serial', 'serials', 'keyId', 'Sealing.id', 'Rekeyed.id'),

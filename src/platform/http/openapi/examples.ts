@@ -107,6 +107,8 @@ const REQUESTS: Readonly<Record<string, object>> = {
   NewReportSchedule: { kind: 'availability', format: 'pdf', customerId, covers: 'month', cron: '0 6 1 * *', timeZone },
   NewRevocation: { reason: 'keyCompromise', now: true },
   NewRotationSchedule: { customerId, cron, timeZone, durationMinutes: 120, reason: 'Sunday nights only' },
+  NewRebootLock: { clusterId, node: 'pve-1', owner: 'patch night' },
+  RebootLockRelease: { owner: 'patch night' },
   NewScan: { address },
   NewSigner: { name: 'anna', publicKey: TEXTS['publicKey'] },
   RemoveCluster: { dryRun: true },

@@ -51,6 +51,8 @@ export const NOT_PRIVATE: Readonly<Record<string, RegExp>> = {
     /^\w+ \/v1\/(clusters|arbiters|jump-hosts|standby)(\/\{id\})? name$/,
   'who has access to the customer’s hosts, which its access report must say':
     /^\w+ \/v1\/(tokens|ssh-credentials(\/\{id\})?|restrictions\/signers) name$/,
+  'who patches the customer’s nodes, and one of them':
+    /^post \/v1\/reboot-locks( (node|owner)|\/\{id\}\/release owner)$/,
   'a key or a permit, which the customer’s nodes get': /^post \/v1\/restrictions\/\w+ (publicKey|text|signature)$/,
   'the number and link of a ticket about the customer, which it needs to ask about it':
     /^(patch \/v1\/(alerts|incidents)\/\{id\} ticket\.(system|id|url)|post \/v1\/webhooks\/\{id\}\/tickets (dedupKey|ticket\.(id|number|state|url)))$/,
