@@ -17,6 +17,7 @@ export const TASKS: Readonly<Record<string, Tasks>> = {
     notify: ['rule'],
     take: ['ticket', 'mute', 'resolve'],
     maintenance: [],
+    patch: ['locks'],
   },
   'Add, repair and remove clusters': {
     onboard: ['import', 'apply', 'export', 'tag'],
@@ -66,7 +67,7 @@ export const EVERYDAY: Readonly<Record<string, string>> = {
   'take CLUSTER': 'say that you are working on its incident',
   'mute CLUSTER 2h': 'send no updates about its incident for a while',
   'maintenance CLUSTER 30m': 'announce a reboot, and suppress its alerts',
-  'wait CLUSTER': 'wait until its vote is ok again',
+  'patch CLUSTER -- COMMAND': 'update and reboot its nodes, one at a time',
   'verify CLUSTER': 'check its vote on the nodes and on the arbiter',
   'onboard --customer NAME NODE': 'give a cluster its vote',
   'invite --customer NAME': 'the same, for a cluster behind a router',
@@ -88,6 +89,7 @@ const OTHERS = [
   'install',
   'jobs',
   'keys',
+  'locks',
   'login',
   'offboard',
   'report',
@@ -95,6 +97,7 @@ const OTHERS = [
   'set',
   'start-device',
   'ticket',
+  'wait',
   'window',
 ];
 

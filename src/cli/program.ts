@@ -22,11 +22,13 @@ import { addInvitations } from './commands/invitations.ts';
 import { addInvite } from './commands/invite.ts';
 import { addJobs } from './commands/jobs.ts';
 import { addProofs } from './commands/proofs.ts';
+import { addLocks } from './commands/locks.ts';
 import { addLogin } from './commands/login.ts';
 import { addMaintenance } from './commands/maintenance.ts';
 import { addNotify } from './commands/notify.ts';
 import { addOnboard } from './commands/onboard.ts';
 import { addOpen } from './commands/open.ts';
+import { addPatch } from './commands/patch.ts';
 import { addRecords } from './commands/records.ts';
 import { addRemove } from './commands/remove.ts';
 import { addRename } from './commands/rename.ts';
@@ -76,12 +78,14 @@ const ADDERS: readonly ((program: Command) => void)[] = [
   addInvite,
   addJobs,
   addLocal,
+  addLocks,
   addLogin,
   addLostKey,
   addMaintenance,
   addNotify,
   addOnboard,
   addOpen,
+  addPatch,
   addProofs,
   addRecords,
   addRemove,

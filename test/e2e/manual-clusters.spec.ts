@@ -56,8 +56,19 @@ describeManual('manual-clusters', 'server', (manual) => {
     expect(await reader.types('umpire maintenance list')).not.toContain('kernel update');
   });
 
-  it('says when the second node may be patched', async () => {
-    await manual.reader.follows('nodes', 'umpire wait');
+  it('patches a cluster', async () => {
+    const { reader } = manual;
+    // The lab has no updates and no Ansible, and its hosts cannot reboot themselves.
+    const withoutReboot = (beginning: string): string =>
+      reader.takes('nodes', beginning).replace(' -- ', ' --no-reboot --again -- ');
+    expect(await reader.follows('nodes', 'umpire patch --customer ACME --plan')).toContain('acme-pve (ACME): ready');
+    const bySsh = withoutReboot('umpire patch acme-pve')
+      .replace('ssh ', 'ssh -o StrictHostKeyChecking=accept-new ')
+      .replace(/"apt-get.*"/, 'hostname');
+    expect((await reader.types(bySsh)).match(/(?<=\] \| )pve-\d$/gm)?.toSorted()).toEqual(['pve-1', 'pve-2']);
+    const byAnsible = withoutReboot('umpire patch --customer ACME --yes').replace('ansible-playbook', 'echo');
+    expect((await reader.types(byAnsible)).match(/\| update\.yaml -i \S+, -e ansible_port=22$/gm)).toHaveLength(2);
+    expect(await reader.follows('nodes', 'umpire locks')).toContain('No reboot lock is held.');
   });
 
   it('reconciles a cluster, and takes a dead node out', async () => {

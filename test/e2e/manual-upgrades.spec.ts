@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest';
+import type { Running } from '../cli/user.ts';
+import type { LabHost } from '../lab/host.ts';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
 
 /* The lab has no mirror of another release, so the hosts only reboot where the pages upgrade them. */
 describeManual('manual-upgrades', 'arbiter', (manual) => {
   const voteSource = (): string => `${manual.lab.arbiter.address}:5410`;
 
-  it('upgrades a node', async () => {
+  it('upgrades the nodes', async () => {
     const { lab, reader } = manual;
     const node = lab.host('pve-2');
     await manual.linkCommand();
@@ -14,13 +16,17 @@ describeManual('manual-upgrades', 'arbiter', (manual) => {
     await reader.types(`umpire onboard --customer ACME root@${node.address}`);
 
     await reader.follows('upgrade-proxmox', 'umpire reconcile');
-    expect(await reader.follows('upgrade-proxmox', 'umpire what-if')).toContain('keeps quorum on pve-1');
-    await reader.follows('upgrade-proxmox', 'umpire maintenance');
-    await node.powerOff();
-    await expect.poll(() => reader.sees('umpire vote acme-pve'), PATIENTLY).toContain('2 of 3 votes');
-    await node.powerOn();
-    await reader.follows('upgrade-proxmox', 'umpire wait');
-    await reader.follows('upgrade-proxmox', 'umpire maintenance cancel');
+    const rebootInTurn = async (patch: Running, host: LabHost): Promise<void> => {
+      await patch.says(new RegExp(`${host.name}\\] Waiting until the node`));
+      await host.powerOff();
+      await expect.poll(() => reader.sees('umpire vote acme-pve'), PATIENTLY).toContain('2 of 3 votes');
+      await host.powerOn();
+    };
+    const printed = await reader.follows('upgrade-proxmox', 'umpire patch', {
+      replace: ['ssh root@', 'echo '],
+      meanwhile: (patch) => Promise.all(lab.cluster('pve').nodes.map((host) => rebootInTurn(patch, host))),
+    });
+    expect(printed).toContain('acme-pve (ACME): patched');
     expect(await manual.voteSourceOf('pve')).toBe(voteSource());
   });
 

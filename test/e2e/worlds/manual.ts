@@ -66,7 +66,7 @@ export const MANUAL: Worlds = {
     minutes: 7,
   },
   'manual-restrict': { clusters: [ACME_PVE], arbiter: 'fresh', otherHosts: ['server'], minutes: 4 },
-  'manual-upgrades': { clusters: [ACME_PVE], arbiter: 'fresh', minutes: 3 },
+  'manual-upgrades': { clusters: [ACME_PVE], arbiter: 'fresh', minutes: 5 },
   tutorial: { clusters: [ACME_PVE], arbiter: 'fresh', prepare: debianPackage, minutes: 2 },
   'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 3, isQuick: true },
   'one-server': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },

@@ -24,6 +24,7 @@ const LINES =
   notify $HOOK/refuses --format slack; notify list; notify test chat; notify test $HOOK; notify monthly-test chat on
   notify enable chat; notify remove new --yes; rule vote_lost on
   take $C; ticket $C psa:1; mute $C 1h; resolve $C; maintenance $C 1h; maintenance list; maintenance cancel $C
+  patch $C --plan; locks; locks release $C; locks break $C
   onboard $C --plan --no-ssh; import clusters.csv --check; export; apply fleet.yaml --plan; apply fleet.yaml --yes; apply broken.yaml
   add customer Other; invite --customer Other --no-wait; invitations; invitations keep; invitations revoke Other; tunnels; tunnels delete none
   tunnels replace-keys --status; tunnels move; reconcile $C; start-device $C; move $C --to north; keys; keys confirm $C; keys separate

@@ -19,6 +19,8 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'fleet.check',
     'fleet.export',
     'fleet.status',
+    'rebootLocks.create',
+    'rebootLocks.release',
     'votes.find',
     'votes.report',
     'webhooks.reportTicket',

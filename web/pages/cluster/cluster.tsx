@@ -28,6 +28,7 @@ import { GuestsSection } from './guests.tsx';
 import { History } from './history.tsx';
 import { Lines } from './lines.tsx';
 import { Nodes } from './nodes.tsx';
+import { HeldLock, useHeldLock } from './reboot-lock.tsx';
 import { AnnounceReboot } from './reboot.tsx';
 import { Seats } from './seats.tsx';
 import { Tunnels } from './tunnels.tsx';
@@ -110,6 +111,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
   });
   const condition = useCondition(id, vote);
   const windows = useOpenWindows(async () => (cluster ? windowsOf(cluster) : []), cluster?.arbiterId);
+  const lock = useHeldLock(id);
   if (!cluster || !vote || !condition) return <Waiting error={error} />;
   const isOnboarded = cluster.state === 'onboarded';
   return (
@@ -126,12 +128,13 @@ export const ClusterPage = ({ id }: { id: string }) => {
             {t('Plan the onboarding')}
           </Action>
         )}
-        {isOnboarded && windows.length === 0 && <AnnounceReboot cluster={cluster} vote={vote} />}
+        {isOnboarded && windows.length === 0 && !lock.value && <AnnounceReboot cluster={cluster} vote={vote} />}
         <Action needs="operate" run={() => chooseClusterChange(cluster, vote)}>
           {t('Plan a job…')}
         </Action>
       </Heading>
       <OpenWindows of={windows} subjectId={id} />
+      <HeldLock of={lock} />
       {cluster.restricted && <AccessWindows customerId={cluster.customerId} />}
       <div class="grid">
         <div>

@@ -1,0 +1,146 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { UmpireError, Unreachable, type Cluster, type Node, type RebootLock } from '../../../client/umpire.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
+import { EXIT, Stop } from '../exit.ts';
+import { pathOf, quoted } from '../find.ts';
+import { findingsText } from '../terminal/terminal.ts';
+import { duration } from '../terminal/text.ts';
+import { environmentFor, runCommand } from './operator-command.ts';
+import { usualOwner } from './own-locks.ts';
+import { isOnlyNotNow, requestFor, showsPatch, type Run } from './plan-patch.ts';
+
+/** What ssh exits with if it loses its connection, or gets none. */
+const SSH_DISCONNECTED = 255;
+/** Each request for a lock logs in to all nodes, so the pauses between refusals grow to this. */
+const LONGEST_PAUSE_MS = 30 * SECOND_MS;
+
+/** Takes one node through its lock. Whether the node may go, and whether it is back, is for the service to say. */
+export class NodePatch {
+  /** As last seen. */
+  private lock?: RebootLock;
+  private said = '';
+
+  constructor(
+    private readonly run: Run,
+    private readonly cluster: Cluster,
+    private readonly node: Node,
+  ) {}
+
+  say(text: string): void {
+    const prefix = `[${pathOf(this.cluster)} ${this.node.name ?? this.node.address}] `;
+    this.run.session.terminal.say(text.replace(/^/gm, () => prefix));
+  }
+
+  /** @returns false if another cluster has failed before this node got its lock */
+  async patch(): Promise<boolean> {
+    const first = await this.until(async () => (this.run.hasFailed ? null : this.request()));
+    if (!first) return false;
+    if (first.state === 'returning') {
+      const earlier = await this.awaitEndOf(first, 'Waiting for the end of the lock of an earlier run.');
+      if (earlier.isBroken) throw lost(earlier);
+      return showsPatch(this.run, earlier) || this.patch();
+    }
+    const drained = await this.awaitEndOf(first, 'Draining the node.');
+    if (drained.state === 'returning') await this.awaitEndOf(drained, 'Undoing the drain.');
+    await this.confirmGrant(first);
+    await this.runCommand();
+    const { owner, reboot: rebooted } = this.run.flags;
+    const asked = await this.until(async () => (this.lock = await this.locks.release(first, { owner, rebooted })));
+    const ended = await this.awaitEndOf(asked, 'Waiting until the node and its guests are back.');
+    if (!showsPatch(this.run, ended)) throw lost(ended);
+    this.say(['Patched, and the lock is released.', findingsText(ended.findings)].join('\n').trim());
+    return true;
+  }
+
+  /** What to do after a failure. */
+  get advice(): string {
+    const again = 'To continue, run the same command again.';
+    if (this.lock?.endedAt !== null) return again;
+    const { state, reboots } = this.lock;
+    const { owner } = this.run.flags;
+    const whose = owner === usualOwner() ? '' : ` --owner ${quoted(owner)}`;
+    const release = `umpire locks release ${quoted(pathOf(this.cluster))}${whose}`;
+    return [
+      `The node keeps its lock, which is ${state}. ${again}`,
+      ...(state === 'granted' ? [`If you finish the node yourself: ${release}`] : []),
+      ...(reboots ? [`If it has not rebooted, and you want its guests back: ${release} --no-reboot`] : []),
+    ].join('\n');
+  }
+
+  private get locks() {
+    return this.run.session.umpire.rebootLocks;
+  }
+
+  private async request(): Promise<RebootLock> {
+    return (this.lock = (await this.locks.create(requestFor(this.run, this.cluster, this.node))) as RebootLock);
+  }
+
+  /** The repeated request makes the service read the hosts again. It would take a new lock if this one had ended. */
+  private async confirmGrant({ id }: RebootLock): Promise<void> {
+    const lock = await this.until(async () => {
+      this.lock = await this.locks.get(id);
+      return this.lock.state === 'granted' ? this.request() : this.lock;
+    });
+    if (lock.id !== id || lock.state !== 'granted') throw lost(lock);
+    if (lock.findings.length > 0) this.say(findingsText(lock.findings));
+  }
+
+  private async runCommand(): Promise<void> {
+    const { command, flags, interruption } = this.run;
+    this.say('The lock is granted. Running your command.');
+    const say = flags.interactive ? null : (line: string) => this.say(`| ${line}`);
+    const end = await runCommand(command, environmentFor(this.cluster, this.node), say, interruption);
+    if (end === 0) return;
+    if (end !== SSH_DISCONNECTED || !flags.reboot)
+      throw new Stop(EXIT.no, 'command_failed', `Your command has failed with ${end}.`);
+    // The service releases the lock only after a reboot, so a failure of ssh cannot pass for one.
+    this.say(`Your command has ended with ${end}, as ssh does when a node reboots. If it has failed, press Ctrl-C.`);
+  }
+
+  /** Waits while the lock is draining or returning, whichever it is now. */
+  private async awaitEndOf({ id, state }: RebootLock, doing: string): Promise<RebootLock> {
+    return this.until(async () => {
+      const lock = (this.lock = await this.locks.get(id));
+      if (lock.state !== state || state === 'granted' || lock.endedAt !== null) return lock;
+      const { steps } = await this.run.session.umpire.jobs.get(lock.jobId);
+      const step = steps.find((one) => one.state === 'running');
+      this.progress([doing, step ? `${step.title}.` : findingsText(lock.findings)].join('\n').trim());
+      return undefined;
+    });
+  }
+
+  /** Asks until there is an answer. That outlasts a restart of Umpire, and a refusal that only means "not now". */
+  private async until<Answer>(ask: () => Promise<Answer | undefined>): Promise<Answer> {
+    const { interruption: signal, flags } = this.run;
+    const deadline = Date.now() + flags.timeout;
+    for (let refusals = 0; ;) {
+      signal.throwIfAborted();
+      try {
+        const answer = await ask();
+        if (answer !== undefined) return answer;
+      } catch (thrown) {
+        const isAway = thrown instanceof Unreachable || (thrown instanceof UmpireError && thrown.status >= 500);
+        if (isAway) this.progress('Umpire does not answer. Waiting for it.');
+        else if (thrown instanceof UmpireError && isOnlyNotNow(thrown.findings))
+          this.progress(`Not now. ${thrown.findings.find(({ severity }) => severity === 'error')?.message ?? ''}`);
+        else throw thrown;
+        refusals += isAway ? 0 : 1;
+      }
+      if (Date.now() >= deadline)
+        throw new Stop(EXIT.unknown, 'timeout', `Gave up after ${duration(flags.timeout)}. ${this.said}`);
+      await pause(Math.min(SECOND_MS * 2 ** refusals, LONGEST_PAUSE_MS), null, { signal });
+    }
+  }
+
+  private progress(text: string): void {
+    const known = this.said.split('\n');
+    const news = text.split('\n').filter((line) => !known.includes(line));
+    if (news.length > 0) this.say(news.join('\n'));
+    this.said = text;
+  }
+}
+
+const lost = ({ state, isBroken, findings }: RebootLock): Stop => {
+  const what = isBroken ? 'Somebody has broken the lock.' : `The lock is ${state}, and the node is not patched.`;
+  return new Stop(EXIT.no, 'lock_lost', `${what}\n${findingsText(findings)}`.trim(), findings);
+};

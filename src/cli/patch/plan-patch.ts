@@ -1,0 +1,91 @@
+import type { Cluster, Finding, Node, Plan, RebootLock } from '../../../client/umpire.ts';
+import { HOUR_MS } from '../../kernel/time.ts';
+import type { Session } from '../session.ts';
+
+export interface PatchFlags {
+  readonly customer?: string;
+  readonly tag?: string;
+  readonly plan?: true;
+  readonly reboot: boolean;
+  readonly mayStop?: number[];
+  readonly again?: true;
+  readonly atOnce: number;
+  readonly interactive?: true;
+  readonly timeout: number;
+  readonly overdueAfter: number;
+  readonly owner: string;
+}
+
+/** One run of `umpire patch`. */
+export interface Run {
+  readonly session: Session;
+  readonly flags: PatchFlags;
+  readonly command: readonly string[];
+  readonly tokenId: string;
+  /** Aborted by Ctrl-C. */
+  readonly interruption: AbortSignal;
+  /** After the first failure, no further node is begun. */
+  hasFailed: boolean;
+}
+
+/** Longer than a night, and shorter than the time until the next. */
+export const RECENT_HOURS = 12;
+
+const endsByItself = ({ code, params }: Finding): boolean =>
+  code === 'backup_running' || (code === 'change_in_progress' && params['reason'] !== 'frozen');
+
+export const isOnlyNotNow = (findings: readonly Finding[]): boolean => {
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  return errors.length > 0 && errors.every(endsByItself);
+};
+
+export const requestFor = ({ flags }: Run, cluster: Cluster, node: Node) => ({
+  clusterId: cluster.id,
+  node: node.id,
+  owner: flags.owner,
+  reboots: flags.reboot,
+  mayStop: flags.mayStop,
+  minutes: Math.ceil(flags.overdueAfter / 60_000),
+});
+
+/** A lock that was given up was released without the reboot. */
+export const showsPatch = ({ flags }: Run, { state, isBroken, reboots }: RebootLock): boolean =>
+  state === 'released' && !isBroken && (reboots || !flags.reboot);
+
+/** What the service's list of locks says is left to do. The node whose lock an earlier run has kept comes first. */
+export const workLeft = async (run: Run, cluster: Cluster): Promise<{ nodes: Node[]; held?: RebootLock }> => {
+  const from = new Date(Date.now() - RECENT_HOURS * HOUR_MS).toISOString();
+  const all = await Array.fromAsync(run.session.umpire.rebootLocks.all({ clusterId: cluster.id, from }));
+  const own = all.filter(({ tokenId, owner }) => tokenId === run.tokenId && owner === run.flags.owner);
+  const held = own.find(({ endedAt }) => endedAt === null);
+  const isLeft = ({ id }: Node): boolean => {
+    const latest = own.find(({ nodeId }) => nodeId === id);
+    return run.flags.again === true || !latest || !showsPatch(run, latest);
+  };
+  const isHeld = ({ id }: Node): number => Number(id === held?.nodeId);
+  return { nodes: cluster.nodes.filter(isLeft).toSorted((a, b) => isHeld(b) - isHeld(a)), held };
+};
+
+/** A row of the plan, and later of the result. */
+export interface ClusterPatch {
+  readonly cluster: Cluster;
+  readonly state: 'begun' | 'ready' | 'blocked' | 'patched' | 'failed' | 'not begun';
+  /** Those that are not patched yet. */
+  readonly nodes: readonly Node[];
+  readonly findings: readonly Finding[];
+}
+
+export const planPatch = async (run: Run, cluster: Cluster): Promise<ClusterPatch> => {
+  const { nodes, held } = await workLeft(run, cluster);
+  // While a lock is held, a dry run says only that.
+  if (held) return { cluster, state: 'begun', nodes, findings: held.findings };
+  const plans: Plan[] = [];
+  for (const node of nodes)
+    plans.push(
+      (await run.session.umpire.rebootLocks.create({ ...requestFor(run, cluster, node), dryRun: true })) as Plan,
+    );
+  const isBlocked = plans.some(({ allowed, findings }) => !allowed && !isOnlyNotNow(findings));
+  const distinct = new Map(plans.flatMap(({ findings }) => findings).map((one) => [one.subject + one.message, one]));
+  const state = nodes.length === 0 ? 'patched' : isBlocked ? 'blocked' : 'ready';
+  return { cluster, state, nodes, findings: [...distinct.values()] };
+};
