@@ -100,6 +100,7 @@ import { ClusterTags1764000130000 } from './1764000130000-cluster-tags.ts';
 import { PeriodIndexes1764000131000 } from './1764000131000-period-indexes.ts';
 import { EventLinks1764000134000 } from './1764000134000-event-links.ts';
 import { CustomerRemovals1764000137000 } from './1764000137000-customer-removals.ts';
+import { WhatWindowsAllow1764000140000 } from './1764000140000-what-windows-allow.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -205,4 +206,5 @@ export const MIGRATIONS = [
   PeriodIndexes1764000131000,
   EventLinks1764000134000,
   CustomerRemovals1764000137000,
+  WhatWindowsAllow1764000140000,
 ];

@@ -1992,6 +1992,14 @@ export type NewMaintenanceWindow = {
      * What work is planned, for readers of the history. No customer reads the provider’s.
      */
     reason: string;
+    /**
+     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down. False by default.
+     */
+    stopsCluster?: boolean;
+    /**
+     * Renewals may begin in it, whatever the schedules say. Otherwise routine ones wait for its end. False by default.
+     */
+    allowsRenewals?: boolean;
 };
 
 export type MaintenanceWindow = {
@@ -2020,6 +2028,14 @@ export type MaintenanceWindow = {
      * For a customer’s token, "Set by the provider" in place of the provider’s words.
      */
     reason: string;
+    /**
+     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down.
+     */
+    stopsCluster: boolean;
+    /**
+     * Renewals may begin in it, whatever the schedules say. Otherwise routine ones wait for its end.
+     */
+    allowsRenewals: boolean;
     /**
      * Set if Umpire has opened it, because this node is in HA’s maintenance mode.
      */

@@ -168,7 +168,9 @@ const EVENTS = [
     nodes: readonly string[];
     fingerprints: readonly string[];
   }>(),
-  events('maintenance.planned').with<Maintenance & { from: string; to: string }>(),
+  events('maintenance.planned').with<
+    Maintenance & { from: string; to: string; stopsCluster?: boolean; allowsRenewals?: boolean }
+  >(),
   events('maintenance.ended', 'maintenance.cancelled').with<Maintenance>(),
   events('freeze.set', 'freeze.released').with<{ reason: string }>(),
   events('backup.requested').with<Record<string, never>>(),

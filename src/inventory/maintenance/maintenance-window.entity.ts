@@ -13,6 +13,9 @@ export const MaintenanceWindowRow = table('maintenance_windows', {
   reason: text(),
   /** A customer's token has written the reason. */
   byCustomer: flag().nullable().optional(),
+  /** Only then does it excuse a lost quorum, and guests that are down. */
+  stopsCluster: flag().default(false),
+  allowsRenewals: flag().default(false),
   version: count(),
   createdAt: instant(),
   /** The name of the node for whose maintenance mode in HA Umpire has opened it. */

@@ -36,12 +36,14 @@ export class MaintenanceWindows {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.windows.find(tx, scope, id));
       if (before) return { ...before, isNew: true };
       const createdAt = this.clock.now();
-      const { reason } = asked;
+      const { reason, stopsCluster, allowsRenewals } = asked;
       const window: MaintenanceWindowRow = {
         id: caller.newResourceId ?? randomUUIDv7(),
         ...(await this.findSubject.run(tx, caller, asked)),
         ...periodOf(asked, createdAt),
         reason,
+        stopsCluster: stopsCluster ?? false,
+        allowsRenewals: allowsRenewals ?? false,
         ...authorIn(caller.scope),
         version: 1,
         createdAt,
@@ -51,8 +53,8 @@ export class MaintenanceWindows {
       return createOnce(tx, {
         noun: 'maintenance window',
         twins: () => this.windows.twinsOf(tx, window),
-        asked: { reason },
-        settingsOf: (twin) => ({ reason: reasonFor(caller.scope, twin) }),
+        asked: { reason, stopsCluster, allowsRenewals },
+        settingsOf: (twin) => ({ ...twin, reason: reasonFor(caller.scope, twin) }),
         insert: () => this.insert(tx, caller, window, asked),
       });
     });
@@ -60,8 +62,9 @@ export class MaintenanceWindows {
 
   private async insert(tx: Transaction, caller: Caller, window: MaintenanceWindowRow, { from, to }: NewWindow) {
     await this.windows.insert(tx, window);
-    const { id: windowId, customerId, clusterId, arbiterId, reason } = window;
-    const data = { windowId, clusterId, arbiterId, from, to, reason, ...authorIn(caller.scope) };
+    const { id: windowId, customerId, clusterId, arbiterId, reason, stopsCluster, allowsRenewals } = window;
+    const terms = { from, to, stopsCluster, allowsRenewals };
+    const data = { windowId, clusterId, arbiterId, ...terms, reason, ...authorIn(caller.scope) };
     await this.audit.record(tx, caller.actor, customerId, { kind: 'maintenance.planned', data });
     return window;
   }

@@ -13,6 +13,9 @@ export const subjects = { customerId: uuid.optional(), clusterId: uuid.optional(
 export const countSubjects = ({ customerId, clusterId, arbiterId }: Partial<Subject>): number =>
   [customerId, clusterId, arbiterId].filter((id) => id !== undefined).length;
 
+const STOPS = 'The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down.';
+const RENEWALS = 'Renewals may begin in it, whatever the schedules say. Otherwise routine ones wait for its end.';
+
 export const newWindow = z
   .strictObject({
     ...subjects,
@@ -24,6 +27,8 @@ export const newWindow = z
       .min(1)
       .max(500)
       .describe('What work is planned, for readers of the history. No customer reads the provider’s.'),
+    stopsCluster: z.boolean().optional().describe(`${STOPS} False by default.`),
+    allowsRenewals: z.boolean().optional().describe(`${RENEWALS} False by default.`),
   })
   .refine((body) => countSubjects(body) === 1, 'must name exactly one of customerId, clusterId and arbiterId')
   .meta({ id: 'NewMaintenanceWindow' });
@@ -46,6 +51,8 @@ export const windowSchema = resource('MaintenanceWindow', {
   from: time,
   to: time,
   reason: shownReason,
+  stopsCluster: z.boolean().describe(STOPS),
+  allowsRenewals: z.boolean().describe(RENEWALS),
   haNode: z.string().nullable().describe('Set if Umpire has opened it, because this node is in HA’s maintenance mode.'),
   version: z.int(),
   createdAt: time.describe('The maintenance window excuses only outages that began after this.'),

@@ -117,7 +117,8 @@ export class FollowHaMaintenance {
   ): Promise<void> {
     const id = randomUUIDv7();
     const about = { clusterId, arbiterId: null, reason: `${haNode} is in HA’s maintenance mode` };
-    await this.windows.insert(tx, { id, customerId, ...about, ...times, haNode, haRequest: 'followed', version: 1 });
+    const terms = { ...times, stopsCluster: false, allowsRenewals: false };
+    await this.windows.insert(tx, { id, customerId, ...about, ...terms, haNode, haRequest: 'followed', version: 1 });
     const data = { windowId: id, ...about, from: iso(times.from), to: iso(times.to) };
     await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'maintenance.planned', data });
   }
