@@ -5176,7 +5176,7 @@ export type NewWebhook = {
     /**
      * Default for the format `umpire`: `alert.*`, `report.ready` and `audit.damaged`, and the messages `report.failed` and `restore.digest`. Other formats get `incident.*` in place of `alert.*`, and pagers and ticket systems get no reports. All other events are sent only if you name them.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5225,7 +5225,7 @@ export type RepeatedWebhook = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5271,7 +5271,7 @@ export type WebhookWithSecret = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5325,7 +5325,7 @@ export type Webhook = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5359,7 +5359,7 @@ export type WebhookChange = {
     /**
      * null: `alert.*` or `incident.*`, `report.ready` and `audit.damaged`.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     state?: 'active' | 'disabled';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -5380,7 +5380,7 @@ export type Delivery = {
      * The `webhook-id` of the message, the same in every attempt.
      */
     noticeId: string;
-    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'report.failed' | 'restore.digest' | 'test';
+    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed' | 'report.failed' | 'restore.digest' | 'test';
     /**
      * Counts the notices for this receiver.
      */
@@ -5434,7 +5434,7 @@ export type NewMailRecipient = {
     /**
      * Default: `incident.*`, `report.ready` and `audit.damaged`. Others are sent only if you name them.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
     /**
      * Of mails about incidents. Default: English.
      */
@@ -5453,7 +5453,7 @@ export type MailRecipient = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     language: 'en' | 'fr' | 'de';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -6436,7 +6436,7 @@ export type Fleet = {
          * The name, a reference or the id of a customer.
          */
         customer?: string;
-        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
         enabled?: boolean;
         monthlyTest?: boolean;
     }>;
@@ -6693,7 +6693,7 @@ export type ExportedFleet = {
          * The name, a reference or the id of a customer.
          */
         customer?: string;
-        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
         enabled?: boolean;
         monthlyTest?: boolean;
     }>;
@@ -6946,18 +6946,21 @@ export type Event = {
     event: 'freeze';
     data: Freeze;
 } | {
+    event: 'reboot-lock';
+    data: RebootLock;
+} | {
     event: 'audit';
     data: AuditEvent;
 } | {
     event: 'changed';
     data: {
-        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'audit';
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'reboot-lock' | 'audit';
         id: string;
     };
 } | {
     event: 'deleted';
     data: {
-        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'audit';
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'reboot-lock' | 'audit';
         id: string;
     };
 } | {
@@ -7264,7 +7267,7 @@ export type TimelineEntry = {
         summary: string;
     };
     message?: {
-        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'report.failed' | 'restore.digest' | 'test';
+        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed' | 'report.failed' | 'restore.digest' | 'test';
         state: 'pending' | 'delivered' | 'failed' | 'cancelled';
         channel: 'webhook' | 'mail';
         /**
@@ -7334,6 +7337,10 @@ export type FleetStatus = {
      * Those that wait for a decision.
      */
     approvals: Array<Approval>;
+    /**
+     * Those that are held, oldest first. An overdue one also is an incident.
+     */
+    rebootLocks: Array<RebootLock>;
 };
 
 export type Trouble = {
@@ -7740,7 +7747,7 @@ export type Problem = {
     findings?: Array<Finding>;
 };
 
-export type WebhookMessage = AlertOpenedMessage | AlertUpdatedMessage | AlertResolvedMessage | IncidentOpenedMessage | IncidentUpdatedMessage | IncidentResolvedMessage | AuditEventsMessage | AuditCheckpointMessage | AuditDamagedMessage | ReportReadyMessage | JobEndedMessage | OnboardingDoneMessage | CampaignEndedMessage | CertificateRenewedMessage | ApprovalRequestedMessage | ReportFailedMessage | RestoreDigestMessage | TestMessage;
+export type WebhookMessage = AlertOpenedMessage | AlertUpdatedMessage | AlertResolvedMessage | IncidentOpenedMessage | IncidentUpdatedMessage | IncidentResolvedMessage | AuditEventsMessage | AuditCheckpointMessage | AuditDamagedMessage | ReportReadyMessage | JobEndedMessage | OnboardingDoneMessage | CampaignEndedMessage | CertificateRenewedMessage | ApprovalRequestedMessage | RebootLockChangedMessage | ReportFailedMessage | RestoreDigestMessage | TestMessage;
 
 export type AlertOpenedMessage = {
     type: 'alert.opened';
@@ -8240,6 +8247,60 @@ export type ApprovalRequestedMessage = {
         approvalId: string;
         kind: 'offboard' | 'retire-instance' | 'trust-ca' | 'distrust-ca' | 'rotation' | 'ca-rollover' | 'move' | 'forget' | 'waive-approvals' | 'restriction';
         expiresAt: string;
+        customer: {
+            id: string;
+            name: string;
+            externalRefs: Array<{
+                system: string;
+                id: string;
+            }>;
+        } | null;
+        cluster: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Always null for a webhook with a customer.
+         */
+        arbiter: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Paths in the API; `page` is a URL of the dashboard.
+         */
+        links: {
+            [key: string]: string;
+        };
+    };
+};
+
+export type RebootLockChangedMessage = {
+    type: 'reboot-lock.changed';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    /**
+     * One for each state of a lock, in order.
+     */
+    data: {
+        lockId: string;
+        nodeName: string;
+        /**
+         * Only in `granted` may the node be upgraded or rebooted. `returning` becomes `released`, or `failed` if nothing was granted. Until then, no other node gets the lock.
+         */
+        state: 'draining' | 'granted' | 'returning' | 'released' | 'failed';
+        owner: string | null;
+        /**
+         * A person has ended it, without evidence.
+         */
+        isBroken: boolean;
+        /**
+         * Why its drain has failed. The API has the whole finding.
+         */
+        findingCode: FindingCode | null;
         customer: {
             id: string;
             name: string;
@@ -9623,7 +9684,7 @@ export type EventsFollowData = {
     path?: never;
     query?: {
         /**
-         * Some of vote, cluster, customer, arbiter, job, alert, incident, approval, freeze, audit, separated by commas. By default all except audit.
+         * Some of vote, cluster, customer, arbiter, job, alert, incident, approval, freeze, reboot-lock, audit, separated by commas. By default all except audit.
          */
         types?: string;
         /**

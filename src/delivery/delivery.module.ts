@@ -5,6 +5,7 @@ import { CampaignsModule } from '../campaigns/campaigns.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { IncidentsModule } from '../incidents/incidents.module.ts';
 import { OnboardingsModule } from '../onboardings/onboardings.module.ts';
@@ -52,6 +53,7 @@ import { Webhooks } from './webhooks.ts';
   imports: [
     CustomersModule,
     ArbitersModule,
+    RebootLocksModule,
     ApprovalsModule,
     CertificatesModule,
     JobsModule,

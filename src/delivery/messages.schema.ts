@@ -6,6 +6,7 @@ import { incidentSchema } from '../incidents/incidents.schema.ts';
 import { APPROVED_KINDS } from '../kernel/approval.ts';
 import { capitalised } from '../kernel/capitalised.ts';
 import { NOTICE_EVENTS, type NoticeEvent } from '../kernel/notice.ts';
+import { lockSchema } from '../patching/reboot-locks.schema.ts';
 import { findingSchema, time, uuid } from '../platform/http/schemas.ts';
 
 /* The bodies that a webhook in the format `umpire` gets, for the API document. */
@@ -117,6 +118,14 @@ const DATA: Readonly<Record<NoticeEvent, z.ZodType>> = {
     })
     .describe('One for each new certificate of a `rotate` job that is done.'),
   'approval.requested': z.object({ approvalId: uuid, kind: z.enum(APPROVED_KINDS), expiresAt: time, ...about }),
+  'reboot-lock.changed': z
+    .object({
+      lockId: uuid,
+      ...lockSchema.pick({ nodeName: true, state: true, owner: true, isBroken: true }).shape,
+      findingCode: code.nullable().describe('Why its drain has failed. The API has the whole finding.'),
+      ...about,
+    })
+    .describe('One for each state of a lock, in order.'),
   'report.ready': z.object({
     ...report,
     fileName: z.string(),
@@ -138,6 +147,6 @@ const sequence = z.int().describe('Counts the messages to this receiver.');
 const messageOf = (event: NoticeEvent) =>
   z
     .object({ type: z.literal(event), timestamp: time, sequence, data: DATA[event] })
-    .meta({ id: `${event.split('.').map(capitalised).join('')}Message` });
+    .meta({ id: `${event.split(/[.-]/).map(capitalised).join('')}Message` });
 
 export const webhookMessage = z.union(NOTICE_EVENTS.map(messageOf)).meta({ id: 'WebhookMessage' });

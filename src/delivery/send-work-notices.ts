@@ -8,6 +8,7 @@ import { CertificatesStore } from '../certificates/certificates.store.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { ReadOnboarding } from '../onboardings/read-onboarding.ts';
@@ -19,6 +20,7 @@ import {
   campaignEnded,
   certificateRenewed,
   jobEnded,
+  lockChanged,
   noticeOfWork,
   onboardingDone,
   type WorkNews,
@@ -35,6 +37,7 @@ export class SendWorkNotices implements OnModuleInit {
     private readonly certificates: CertificatesStore,
     private readonly campaigns: CampaignsStore,
     private readonly approvals: ApprovalsStore,
+    private readonly locks: RebootLocksStore,
     private readonly names: SendAlertNotice,
     private readonly outbox: EnqueueNotice,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -57,6 +60,10 @@ export class SendWorkNotices implements OnModuleInit {
     if (kind === 'campaign.done' || kind === 'campaign.stopped' || kind === 'campaign.aborted') {
       const campaign = await this.campaigns.find(tx, EVERYTHING, data.campaignId);
       return campaign ? [campaignEnded(campaign)] : [];
+    }
+    if ('lockId' in data) {
+      const lock = await this.locks.find(tx, EVERYTHING, data.lockId);
+      return lock ? [lockChanged(lock)] : [];
     }
     if (kind !== 'approval.asked') return [];
     const approval = await this.approvals.find(tx, EVERYTHING, data.approvalId);

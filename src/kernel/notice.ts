@@ -7,6 +7,7 @@ export const WORK_EVENTS = [
   'campaign.ended',
   'certificate.renewed',
   'approval.requested',
+  'reboot-lock.changed',
 ] as const;
 export type WorkEvent = (typeof WORK_EVENTS)[number];
 

@@ -7,6 +7,7 @@ import { freezeSchema } from '../changes/freeze/freeze.schema.ts';
 import { jobSchema } from '../changes/engine/records/jobs.schema.ts';
 import { customerSchema } from '../customers/customers.schema.ts';
 import { arbiterSchema } from '../inventory/arbiters/arbiters.schema.ts';
+import { lockSchema } from '../patching/reboot-locks.schema.ts';
 import { uuid } from '../platform/http/schemas.ts';
 import { listedClusterSchema } from './cluster-list.schema.ts';
 import { THING_TYPES } from './rules/concerned.ts';
@@ -44,6 +45,7 @@ export const eventSchema = z
     event('incident', incidentSchema, 'An incident was opened, changed or resolved.'),
     event('approval', approvalSchema, 'An approval was requested or decided.'),
     event('freeze', freezeSchema, 'A change freeze began or ended.'),
+    event('reboot-lock', lockSchema, 'A reboot lock was taken, or its state has changed.'),
     event('audit', auditEventSchema, 'Any entry of the audit log.'),
     event(
       'changed',

@@ -22,6 +22,8 @@ import { presentCustomer } from '../customers/customers.schema.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { presentArbiter } from '../inventory/arbiters/arbiters.schema.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
+import { presentLock } from '../patching/reboot-locks.schema.ts';
 import { ChangesStore } from './changes.store.ts';
 import type { EventQuery } from './events.schema.ts';
 import { concernedBy, isDeletion, type Thing } from './rules/concerned.ts';
@@ -62,6 +64,7 @@ export class ReadThings {
     private readonly incidents: Incidents,
     private readonly approvals: ApprovalsStore,
     private readonly freezes: FreezeStore,
+    private readonly locks: RebootLocksStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -95,6 +98,10 @@ export class ReadThings {
       case 'approval': {
         const approval = await this.approvals.find(session, scope, id);
         return approval && presentApproval(scope, approval, this.clock.now());
+      }
+      case 'reboot-lock': {
+        const lock = await this.locks.find(session, scope, id);
+        return lock && presentLock(lock);
       }
       case 'freeze':
         return presentFreeze(await this.freezes.find(session), scope);

@@ -11,6 +11,7 @@ import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
 import { IncidentsModule } from '../incidents/incidents.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { NamesModule } from '../names/names.module.ts';
 import { OnboardingsModule } from '../onboardings/onboardings.module.ts';
 import { ExposureModule } from '../reports/exposure/exposure.module.ts';
@@ -50,6 +51,7 @@ import { TimelineStore } from './timeline/timeline.store.ts';
     CustomersModule,
     ArbitersModule,
     ClustersModule,
+    RebootLocksModule,
     NamesModule,
     AdviceModule,
     ApprovalsModule,

@@ -1,4 +1,5 @@
 import { withCustomerFirst, type Names } from '../../alerts/rules/notice.ts';
+import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Notice, WorkEvent } from '../../kernel/notice.ts';
 import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
@@ -18,6 +19,7 @@ export interface WorkNews extends Subject {
   readonly links: Readonly<Record<string, string>>;
   readonly page: string;
   readonly sentence: string;
+  readonly thread?: string;
 }
 
 interface Work {
@@ -94,13 +96,28 @@ export const approvalRequested = ({ id, kind, customerId, request, expiresAt }: 
   sentence: `A second person has to approve "${kind}": umpire approve ${id}`,
 });
 
+export const lockChanged = (lock: RebootLock): WorkNews => {
+  const { id: lockId, customerId, clusterId, nodeName, state, owner, isBroken, failure } = lock;
+  return {
+    customerId,
+    clusterId,
+    arbiterId: null,
+    event: 'reboot-lock.changed',
+    data: { lockId, nodeName, state, owner, isBroken, findingCode: failure[0]?.code ?? null },
+    links: { rebootLock: `/v1/reboot-locks/${lockId}` },
+    page: `/clusters/${clusterId}`,
+    sentence: `The reboot lock of ${nodeName} is ${isBroken ? 'broken' : state}.`,
+    thread: `reboot-lock:${lockId}`,
+  };
+};
+
 export const noticeOfWork = (news: WorkNews, names: Names, occurredAt: Instant): Notice => {
-  const { event, customerId, page, sentence, data, links } = news;
+  const { event, customerId, page, sentence, data, links, thread } = news;
   const contentWith = (shown: Names) => {
     const owner = shown.arbiter?.name ?? 'Umpire';
     const subject = shown.customer ? withCustomerFirst(sentence, shown) : `${owner}: ${sentence}`;
     return { data: { ...data, ...shown, links }, subject, text: subject };
   };
   const forCustomer = contentWith({ ...names, arbiter: null });
-  return { event, customerId, occurredAt, page, ...contentWith(names), forCustomer };
+  return { event, customerId, occurredAt, page, thread, ...contentWith(names), forCustomer };
 };

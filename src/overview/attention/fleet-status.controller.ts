@@ -6,6 +6,7 @@ import { incidentSchema } from '../../incidents/incidents.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { onboardingSchema } from '../../onboardings/onboardings.schema.ts';
 import { waitingCluster } from '../../onboardings/waiting/waiting.controller.ts';
+import { lockSchema } from '../../patching/reboot-locks.schema.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { findingSchema, resource, uuid } from '../../platform/http/schemas.ts';
 import { fleetSummarySchema, instanceSchema } from '../../reports/fleet/fleet.schema.ts';
@@ -34,6 +35,7 @@ const statusSchema = resource('FleetStatus', {
   invitations: z.array(onboardingSchema).describe('The recent onboardings by invitation that are unfinished.'),
   waiting: z.array(waitingCluster),
   approvals: z.array(approvalSchema).describe('Those that wait for a decision.'),
+  rebootLocks: z.array(lockSchema).describe('Those that are held, oldest first. An overdue one also is an incident.'),
 });
 
 @Controller('v1/fleet/status')

@@ -7,13 +7,15 @@ import { KEYS } from '../../diagnosis/rules/cause.ts';
 import { Readiness } from '../../health/readiness.ts';
 import { IncidentsStore } from '../../incidents/incidents.store.ts';
 import { Incidents } from '../../incidents/incidents.ts';
+import { RebootLocksStore } from '../../inventory/reboot-locks/reboot-locks.store.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { chunksOf } from '../../kernel/chunks.ts';
-import type { Scope } from '../../kernel/scope.ts';
+import { covers, type Scope } from '../../kernel/scope.ts';
 import { presentOnboarding } from '../../onboardings/onboardings.schema.ts';
 import { ReadOnboarding } from '../../onboardings/read-onboarding.ts';
 import { WaitingClusters } from '../../onboardings/waiting/waiting-clusters.ts';
 import { presentWaiting } from '../../onboardings/waiting/waiting.controller.ts';
+import { presentLock } from '../../patching/reboot-locks.schema.ts';
 import { Database } from '../../platform/database/database.ts';
 import { allPages } from '../../platform/database/page.ts';
 import { AnnouncedStore } from '../../reports/fleet/announced.store.ts';
@@ -38,6 +40,7 @@ export class MakeFleetStatus {
     private readonly onboardings: ReadOnboarding,
     private readonly waiting: WaitingClusters,
     private readonly approvals: ApprovalsStore,
+    private readonly locks: RebootLocksStore,
   ) {}
 
   async run(caller: Caller, withClusters: boolean) {
@@ -65,6 +68,7 @@ export class MakeFleetStatus {
     const approvals = await allPages((page) =>
       this.approvals.page(session, scope, { state: 'awaiting' }, fleet.at, page),
     );
+    const locks = (await this.locks.held(session)).filter(({ customerId }) => covers(scope, customerId));
     return {
       needsAttention: summary.needsAttention || notReady.length > 0,
       notReady,
@@ -79,6 +83,7 @@ export class MakeFleetStatus {
       invitations: (await this.onboardings.unfinishedInvitations(scope)).map((one) => presentOnboarding(one)),
       waiting: (await this.waiting.all(scope)).map(presentWaiting),
       approvals: approvals.map((approval) => presentApproval(scope, approval, fleet.at)),
+      rebootLocks: locks.toSorted((a, b) => a.createdAt - b.createdAt).map(presentLock),
     };
   }
 

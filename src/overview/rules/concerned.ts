@@ -8,6 +8,7 @@ export const THING_TYPES = [
   'incident',
   'approval',
   'freeze',
+  'reboot-lock',
 ] as const;
 
 export interface Thing {
@@ -29,6 +30,7 @@ const CONCERNED: Readonly<Record<string, readonly [Thing['type'], string]>> = {
   incident: ['incident', 'incidentId'],
   approval: ['approval', 'approvalId'],
   freeze: ['freeze', 'none'],
+  'reboot-lock': ['reboot-lock', 'lockId'],
 };
 
 /** What an audit event has changed, if the stream has events for it. */

@@ -46,6 +46,7 @@ const eventsField = (format: Webhook['format'] | 'mail', value?: readonly string
       'campaign.ended': t('A campaign ends'),
       'certificate.renewed': t('A certificate is renewed'),
       'approval.requested': t('An approval is requested'),
+      'reboot-lock.changed': t('A reboot lock changes its state'),
     },
     hint: getsAlerts
       ? t('If you choose none, it gets alerts and reports, and hears of a damaged audit log.')
