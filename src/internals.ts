@@ -27,3 +27,4 @@ export { Ssh2Connection } from './platform/ssh/ssh2-connection.ts';
 export { Ssh2Connector } from './platform/ssh/ssh2-connector.ts';
 export { WatchRenewals } from './renewal/watch-renewals.ts';
 export { PruneHistory } from './votes/store/prune-history.ts';
+export { RefreshNodes } from './votes/watch/refresh-nodes.ts';

@@ -567,7 +567,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.MailRecipient>('PATCH', '/v1/mail-recipients/{id}', { ...options, refs: [id], body }),
   },
   maintenanceWindows: {
-    /** Plan a maintenance window. Outages in it do not count against availability, and most alerts stay quiet. Needs the scope `operate`. */
+    /** Plan a maintenance window. Outages in it do not count against availability, and most alerts stay quiet. A lost quorum is excused only with `stopsCluster`. Needs the scope `operate`. */
     create: (body: T.NewMaintenanceWindow, options?: CallOptions) =>
       connection.json<T.MaintenanceWindow>('POST', '/v1/maintenance-windows', { ...options, body }),
     /** End or cancel a maintenance window. The part that has already passed stays in the history. Needs the scope `operate`. */
@@ -869,6 +869,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the vote of a cluster. The state is `ok` only if the nodes and the arbiter have both confirmed it recently. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Vote>('GET', '/v1/clusters/{id}/vote', { ...options, refs: [id] }),
+    /** Read the nodes, and get the vote. It takes up to ten seconds. Before a reboot, require the state `ok` and an empty `notReady`. Needs the scope `read`. */
+    getFresh: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Vote>('GET', '/v1/clusters/{id}/fresh-vote', { ...options, refs: [id] }),
     /** List the changes of a vote. Time in which Umpire was not watching appears as `unknown`, until the journals of the nodes tell what happened. Needs the scope `read`. */
     history: (id: Ref, query?: T.VotesHistoryData['query'], options?: CallOptions) =>
       connection.json<T.VoteChangePage>('GET', '/v1/clusters/{id}/vote-history', { ...options, refs: [id], query }),

@@ -2151,7 +2151,7 @@ export type Availability = {
         unknown: number;
     };
     /**
-     * How much of this time was covered by maintenance windows that were created before the interruption began. Always 0 for `present`.
+     * How much of this time was covered by maintenance windows that were created before the interruption began. A lost quorum needs one with `stopsCluster`. Always 0 for `present`.
      */
     maintenanceSeconds: {
         present: number;
@@ -4120,7 +4120,7 @@ export type Renewal = {
      */
     lastCallAt: string | null;
     /**
-     * schedule: for its schedule to open; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.
+     * schedule: for its schedule to open, or a maintenance window to end; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.
      */
     waitsFor: 'schedule' | 'back_off' | 'turn' | 'job' | null;
     /**
@@ -4547,6 +4547,10 @@ export type Vote = {
         fresh: boolean;
     }>;
     /**
+     * The nodes that are shutting down, still starting, or in HA’s maintenance mode. Even if the state is `ok`, reboot no other node.
+     */
+    notReady: Array<Finding>;
+    /**
      * The connection from each node to the arbiter over the last hour. A bad connection does not change the state.
      */
     lines: Array<Line>;
@@ -4879,6 +4883,9 @@ export type AlertRule = {
     about: Array<'cluster' | 'instance' | 'arbiter' | 'job' | 'service'>;
     why: string;
     remedy: string;
+    /**
+     * For a cluster or guests that have stopped, only in a window with `stopsCluster`.
+     */
     quietInMaintenance: boolean;
     enabled: boolean;
     severity: 'critical' | 'error' | 'warning' | 'info';
@@ -6302,6 +6309,8 @@ export type Fleet = {
         from: string;
         to: string;
         reason: string;
+        stopsCluster?: boolean;
+        allowsRenewals?: boolean;
     }>;
     webhooks?: Array<{
         name: string;
@@ -6559,6 +6568,8 @@ export type ExportedFleet = {
         from: string;
         to: string;
         reason: string;
+        stopsCluster?: boolean;
+        allowsRenewals?: boolean;
     }>;
     webhooks?: Array<{
         name: string;
@@ -6748,7 +6759,7 @@ export type VoteSummary = {
      */
     alertSeverity: 'critical' | 'error' | null;
     /**
-     * It stopped being ok in a maintenance window that is still open, so it needs no attention. Never with a lost quorum, two votes or an `alertSeverity`.
+     * It stopped being ok in a maintenance window that is still open, so it needs no attention. A lost quorum needs one with `stopsCluster`. Never with two votes or an `alertSeverity`.
      */
     isAnnounced: boolean;
 };
@@ -6876,7 +6887,7 @@ export type FoundVote = {
 
 export type MonitoringCheck = {
     /**
-     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     * A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.
      */
     status: 'critical' | 'warning' | 'unknown' | 'ok';
     /**
@@ -6887,7 +6898,7 @@ export type MonitoringCheck = {
 
 export type FleetCheck = {
     /**
-     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     * A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.
      */
     status: 'critical' | 'warning' | 'unknown' | 'ok';
     /**
@@ -6920,7 +6931,7 @@ export type ClusterCheck = {
      */
     customerName: string | null;
     /**
-     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     * A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.
      */
     status: 'critical' | 'warning' | 'unknown' | 'ok';
     /**
@@ -9152,6 +9163,10 @@ export type VotesWhatIfData = {
          * `now`: the failure comes on top of whatever is broken. `healthy`: assume that nothing is broken.
          */
         from?: 'now' | 'healthy';
+        /**
+         * true: read the nodes first, to see a shutdown that has just begun. That takes up to ten seconds.
+         */
+        refresh?: 'true' | 'false';
         /**
          * The nodes that fail, each by its node id, name, address or inventory id: `1,2` or `pve-1,pve-2`.
          */

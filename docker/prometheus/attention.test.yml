@@ -26,11 +26,16 @@ tests:
         values: '1x40'
       - series: 'umpire_fault_announced{instance="i",job="umpire",arbiter="a1",qnetd="5410",customer="N"}'
         values: '1x30 stale'
+      - series: 'umpire_vote_state{instance="i",job="umpire",customer="N",cluster="c3",arbiter="a1",cluster_id="3",state="lost",presence="absent"}'
+        values: '1x40'
+      - series: 'umpire_fault_announced{instance="i",job="umpire",customer="N",cluster="c3",arbiter="a1",cluster_id="3"}'
+        values: '1x30 stale'
       - series: 'umpire_ssh_failures_total{instance="i",job="umpire",code="ssh_connect_timeout"}'
         values: '0+40x40'
       - series: 'umpire_ssh_login_duration_seconds_count{instance="i",job="umpire",outcome="ok"}'
         values: '0+4x40'
     alert_rule_test:
+      - { eval_time: 30m, alertname: UmpireQuorumLost, exp_alerts: [] }
       - { eval_time: 30m, alertname: UmpireVoteAbsent, exp_alerts: [] }
       - { eval_time: 30m, alertname: UmpireClusterAtRisk, exp_alerts: [] }
       - { eval_time: 30m, alertname: UmpireClusterUnknown, exp_alerts: [] }
@@ -54,7 +59,7 @@ tests:
               summary: The arbiter a1 cannot be reached
               description: 'Umpire cannot reach its qnetd. GET /v1/fleet/summary has the reason; votes of its clusters are judged by their nodes alone.'
 
-  - name: A window hides no older fault, no lost quorum, and nothing of another cluster or of the arbiter
+  - name: A window hides no older fault, no stop that it did not announce, and nothing of another cluster or of the arbiter
     interval: 1m
     input_series:
       - series: 'umpire_vote_state{instance="i",job="umpire",customer="N",cluster="c1",arbiter="a1",cluster_id="1",state="at-risk",presence="degraded"}'

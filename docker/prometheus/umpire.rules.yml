@@ -1,7 +1,8 @@
 # Alert rules on Umpire's metrics about itself and the fleet; see docs/how-to/monitoring.md#prometheus-and-grafana. Umpire's own alerts (docs/reference/alert-rules.md) know
 # causes and tickets; these are an independent check, which also fires when Umpire itself is down.
 #
-# A fault that a maintenance window has announced fires no rule. A lost quorum always does, and so does a fault that is older than the window.
+# A fault that a maintenance window has announced fires no rule. A fault that is older than the window does, and so does a lost quorum,
+# unless the window says that the whole cluster stops.
 #
 # Every process reports the same fleet metrics, so the rules take their `max` first. A stale view never counts as healthy: such a
 # cluster has the state "unknown".
@@ -12,7 +13,7 @@ groups:
         expr: max without (instance, job, presence) (umpire_vote_state)
 
       - alert: UmpireQuorumLost
-        expr: umpire:vote_state{state="lost"} == 1
+        expr: umpire:vote_state{state="lost"} == 1 unless on (cluster_id) umpire_fault_announced
         for: 15s
         labels: { severity: critical }
         annotations:

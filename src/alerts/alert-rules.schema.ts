@@ -36,7 +36,9 @@ export const alertRuleSchema = resource('AlertRule', {
   about: z.array(z.enum(['cluster', 'instance', 'arbiter', 'job', 'service'])),
   why: z.string(),
   remedy: z.string(),
-  quietInMaintenance: z.boolean(),
+  quietInMaintenance: z
+    .boolean()
+    .describe('For a cluster or guests that have stopped, only in a window with `stopsCluster`.'),
   ...newRuleSettings.shape,
   source: z.enum(['default', 'everybody', 'customer']).describe('Where these settings come from.'),
   default: z.object(newRuleSettings.shape),

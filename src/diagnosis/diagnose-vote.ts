@@ -5,6 +5,8 @@ import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
 import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
+import { evidenceIn } from '../votes/rules/evidence.ts';
+import { unreadyNodes } from '../votes/rules/readiness.ts';
 import { evaluateLines } from '../votes/rules/lines/line.ts';
 import type { VoteState } from '../votes/rules/vote-state.ts';
 import { presentVote } from '../votes/serve/votes.schema.ts';
@@ -33,14 +35,21 @@ export class DiagnoseVote {
     if (cluster.state !== 'onboarded') {
       const found = await this.evaluate.stateOf(cluster, await this.watch.onRequest(cluster));
       const diagnosis = concernsAnyCluster(found.findings) ? await this.diagnose(cluster, found, scope) : null;
-      return { ...presentVote(found, null), lines: [], guests, diagnosis };
+      return { ...presentVote(found, null), notReady: [], lines: [], guests, diagnosis };
     }
-    const { vote } = await this.evaluate.run(cluster);
+    const { vote, views } = await this.evaluate.run(cluster);
     const known = await this.votes.findState(this.database.read, scope, cluster.id);
     // Views may have expired since the last judgement, so the state may differ from the stored one.
     const since = known?.state === vote.state ? known.since : null;
     const lines = evaluateLines(cluster.nodes, known?.lines);
-    return { ...presentVote(vote, since), lines, guests, diagnosis: await this.diagnose(cluster, vote, scope) };
+    const notReady = unreadyNodes(evidenceIn(views));
+    return {
+      ...presentVote(vote, since),
+      notReady,
+      lines,
+      guests,
+      diagnosis: await this.diagnose(cluster, vote, scope),
+    };
   }
 
   private async diagnose(cluster: ClusterWithNodes, vote: VoteState, scope: Scope): Promise<Diagnosis | null> {

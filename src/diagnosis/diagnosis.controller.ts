@@ -6,6 +6,7 @@ import { notFound } from '../kernel/refusal.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { idParam } from '../platform/http/schemas.ts';
+import { RefreshNodes } from '../votes/watch/refresh-nodes.ts';
 import { Assess } from './assess.ts';
 import { DiagnoseVote } from './diagnose-vote.ts';
 import { arbiterDiagnosisSchema, diagnosedVoteSchema, presentDiagnosis } from './diagnosis.schema.ts';
@@ -18,6 +19,7 @@ export class DiagnosisController {
     private readonly arbiters: ArbitersStore,
     private readonly votes: DiagnoseVote,
     private readonly assess: Assess,
+    private readonly nodes: RefreshNodes,
   ) {}
 
   @Get('clusters/:id/vote')
@@ -34,6 +36,20 @@ export class DiagnosisController {
   )
   async vote(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     return this.votes.of(scope, await this.clusters.require(this.database.read, scope, id));
+  }
+
+  @Get('clusters/:id/fresh-vote')
+  @Operation(
+    'votes.getFresh',
+    'Read the nodes, and get the vote',
+    'It takes up to ten seconds. Before a reboot, require the state `ok` and an empty `notReady`.',
+  )
+  @Requires('read')
+  @Answers(200, 'The vote as in `votes.get`, whose readings of the nodes may be a minute old.', diagnosedVoteSchema)
+  async freshVote(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    const cluster = await this.clusters.require(this.database.read, scope, id);
+    await this.nodes.run(cluster);
+    return this.votes.of(scope, cluster);
   }
 
   @Get('arbiters/:id/diagnosis')

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { guestsSchema, tallySchema } from '../guests/guests.schema.ts';
 import type { Scope } from '../kernel/scope.ts';
-import { actionSchema } from '../platform/http/schemas.ts';
+import { actionSchema, findingSchema } from '../platform/http/schemas.ts';
 import { linesSchema } from '../votes/serve/lines.schema.ts';
 import { whatIfSchema } from '../votes/serve/risk/what-if.schema.ts';
 import { voteSchema } from '../votes/serve/votes.schema.ts';
@@ -29,7 +29,16 @@ export const diagnosisSchema = z
 export const optionalDiagnosis = diagnosisSchema.nullable().describe('null if nothing is wrong.');
 
 export const diagnosedVoteSchema = voteSchema
-  .extend({ lines: linesSchema, diagnosis: optionalDiagnosis, guests: tallySchema })
+  .extend({
+    notReady: z
+      .array(findingSchema)
+      .describe(
+        'The nodes that are shutting down, still starting, or in HA’s maintenance mode. Even if the state is `ok`, reboot no other node.',
+      ),
+    lines: linesSchema,
+    diagnosis: optionalDiagnosis,
+    guests: tallySchema,
+  })
   .meta({ id: 'Vote' });
 
 export const whatIfWithGuestsSchema = whatIfSchema.extend({ guests: guestsSchema }).meta({ id: 'WhatIf' });

@@ -183,7 +183,9 @@ const compareWindows = (fleet: Comparison, file: Fleet, now: Instant): void => {
     (one) => `${one.clusterId ?? one.arbiterId ?? one.customerId} ${one.from} ${one.to}`,
   );
   const listed = new Set<string>();
-  fleet.each('maintenanceWindows', file.maintenanceWindows, ({ from, to, reason, ...subject }) => {
+  fleet.each('maintenanceWindows', file.maintenanceWindows, (entry) => {
+    const { from, to, reason, stopsCluster = false, allowsRenewals = false, ...subject } = entry;
+    const terms = { reason, stopsCluster, allowsRenewals };
     const { field, record } = fleet.subject(subject);
     const what = `maintenance window of ${subject.cluster ?? subject.arbiter ?? subject.customer} from ${from}`;
     const key = `${record?.id} ${parseInstant(from)} ${parseInstant(to)}`;
@@ -194,7 +196,7 @@ const compareWindows = (fleet: Comparison, file: Fleet, now: Instant): void => {
     const request = {
       needs: 'operate' as const,
       schema: newWindow,
-      body: () => ({ [field]: record?.id, from, to, reason }),
+      body: () => ({ [field]: record?.id, from, to, ...terms }),
       check: (body: NewWindow) => periodOf(body, now),
       send: async (body: NewWindow) => {
         if (present) await use.windows.end(caller, present.id, versionTag(present.version));
@@ -204,6 +206,6 @@ const compareWindows = (fleet: Comparison, file: Fleet, now: Instant): void => {
     if (!present) fleet.add(what, request);
     // A window can only be replaced, and one that has begun stays on record as it is.
     else if (present.from > now && !twin)
-      fleet.change(what, differences({ reason }, { reason: reasonFor(caller.scope, present) }), request);
+      fleet.change(what, differences(terms, { ...present, reason: reasonFor(caller.scope, present) }), request);
   });
 };

@@ -145,6 +145,8 @@ export const exportFleet = (state: FleetState, caller: Caller): object => {
       from: iso(window.from),
       to: iso(window.to),
       reason: reasonFor(caller.scope, window),
+      stopsCluster: window.stopsCluster || undefined,
+      allowsRenewals: window.allowsRenewals || undefined,
     })),
     webhooks: webhooksOf(state),
     renewalPolicies: unlessEmpty(sorted(policies, ({ certificates, customer = '' }) => `${certificates} ${customer}`)),

@@ -105,10 +105,14 @@ const fleet = entry({
     entry({ ...named, refs: list(reference).optional(), requiresApproval: flag.optional(), clusters: unique(cluster) }),
   ),
   maintenanceWindows: list(
-    entry({ ...subject, from: time, to: time, reason: text }).refine(
-      (window) => countSubjects(window) === 1,
-      'must name one customer, cluster or arbiter',
-    ),
+    entry({
+      ...subject,
+      from: time,
+      to: time,
+      reason: text,
+      stopsCluster: flag.optional(),
+      allowsRenewals: flag.optional(),
+    }).refine((window) => countSubjects(window) === 1, 'must name one customer, cluster or arbiter'),
   ).optional(),
   webhooks: unique(webhook),
   renewalPolicies: list(

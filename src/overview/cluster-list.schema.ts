@@ -67,7 +67,7 @@ const voteSummary = resource('VoteSummary', {
   isAnnounced: z
     .boolean()
     .describe(
-      'It stopped being ok in a maintenance window that is still open, so it needs no attention. Never with a lost quorum, two votes or an `alertSeverity`.',
+      'It stopped being ok in a maintenance window that is still open, so it needs no attention. A lost quorum needs one with `stopsCluster`. Never with two votes or an `alertSeverity`.',
     ),
 });
 

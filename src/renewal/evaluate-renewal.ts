@@ -119,7 +119,9 @@ export class EvaluateRenewal {
       hosts: new Map([[arbiter.id, arbiter.name]]),
       connected: new Map<string, null>(),
     };
-    const hours = await this.schedules.hoursOf(session, { arbiterId: arbiter.id, customerId: instance.customerId });
+    const served = await this.clusters.ofInstance(session, EVERYTHING, id);
+    const subject = { arbiterId: arbiter.id, customerId: instance.customerId };
+    const hours = await this.schedules.hoursOfQnetd(session, subject, served);
     return { inputs: await this.inputs(session, 'instance', id, target), hours, vote: '' };
   }
 

@@ -64,7 +64,7 @@ const renewalSchema = resource('Renewal', {
     .enum(['schedule', 'back_off', 'turn', 'job'])
     .nullable()
     .describe(
-      'schedule: for its schedule to open; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.',
+      'schedule: for its schedule to open, or a maintenance window to end; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.',
     ),
   readyAt: time.nullable().describe('The earliest time at which a rotation can be requested.'),
   failures: z.int().describe('Consecutive rotations that were refused or undone.'),

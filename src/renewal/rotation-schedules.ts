@@ -1,5 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
+import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
+import { appliesTo } from '../inventory/maintenance/rules/window.ts';
 import { FindSubject } from '../inventory/maintenance/find-subject.ts';
 import { MaintenanceStore } from '../inventory/maintenance/maintenance.store.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
@@ -99,7 +101,7 @@ export class RotationSchedules {
     });
   }
 
-  /** Schedules and maintenance windows together. For a cluster, its own and its customer's windows count, but not its arbiter's. */
+  /** Schedules and maintenance windows together. A cluster's own and its customer's windows can allow a renewal, but not its arbiter's. */
   async hoursOf(session: Session, subject: ScheduledTarget): Promise<Hours> {
     const now = this.clock.now();
     const isCluster = 'clusterId' in subject;
@@ -107,9 +109,19 @@ export class RotationSchedules {
     const windows = await this.windows.over(session, subject, { from: now, to: plus(now, AHEAD_MS) });
     return {
       schedules: schedules.flatMap(openHours),
-      // HA's maintenance mode is nobody's consent to a renewal, and no job runs during it.
-      windows: windows.filter(({ arbiterId, haNode }) => (arbiterId === null) === isCluster && haNode === null),
+      windows: windows.filter(({ arbiterId, allowsRenewals }) => allowsRenewals && (arbiterId === null) === isCluster),
+      otherWork: windows.filter(({ allowsRenewals }) => !allowsRenewals),
     };
+  }
+
+  /** A qnetd is restarted for its renewal, so it also waits for the work on each of its clusters. */
+  async hoursOfQnetd(session: Session, subject: ScheduledTarget, clusters: readonly Cluster[]): Promise<Hours> {
+    const { otherWork = [], ...hours } = await this.hoursOf(session, subject);
+    const open = await this.windows.openAt(session, this.clock.now());
+    const ofClusters = open.filter(
+      (window) => !window.allowsRenewals && clusters.some((one) => appliesTo(window, { ...one, clusterId: one.id })),
+    );
+    return { ...hours, otherWork: [...otherWork, ...ofClusters] };
   }
 
   requireOpening(asked: NewSchedule): void {

@@ -47,6 +47,7 @@ import { KeptConnections } from './read/kept-connections.ts';
 import { VotesStore } from './store/votes.store.ts';
 import { WatchClosely } from './watch/watch-closely.ts';
 import { WatchFreshness } from './watch/watch-freshness.ts';
+import { RefreshNodes } from './watch/refresh-nodes.ts';
 import { WatchRegistered } from './watch/watch-registered.ts';
 import { WatchVotes } from './watch/watch-votes.ts';
 import { WatchersStore } from './store/watchers/watchers.store.ts';
@@ -103,6 +104,7 @@ import { CheckNodes } from './watch/check-nodes.ts';
     CheckNodes,
     WatchVotes,
     WatchRegistered,
+    RefreshNodes,
     WatchClosely,
 
     WatchFreshness,
@@ -117,6 +119,7 @@ import { CheckNodes } from './watch/check-nodes.ts';
     Watchers,
     WatchVotes,
     WatchRegistered,
+    RefreshNodes,
     WatchClosely,
     VotesStore,
     ClusterEventsStore,

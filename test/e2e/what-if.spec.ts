@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { untilFormed } from '../lab/formation.ts';
 import { inSlice } from '../runner/slice.ts';
 import { OPTIONS, predictions, type Story } from './predictions.ts';
 import { describeWorld } from './world.ts';
@@ -17,10 +18,49 @@ const MORE_STORIES: readonly Story[] = [
   ],
 ];
 
+/** Like Proxmox VE's HA manager, it stops before corosync and sshd. */
+const STUCK_GUEST = `[Unit]
+After=corosync.service corosync-qdevice.service ssh.service
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/true
+ExecStop=/bin/sleep infinity
+TimeoutStopSec=infinity
+`;
+
 describeWorld('A prediction and the failure that follows it (invariant 35)', OPTIONS, (world) => {
   const { playAll, loseArbiter, umpire } = predictions(world);
 
   it('agree when the survivor has no device', () => playAll('duo', [[{ stopDevice: 1 }, { off: 2, survives: 0 }]]));
+
+  it('do not count on a node whose shutdown hangs, although it still votes', async () => {
+    const [leaving, peer] = [world().lab.host('duo-1'), world().lab.host('duo-2')];
+    const whatIf = () => umpire('what-if', 'duo', '--down', 'duo-2');
+    await leaving.writeFile('/run/systemd/system/stuck-guest.service', STUCK_GUEST);
+    await leaving.run('systemctl daemon-reload && systemctl start stuck-guest');
+    expect(await umpire('wait', 'duo')).toMatchObject({ exitCode: 0 });
+    await leaving.run('systemctl poweroff --no-block');
+    expect.soft(await whatIf()).toMatchObject({ exitCode: 1, out: expect.stringContaining('counted as down: duo-1') });
+    await umpire('verify', 'duo', '--detach');
+    const waits = await Promise.all(
+      ['ok', 'done'].map((goal) => umpire('wait', 'duo', '--for', goal, '--timeout', '5s')),
+    );
+    expect
+      .soft(waits)
+      .toMatchObject([{ exitCode: 3, err: expect.stringContaining('duo-1 is shutting down') }, { exitCode: 3 }]);
+    expect(await umpire('vote', 'duo')).toMatchObject({ exitCode: 0 });
+    // Without Proxmox VE, a shutdown ends sshd and its sessions at once.
+    await leaving.run('systemctl kill -s KILL ssh');
+    await expect
+      .poll(whatIf, { timeout: 30_000 })
+      .toMatchObject({ exitCode: 3, out: expect.stringContaining('whether a shutdown') });
+    await leaving.powerOff();
+    await leaving.powerOn();
+    await untilFormed([leaving, peer]);
+    expect(await umpire('wait', 'duo')).toMatchObject({ exitCode: 0 });
+    expect(await whatIf()).toMatchObject({ exitCode: 0 });
+  });
 
   it('agree in more states, healthy and damaged', { tags: ['thorough'], timeout: 1_800_000 }, () =>
     playAll('duo', inSlice(MORE_STORIES)),

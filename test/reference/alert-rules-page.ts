@@ -8,7 +8,7 @@ const rowOf = (rule: AlertRule): string[] => [
   rule.severity,
   after(rule.afterSeconds),
   after(rule.resolveAfterSeconds),
-  rule.quietInMaintenance ? 'yes' : 'no',
+  rule.quietInMaintenance ? (rule.traits.includes('aboutStop') ? 'with `--whole-cluster`' : 'yes') : 'no',
   `**${rule.title}.** ${rule.why}`,
 ];
 

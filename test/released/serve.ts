@@ -21,7 +21,7 @@ const importUnbundled = async (): Promise<Pick<Internals, 'createApp' | 'readCon
   return { ...(await import(built('create-app.js'))), ...(await import(built('platform/config/config.js'))) };
 };
 
-const { createApp, readConfig, Loops } = existsSync(built('internals.js'))
+const { createApp, readConfig, Loops, RefreshNodes } = existsSync(built('internals.js'))
   ? ((await import(built('internals.js'))) as Internals)
   : await importUnbundled();
 
@@ -44,6 +44,8 @@ const umpire = await createApp(
   { ...read.config, backups: null, role: eventsFile === undefined ? 'api' : 'all' },
   { clock: { now: () => now as Instant }, ...(eventsFile && { ssh: { connect: never, readHostKey: never } }) },
 );
+// `umpire what-if` has the nodes read first, but the recorded ones do not exist.
+if (RefreshNodes) umpire.app.get(RefreshNodes).run = () => Promise.resolve();
 await umpire.app.listen(socket);
 
 const ROUND = ['expire-views', 'evaluate-alerts', 'update-incidents', 'deliver-notices'] as const;

@@ -79,7 +79,13 @@ export class SimulatedFleet extends Fleet<Machine> {
     const wantsAll = args[0] === '--all';
     const [method = '', path = '', ...pairs] = args.slice(wantsAll ? 1 : 0);
     const fields = Object.fromEntries(pairs.map((pair) => pair.split('='))) as Record<string, string>;
-    if (method !== 'GET') return this.service.ask(method, path, fields);
+    if (method !== 'GET') {
+      // As in `umpire api`, a value after `:=` is JSON.
+      const body = Object.entries(fields).map(([name, text]) =>
+        name.endsWith(':') ? [name.slice(0, -1), JSON.parse(text) as unknown] : [name, text],
+      );
+      return this.service.ask(method, path, Object.fromEntries(body) as object);
+    }
     const query = new URLSearchParams({ ...fields, ...(wantsAll && { limit: '500' }) });
     return this.service.ask(method, `${path}?${query.toString()}`);
   }

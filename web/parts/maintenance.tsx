@@ -41,7 +41,9 @@ export const OpenWindows = ({ of: windows, subjectId }: { of: readonly Maintenan
         <strong>
           {t('Maintenance until {time}: {reason}.', { time: dayAndTime(window.to), reason: reasonOf(window) })}
         </strong>
-        {t('Until then, even lost quorum raises no alert.')}
+        {window.stopsCluster
+          ? t('Until then, even lost quorum raises no alert.')
+          : t('Lost quorum still raises an alert.')}
         {(window.clusterId ?? window.arbiterId) === subjectId && (
           <Action needs="operate" class="end" run={() => umpire.maintenanceWindows.delete(window)}>
             {t('End it')}

@@ -31,6 +31,7 @@ export const staleVote = ({ nodes }: Vote): Vote => ({
   arbiter: { vote: 'unknown' },
   sources: [],
   lines: [],
+  notReady: [],
 });
 
 export const staleWhatIf = (answer: WhatIf): WhatIf => ({

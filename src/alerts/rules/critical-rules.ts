@@ -46,7 +46,7 @@ export const CRITICAL_RULES = [
       'Bring back whatever is quickest: a node or the arbiter. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one.',
     cause: 'too_few_votes',
     meaning: 'stopped',
-    traits: ['aboutQuorum'],
+    traits: ['aboutQuorum', 'aboutStop'],
   },
   {
     name: 'vote_absent',

@@ -88,7 +88,7 @@ export const ERROR_RULES = [
     remedy: 'Bring the node back. Or make sure that it is powered off, and run the command in the finding.',
     cause: 'guests_frozen',
     meaning: 'guests_off',
-    traits: ['ownCause'],
+    traits: ['ownCause', 'aboutStop'],
   },
   {
     name: 'arbiter_unproven',
@@ -156,6 +156,6 @@ export const ERROR_RULES = [
     remedy: 'Run "umpire guests" for the likely reason, and "ha-manager status" on a node.',
     cause: 'guest_down',
     meaning: 'guest_stays_off',
-    traits: ['ownCause'],
+    traits: ['ownCause', 'aboutStop'],
   },
 ] as const;

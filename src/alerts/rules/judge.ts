@@ -1,6 +1,7 @@
 import { instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { findingsKey } from '../../kernel/finding.ts';
-import { countsFor, coversAt, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
+import { countsFor, coversAt, excusing, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
+import { isDark } from '../../votes/rules/split-brain.ts';
 import { ruleIs, type AlertSeverity } from './rule.ts';
 import type { RuleInForce } from './settings.ts';
 import type { Symptom } from './symptom.ts';
@@ -105,7 +106,7 @@ const judgeWaiting = (symptom: Symptom, pending: Pending | null, circumstances: 
   const dueAt = plus(since, afterSeconds * SECOND_MS);
   const wait: AlertChange | null = pending ? null : { kind: 'wait', since };
   if (now < dueAt) return { change: wait, next: dueAt };
-  const suppressed = suppressedUntil(since, circumstances);
+  const suppressed = suppressedUntil(symptom, since, circumstances);
   if (suppressed !== null) return { change: wait, next: suppressed };
   return just({ kind: 'open', since, essence: essenceOf(symptom, rule.severity, 0) });
 };
@@ -151,7 +152,7 @@ const whileBad = (symptom: Symptom, open: Open, circumstances: Circumstances): J
   const isNews = essence !== open.told;
   const mayNotifyAt = revealsCause(symptom, open) ? now : plus(open.toldAt, UPDATE_EVERY_MS);
   const isMuted = now < (open.mutedUntil ?? now);
-  const quietUntil = isMuted ? plus(now, SUPPRESSED_CHECK_MS) : suppressedUntil(open.since, circumstances);
+  const quietUntil = isMuted ? plus(now, SUPPRESSED_CHECK_MS) : suppressedUntil(symptom, open.since, circumstances);
   const notBefore = now < mayNotifyAt ? mayNotifyAt : quietUntil;
   const notify = isNews && notBefore === null;
   const hasChanged = essence !== open.essence || open.lastingSince === null || notify;
@@ -172,8 +173,9 @@ const keep = ({ clearedAt, lastingSince, recurrences, essence }: Open, change: P
 });
 
 /** When to check again a problem that maintenance suppresses; null if no window was planned before the problem began. */
-const suppressedUntil = (since: Instant, { rule, windows, now }: Circumstances): Instant | null => {
-  const suppressing = windows.filter((window) => countsFor(window, since) && coversAt(window, now));
+const suppressedUntil = (symptom: Symptom, since: Instant, { rule, windows, now }: Circumstances): Instant | null => {
+  const isStop = ruleIs(symptom.rule, 'aboutStop') || isDark(symptom);
+  const suppressing = excusing(windows, isStop).filter((window) => countsFor(window, since) && coversAt(window, now));
   if (!rule.quietInMaintenance || suppressing.length === 0) return null;
   return instant(Math.min(Math.max(...suppressing.map(({ to }) => to)), plus(now, SUPPRESSED_CHECK_MS)));
 };

@@ -22,6 +22,8 @@ export interface RuleSettings {
 export type RuleTrait =
   /** The cluster has stopped or has two votes, which always is an incident of its own. */
   | 'aboutQuorum'
+  /** The cluster or its guests have stopped, which only the window of a whole cluster's stop excuses. */
+  | 'aboutStop'
   /** It is not about the state of a vote or a qnetd, so no other cause is behind it. */
   | 'ownCause'
   /** It keeps the incident of a split brain open until a person resolves it. */

@@ -21,7 +21,7 @@ export const addCheck = (program: Command): void => {
     .command('check [cluster]')
     .summary('a plugin for Icinga, Checkmk and Nagios')
     .description(
-      'Checks the vote of one cluster, or all clusters. Exits with 0 for ok, 1 for at risk, 2 for lost, and 3 for unknown or any error. A fault that a maintenance window has announced is ok, but a lost quorum never is. Without the name of a cluster, it also exits with 1 during any other incident, such as an expired certificate or a full disk, unless it is muted, within its grace period, or about guests.',
+      'Checks the vote of one cluster, or all clusters. Exits with 0 for ok, 1 for at risk, 2 for lost, and 3 for unknown or any error. A fault that a maintenance window has announced is ok, a lost quorum only with --whole-cluster. Without the name of a cluster, it also exits with 1 during any other incident, such as an expired certificate or a full disk, unless it is muted, within its grace period, or about guests.',
     )
     .option('--arbiter <name>', 'all clusters on this arbiter')
     .option('--customer <name>', 'all clusters of this customer')

@@ -43,10 +43,21 @@ const beginning = (at: string | undefined, now: number): number => {
   return from;
 };
 
-const announce = async (session: Session, name: string, time: string, words: string[], at: string | undefined) => {
+interface Flags {
+  readonly at?: string;
+  readonly wholeCluster?: boolean;
+  readonly allowRenewals?: boolean;
+}
+
+const promiseOf = ({ stopsCluster }: MaintenanceWindow): string =>
+  stopsCluster
+    ? 'Even a lost quorum alerts nobody in that time, unless it lasts beyond the end.'
+    : 'A vote that fails in that time alerts nobody, unless it is still missing at the end. A lost quorum or a guest that stays down does: to announce those, add --whole-cluster.';
+
+const announce = async (session: Session, name: string, time: string, words: string[], flags: Flags) => {
   const ms = milliseconds(time);
   const now = await serviceNow(session);
-  const from = beginning(at, now);
+  const from = beginning(flags.at, now);
   const hit = await findSubject(session, name);
   const [earlier, warning] = await Promise.all([windowsOf(session, hit, now), warningFor(session, hit)]);
   const window = await session.umpire.maintenanceWindows.create({
@@ -54,10 +65,12 @@ const announce = async (session: Session, name: string, time: string, words: str
     from: new Date(from).toISOString(),
     to: new Date(from + ms).toISOString(),
     reason: words.join(' ') || 'Maintenance',
+    stopsCluster: flags.wholeCluster,
+    allowsRenewals: flags.allowRenewals,
   });
   const lines = [
     `Maintenance of ${subjectText(hit)} ${periodOf(window)}.`,
-    'A vote that fails in that time alerts nobody, unless it is still missing at the end.',
+    promiseOf(window),
     ...earlier.map((other) => `Also announced: ${periodOf(other)}, ${oneLine(other.reason)}`),
     ...warning,
     ...precautionFor(hit),
@@ -74,6 +87,9 @@ const windowsOf = async (session: Session, hit: Hit | null, now: number): Promis
   return all.filter((window) => !isOver(window)).toSorted((a, b) => Date.parse(a.from) - Date.parse(b.from));
 };
 
+const purposeOf = ({ reason, stopsCluster, allowsRenewals }: MaintenanceWindow): string =>
+  `${reason}${stopsCluster ? ' (whole cluster)' : ''}${allowsRenewals ? ' (allows renewals)' : ''}`;
+
 const list = async (session: Session, name: string | undefined): Promise<void> => {
   const hit = name === undefined ? null : await findSubject(session, name);
   const items = await windowsOf(session, hit, await serviceNow(session));
@@ -86,7 +102,7 @@ const list = async (session: Session, name: string | undefined): Promise<void> =
       to: ({ to }) => to,
       reason: ({ reason }) => reason,
     },
-    forPeople: { from: ({ from }) => localTime(from), to: ({ to }) => localTime(to) },
+    forPeople: { from: ({ from }) => localTime(from), to: ({ to }) => localTime(to), reason: purposeOf },
     none: 'No maintenance is announced.',
   });
 };
@@ -112,26 +128,30 @@ const cancel = async (session: Session, text: string): Promise<void> => {
   session.terminal.done(`Cancelled the maintenance of ${oneLine(nameOf(window))} ${periodOf(window)}.`, window);
 };
 
-const DESCRIPTION = `Announces work on a cluster, or on an arbiter or a customer with all its clusters. Votes that fail in that time raise no alert, and reports count the time as maintenance. Announce it first: it does not excuse what has already begun.
+const DESCRIPTION = `Announces work on a cluster, or on an arbiter or a customer with all its clusters. Votes that fail in that time raise no alert, and reports count the time as maintenance. A lost quorum or a guest that stays down is still reported, and routine renewals wait. Announce it first: it does not excuse what has already begun.
 Without a duration, it lists what is announced.`;
 
 const EXAMPLES = `
 Examples:
   umpire maintenance acme-pve 30m kernel update
-  umpire maintenance arbiter-1 2h new disks --at 22:00`;
+  umpire maintenance arbiter-1 2h new disks --at 22:00
+  umpire maintenance acme-pve 4h power is off --whole-cluster`;
 
 export const addMaintenance = (program: Command): void => {
   const maintenance = withCustomerFilter(program.command('maintenance [name] [duration] [reason...]'))
     .summary('announce a reboot or other work, and suppress its alerts')
     .description(DESCRIPTION)
     .option('--at <time>', 'when it begins, in your time zone: 22:00, or "2027-01-09 22:00"; by default now')
+    .option('--whole-cluster', 'all nodes stop: also excuse a lost quorum, and guests that stay down')
+    .option('--allow-renewals', 'let certificates be renewed in that time, whatever their hours')
     .addHelpText('after', EXAMPLES)
     .action(
-      action((session, name: string | undefined, time: string | undefined, words: string[], flags: { at?: string }) => {
+      action((session, name: string | undefined, time: string | undefined, words: string[], flags: Flags) => {
         if (time !== undefined && session.flags.customer !== undefined)
           throw wrongUsage('--customer only filters the list. To announce work, give the customer as the name.');
-        if (name !== undefined && time !== undefined) return announce(session, name, time, words, flags.at);
-        if (flags.at !== undefined) throw wrongUsage('Give a name and a duration, such as: acme-pve 30m');
+        if (name !== undefined && time !== undefined) return announce(session, name, time, words, flags);
+        if (flags.at !== undefined || flags.wholeCluster || flags.allowRenewals)
+          throw wrongUsage('Give a name and a duration, such as: acme-pve 30m');
         return list(session, name);
       }),
     );

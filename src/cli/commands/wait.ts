@@ -22,7 +22,11 @@ const CONDITIONS = {
   ok: async (session: Session, name: string) => {
     const cluster = await find(session, name, 'cluster');
     return async (): Promise<Look> => {
-      const json = await session.umpire.votes.get(cluster.id);
+      const last = await session.umpire.votes.get(cluster.id);
+      // The last reading may be from before a reboot that has just begun.
+      const json = last.state === 'ok' ? await session.umpire.votes.getFresh(cluster.id) : last;
+      if (json.state === 'ok' && json.notReady.length > 0)
+        return { text: json.notReady.map(({ message }) => message).join(' ') };
       const text = `${fullName(cluster)} is ${json.state.replace('-', ' ')}. ${json.diagnosis?.what ?? ''}`.trim();
       return { exitCode: json.state === 'ok' ? EXIT.yes : undefined, text, json };
     };
@@ -81,7 +85,7 @@ export const addWait = (program: Command): void => {
     .command('wait <name>')
     .summary('wait for a vote, a job or a safe moment')
     .description(
-      'Waits until a vote is ok, a job has ended, or an arbiter may be restarted. Exits with 3 if the time runs out.',
+      'Waits until a vote is ok, a job has ended, or an arbiter may be restarted. For the vote, no node may be shutting down, still starting, or in HA’s maintenance mode. Exits with 3 if the time runs out.',
     )
     .addOption(new Option('--for <condition>', 'what to wait for').choices(Object.keys(CONDITIONS)).default('ok'))
     .addOption(

@@ -68,6 +68,7 @@ const whatIf = async (
   await readGuestsNow(session, cluster);
   const answer = await session.umpire.votes.whatIf(cluster, {
     from: healthy ? 'healthy' : 'now',
+    refresh: healthy ? 'false' : 'true',
     down: failing.join(),
     arbiter: down.some(isArbiter) ? 'down' : 'up',
     partitions: split
@@ -103,7 +104,7 @@ export const addWhatIf = (program: Command): void => {
     .command('what-if <cluster>')
     .summary('what a failure would do')
     .description(
-      'Says which nodes would keep quorum, and why, starting from the cluster as it is now. On Proxmox VE, also lists the guests that would not restart. Exits with 1 if it would lose quorum, even in part, and with 3 if that is unknown.',
+      'Says which nodes would keep quorum, and why, starting from the cluster as it is now. A node that is shutting down counts as down. On Proxmox VE, also lists the guests that would not restart. Exits with 1 if it would lose quorum, even in part, and with 3 if that is unknown.',
     )
     .option('--down <hosts>', 'the nodes that fail, or "arbiter": pve-1,arbiter', several)
     .option('--split <sides>', 'the sides of a broken network: pve-1,pve-2/pve-3')

@@ -2,6 +2,24 @@
 # A node's own view of the vote. Changes nothing. Arguments: NONCE (see report.sh). A hung daemon blocks its tool forever.
 boot_and_uptime() { read -r id </proc/sys/kernel/random/boot_id && read -r up _ </proc/uptime && echo "$id $up"; }
 
+# systemd says "stopping" from the moment at which shutdown.target is queued (manager_state in its manager.c), whereas /run/nologin comes
+# only after all sessions have ended. Before that, logind may hold a shutdown back: for the last five minutes of one that is scheduled, or
+# for a program that delays it, such as unattended-upgrades.
+system_state() {
+  set -- /run/systemd/inhibit/*
+  if [ -e /run/systemd/shutdown/scheduled ] && [ -e /run/nologin ]; then
+    echo stopping
+  elif [ -e "$1" ] && [ "$(logind_prepares_shutdown)" = 'b true' ]; then
+    echo stopping
+  else
+    timeout -s KILL 2 systemctl is-system-running
+  fi
+}
+
+logind_prepares_shutdown() {
+  timeout -s KILL 1 busctl get-property org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager PreparingForShutdown
+}
+
 section quorum timeout -s KILL 3 corosync-quorumtool -s
 # shellcheck disable=SC2154
 case $code in 0 | 2) section voteSettings vote_settings ;; esac
@@ -31,6 +49,8 @@ section ownAddresses hostname -I
 if has_pve_cluster; then section pveStopped pve_cluster_is_stopped; fi
 if has_pve_cluster && ha_is_paused; then section haPause ha_pause; fi
 if [ -d /etc/pve/nodes ]; then section routers router_guests; fi
+system=$(system_state 2>/dev/null)
+case $system in running | degraded) ;; *) section systemState echo "$system" ;; esac
 section sshd sshd_stamp
 # A login from before the node was restricted does not go through the gate.
 if [ -z "${UMPIRE_GATE:-}" ] && [ -e /etc/umpire-gate/identity ]; then section ungated :; fi

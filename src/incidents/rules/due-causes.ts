@@ -1,6 +1,6 @@
-import { alertRule } from '../../alerts/rules/rule.ts';
+import { alertRule, ruleIs } from '../../alerts/rules/rule.ts';
 import { causeIs, isAboutQuorum, isAboutSite, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
-import { appliesTo, countsFor } from '../../inventory/maintenance/rules/window.ts';
+import { appliesTo, countsFor, excusing } from '../../inventory/maintenance/rules/window.ts';
 import type { Facts } from './facts.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf } from './grace-period.ts';
 import { isShown, lasts, runningTimers, SETTLING_MS, unheldTimers, type Sighting, type Timer } from './sighting.ts';
@@ -8,10 +8,15 @@ import { isShown, lasts, runningTimers, SETTLING_MS, unheldTimers, type Sighting
 /** What is known now about the cause of an incident. */
 export type CauseStatus = Assessment | 'over' | 'unknown';
 
+const isStop = ({ code }: Timer, sighting: Sighting): boolean =>
+  isAboutQuorum(sighting) || code === 'site_dark' || sighting.alerts.some(({ rule }) => ruleIs(rule, 'aboutStop'));
+
 /** For a lost quorum, the window must be older than the loss itself, and then covers all its faults. */
-export const isAnnounced = ({ since, isReported }: Timer, sighting: Sighting, { windows }: Facts): boolean =>
-  !isReported &&
-  windows.some((one) => appliesTo(one, sighting) && countsFor(one, isAboutQuorum(sighting) ? sighting.since : since)) &&
+export const isAnnounced = (timer: Timer, sighting: Sighting, { windows }: Facts): boolean =>
+  !timer.isReported &&
+  excusing(windows, isStop(timer, sighting)).some(
+    (one) => appliesTo(one, sighting) && countsFor(one, isAboutQuorum(sighting) ? sighting.since : timer.since),
+  ) &&
   sighting.alerts.every(({ rule }) => alertRule(rule).quietInMaintenance);
 
 /** By then, the hosts that answer have been read. Umpire's own downtime also ends the tunnels, so what it cannot see waits longer. */

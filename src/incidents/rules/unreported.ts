@@ -1,6 +1,6 @@
 import type { RuleInForce } from '../../alerts/rules/settings.ts';
 import { causeIs, KEYS } from '../../diagnosis/rules/cause.ts';
-import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
+import { countsFor, coveredMs, excusing, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import { MINUTE_MS, plus, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
 import { SKEW_MS } from '../../votes/rules/cadence.ts';
 import { overlap, type Span } from '../../votes/rules/events/spans.ts';
@@ -76,11 +76,11 @@ export const unreported = (
 };
 
 export const isInMaintenance = (
-  { from, fromLatest, to }: PastEvent,
+  { from, fromLatest, to, node }: PastEvent,
   windows: readonly MaintenanceWindow[],
 ): boolean => {
   const start = fromLatest ?? from;
-  const announced = windows.filter((window) => countsFor(window, start));
+  const announced = excusing(windows, node === null).filter((window) => countsFor(window, start));
   return announced.length > 0 && coveredMs(announced, start, to) >= to - start;
 };
 

@@ -19,7 +19,7 @@ export type ChecksQuery = z.output<typeof checksQuery>;
 export const checkSchema = resource('MonitoringCheck', {
   status: z
     .enum(WORST_FIRST)
-    .describe('A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.'),
+    .describe('A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.'),
   summary: z.string().describe('One line for people. It can contain names, so escape it.'),
 });
 

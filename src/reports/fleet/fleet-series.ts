@@ -63,7 +63,7 @@ export class FleetSeries {
   );
   readonly #announced = new GaugeFamily(
     'umpire_fault_announced',
-    '1 while the cluster or qnetd is not ok, and an open maintenance window had announced that, otherwise missing. Never with a lost quorum.',
+    '1 while the cluster or qnetd is not ok, and an open maintenance window had announced that, otherwise missing. A lost quorum needs a window that stops the whole cluster.',
   );
   readonly #owners = new GaugeFamily('umpire_qnetd_info', 'Always 1. The label customer says whose own qnetd it is.');
   readonly #arbiters = new GaugeFamily(

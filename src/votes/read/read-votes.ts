@@ -13,6 +13,7 @@ import {
   type InstancePlace,
 } from '../../corosync/qnetd/instance-place.ts';
 import type { Device } from '../rules/arithmetic.ts';
+import type { ClusterViews } from '../rules/views.ts';
 import type { VoteState } from '../rules/vote-state.ts';
 import { SECOND_MS, type Clock } from '../../kernel/time.ts';
 import { HostRefusal, type HostSession, type ReadOptions } from '../../inventory/hosts/host-session.ts';
@@ -137,7 +138,11 @@ export class ReadVotes {
    * Reads the arbiter and all nodes of a cluster at once.
    * @param device the device that the cluster should have; it may not be stored yet
    */
-  async readNow(cluster: ClusterWithNodes, { hostOf, qnetd }: ReadContext, device: Device): Promise<VoteState> {
+  async readNow(
+    cluster: ClusterWithNodes,
+    { hostOf, qnetd }: ReadContext,
+    device: Device,
+  ): Promise<VoteState & { views: ClusterViews }> {
     const { instanceId, arbiterId } = cluster;
     const asked = { source: sourceOf({ id: instanceId, arbiterId }), key: qnetd.key };
     const readings = await Promise.all([
@@ -145,7 +150,8 @@ export class ReadVotes {
       ...cluster.nodes.map(async (node) => (await this.probeNode(node, hostOf(node.id))).reading),
     ]);
     await this.readings.run(readings.flat());
-    return (await this.evaluate.run({ ...cluster, device })).vote;
+    const { vote, views } = await this.evaluate.run({ ...cluster, device });
+    return { ...vote, views };
   }
 
   private noteStamp(cluster: ClusterWithNodes, { id }: Node, { raw }: NewReading): void {

@@ -1,4 +1,4 @@
-import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
+import { countsFor, coveredMs, excusing, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import { plus, type Instant, type Period } from '../../kernel/time.ts';
 import { Interruptions, type Interruption, type Part } from './interruptions.ts';
 import type { Running } from './phases.ts';
@@ -43,8 +43,9 @@ export const withoutVoteMs = ({ withoutVote }: Pick<Availability, 'withoutVote'>
 const partOf = (stretch: Stretch, { period: { from, to }, windows }: AvailabilityQuestion): Part => {
   const begin = Math.max(stretch.from ?? from, from) as Instant;
   const end = Math.min(stretch.to ?? to, to) as Instant;
-  const { badSince } = stretch;
-  const counted = badSince === null ? [] : windows.filter((window) => countsFor(window, badSince));
+  const { badSince, state } = stretch;
+  const counted =
+    badSince === null ? [] : excusing(windows, state === 'lost').filter((window) => countsFor(window, badSince));
   return {
     stretch,
     lengthMs: Math.max(0, end - begin),

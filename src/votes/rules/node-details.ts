@@ -1,5 +1,6 @@
 import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
+import type { SystemState } from '../../corosync/facts/system-state.ts';
 import type { DeviceWait } from '../../kernel/findings/device-wait.ts';
 import type { StateFault } from '../../kernel/findings/state-directory.ts';
 import type { Obstacle } from '../../corosync/facts/obstacle.ts';
@@ -25,6 +26,8 @@ export interface NodeDetails {
   readonly haPause?: HaPause;
   /** The names of the nodes in HA's maintenance mode; missing if there is none. */
   readonly haMaintenance?: readonly string[];
+  /** Missing once it has booted, until it begins to shut down. */
+  readonly systemState?: SystemState;
   /** Only read if the device is not connected, or does not answer. */
   readonly lastAttempt?: LastAttempt;
   /** Only read while a node is absent. */

@@ -43,6 +43,10 @@ export const hasProbablyStopped = (vote: Found): boolean =>
   (has(vote, 'quorum_unproven') && has(vote, 'node_offline') && has(vote, 'arbiter_unreadable') && !isOutvoted(vote)) ||
   hasSilentLoneNode(vote);
 
+/** No node answers, and the arbiter has lost them all. That is what a cluster looks like whose nodes are all off. */
+export const isDark = (vote: Found): boolean =>
+  has(vote, 'no_fresh_node_view') && has(vote, 'cluster_absent_at_arbiter');
+
 /** The state `lost` also stands for two votes, and such a cluster is still running. */
 export const hasStopped = (vote: Found & { readonly state: State }): boolean =>
   vote.state === 'lost' && (has(vote, 'quorum_lost') || !hasTwoVotes(vote));

@@ -1,4 +1,5 @@
 import { fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
+import type { NodeId } from '../../kernel/names.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { expectedVotesOf } from './arithmetic.ts';
 import { nodesInWords, type Reason } from './device-vote.ts';
@@ -7,6 +8,7 @@ import { routerFindings, routersIn, routersLost } from './guest-routers.ts';
 import { lossesSurvived, type LossesSurvived } from './losses.ts';
 import { predict, problemsWith, type Failure, type Prediction } from './prediction.ts';
 import { presentSituation } from './present-situation.ts';
+import { leavingNodes, possiblyLeavingNodes } from './readiness.ts';
 import { withoutPushes } from './pushes.ts';
 import { healthySituation, isUnknown, lastListed, type Situation, type Unknown } from './situation.ts';
 import { isFresh, type ClusterViews } from './views.ts';
@@ -100,6 +102,31 @@ const answerFrom = (
   };
 };
 
+/** A node that is shutting down counts as down, although its vote is still there. An answer that needs one that may be is unknown. */
+const answerNow = (failure: Failure, views: ClusterViews): WhatIfAnswer => {
+  const evidence = evidenceIn(views);
+  const situation = presentSituation(evidence);
+  if (isUnknown(situation)) return answerFrom(situation, 'now', failure, views);
+  const { down = [] } = failure;
+  const isCounted = (id: NodeId): boolean => !situation.down.includes(id) && !down.includes(id);
+  const without = (ids: readonly NodeId[]): WhatIfAnswer =>
+    answerFrom(situation, 'now', { ...failure, down: [...down, ...ids] }, views);
+  const leaving = leavingNodes(evidence).filter(isCounted);
+  const doubtful = possiblyLeavingNodes(evidence).filter(isCounted);
+  const answer = without(leaving);
+  if (
+    answer.verdict === 'keeps-quorum' &&
+    doubtful.length > 0 &&
+    without([...leaving, ...doubtful]).verdict !== answer.verdict
+  ) {
+    const unknown = `Umpire cannot tell whether a shutdown has begun on ${nodesInWords(doubtful, situation.names)}.`;
+    return answerFrom({ unknown }, 'now', failure, views);
+  }
+  if (leaving.length === 0) return answer;
+  const text = `Shutting down, and so counted as down: ${nodesInWords(leaving, situation.names)}.`;
+  return { ...answer, reasons: [{ text, source: 'systemctl is-system-running' }, ...answer.reasons] };
+};
+
 const WORST_FIRST: readonly WhatIfAnswer['verdict'][] = ['loses-quorum', 'unknown', 'partly', 'keeps-quorum'];
 
 const isWorse = (a: WhatIfAnswer, b: WhatIfAnswer): boolean =>
@@ -118,8 +145,8 @@ export const answerWhatIf = (views: ClusterViews, from: StartingPoint, failure: 
   const start = from === 'healthy' ? healthy : presentSituation(evidenceIn(polledViews));
   const problems = problemsWith(failure, healthy, isUnknown(start) ? healthy.nodes : start.down);
   if (problems.length > 0) return fail(...problems);
-  const polled = answerFrom(start, from, failure, polledViews);
-  if (from === 'healthy') return succeed(polled);
-  const reported = answerFrom(presentSituation(evidenceIn(views)), from, failure, views);
+  if (from === 'healthy') return succeed(answerFrom(start, from, failure, polledViews));
+  const polled = answerNow(failure, polledViews);
+  const reported = answerNow(failure, views);
   return succeed(isWorse(reported, polled) ? reported : polled);
 };

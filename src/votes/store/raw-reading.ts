@@ -18,6 +18,7 @@ import { obstacleIn } from '../../corosync/facts/obstacle.ts';
 import { routerGuestsOf } from '../../corosync/facts/guests.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { stateFaultIn } from '../../corosync/facts/state-fault.ts';
+import { systemStateIn } from '../../corosync/facts/system-state.ts';
 import { answer, section, type Sections } from '../../corosync/facts/sections.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import type { ArbiterViewContent } from '../rules/instance-state.ts';
@@ -115,6 +116,7 @@ const detailsIn = (sections: Sections, quorum: ToolReading<QuorumStatus>): Every
     mayBeOutdated: mayBeOutdated(sections) || undefined,
     haPause: haPauseIn(sections) ?? undefined,
     haMaintenance: haMaintenance.length > 0 ? haMaintenance : undefined,
+    systemState: systemStateIn(sections),
     lastAttempt: lastAttemptIn(section(sections, 'rejected'), section(sections, 'handshake')) ?? undefined,
     departures: cleanDeparturesIn(section(sections, 'membershipLog')) ?? undefined,
     // The script asks this only of a corosync that has not lasted.

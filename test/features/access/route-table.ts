@@ -199,6 +199,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'patch /v1/clusters/{id}': operate(({ clusterId }) => `/v1/clusters/${clusterId}`, {
     body: () => ({ name: 'aurora-cluster' }),
   }),
+  'get /v1/clusters/{id}/fresh-vote': read(({ clusterId }) => `/v1/clusters/${clusterId}/fresh-vote`),
   'get /v1/clusters/{id}/vote': read(({ clusterId }) => `/v1/clusters/${clusterId}/vote`),
   'get /v1/cluster-events': read('/v1/cluster-events'),
   'get /v1/clusters/{id}/outages': read(({ clusterId }) => `/v1/clusters/${clusterId}/outages`),

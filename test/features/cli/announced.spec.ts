@@ -94,6 +94,23 @@ describe('a cluster that is not ok in a maintenance window', () => {
     expect(await shown()).toMatchObject(IN_TROUBLE);
   });
 
+  it('needs none without quorum if the whole cluster was to stop, but still with two votes', async () => {
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect((await user.run('maintenance', 'duo', '1h', '--whole-cluster')).out).toContain('Even a lost quorum');
+    expect((await user.run('maintenance', 'list')).out).toContain('Maintenance (whole cluster)');
+    app.clock.advance(1_000);
+    await app.vote(LOST);
+    expect(await shown()).toMatchObject(ANNOUNCED);
+    await app.vote({ ...LOST, findings: found('two_quorate_partitions') });
+    expect(await shown()).toMatchObject(IN_TROUBLE);
+  });
+
+  it('needs attention if all its nodes are off', async () => {
+    await announce();
+    await app.vote({ ...UNKNOWN, findings: found('no_fresh_node_view', 'cluster_absent_at_arbiter') });
+    expect(await shown()).toMatchObject({ ...IN_TROUBLE, exitCode: 3, check: { exitCode: 3 } });
+  });
+
   it('needs attention if it has an alert that no window silences', async () => {
     await announce();
     await app.vote({ ...AT_RISK, findings: found('client_not_verified') });

@@ -78,6 +78,18 @@ describe('the plan of a fleet file', () => {
     expect(maintenanceWindows?.filter(({ customer }) => customer === 'Dental')).toMatchObject([{ reason: 'Fans' }]);
   });
 
+  it('changes what a maintenance window that has not begun allows, and exports that', async () => {
+    await apply(app.admin, { maintenanceWindows: [window] });
+    const allowed = { stopsCluster: true, allowsRenewals: true };
+    const file = { maintenanceWindows: [{ ...window, ...allowed }] };
+    expect([await outline(file), await outline(file)]).toEqual([
+      [expect.stringContaining('stopsCluster: false → true')],
+      [],
+    ]);
+    const { maintenanceWindows } = await exported(app.admin);
+    expect(maintenanceWindows?.filter(({ customer }) => customer === 'Dental')).toMatchObject([allowed]);
+  });
+
   it('shows the values of a new policy and a new alert rule', async () => {
     const renewalPolicies = [{ certificates: 'client', customer: 'Dental', validityMinutes: 600 }];
     const alertRules = [{ rule: 'vote_lost', customer: 'Dental', afterSeconds: 90 }];

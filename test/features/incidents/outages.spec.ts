@@ -244,13 +244,14 @@ describe('what the nodes tell afterwards', () => {
   });
 
   it.each([
-    ['announced before', 0, 120, 0],
-    ['announced afterwards', 110, 120, 1],
-    ['too short', 0, 60, 1],
-  ])('treats maintenance that was %s like a live fault does', async (_, announced, until, count) => {
+    ['announced before', 0, 120, true, 0],
+    ['announced afterwards', 110, 120, true, 1],
+    ['too short', 0, 60, true, 1],
+    ['not for the whole cluster', 0, 120, false, 1],
+  ])('treats maintenance that was %s like a live fault does', async (_, announced, until, stopsCluster, count) => {
     await app.pass(120);
     const [createdAt, to] = [plus(begun, announced * SECOND_MS), plus(begun, until * SECOND_MS)];
-    await app.announce({ from: begun, to, createdAt });
+    await app.announce({ from: begun, to, createdAt, stopsCluster });
     await returns(...POWER_CUT);
     expect(messages()).toHaveLength(count);
   });

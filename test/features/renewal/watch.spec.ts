@@ -227,7 +227,7 @@ onEachDatabase('automatic renewal', (start) => {
     expect(await app.renewal()).toMatchObject({ waitsFor: 'schedule', readyAt: iso(plus(clock.now(), 20 * HOUR_MS)) });
   });
 
-  it('begins during a maintenance window for the target, which it notices at once', async () => {
+  it('begins during a maintenance window that allows it, which it notices at once', async () => {
     const schedule = { cron: '0 3 1 1 *', timeZone: 'UTC', durationMinutes: 60, reason: 'New year' };
     await app.admin.post('/v1/rotation-schedules').send(schedule).expect(201);
     await untilDue();
@@ -239,12 +239,41 @@ onEachDatabase('automatic renewal', (start) => {
       from: iso(plus(app.clock.now(), HOUR_MS)),
       to: iso(plus(app.clock.now(), 3 * HOUR_MS)),
     };
-    await created(app.admin, '/v1/maintenance-windows', { ...window, reason: 'New disks' });
+    await created(app.admin, '/v1/maintenance-windows', { ...window, reason: 'New disks', allowsRenewals: true });
     await app.pass();
     expect(await app.renewal()).toMatchObject({ waitsFor: 'schedule', readyAt: window.from });
     app.clock.advance(HOUR_MS);
     await app.pass();
     expect(await asked()).toBe(1);
+  });
+
+  it.each(['clusterId', 'customerId', 'arbiterId'] as const)(
+    'waits for the end of a reboot that is announced by its %s',
+    async (field) => {
+      await untilDue();
+      const period = { from: iso(app.clock.now()), to: iso(plus(app.clock.now(), HOUR_MS)) };
+      await created(app.admin, '/v1/maintenance-windows', { [field]: app[field], ...period, reason: 'Reboot' });
+      await app.pass();
+      expect([await asked(), await app.renewal()]).toMatchObject([0, { waitsFor: 'schedule', readyAt: period.to }]);
+      app.clock.advance(HOUR_MS);
+      await app.pass();
+      expect(await asked()).toBe(1);
+    },
+  );
+
+  it('restarts no qnetd while the reboot of one of its clusters is announced', async () => {
+    const { clusterId } = app;
+    const { instanceId } = await app.database.read.manager.findOneByOrFail(Cluster, { id: clusterId });
+    app.about = 'arbiter';
+    const ending = { notBefore: plus(app.clock.now(), -300 * DAY_MS), notAfter: plus(app.clock.now(), 100 * DAY_MS) };
+    await app.database.write((tx) => tx.manager.update(Certificate, { purpose: 'server' }, ending));
+    const period = { from: iso(app.clock.now()), to: iso(plus(app.clock.now(), HOUR_MS)) };
+    await created(app.admin, '/v1/maintenance-windows', { clusterId, ...period, reason: 'Reboot' });
+    await app.pass();
+    expect([await asked(), await app.renewal(instanceId)]).toMatchObject([
+      0,
+      { waitsFor: 'schedule', readyAt: period.to },
+    ]);
   });
 
   it('waits while the limit of concurrent rotations is reached', { tags: 'thorough' }, async () => {

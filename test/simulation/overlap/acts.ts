@@ -11,6 +11,7 @@ import type { Span } from './spans.ts';
 export interface Maintenance extends Span {
   readonly announcedAt: number;
   readonly sites: readonly Site[];
+  readonly stopsCluster: boolean;
 }
 
 /** What Umpire was told, or went through, besides the state of the hosts. */
@@ -97,13 +98,18 @@ const without = (part: 'hasLine' | 'hasLink'): Act => {
 };
 
 /** The window opens up to a minute after it is announced. */
-const announce = async ({ fleet, diary, ms }: Scene, subject: string, sites: readonly Site[]): Promise<void> => {
+const announce = async (
+  { fleet, diary, ms }: Scene,
+  subject: string,
+  sites: readonly Site[],
+  stopsCluster = true,
+): Promise<void> => {
   if (!fleet.service.isRunning) return;
   const announcedAt = Date.now();
   const from = announcedAt + fleet.world.arbiter.between(0, 60);
   const times = [`from=${new Date(from).toISOString()}`, `to=${new Date(from + ms).toISOString()}`];
-  await fleet.api('POST', 'maintenance-windows', subject, ...times, 'reason=patching');
-  diary.windows.push({ announcedAt, from, to: from + ms, sites });
+  await fleet.api('POST', 'maintenance-windows', subject, ...times, 'reason=patching', `stopsCluster:=${stopsCluster}`);
+  diary.windows.push({ announcedAt, from, to: from + ms, sites, stopsCluster });
 };
 
 export const ACTS: Readonly<Record<KindName, Act>> = {
@@ -130,6 +136,8 @@ export const ACTS: Readonly<Record<KindName, Act>> = {
   'qnetd stops': ({ node: { site }, ms }) => stopUnit(site.arbiter, `umpire-qnetd@${site.port}`, ms),
   'cluster has maintenance': (scene) =>
     announce(scene, `clusterId=${scene.fleet.inventory.clusterIds.get(scene.site.cluster)}`, [scene.site]),
+  'node has maintenance': (scene) =>
+    announce(scene, `clusterId=${scene.fleet.inventory.clusterIds.get(scene.site.cluster)}`, [scene.site], false),
 
   'arbiter is shut down': ({ fleet, ms }) => shutDown(fleet.second.host, ms),
   'arbiter crashes': ({ fleet, ms }) => crash(fleet.second.host, ms),

@@ -51,6 +51,8 @@ export const KINDS = {
   'power is cut': { at: 'site', takes: 'both powers', seconds: BREAK, share: 2 },
   'qnetd stops': { at: 'site', takes: 'qnetd', seconds: BREAK, share: 4 },
   'cluster has maintenance': { at: 'site', takes: 'calendar', seconds: [[60, 400]], share: 2 },
+  // Only in stored plans.
+  'node has maintenance': { at: 'site', takes: 'calendar', seconds: [[60, 400]], share: 0 },
 
   'arbiter is shut down': { at: 'arbiter', takes: 'power', seconds: BREAK, share: 3 },
   'arbiter crashes': { at: 'arbiter', takes: 'power', seconds: BREAK, share: 2 },

@@ -25,7 +25,7 @@ const END_DUE = 300 * SECOND;
 const observedAt = (site: Site, { sites }: Observed): ObservedSite =>
   sites.find((one) => one.site === site) as ObservedSite;
 
-const deadlineOf = ({ site, dueSeconds }: Cause, shown: Span, observed: Observed): number => {
+const deadlineOf = ({ site, name, dueSeconds }: Cause, shown: Span, observed: Observed): number => {
   const { failedReadings, silent } = observedAt(site, observed);
   const isTight = dueSeconds <= TIGHT_SECONDS;
   const notBefore = [
@@ -38,7 +38,9 @@ const deadlineOf = ({ site, dueSeconds }: Cause, shown: Span, observed: Observed
   for (const delay of [...observed.stalls, ...failures].toSorted((a, b) => a.from - b.from))
     if (overlap(delay, { from, to: deadline }))
       deadline += observed.stalls.includes(delay) ? delay.to - delay.from + NEXT_READING : NEXT_READING;
-  for (const window of observed.windows.toSorted((a, b) => a.from - b.from))
+  const isStop = /lost quorum|dark site/.test(name);
+  const windows = observed.windows.filter(({ stopsCluster }) => stopsCluster || !isStop);
+  for (const window of windows.toSorted((a, b) => a.from - b.from))
     if (window.sites.includes(site) && window.announcedAt <= from + NOTICED_WITHIN && window.from < deadline)
       deadline = Math.max(deadline, window.to + NOTICED_WITHIN);
   return deadline;
@@ -107,8 +109,11 @@ export const untoldOutages = (observed: Observed): Violation[] =>
     const isLast = ({ to }: Span): boolean => !all.some(({ from }) => to <= from && from < to + 15 * SECOND);
     const stops = all.filter((stop) => stop.to - stop.from >= 12 * SECOND && isLast(stop));
     const crashes = events.filter(({ causes }) => causes?.[0] === 'crashed');
-    const isAnnounced = (event: Span): boolean =>
-      observed.windows.some((window) => window.sites.includes(site) && overlap(window, event));
+    const isAnnounced = (event: TrueEvent): boolean =>
+      observed.windows.some(
+        (window) =>
+          window.sites.includes(site) && overlap(window, event) && (window.stopsCluster || event.kind !== 'no_quorum'),
+      );
     const due = [...stops, ...crashes.filter((crash) => !all.some((stop) => overlap(stop, crash)))];
     return due
       .filter((event) => needsMessage(event) && !isAnnounced(event))

@@ -32,6 +32,8 @@ export const planMaintenance = (about?: Pick<NewMaintenanceWindow, 'clusterId' |
       { name: 'from', label: t('From'), type: 'datetime-local', value: localTime(serviceNow() + 60_000) },
       { name: 'to', label: t('Until'), type: 'datetime-local', value: localTime(serviceNow() + 2 * HOUR_MS) },
       REASON,
+      { name: 'stopsCluster', label: t('The whole cluster stops: lost quorum raises no alert'), type: 'check' },
+      { name: 'allowsRenewals', label: t('Certificates may be renewed in this time'), type: 'check' },
     ],
     submit: (window) => umpire.maintenanceWindows.create({ ...about, ...window }),
   });

@@ -11,7 +11,7 @@ const options = z.strictObject({});
 export class Verify implements JobKind<z.output<typeof options>> {
   readonly name = 'verify';
   readonly description =
-    'Checks the vote of a cluster now. It is done when every node casts the vote and qnetd acknowledges it, twice in a row.';
+    'Checks the vote of a cluster now. It is done when every node casts the vote and qnetd acknowledges it, twice in a row, and none is shutting down or still starting.';
   readonly about = 'cluster';
   readonly changes = false;
   readonly options = options;
@@ -21,7 +21,7 @@ export class Verify implements JobKind<z.output<typeof options>> {
       return Promise.resolve(refusal([error('not_onboarded', cluster?.name ?? '', { reason: 'nothing-to-verify' })]));
     }
     return Promise.resolve({
-      steps: inStages([confirmVote(cluster.name, { clusterId: cluster.id })]),
+      steps: inStages([confirmVote(cluster.name, { clusterId: cluster.id, needsSettledNodes: true })]),
       findings: [],
       quorum: null,
     });

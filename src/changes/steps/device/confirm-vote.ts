@@ -8,11 +8,15 @@ import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { ReadVotes } from '../../../votes/read/read-votes.ts';
 import { deviceFor, type Device } from '../../../votes/rules/arithmetic.ts';
+import { evidenceIn } from '../../../votes/rules/evidence.ts';
+import { unsettledNodes } from '../../../votes/rules/readiness.ts';
 
 interface Input {
   readonly clusterId: string;
   /** The device that the job gives the cluster; missing if it stays the recorded one. */
   readonly device?: Device;
+  /** People take its success as the permission to reboot a node. */
+  readonly needsSettledNodes?: boolean;
 }
 
 /**
@@ -37,8 +41,9 @@ export const confirmVote = jobStep({
     const qnetd = placeOf(instance);
     const device = input.device ?? cluster.device ?? deviceFor(cluster.nodes.length);
     const check = async () => {
-      const { state, findings } = await votes.readNow(cluster, { hostOf, qnetd }, device);
-      return state === 'ok' ? null : notConfirmed(subject, state, findings);
+      const { state, findings, views } = await votes.readNow(cluster, { hostOf, qnetd }, device);
+      if (state !== 'ok') return notConfirmed(subject, state, findings);
+      return input.needsSettledNodes ? (unsettledNodes(evidenceIn(views))[0] ?? null) : null;
     };
     await untilStable(check, { patienceMs: 40_000, pauseMs: 10, longestPauseMs: 250, signal });
   },

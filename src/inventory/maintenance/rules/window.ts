@@ -7,7 +7,14 @@ export interface MaintenanceWindow {
   readonly to: Instant;
   /** It excuses nothing that began before this. */
   readonly createdAt: Instant;
+  readonly stopsCluster?: boolean;
 }
+
+/** Whoever announces the reboot of one node does not expect the cluster or its guests to stop, and wants to hear of that. */
+export const excusing = <Window extends MaintenanceWindow>(
+  windows: readonly Window[],
+  isStop: boolean,
+): readonly Window[] => (isStop ? windows.filter(({ stopsCluster }) => stopsCluster) : windows);
 
 /** No maintenance takes longer; a longer window would only hide outages. */
 export const LONGEST_WINDOW_MS = 30 * DAY_MS;

@@ -31,7 +31,7 @@ export const checkOfVote = (vote: CheckedVote): Check => {
   const summary = `${countOf(vote)}.${diagnosis ? ` ${diagnosis.what} ${diagnosis.meaning}` : ''}`;
   // A cluster that has probably stopped is as urgent as one that is proven to.
   const status = diagnosis?.key.startsWith('quorum:') ? 'critical' : STATUS_OF[state];
-  if (!isAnnounced || status === 'critical') return { status, summary };
+  if (!isAnnounced) return { status, summary };
   return { status: 'ok', summary: `in announced maintenance, ${summary}` };
 };
 

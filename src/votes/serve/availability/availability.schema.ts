@@ -66,7 +66,7 @@ export const availabilitySchema = resource('Availability', {
     'The time for each presence of the vote. They add up to the time from `from` to `until`.',
   ),
   maintenanceSeconds: timesSchema.describe(
-    'How much of this time was covered by maintenance windows that were created before the interruption began. Always 0 for `present`.',
+    'How much of this time was covered by maintenance windows that were created before the interruption began. A lost quorum needs one with `stopsCluster`. Always 0 for `present`.',
   ),
   clusterSeconds: z
     .object({ ran: seconds, stopped: seconds, unknown: seconds })

@@ -3,6 +3,7 @@ import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.stor
 import { invalid } from '../../../kernel/refusal.ts';
 import { EvaluateVotes } from '../../evaluate/evaluate-votes.ts';
 import { answerWhatIf, type WhatIfAnswer } from '../../rules/what-if-answer.ts';
+import { RefreshNodes } from '../../watch/refresh-nodes.ts';
 import { WatchRegistered } from '../../watch/watch-registered.ts';
 import { failureIn, type WhatIfQuery } from './what-if.schema.ts';
 
@@ -11,6 +12,7 @@ export class AnswerWhatIf {
   constructor(
     private readonly evaluate: EvaluateVotes,
     private readonly watch: WatchRegistered,
+    private readonly refresh: RefreshNodes,
   ) {}
 
   /**
@@ -19,6 +21,7 @@ export class AnswerWhatIf {
    */
   async run(cluster: ClusterWithNodes, query: WhatIfQuery): Promise<WhatIfAnswer> {
     const failure = failureIn(cluster, query);
+    if (query.refresh === 'true') await this.refresh.run(cluster);
     const views =
       cluster.state === 'onboarded' ? (await this.evaluate.run(cluster)).views : await this.watch.onRequest(cluster);
     const result = answerWhatIf(views, query.from, failure);

@@ -17,6 +17,10 @@ export const whatIfQuery = z.strictObject({
   from: startingPoint
     .default('now')
     .describe('`now`: the failure comes on top of whatever is broken. `healthy`: assume that nothing is broken.'),
+  refresh: z
+    .enum(['true', 'false'])
+    .optional()
+    .describe('true: read the nodes first, to see a shutdown that has just begun. That takes up to ten seconds.'),
   down: z
     .string()
     .max(500)

@@ -42,6 +42,12 @@ onEachDatabase('the metrics about maintenance and incidents', (start) => {
     expect([await series('umpire_maintenance'), await series('umpire_fault_announced')]).toEqual([[], []]);
   });
 
+  it('show a lost quorum as announced if the whole cluster was to stop', async () => {
+    await announce({ clusterId: app.clusterId, stopsCluster: true });
+    await app.vote(LOST);
+    expect(await series('umpire_fault_announced')).toEqual([`{${cluster()}} 1`]);
+  });
+
   it('show the window of an arbiter on its qnetd, with the customer whose own it is', async () => {
     const { instanceId, arbiterId, customerId } = app;
     await app.database.write((tx) =>

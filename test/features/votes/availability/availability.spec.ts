@@ -85,7 +85,13 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
     const plan = (hours: number) =>
       app.admin
         .post('/v1/maintenance-windows')
-        .send({ clusterId: app.clusterId, from: iso(begin), to: iso(plus(begin, hours * HOUR_MS)), reason: 'Disks' })
+        .send({
+          clusterId: app.clusterId,
+          from: iso(begin),
+          to: iso(plus(begin, hours * HOUR_MS)),
+          reason: 'Disks',
+          stopsCluster: true,
+        })
         .expect(201);
     await plan(1);
     app.clock.advance(MINUTE_MS);
@@ -104,7 +110,7 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
   it('counts the maintenance windows of its customer and its arbiter', async () => {
     await putTransition(app, app, at(-5), 'ok');
     const begin = app.clock.now();
-    const period = { from: iso(begin), to: iso(plus(begin, HOUR_MS)), reason: 'All of it' };
+    const period = { from: iso(begin), to: iso(plus(begin, HOUR_MS)), reason: 'All of it', stopsCluster: true };
     const lost = async () => {
       app.clock.advance(MINUTE_MS);
       await putTransition(app, app, app.clock.now(), 'lost');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { pauseAfter } from '../../../../src/renewal/rules/progress.ts';
-import { mayBegin } from '../../../../src/renewal/rules/begin.ts';
+import { mayBegin, type Hours } from '../../../../src/renewal/rules/begin.ts';
 import type { InFlight } from '../../../../src/campaigns/rules/in-flight.ts';
 import { chooseNow, Flights, rankOf, type Candidate } from '../../../../src/renewal/rules/choose.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
@@ -30,6 +30,25 @@ describe('a rotation may begin', () => {
       mayBegin: true,
       because: 'maintenance',
     });
+  });
+
+  it('not during other work, whatever else allows it, but at the first opening afterwards', () => {
+    const otherWork = [
+      { from: NOW, to: later(2) },
+      { from: later(1), to: later(3) },
+    ];
+    const until = (schedules: Hours['schedules'], windows: Hours['windows'] = []) =>
+      mayBegin(due, { schedules, windows, otherWork }, NOW);
+    expect(until([])).toEqual({ mayBegin: false, until: later(3) });
+    expect(until([opening(NOW, later(24))])).toEqual({ mayBegin: false, until: later(24) });
+    expect(until([opening(later(24))], [{ from: NOW, to: later(8) }])).toEqual({ mayBegin: false, until: later(3) });
+  });
+
+  it('during other work if it is urgent, or at its last call (invariant 17)', () => {
+    const hours = { schedules: [], windows: [], otherWork: [{ from: NOW, to: later(500) }] };
+    expect(mayBegin(due, hours, NOW)).toEqual({ mayBegin: false, until: later(100) });
+    expect(mayBegin(due, hours, later(100))).toEqual({ mayBegin: true, because: 'last_call' });
+    expect(mayBegin({ ...due, reason: 'revoked' }, hours, NOW)).toEqual({ mayBegin: true, because: 'urgent' });
   });
 
   it('otherwise when the first schedule or window opens', () => {

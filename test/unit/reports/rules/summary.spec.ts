@@ -37,7 +37,7 @@ const read = (month: Month, language: ReportLanguage = 'en') => {
 };
 
 const FAILURE = down('pve-2', 'crashed', on(3, 13), 2 * HOUR_MS, true);
-const PLANNED = { windows: [{ from: on(14, 19), to: on(14, 22), createdAt: on(10, 0) }] };
+const PLANNED = { windows: [{ from: on(14, 19), to: on(14, 22), createdAt: on(10, 0), stopsCluster: true }] };
 
 describe('whether the cluster ran', () => {
   it('is the first figure, and a failed server takes nothing from it', () => {
@@ -78,6 +78,13 @@ describe('whether the cluster ran', () => {
       happened: ['5 Nov, 01:00: For 3 days, we do not know whether the cluster ran.'],
       vote: ['We recorded no case in which it kept a cluster running.'],
     });
+  });
+
+  it('does not call a stop announced if only other work was', () => {
+    const windows = PLANNED.windows.map((window) => ({ ...window, stopsCluster: false }));
+    const { headline, shown } = read(bakery([lasting('no_quorum', on(14, 20), 72 * MINUTE_MS)], { windows }));
+    expect(headline).not.toContain('announced');
+    expect(shown).toContain('Vote fully in place: 99.8%');
   });
 
   it('counts a stop in announced maintenance, which is not held against the protection', () => {

@@ -100,7 +100,7 @@ const changesOf = (index: number): PresenceChange[] =>
   }));
 
 /** One maintenance window for the third cluster, planned before its outage on the tenth. */
-const WINDOWS = { 2: [{ from: at(9), to: at(9.1), createdAt: at(8) }] };
+const WINDOWS = { 2: [{ from: at(9), to: at(9.1), createdAt: at(8), stopsCluster: true }] };
 
 const EVENT_OF: Readonly<Partial<Record<Presence, EventKind>>> = {
   degraded: 'node_down',

@@ -25,6 +25,7 @@ const window = (from: number, to: number, createdAt: number): MaintenanceWindow 
   from: instant(from),
   to: instant(to),
   createdAt: instant(createdAt),
+  stopsCluster: true,
 });
 const between = (from: number, to: number) => ({ from: instant(from), to: instant(to) });
 
@@ -187,6 +188,21 @@ describe('maintenance', () => {
     const { inMaintenance, interruptions } = asked({ changes: outage, windows: [window(50, 700, 101)] });
     expect(total(inMaintenance)).toBe(0);
     expect(interruptions).toMatchObject([{ inMaintenance: false }]);
+  });
+
+  it('excuses a lost quorum only if it says that the whole cluster stops', () => {
+    const changes = [
+      change(0, 'present'),
+      change(100, 'absent', 'at-risk'),
+      change(300, 'absent'),
+      change(600, 'present'),
+    ];
+    const { inMaintenance, interruptions } = asked({
+      changes,
+      windows: [{ ...window(50, 700, 0), stopsCluster: false }],
+    });
+    expect(inMaintenance.absent).toBe(200);
+    expect(interruptions).toMatchObject([{ maintenanceMs: 200, inMaintenance: false }]);
   });
 
   it('excuses no more than it covers', () => {

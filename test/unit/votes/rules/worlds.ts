@@ -283,6 +283,9 @@ export const withRouterOn =
     })),
   });
 
+export const withSystemState = (id: number, systemState: NodeDetails['systemState']): Fault =>
+  withDetails(id, { systemState });
+
 export const withoutPveCluster = (id: number): Fault => withDetails(id, { isPveClusterStopped: true });
 
 export const withReadOnlyDisk = (id: number): Fault =>
@@ -341,6 +344,14 @@ export const withoutDeviceSection = (id: number): Fault =>
 
 export const unreachable = (id: number): Fault =>
   node(id, (view) => ({ id: view.id, address: view.address, at: view.at, unreachable: told('ssh_timeout') }));
+
+export const withoutSshd = (id: number): Fault =>
+  node(id, (view) => ({
+    id: view.id,
+    address: view.address,
+    at: view.at,
+    unreachable: told('ssh_connection_refused'),
+  }));
 
 export const withoutView =
   (id: number): Fault =>

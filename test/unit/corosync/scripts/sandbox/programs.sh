@@ -56,6 +56,7 @@ systemctl() {
     ;;
   is-enabled) if [ -L "$units/multi-user.target.wants/$1" ]; then echo enabled; else echo disabled && exit 1; fi ;;
   is-failed) exit 1 ;;
+  is-system-running) echo running ;;
   show) show_unit "$property" "$1" ;;
   cat) cat "$units/$1" 2>/dev/null || cat "$units/${1%@*}@.service" 2>/dev/null || cat "$SANDBOX/lib/systemd/system/$1" ;;
   start) record && { is_active "$1" || start_unit "$1"; } ;;
