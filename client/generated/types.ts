@@ -1992,6 +1992,14 @@ export type NewMaintenanceWindow = {
      * What work is planned, for readers of the history. No customer reads the provider’s.
      */
     reason: string;
+    /**
+     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down. False by default.
+     */
+    stopsCluster?: boolean;
+    /**
+     * Renewals may begin in it, whatever the schedules say. Otherwise routine ones wait for its end. False by default.
+     */
+    allowsRenewals?: boolean;
 };
 
 export type MaintenanceWindow = {
@@ -2020,6 +2028,14 @@ export type MaintenanceWindow = {
      * For a customer’s token, "Set by the provider" in place of the provider’s words.
      */
     reason: string;
+    /**
+     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down.
+     */
+    stopsCluster: boolean;
+    /**
+     * Renewals may begin in it, whatever the schedules say. Otherwise routine ones wait for its end.
+     */
+    allowsRenewals: boolean;
     /**
      * Set if Umpire has opened it, because this node is in HA’s maintenance mode.
      */
@@ -2135,7 +2151,7 @@ export type Availability = {
         unknown: number;
     };
     /**
-     * How much of this time was covered by maintenance windows that were created before the interruption began. Always 0 for `present`.
+     * How much of this time was covered by maintenance windows that were created before the interruption began. A lost quorum needs one with `stopsCluster`. Always 0 for `present`.
      */
     maintenanceSeconds: {
         present: number;
@@ -4212,7 +4228,7 @@ export type Renewal = {
      */
     lastCallAt: string | null;
     /**
-     * schedule: for its schedule to open; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.
+     * schedule: for its schedule to open, or a maintenance window to end; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.
      */
     waitsFor: 'schedule' | 'back_off' | 'turn' | 'job' | null;
     /**
@@ -4639,6 +4655,10 @@ export type Vote = {
         fresh: boolean;
     }>;
     /**
+     * The nodes that are shutting down, still starting, or in HA’s maintenance mode. Even if the state is `ok`, reboot no other node.
+     */
+    notReady: Array<Finding>;
+    /**
      * The connection from each node to the arbiter over the last hour. A bad connection does not change the state.
      */
     lines: Array<Line>;
@@ -4971,6 +4991,9 @@ export type AlertRule = {
     about: Array<'cluster' | 'instance' | 'arbiter' | 'job' | 'service'>;
     why: string;
     remedy: string;
+    /**
+     * For a cluster or guests that have stopped, only in a window with `stopsCluster`.
+     */
     quietInMaintenance: boolean;
     enabled: boolean;
     severity: 'critical' | 'error' | 'warning' | 'info';
@@ -5160,7 +5183,7 @@ export type NewWebhook = {
     /**
      * Default for the format `umpire`: `alert.*`, `report.ready` and `audit.damaged`, and the messages `report.failed` and `restore.digest`. Other formats get `incident.*` in place of `alert.*`, and pagers and ticket systems get no reports. All other events are sent only if you name them.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5209,7 +5232,7 @@ export type RepeatedWebhook = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5255,7 +5278,7 @@ export type WebhookWithSecret = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5309,7 +5332,7 @@ export type Webhook = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5343,7 +5366,7 @@ export type WebhookChange = {
     /**
      * null: `alert.*` or `incident.*`, `report.ready` and `audit.damaged`.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     state?: 'active' | 'disabled';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -5364,7 +5387,7 @@ export type Delivery = {
      * The `webhook-id` of the message, the same in every attempt.
      */
     noticeId: string;
-    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'report.failed' | 'restore.digest' | 'test';
+    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed' | 'report.failed' | 'restore.digest' | 'test';
     /**
      * Counts the notices for this receiver.
      */
@@ -5418,7 +5441,7 @@ export type NewMailRecipient = {
     /**
      * Default: `incident.*`, `report.ready` and `audit.damaged`. Others are sent only if you name them.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
     /**
      * Of mails about incidents. Default: English.
      */
@@ -5437,7 +5460,7 @@ export type MailRecipient = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     language: 'en' | 'fr' | 'de';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -6394,6 +6417,8 @@ export type Fleet = {
         from: string;
         to: string;
         reason: string;
+        stopsCluster?: boolean;
+        allowsRenewals?: boolean;
     }>;
     webhooks?: Array<{
         name: string;
@@ -6420,7 +6445,7 @@ export type Fleet = {
          * The name, a reference or the id of a customer.
          */
         customer?: string;
-        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
         enabled?: boolean;
         monthlyTest?: boolean;
     }>;
@@ -6651,6 +6676,8 @@ export type ExportedFleet = {
         from: string;
         to: string;
         reason: string;
+        stopsCluster?: boolean;
+        allowsRenewals?: boolean;
     }>;
     webhooks?: Array<{
         name: string;
@@ -6677,7 +6704,7 @@ export type ExportedFleet = {
          * The name, a reference or the id of a customer.
          */
         customer?: string;
-        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
         enabled?: boolean;
         monthlyTest?: boolean;
     }>;
@@ -6840,7 +6867,7 @@ export type VoteSummary = {
      */
     alertSeverity: 'critical' | 'error' | null;
     /**
-     * It stopped being ok in a maintenance window that is still open, so it needs no attention. Never with a lost quorum, two votes or an `alertSeverity`.
+     * It stopped being ok in a maintenance window that is still open, so it needs no attention. A lost quorum needs one with `stopsCluster`. Never with two votes or an `alertSeverity`.
      */
     isAnnounced: boolean;
 };
@@ -6930,18 +6957,21 @@ export type Event = {
     event: 'freeze';
     data: Freeze;
 } | {
+    event: 'reboot-lock';
+    data: RebootLock;
+} | {
     event: 'audit';
     data: AuditEvent;
 } | {
     event: 'changed';
     data: {
-        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'audit';
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'reboot-lock' | 'audit';
         id: string;
     };
 } | {
     event: 'deleted';
     data: {
-        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'audit';
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'reboot-lock' | 'audit';
         id: string;
     };
 } | {
@@ -6968,7 +6998,7 @@ export type FoundVote = {
 
 export type MonitoringCheck = {
     /**
-     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     * A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.
      */
     status: 'critical' | 'warning' | 'unknown' | 'ok';
     /**
@@ -6979,7 +7009,7 @@ export type MonitoringCheck = {
 
 export type FleetCheck = {
     /**
-     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     * A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.
      */
     status: 'critical' | 'warning' | 'unknown' | 'ok';
     /**
@@ -7012,7 +7042,7 @@ export type ClusterCheck = {
      */
     customerName: string | null;
     /**
-     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     * A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.
      */
     status: 'critical' | 'warning' | 'unknown' | 'ok';
     /**
@@ -7248,7 +7278,7 @@ export type TimelineEntry = {
         summary: string;
     };
     message?: {
-        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'report.failed' | 'restore.digest' | 'test';
+        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed' | 'report.failed' | 'restore.digest' | 'test';
         state: 'pending' | 'delivered' | 'failed' | 'cancelled';
         channel: 'webhook' | 'mail';
         /**
@@ -7318,6 +7348,10 @@ export type FleetStatus = {
      * Those that wait for a decision.
      */
     approvals: Array<Approval>;
+    /**
+     * Those that are held, oldest first. An overdue one also is an incident.
+     */
+    rebootLocks: Array<RebootLock>;
 };
 
 export type Trouble = {
@@ -7724,7 +7758,7 @@ export type Problem = {
     findings?: Array<Finding>;
 };
 
-export type WebhookMessage = AlertOpenedMessage | AlertUpdatedMessage | AlertResolvedMessage | IncidentOpenedMessage | IncidentUpdatedMessage | IncidentResolvedMessage | AuditEventsMessage | AuditCheckpointMessage | AuditDamagedMessage | ReportReadyMessage | JobEndedMessage | OnboardingDoneMessage | CampaignEndedMessage | CertificateRenewedMessage | ApprovalRequestedMessage | ReportFailedMessage | RestoreDigestMessage | TestMessage;
+export type WebhookMessage = AlertOpenedMessage | AlertUpdatedMessage | AlertResolvedMessage | IncidentOpenedMessage | IncidentUpdatedMessage | IncidentResolvedMessage | AuditEventsMessage | AuditCheckpointMessage | AuditDamagedMessage | ReportReadyMessage | JobEndedMessage | OnboardingDoneMessage | CampaignEndedMessage | CertificateRenewedMessage | ApprovalRequestedMessage | RebootLockChangedMessage | ReportFailedMessage | RestoreDigestMessage | TestMessage;
 
 export type AlertOpenedMessage = {
     type: 'alert.opened';
@@ -8224,6 +8258,60 @@ export type ApprovalRequestedMessage = {
         approvalId: string;
         kind: 'offboard' | 'retire-instance' | 'trust-ca' | 'distrust-ca' | 'rotation' | 'ca-rollover' | 'move' | 'forget' | 'waive-approvals' | 'restriction';
         expiresAt: string;
+        customer: {
+            id: string;
+            name: string;
+            externalRefs: Array<{
+                system: string;
+                id: string;
+            }>;
+        } | null;
+        cluster: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Always null for a webhook with a customer.
+         */
+        arbiter: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Paths in the API; `page` is a URL of the dashboard.
+         */
+        links: {
+            [key: string]: string;
+        };
+    };
+};
+
+export type RebootLockChangedMessage = {
+    type: 'reboot-lock.changed';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    /**
+     * One for each state of a lock, in order.
+     */
+    data: {
+        lockId: string;
+        nodeName: string;
+        /**
+         * Only in `granted` may the node be upgraded or rebooted. `returning` becomes `released`, or `failed` if nothing was granted. Until then, no other node gets the lock.
+         */
+        state: 'draining' | 'granted' | 'returning' | 'released' | 'failed';
+        owner: string | null;
+        /**
+         * A person has ended it, without evidence.
+         */
+        isBroken: boolean;
+        /**
+         * Why its drain has failed. The API has the whole finding.
+         */
+        findingCode: FindingCode | null;
         customer: {
             id: string;
             name: string;
@@ -9278,6 +9366,10 @@ export type VotesWhatIfData = {
          */
         from?: 'now' | 'healthy';
         /**
+         * true: read the nodes first, to see a shutdown that has just begun. That takes up to ten seconds.
+         */
+        refresh?: 'true' | 'false';
+        /**
          * The nodes that fail, each by its node id, name, address or inventory id: `1,2` or `pve-1,pve-2`.
          */
         down?: string;
@@ -9607,7 +9699,7 @@ export type EventsFollowData = {
     path?: never;
     query?: {
         /**
-         * Some of vote, cluster, customer, arbiter, job, alert, incident, approval, freeze, audit, separated by commas. By default all except audit.
+         * Some of vote, cluster, customer, arbiter, job, alert, incident, approval, freeze, reboot-lock, audit, separated by commas. By default all except audit.
          */
         types?: string;
         /**
