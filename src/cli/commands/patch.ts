@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import type { Cluster, Node } from '../../../client/umpire.ts';
+import type { Cluster, Finding, Node } from '../../../client/umpire.ts';
 import { HOUR_MS } from '../../kernel/time.ts';
 import { action, exitCodeOf, milliseconds, several } from '../command.ts';
 import { customerFilter } from '../customer-filter.ts';
@@ -39,7 +39,7 @@ const namesOf = (nodes: readonly Node[]): string[] => nodes.map(({ name, address
 const isDue = ({ state }: ClusterPatch): boolean => state === 'begun' || state === 'ready';
 
 const textOf = (row: ClusterPatch): string => {
-  const { cluster, state, nodes, findings } = row;
+  const { cluster, state, nodes, findings, failure } = row;
   const done = namesOf(cluster.nodes.filter(({ id }) => !nodes.some((node) => node.id === id)));
   const lines = [
     isDue(row) && done.length > 0 && `Patched already: ${done.join(', ')}`,
@@ -47,14 +47,15 @@ const textOf = (row: ClusterPatch): string => {
       nodes.some(({ via }) => via) &&
       'warning: Umpire reaches it through a tunnel or jump host. Check that its addresses mean the same hosts for your command.',
     findingsText(findings.filter(({ severity }) => severity !== 'info')),
+    failure,
   ];
   const left = nodes.length > 0 ? `; to do: ${namesOf(nodes).join(', ')}` : '';
   return [`${fullName(cluster)}: ${state}${left}`, ...lines.flatMap((line) => (line ? indented(line) : []))].join('\n');
 };
 
 const show = ({ terminal }: Session, rows: readonly ClusterPatch[]): void => {
-  const items = rows.map(({ cluster: { id, name, customerName }, state, nodes, findings }) => {
-    return { clusterId: id, name, customerName, state, nodesLeft: namesOf(nodes), findings };
+  const items = rows.map(({ cluster: { id, name, customerName }, state, nodes, findings, failure = null }) => {
+    return { clusterId: id, name, customerName, state, nodesLeft: namesOf(nodes), findings, failure };
   });
   terminal.show({
     json: { items },
@@ -67,7 +68,7 @@ const show = ({ terminal }: Session, rows: readonly ClusterPatch[]): void => {
 const patchCluster = async (run: Run, planned: ClusterPatch): Promise<ClusterPatch & { exitCode?: ExitCode }> => {
   if (!isDue(planned)) return planned;
   const { cluster } = planned;
-  const row = { cluster, nodes: planned.nodes, findings: [] };
+  const row = { cluster, nodes: planned.nodes, findings: [] as Finding[] };
   if (run.hasFailed) return { ...row, state: 'not begun' };
   let current: NodePatch | undefined;
   try {
@@ -76,16 +77,18 @@ const patchCluster = async (run: Run, planned: ClusterPatch): Promise<ClusterPat
     row.nodes = (await workLeft(run, cluster)).nodes;
     for (const node of row.nodes) {
       current = new NodePatch(run, cluster, node);
-      if (!(await current.patch())) return { ...row, state: 'not begun' };
+      const released = await current.patch();
+      if (!released) return { ...row, state: 'not begun' };
+      row.findings.push(...released.findings);
       row.nodes = row.nodes.slice(1);
     }
     return { ...row, state: 'patched' };
   } catch (thrown) {
     run.hasFailed = true;
     const why = run.interruption.aborted ? 'Interrupted.' : failureText(thrown);
-    if (current) current.say(`${why}\n${current.advice}`);
-    else run.session.terminal.say(`[${pathOf(cluster)}] ${why}`);
-    return { ...row, state: 'failed', exitCode: exitCodeOf(thrown) };
+    current?.say(why.split('\n')[0] ?? '');
+    const failure = current ? `${why}\n${current.advice}` : why;
+    return { ...row, state: 'failed', failure, exitCode: exitCodeOf(thrown) };
   }
 };
 

@@ -1,5 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { UmpireError, Unreachable, type Cluster, type Node, type RebootLock } from '../../../client/umpire.ts';
+import {
+  UmpireError,
+  Unreachable,
+  type Cluster,
+  type Finding,
+  type Node,
+  type RebootLock,
+} from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { pathOf, quoted } from '../find.ts';
@@ -7,7 +14,7 @@ import { findingsText } from '../terminal/terminal.ts';
 import { duration } from '../terminal/text.ts';
 import { environmentFor, runCommand } from './operator-command.ts';
 import { usualOwner } from './own-locks.ts';
-import { isOnlyNotNow, requestFor, showsPatch, type Run } from './plan-patch.ts';
+import { passingReasons, requestFor, showsPatch, type Run } from './plan-patch.ts';
 
 /** What ssh exits with if it loses its connection, or gets none. */
 const SSH_DISCONNECTED = 255;
@@ -18,7 +25,7 @@ const LONGEST_PAUSE_MS = 30 * SECOND_MS;
 export class NodePatch {
   /** As last seen. */
   private lock?: RebootLock;
-  private said = '';
+  private waiting: { doing: string; findings: readonly Finding[] } = { doing: '', findings: [] };
 
   constructor(
     private readonly run: Run,
@@ -31,14 +38,14 @@ export class NodePatch {
     this.run.session.terminal.say(text.replace(/^/gm, () => prefix));
   }
 
-  /** @returns false if another cluster has failed before this node got its lock */
-  async patch(): Promise<boolean> {
+  /** @returns the released lock; null if another cluster has failed before this node got one */
+  async patch(): Promise<RebootLock | null> {
     const first = await this.until(async () => (this.run.hasFailed ? null : this.request()));
-    if (!first) return false;
+    if (!first) return null;
     if (first.state === 'returning') {
       const earlier = await this.awaitEndOf(first, 'Waiting for the end of the lock of an earlier run.');
       if (earlier.isBroken) throw lost(earlier);
-      return showsPatch(this.run, earlier) || this.patch();
+      return showsPatch(this.run, earlier) ? earlier : this.patch();
     }
     const drained = await this.awaitEndOf(first, 'Draining the node.');
     if (drained.state === 'returning') await this.awaitEndOf(drained, 'Undoing the drain.');
@@ -48,8 +55,8 @@ export class NodePatch {
     const asked = await this.until(async () => (this.lock = await this.locks.release(first, { owner, rebooted })));
     const ended = await this.awaitEndOf(asked, 'Waiting until the node and its guests are back.');
     if (!showsPatch(this.run, ended)) throw lost(ended);
-    this.say(['Patched, and the lock is released.', findingsText(ended.findings)].join('\n').trim());
-    return true;
+    this.say('Patched. The lock is released.');
+    return ended;
   }
 
   /** What to do after a failure. */
@@ -102,9 +109,7 @@ export class NodePatch {
     return this.until(async () => {
       const lock = (this.lock = await this.locks.get(id));
       if (lock.state !== state || state === 'granted' || lock.endedAt !== null) return lock;
-      const { steps } = await this.run.session.umpire.jobs.get(lock.jobId);
-      const step = steps.find((one) => one.state === 'running');
-      this.progress([doing, step ? `${step.title}.` : findingsText(lock.findings)].join('\n').trim());
+      this.progress(doing, lock.findings);
       return undefined;
     });
   }
@@ -120,23 +125,27 @@ export class NodePatch {
         if (answer !== undefined) return answer;
       } catch (thrown) {
         const isAway = thrown instanceof Unreachable || (thrown instanceof UmpireError && thrown.status >= 500);
-        if (isAway) this.progress('Umpire does not answer. Waiting for it.');
-        else if (thrown instanceof UmpireError && isOnlyNotNow(thrown.findings))
-          this.progress(`Not now. ${thrown.findings.find(({ severity }) => severity === 'error')?.message ?? ''}`);
-        else throw thrown;
+        const reasons = thrown instanceof UmpireError ? passingReasons(thrown.findings) : [];
+        if (!isAway && reasons.length === 0) throw thrown;
+        this.progress(isAway ? 'Umpire does not answer. Waiting for it.' : 'Waiting for the lock.', reasons);
         refusals += isAway ? 0 : 1;
       }
-      if (Date.now() >= deadline)
-        throw new Stop(EXIT.unknown, 'timeout', `Gave up after ${duration(flags.timeout)}. ${this.said}`);
+      if (Date.now() >= deadline) throw this.gaveUp();
       await pause(Math.min(SECOND_MS * 2 ** refusals, LONGEST_PAUSE_MS), null, { signal });
     }
   }
 
-  private progress(text: string): void {
-    const known = this.said.split('\n');
-    const news = text.split('\n').filter((line) => !known.includes(line));
-    if (news.length > 0) this.say(news.join('\n'));
-    this.said = text;
+  /** Says what is new. The advice of the findings can wait, because most of them pass. */
+  private progress(doing: string, findings: readonly Finding[]): void {
+    const known = [this.waiting.doing, ...this.waiting.findings.map(({ message }) => message)];
+    for (const line of [doing, ...findings.map(({ message }) => message)]) if (!known.includes(line)) this.say(line);
+    this.waiting = { doing, findings };
+  }
+
+  private gaveUp(): Stop {
+    const { doing, findings } = this.waiting;
+    const message = `Gave up after ${duration(this.run.flags.timeout)}: ${doing}\n${findingsText(findings)}`;
+    return new Stop(EXIT.unknown, 'timeout', message.trim());
   }
 }
 

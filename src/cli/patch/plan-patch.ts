@@ -31,13 +31,18 @@ export interface Run {
 /** Longer than a night, and shorter than the time until the next. */
 export const RECENT_HOURS = 12;
 
-const endsByItself = ({ code, params }: Finding): boolean =>
-  code === 'backup_running' || (code === 'change_in_progress' && params['reason'] !== 'frozen');
+/** A backup, another task, or a job that is not frozen. */
+const isBusy = ({ code, params }: Finding): boolean =>
+  code === 'node_busy' || (code === 'change_in_progress' && params['reason'] !== 'frozen');
 
-export const isOnlyNotNow = (findings: readonly Finding[]): boolean => {
-  const errors = findings.filter(({ severity }) => severity === 'error');
-  return errors.length > 0 && errors.every(endsByItself);
-};
+/** These block a plan, but are usual for a while after the first node's reboot. */
+const AFTER_A_REBOOT = ['node_not_ready', 'replication_failing'];
+
+const errorsIn = (findings: readonly Finding[]): Finding[] => findings.filter(({ severity }) => severity === 'error');
+
+/** @returns the reasons of a refusal that only means "not now", and none for any other */
+export const passingReasons = (findings: readonly Finding[]): Finding[] =>
+  errorsIn(findings).every((one) => isBusy(one) || AFTER_A_REBOOT.includes(one.code)) ? errorsIn(findings) : [];
 
 export const requestFor = ({ flags }: Run, cluster: Cluster, node: Node) => ({
   clusterId: cluster.id,
@@ -73,6 +78,8 @@ export interface ClusterPatch {
   /** Those that are not patched yet. */
   readonly nodes: readonly Node[];
   readonly findings: readonly Finding[];
+  /** Why it has failed, and what to do. */
+  readonly failure?: string;
 }
 
 export const planPatch = async (run: Run, cluster: Cluster): Promise<ClusterPatch> => {
@@ -84,7 +91,7 @@ export const planPatch = async (run: Run, cluster: Cluster): Promise<ClusterPatc
     plans.push(
       (await run.session.umpire.rebootLocks.create({ ...requestFor(run, cluster, node), dryRun: true })) as Plan,
     );
-  const isBlocked = plans.some(({ allowed, findings }) => !allowed && !isOnlyNotNow(findings));
+  const isBlocked = plans.some(({ findings }) => !errorsIn(findings).every(isBusy));
   const distinct = new Map(plans.flatMap(({ findings }) => findings).map((one) => [one.subject + one.message, one]));
   const state = nodes.length === 0 ? 'patched' : isBlocked ? 'blocked' : 'ready';
   return { cluster, state, nodes, findings: [...distinct.values()] };

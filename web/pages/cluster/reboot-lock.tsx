@@ -16,7 +16,7 @@ export const useHeldLock = (clusterId: string): Live<RebootLock | undefined> =>
       return items.find(({ endedAt }) => endedAt === null);
     },
     [clusterId],
-    { on: ['job'] },
+    { on: ['reboot-lock', 'job'] },
   );
 
 const stateOf = ({ state, nodeName: node, grantedAt, reboots }: RebootLock): string => {
