@@ -3,6 +3,7 @@ import { declaredSteps, type AnyDeclaration } from './engine/step.ts';
 import type { JobKind } from './engine/job-kind.ts';
 import type { JobKindName } from './engine/records/job-requests.schema.ts';
 import { DistrustCa } from './kinds/distrust-ca/distrust-ca.ts';
+import { DrainNode } from './kinds/drain-node/drain-node.ts';
 import { Firewall } from './kinds/firewall/firewall.ts';
 import { InstallAgentKind } from './kinds/install-agent/install-agent.ts';
 import { Move } from './kinds/move/move.ts';
@@ -15,6 +16,7 @@ import { RedirectKind } from './kinds/redirect/redirect.ts';
 import { RemoveAgentKind } from './kinds/remove-agent/remove-agent.ts';
 import { Restrict } from './kinds/restrict/restrict.ts';
 import { RetireInstance } from './kinds/retire-instance/retire-instance.ts';
+import { ReturnNode } from './kinds/return-node/return-node.ts';
 import { Revoke } from './kinds/revoke/revoke.ts';
 import { Rotate } from './kinds/rotate/rotate.ts';
 import { StartDevice } from './kinds/start-device/start-device.ts';
@@ -39,6 +41,8 @@ export const KINDS: Readonly<Record<JobKindName, Type<JobKind>>> = {
   rotate: Rotate,
   verify: Verify,
   'start-device': StartDevice,
+  'drain-node': DrainNode,
+  'return-node': ReturnNode,
   'install-agent': InstallAgentKind,
   'remove-agent': RemoveAgentKind,
   restrict: Restrict,

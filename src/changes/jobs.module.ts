@@ -58,6 +58,9 @@ import { FirewallRules } from './steps/port/firewall-rules.ts';
 import { MissingVotes } from './engine/run/missing-votes.ts';
 import { ConnectedClients } from './steps/qnetd/connected-clients.ts';
 import { InstanceContents } from './steps/qnetd/instance-contents.ts';
+import { LockWork } from './steps/reboot-lock/lock-work.ts';
+import { ReadNodes } from './steps/reboot-lock/read-nodes.ts';
+import { GuestsModule } from '../guests/guests.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
@@ -85,6 +88,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     ClustersModule,
     CertificatesModule,
     VotesModule,
+    GuestsModule,
     FreezeModule,
     TunnelsModule,
     RestrictionsModule,
@@ -136,6 +140,8 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     DecideAdmitted,
     LeaveFirewall,
     FirewallRules,
+    ReadNodes,
+    LockWork,
     ProofsStore,
     ProveWithoutJob,
     RoutineVoteProof,

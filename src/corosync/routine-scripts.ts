@@ -71,6 +71,10 @@ export const ROUTINE_SCRIPTS: Readonly<Record<string, Routine>> = {
   // Revocation
   'end-connection.sh': taking(CHANGE, NUMBER),
 
+  // A reboot lock without a drain
+  'look-drain.sh': taking(READ),
+  'mark-lock.sh': taking(CHANGE, `${ID}(;${HOST}(;${ID})?)?`),
+
   // Starting a stopped device, also one that waits for other nodes
   'start-stopped-device.sh': taking(CHANGE, HOST, NUMBER, `(others-are-off;)?${SECONDS}`),
 };

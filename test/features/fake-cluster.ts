@@ -8,6 +8,7 @@ import { linesOf } from '../unit/corosync/tools/print-ss.ts';
 import { printQuorumStatus } from '../unit/corosync/tools/print-quorumtool.ts';
 import { addressOf, CLUSTER, faults, withClusters, withStatus, world } from '../unit/votes/rules/worlds.ts';
 import { named, request } from '../unit/certificates/x509/request-builder.ts';
+import type { FakeProxmox } from './fake-proxmox.ts';
 
 export const ARBITER_ADDRESS = '10.77.0.2';
 export const CLUSTER_NAME: string = CLUSTER;
@@ -65,6 +66,11 @@ export interface FakeNode {
   readonly handOver: { number: number; claim: string; isHeld: boolean; side: string | null };
   /** What its agent was installed with; null without one. */
   agent: { readonly url: string; readonly token: string } | null;
+  bootId: string;
+  /** `LOCK NODE`, as in /run/umpire/reboot-lock. */
+  lockMark: string | null;
+  /** What it has asked of Proxmox VE, such as `qm start 100`. */
+  readonly pveCommands: string[];
   /** PKCS#10 of the key that it made, in base64. */
   readonly request: string;
 }
@@ -112,6 +118,8 @@ export class FakeCluster {
   readonly disconnected = new Set<number>();
   /** Nodes that cannot reach the arbiter, and so lack its vote. */
   readonly unconnected = new Set<number>();
+  /** Set by one that is made for this cluster. */
+  proxmox: FakeProxmox | null = null;
   private readonly nodeCount: number;
 
   constructor(nodeCount: number) {
@@ -137,6 +145,9 @@ export class FakeCluster {
       hasSupport: false,
       handOver: { number: 0, claim: '-', isHeld: false, side: null },
       agent: null,
+      bootId: `00000000-0000-4000-8000-${String(index + 1).padStart(12, '0')}`,
+      lockMark: null,
+      pveCommands: [],
       request: certificateRequest(),
     }));
   }

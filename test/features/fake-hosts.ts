@@ -41,6 +41,7 @@ const LOOKS = [
   'look-node.sh',
   'look-journal.sh',
   'look-guests.sh',
+  'look-drain.sh',
   'look-arbiter.sh',
   'config-state.sh',
   'look-access.sh',
@@ -221,6 +222,8 @@ export class FakeHosts {
         report(
           {
             ...(isArbiter ? this.ofArbiter(args.at(-1)) : this.ofNode(this.cluster.node(address))),
+            ...(script === 'look-drain.sh' && this.ofDrain(this.cluster.node(address))),
+            ...(!isArbiter && this.cluster.proxmox?.sectionsOf(this.cluster.node(address), script)),
             ...(script === 'look-node.sh' && !gate && this.access.installedOn(address) && { ungated: DONE }),
             ...(script === 'look-node.sh' && gate === 'routine' && { permit: this.access.permitOn(address) }),
             ...this.printed.get(address),
@@ -299,6 +302,10 @@ export class FakeHosts {
       // Even if it is registered under another address, as behind the SSH servers of `ssh-hosts.ts`.
       ownAddresses: { exitCode: 0, stdout: `${node.address} \n`, stderr: '' },
     };
+  }
+
+  private ofDrain({ bootId, lockMark }: FakeNode): Record<string, ToolOutput> {
+    return { bootId: told(`${bootId}\n`), system: told('running\n'), lockMark: told(lockMark ?? '') };
   }
 
   private ringOf({ id }: FakeNode): ToolOutput {

@@ -201,6 +201,30 @@ const SERVICES: Record<string, NodeScript> = {
   'remove-agent.sh': always(({ node }) => (node.agent = null)),
 };
 
+const askProxmox = ({ cluster, node }: NodeRun, command: string): void => {
+  node.pveCommands.push(command);
+  cluster.proxmox?.run(command);
+};
+
+const guestCommand = ([type, id, verb, value]: readonly string[]): string => {
+  if (verb === 'ha') return `ha-manager set ${type}:${id} --state ${value}`;
+  const move = `${value} ${type === 'vm' ? '--online --with-local-disks' : '--restart'}`;
+  const options = verb === 'migrate' ? [move] : verb === 'shutdown' ? ['--timeout 300'] : [];
+  return [type === 'vm' ? 'qm' : 'pct', verb, id, ...options].join(' ');
+};
+
+const REBOOT_LOCK: Record<string, NodeScript> = {
+  'mark-lock.sh': ({ node, args: [lockId, name, former] }) => {
+    const marked = node.lockMark?.split(' ')[0];
+    if (name === undefined) node.lockMark = marked === lockId ? null : node.lockMark;
+    else if ([undefined, lockId, former].includes(marked)) node.lockMark = `${lockId} ${name}`;
+    else return refusing('lock_unknown');
+    return DONE;
+  },
+  'set-maintenance.sh': always((run) => askProxmox(run, `ha-manager crm-command node-maintenance ${run.args.join(' ')}`)),
+  'change-guest.sh': always((run) => askProxmox(run, guestCommand(run.args))),
+};
+
 export const NODE_SCRIPTS: Readonly<Record<string, NodeScript>> = {
   ...PACKAGES,
   ...DATABASES,
@@ -208,4 +232,5 @@ export const NODE_SCRIPTS: Readonly<Record<string, NodeScript>> = {
   ...DEVICE,
   ...HAND_OVER,
   ...SERVICES,
+  ...REBOOT_LOCK,
 };

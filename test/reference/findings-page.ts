@@ -53,6 +53,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   DEVICE_WAIT: { title: 'A device that waits for other nodes' },
   LINES: { title: 'Connections to the arbiter' },
   RESTARTS: { title: 'Stopping qnetd', intro: 'See [the manual](../how-to/arbiters.md#restart-it).' },
+  DRAIN: { title: 'Draining a node', intro: 'Why a reboot lock is refused, and what it waits for.' },
   REBOOT_LOCKS: { title: 'Reboot locks', intro: 'See [the manual](../how-to/nodes.md#patch-a-cluster).' },
   TOOLS: {
     title: 'Tools that were not understood',

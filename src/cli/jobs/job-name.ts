@@ -13,6 +13,8 @@ const RESULTS: Readonly<Record<JobSummary['kind'], string>> = {
   onboard: 'Onboarded, with the vote',
   verify: 'Verified the vote',
   'start-device': 'Started the quorum device',
+  'drain-node': 'Drained the node',
+  'return-node': 'Brought the node back',
   reconcile: 'Reconciled',
   rotate: 'Replaced the certificates',
   move: 'Moved to the other qnetd',

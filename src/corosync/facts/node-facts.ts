@@ -107,7 +107,7 @@ const SILENT_S = 90;
 const FIRST_TO_DISARM = '5.1.3';
 
 /** An empty file counts as an empty object (`json_reader` in PVE::HA::Config). @returns null if it cannot be read */
-const statusOf = (text: string | null): Status | null => {
+export const statusOf = (text: string | null): Status | null => {
   const status: unknown = text === null ? null : parseJson(text || '{}');
   return typeof status === 'object' && status !== null && !Array.isArray(status) ? (status as Status) : null;
 };

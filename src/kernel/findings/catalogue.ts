@@ -13,6 +13,7 @@ import { CONFORMANCE } from './conformance.ts';
 import { COROSYNC_CONF } from './corosync-conf.ts';
 import type { Declaration, Sentences } from './declaration.ts';
 import { DEPARTURE } from './departure.ts';
+import { DRAIN } from './drain.ts';
 import { FAILOVER } from './failover.ts';
 import { STANDBY_COPY } from './standby-copy.ts';
 import { DEVICE_START } from './device-start.ts';
@@ -82,6 +83,7 @@ export const SUBJECTS = {
   LINES,
   RESTARTS,
   REBOOT_LOCKS,
+  DRAIN,
   TOOLS,
   CERTIFICATES,
   ISSUING,

@@ -1,4 +1,5 @@
 import { hasElapsed } from '../../../kernel/clock-change.ts';
+import type { Finding } from '../../../kernel/finding.ts';
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 import { stuckSteps, type ReportedJob } from './frozen.ts';
 
@@ -20,6 +21,8 @@ const HOST_AWAY: ReadonlySet<string> = new Set([
   // The lock of a Proxmox VE node that has died expires by itself, but a hand-over cannot wait for that.
   'config_being_edited',
 ]);
+
+export const isHostAway = ({ code }: Finding): boolean => HOST_AWAY.has(code);
 
 /** How long a job stays frozen before each automatic retry. A host may answer before its corosync has joined the others. */
 export const PAUSES_MS: readonly number[] = [0, 0.5, 2, 10, 60].map((minutes) => minutes * MINUTE_MS);

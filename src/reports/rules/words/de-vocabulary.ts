@@ -24,6 +24,8 @@ export const DE_VOCABULARY = {
     'install-agent': 'Agent installieren',
     'remove-agent': 'Agent entfernen',
     'start-device': 'Quorum-Device starten',
+    'drain-node': 'Knoten für ein Update räumen',
+    'return-node': 'Knoten wieder in Betrieb nehmen',
     restrict: 'Zugriff einschränken',
     revoke: 'Zertifikat widerrufen',
     'trust-ca': 'Neuer CA vertrauen',

@@ -25,6 +25,8 @@ export const EN_VOCABULARY = {
     'install-agent': 'Install agent',
     'remove-agent': 'Remove agent',
     'start-device': 'Start the device',
+    'drain-node': 'Drain a node for an update',
+    'return-node': 'Return a node to service',
     restrict: 'Restrict access',
     revoke: 'Revoke certificate',
     'trust-ca': 'Trust new CA',

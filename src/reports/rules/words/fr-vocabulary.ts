@@ -25,6 +25,8 @@ export const FR_VOCABULARY = {
     'install-agent': 'Installer l’agent',
     'remove-agent': 'Retirer l’agent',
     'start-device': 'Démarrer le dispositif de quorum',
+    'drain-node': 'Vider un nœud pour une mise à jour',
+    'return-node': 'Remettre un nœud en service',
     restrict: 'Restreindre l’accès',
     revoke: 'Révoquer un certificat',
     'trust-ca': 'Approuver la nouvelle AC',
