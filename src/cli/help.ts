@@ -68,7 +68,6 @@ export const EVERYDAY: Readonly<Record<string, string>> = {
   'mute CLUSTER 2h': 'send no updates about its incident for a while',
   'maintenance CLUSTER 30m': 'announce a reboot, and suppress its alerts',
   'patch CLUSTER -- COMMAND': 'update and reboot its nodes, one at a time',
-  'verify CLUSTER': 'check its vote on the nodes and on the arbiter',
   'onboard --customer NAME NODE': 'give a cluster its vote',
   'invite --customer NAME': 'the same, for a cluster behind a router',
   'reconcile CLUSTER': 'catch up after a node has joined, left or died',
@@ -97,6 +96,7 @@ const OTHERS = [
   'set',
   'start-device',
   'ticket',
+  'verify',
   'wait',
   'window',
 ];

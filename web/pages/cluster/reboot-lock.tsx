@@ -1,23 +1,11 @@
 import { Action } from '../../parts/action.tsx';
-import { Findings, Waiting } from '../../parts/findings.tsx';
+import { Findings } from '../../parts/findings.tsx';
 import { ask } from '../../parts/form.tsx';
 import { Facts, Section, When } from '../../parts/section.tsx';
-import { useLive, type Live } from '../../service/live.ts';
 import { isMsp } from '../../service/session.ts';
 import { serviceNow } from '../../service/time.ts';
 import { umpire, type RebootLock } from '../../service/umpire.ts';
-import { iso } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
-
-export const useHeldLock = (clusterId: string): Live<RebootLock | undefined> =>
-  useLive(
-    async (options) => {
-      const { items } = await umpire.rebootLocks.list({ clusterId, from: iso(serviceNow()) }, options);
-      return items.find(({ endedAt }) => endedAt === null);
-    },
-    [clusterId],
-    { on: ['reboot-lock', 'job'] },
-  );
 
 const stateOf = ({ state, nodeName: node, grantedAt, reboots }: RebootLock): string => {
   if (state === 'draining') return t('Umpire is draining {node}. It must not be updated yet.', { node });
@@ -50,8 +38,7 @@ const askToBreak = (lock: RebootLock): void =>
     submit: async () => <Broken of={await umpire.rebootLocks.break(lock)} />,
   });
 
-export const HeldLock = ({ of: { value: lock, error, isStale } }: { of: Live<RebootLock | undefined> }) => {
-  if (!lock) return error === undefined ? null : <Waiting error={error} />;
+export const LockSection = ({ lock, isStale }: { lock: RebootLock; isStale: boolean }) => {
   const isOverdue = Date.parse(lock.dueAt) < serviceNow();
   // A customer does not see the name of the provider's token, and cannot break its lock.
   const mayBreak = isMsp() || lock.tokenName !== null;
