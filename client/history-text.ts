@@ -1,6 +1,6 @@
 /* The sentences about the past, for the command and the dashboard. Their translations are in web/words. */
 
-import type { Actor, ClusterEvent, Finding, Incident, TimelineEntry } from './generated/types.ts';
+import type { Actor, ClusterEvent, Finding, Incident, RebootLock, TimelineEntry } from './generated/types.ts';
 
 /** Translates a text, and fills in its `{values}`. */
 export type Translate = (english: string, values?: Readonly<Record<string, string>>) => string;
@@ -28,6 +28,14 @@ export const eventText = (event: ClusterEvent, t: Translate): string => {
   if (event.kind === 'unchecked') return t('Umpire could not check the cluster.');
   const saved = event.savedByVote ? ` ${t('The arbiter’s vote kept the cluster running.')}` : '';
   return `${nodeDownText(event, t)}${saved}`;
+};
+
+export const lockText = ({ nodeName: node, state, isBroken }: RebootLock, t: Translate): string => {
+  if (isBroken) return t('The reboot lock of {node} was broken.', { node });
+  if (state === 'failed') return t('{node} could not be drained, so it did not get the reboot lock.', { node });
+  return state === 'released'
+    ? t('{node} had the reboot lock, and is back.', { node })
+    : t('{node} has the reboot lock.', { node });
 };
 
 /** If the incident gives the same reason as the event, or the event gives none, its sentence says more: it names the host. */

@@ -102,6 +102,7 @@ import { EventLinks1764000134000 } from './1764000134000-event-links.ts';
 import { CustomerRemovals1764000137000 } from './1764000137000-customer-removals.ts';
 import { WhatWindowsAllow1764000140000 } from './1764000140000-what-windows-allow.ts';
 import { RebootLocks1764000150000 } from './1764000150000-reboot-locks.ts';
+import { LockWindows1764000160000 } from './1764000160000-lock-windows.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -209,4 +210,5 @@ export const MIGRATIONS = [
   CustomerRemovals1764000137000,
   WhatWindowsAllow1764000140000,
   RebootLocks1764000150000,
+  LockWindows1764000160000,
 ];

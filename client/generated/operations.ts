@@ -415,7 +415,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<void>('DELETE', '/v1/clusters/{id}/guests/{guestId}/confirmation', { ...options, refs: [id, guestId] }),
   },
   history: {
-    /** List what has happened. Events and incidents as one list, in which each fault appears once. `umpire history` and the dashboard show it. Needs the scope `read`. */
+    /** List what has happened. Events, incidents and reboot locks as one list, in which each fault appears once. `umpire history` and the dashboard show it. Needs the scope `read`. */
     list: (query?: T.HistoryListData['query'], options?: CallOptions) =>
       connection.json<T.HistoryRowPage>('GET', '/v1/history', { ...options, query }),
     /** The items of all pages of `list`. */

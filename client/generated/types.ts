@@ -2037,9 +2037,13 @@ export type MaintenanceWindow = {
      */
     allowsRenewals: boolean;
     /**
-     * Set if Umpire has opened it, because this node is in HA’s maintenance mode.
+     * Set if Umpire has opened it, because this node has the reboot lock, or is in HA’s maintenance mode.
      */
     haNode: string | null;
+    /**
+     * That reboot lock.
+     */
+    lockId: string | null;
     version: number;
     /**
      * The maintenance window excuses only outages that began after this.
@@ -4702,7 +4706,7 @@ export type Diagnosis = {
     /**
      * Stable. Later versions may add more, but never split one.
      */
-    cause: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'node_disk_full' | 'node_disk_read_only' | 'state_directory_unusable' | 'node_missed_change' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_clock_wrong' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'name_not_resolved' | 'handshake_stalls' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'gate_refuses' | 'gate_missing' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_key_unknown' | 'tunnel_stalls' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'unknown_client' | 'cluster_changed' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'node_output_excessive' | 'other_qnetd' | 'other_qnetd_silent' | 'job_running' | 'job_frozen' | 'job_stopped_by_freeze' | 'job_waits_for_permit' | 'umpire_disk_low' | 'umpire_backup_failing' | 'umpire_tls_ends_soon' | 'signature_needed' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'versions_differ' | 'guest_unprotected' | 'guest_down' | 'had_no_quorum' | 'node_had_crashed';
+    cause: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'node_disk_full' | 'node_disk_read_only' | 'state_directory_unusable' | 'node_missed_change' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_clock_wrong' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'name_not_resolved' | 'handshake_stalls' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'gate_refuses' | 'gate_missing' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_key_unknown' | 'tunnel_stalls' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'unknown_client' | 'cluster_changed' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'node_output_excessive' | 'other_qnetd' | 'other_qnetd_silent' | 'job_running' | 'job_frozen' | 'job_stopped_by_freeze' | 'job_waits_for_permit' | 'umpire_disk_low' | 'umpire_backup_failing' | 'umpire_tls_ends_soon' | 'signature_needed' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'versions_differ' | 'guest_unprotected' | 'guest_down' | 'lock_overdue' | 'had_no_quorum' | 'node_had_crashed';
     /**
      * A finer reason for the cause, if Umpire knows one.
      */
@@ -4863,7 +4867,7 @@ export type Alert = {
      * Identifies the rule and the subject. At most one alert with the same key is open.
      */
     dedupKey: string;
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     severity: 'critical' | 'error' | 'warning' | 'info';
     state: 'open' | 'resolved';
     subject: {
@@ -4986,7 +4990,7 @@ export type AlertRulePage = {
 };
 
 export type AlertRule = {
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     title: string;
     about: Array<'cluster' | 'instance' | 'arbiter' | 'job' | 'service'>;
     why: string;
@@ -6502,7 +6506,7 @@ export type Fleet = {
         provider?: string;
     }>;
     alertRules?: Array<{
-        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         /**
          * The name, a reference or the id of a customer.
          */
@@ -6761,7 +6765,7 @@ export type ExportedFleet = {
         provider?: string;
     }>;
     alertRules?: Array<{
-        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         /**
          * The name, a reference or the id of a customer.
          */
@@ -7274,7 +7278,7 @@ export type TimelineEntry = {
     findings?: Array<Finding>;
     alert?: {
         id: string;
-        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         summary: string;
     };
     message?: {
@@ -7376,7 +7380,7 @@ export type HistoryRowPage = {
 
 export type HistoryRow = {
     /**
-     * When the event began, or else the last cause of the incident.
+     * When the event or the lock began, or else the last cause of the incident.
      */
     from: string;
     /**
@@ -7384,13 +7388,17 @@ export type HistoryRow = {
      */
     to: string | null;
     /**
-     * null for an incident that no event shows, such as a full disk.
+     * null for a reboot lock, and for an incident that no event shows, such as a full disk.
      */
     event: ClusterEvent | null;
     /**
      * The one that is about the event; of several, one that has sent a message. null if there was none.
      */
     incident: IncidentInHistory | null;
+    /**
+     * A lock has a row of its own, without an event or an incident.
+     */
+    rebootLock: RebootLock | null;
 };
 
 export type IncidentInHistory = {
@@ -7804,7 +7812,7 @@ export type AlertNews = {
      * The same whenever a problem returns. Messages with one key arrive in order.
      */
     dedupKey: string;
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     severity: 'critical' | 'error' | 'warning' | 'info';
     summary: string;
     description: string;
@@ -7919,7 +7927,7 @@ export type IncidentNews = {
      * The same whenever a problem returns. Messages with one key arrive in order.
      */
     dedupKey: string;
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     severity: 'critical' | 'error' | 'warning' | 'info';
     summary: string;
     description: string;
@@ -8294,7 +8302,7 @@ export type RebootLockChangedMessage = {
      */
     sequence: number;
     /**
-     * One for each state of a lock, in order.
+     * One for each state of a lock, in order. Its jobs send `job.ended` only if they freeze.
      */
     data: {
         lockId: string;
@@ -9414,7 +9422,7 @@ export type AlertsListData = {
          * Leaves out those that began after this time.
          */
         to?: string;
-        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         severity?: 'critical' | 'error' | 'warning' | 'info';
         /**
          * Up to 100 ids, separated by commas.

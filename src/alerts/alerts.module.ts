@@ -7,6 +7,7 @@ import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
 import { GuestsModule } from '../guests/guests.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
 import { NamesModule } from '../names/names.module.ts';
@@ -30,6 +31,7 @@ import { GuestsSource } from './sources/guests.ts';
 import { InstancesSource, RegisteredClustersSource, UnwatchedSource, VotesSource } from './sources/votes.ts';
 import { JobsSource } from './sources/jobs.ts';
 import { OwnTlsSource } from './sources/own-tls.ts';
+import { RebootLocksSource } from './sources/reboot-locks.ts';
 import { SignatureSource } from './sources/signature.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 import { WatchedStore } from './watched.store.ts';
@@ -39,6 +41,7 @@ const SOURCES = [
   RegisteredClustersSource,
   InstancesSource,
   JobsSource,
+  RebootLocksSource,
   CertificatesSource,
   ConformanceSource,
   GuestsSource,
@@ -54,6 +57,7 @@ const SOURCES = [
     HostsModule,
     ArbitersModule,
     ClustersModule,
+    RebootLocksModule,
     CertificatesModule,
     VotesModule,
     GuestsModule,

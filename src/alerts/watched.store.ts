@@ -7,6 +7,7 @@ import type { AlertSubject } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
+import { isJobOfLock } from '../inventory/reboot-locks/rules/jobs.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { Renewal } from '../renewal/renewal.entity.ts';
 import type { State } from '../votes/rules/vote-state.ts';
@@ -125,13 +126,13 @@ export class WatchedStore {
     return rows.map(({ id }) => ({ kind: 'job', id }));
   }
 
-  /** On the cluster, or on its qnetd. */
+  /** On the cluster, or on its qnetd. Those of a reboot lock do not count. */
   async isJobRunningOn(
     session: Session,
     { jobId, instanceId }: Pick<Cluster, 'jobId' | 'instanceId'>,
   ): Promise<boolean> {
-    const sql = `SELECT id FROM jobs WHERE state = 'running' AND id IN (?, (SELECT job_id FROM qnetd_instances WHERE id = ?))`;
-    return (await plainRows(session, sql, [jobId, instanceId])).length > 0;
+    const sql = `SELECT kind FROM jobs WHERE state = 'running' AND id IN (?, (SELECT job_id FROM qnetd_instances WHERE id = ?))`;
+    return !(await plainRows<{ kind: string }>(session, sql, [jobId, instanceId])).every(isJobOfLock);
   }
 
   job(session: Session, id: string): Promise<Job | null> {

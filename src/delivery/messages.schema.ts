@@ -125,7 +125,7 @@ const DATA: Readonly<Record<NoticeEvent, z.ZodType>> = {
       findingCode: code.nullable().describe('Why its drain has failed. The API has the whole finding.'),
       ...about,
     })
-    .describe('One for each state of a lock, in order.'),
+    .describe('One for each state of a lock, in order. Its jobs send `job.ended` only if they freeze.'),
   'report.ready': z.object({
     ...report,
     fileName: z.string(),

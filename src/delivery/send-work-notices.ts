@@ -9,6 +9,7 @@ import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
+import { isJobOfLock } from '../inventory/reboot-locks/rules/jobs.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { ReadOnboarding } from '../onboardings/read-onboarding.ts';
@@ -79,6 +80,7 @@ export class SendWorkNotices implements OnModuleInit {
   private async newsOfJob(tx: Transaction, job: Job): Promise<WorkNews[]> {
     // One that is cancelled while it runs ends later, after its undo.
     if (job.state === 'queued' || job.state === 'running') return [];
+    if (isJobOfLock(job) && job.state !== 'frozen') return [];
     if (job.state !== 'done') return [jobEnded(job)];
     if (job.isScheduledTest) return [];
     // Only now, because an undo would bring the old certificates back.

@@ -7,6 +7,8 @@ import { votePortOf } from '../inventory/arbiters/rules/vote-address.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
+import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
+import { isJobOfLock } from '../inventory/reboot-locks/rules/jobs.ts';
 import { NamesStore } from '../names/names.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
@@ -48,6 +50,7 @@ export class Assess {
     private readonly refused: RefusedClients,
     private readonly clocks: ArbiterClocks,
     private readonly views: NewestViews,
+    private readonly locks: RebootLocksStore,
   ) {}
 
   /** @returns the assessments by the id of the cluster; none for those that are ok */
@@ -72,6 +75,7 @@ export class Assess {
     const strangers = [...reasons].some(isUnrecognised) ? idsIn('arbiterId') : [];
     const withoutVotes = await this.givingNoVotes(strangers);
     const standbys = await this.store.standbysInPlaceOf(session, strangers);
+    const locks = new Map((await this.locks.held(session)).map((lock) => [lock.clusterId, lock]));
     for (const { cluster, vote } of unwell) {
       const { id, name, kind, customerId, arbiterId, instanceId } = cluster;
       const instance = instances.get(instanceId);
@@ -93,6 +97,7 @@ export class Assess {
         },
         qnetd: instance ? await this.knownQnetd(instance) : { port: QNETD_PORT, unit: STOCK_INSTANCE.unit },
         job: await this.jobOn(cluster, instance),
+        rebootLock: locks.get(id),
         isUmpireCutOff,
         isTunnelPortBlocked,
         callsIn:
@@ -209,7 +214,9 @@ export class Assess {
   private async jobOn(cluster: ClusterWithNodes, instance: QnetdInstance | undefined): Promise<ClusterFacts['job']> {
     const id = cluster.jobId ?? instance?.jobId ?? null;
     if (id === null) return null;
-    const frozen = await this.store.frozenJob(this.database.read, id);
-    return { id, isFrozen: frozen !== null, isOnCluster: cluster.jobId !== null, finding: frozen?.finding };
+    const job = await this.store.job(this.database.read, id);
+    const frozen = job?.state === 'frozen' ? job : null;
+    const isOfLock = job !== null && isJobOfLock(job);
+    return { id, isFrozen: frozen !== null, isOfLock, isOnCluster: cluster.jobId !== null, finding: frozen?.finding };
   }
 }

@@ -3,6 +3,7 @@ import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { GuestsModule } from '../guests/guests.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { NamesModule } from '../names/names.module.ts';
 import { RiskModule } from '../votes/serve/risk/risk.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
@@ -14,7 +15,16 @@ import { DiagnosisStore } from './diagnosis.store.ts';
 import { WhatIfController } from './what-if.controller.ts';
 
 @Module({
-  imports: [ArbitersModule, ClustersModule, NamesModule, CertificatesModule, VotesModule, RiskModule, GuestsModule],
+  imports: [
+    ArbitersModule,
+    ClustersModule,
+    RebootLocksModule,
+    NamesModule,
+    CertificatesModule,
+    VotesModule,
+    RiskModule,
+    GuestsModule,
+  ],
   controllers: [DiagnosisController, WhatIfController],
   providers: [DiagnosisStore, ArbiterClocks, Assess, DiagnoseVote],
   exports: [DiagnosisStore, Assess, DiagnoseVote],

@@ -62,8 +62,11 @@ export class DiagnosisStore {
   }
 
   /** @returns null if the job is not frozen */
-  frozenJob(session: Session, id: string): Promise<Pick<Job, 'finding'> | null> {
-    return session.manager.findOne(Job, { select: { id: true, finding: true }, where: { id, state: 'frozen' } });
+  job(session: Session, id: string): Promise<Pick<Job, 'kind' | 'state' | 'finding'> | null> {
+    return session.manager.findOne(Job, {
+      select: { id: true, kind: true, state: true, finding: true },
+      where: { id },
+    });
   }
 
   async login(session: Session, credentialId: string): Promise<LoginFacts | null> {

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { GuestsController } from './guests.controller.ts';
 import { GuestsStore } from './guests.store.ts';
@@ -8,7 +9,7 @@ import { PredictGuests } from './predict-guests.ts';
 import { ReadGuests, StoreReadings, WatchGuests } from './watch-guests.ts';
 
 @Module({
-  imports: [ClustersModule, VotesModule],
+  imports: [ClustersModule, RebootLocksModule, VotesModule],
   controllers: [GuestsController],
   providers: [GuestsStore, ReadGuests, StoreReadings, WatchGuests, PredictGuests, MarkGuest],
   exports: [GuestsStore, PredictGuests],

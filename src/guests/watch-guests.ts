@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
@@ -70,6 +71,7 @@ export class StoreReadings {
     private readonly database: Database,
     private readonly guests: GuestsStore,
     private readonly events: ClusterEventsStore,
+    private readonly locks: RebootLocksStore,
     @Inject(FollowHaMaintenance) private readonly haMaintenance: Pick<FollowHaMaintenance, 'endFor'>,
   ) {}
 
@@ -95,7 +97,8 @@ export class StoreReadings {
     const start = before ?? firstState(reading.at);
     const stored = await this.guests.evidence(session, cluster.id);
     const known = await this.events.since(session, cluster.id, eventsNeededSince(start));
-    const { state, evidence, events } = nextState(start, stored, reading, known);
+    const locks = known[0] ? await this.locks.during(session, cluster.id, { from: known[0].from, to: reading.at }) : [];
+    const { state, evidence, events } = nextState(start, stored, { ...reading, locks }, known);
     const changed = events.filter(({ guests }, index) => differ(guests, known[index]?.guests));
     const losses = events.filter((event) => hasLostGuests(event, state.notNeeded));
     return { cluster, before, state, evidence: differ(evidence, stored) ? evidence : null, events: changed, losses };

@@ -97,6 +97,8 @@ export class GatherEvidence {
     const clusters = await this.clusters.findAll(session, EVERYTHING, ids);
     const customerIds = [...new Set(clusters.map(({ customerId }) => customerId))];
     const customers = await this.names.of(session, EVERYTHING, 'customer', customerIds);
+    const tokenIds = [...byCluster.values()].flat().flatMap(({ details }) => details?.rebootLock?.tokenId ?? []);
+    const tokens = await this.names.of(session, EVERYTHING, 'token', tokenIds);
     const stored = await this.states.votes(session, ids);
     const votes = clusters.flatMap((cluster): ClusterAndVote[] => {
       const own = byCluster.get(cluster.id) ?? [];
@@ -112,6 +114,7 @@ export class GatherEvidence {
         findings,
         lock: jobId === null ? null : { action: null },
         isRestricted: Boolean(restriction),
+        tokens,
       };
       const vote = { voteChangedAt: stored.get(id)?.judgedAt, isUnknown: stored.has(id) && state === 'unknown' };
       return [

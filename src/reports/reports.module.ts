@@ -9,6 +9,7 @@ import { CustomersModule } from '../customers/customers.module.ts';
 import { DeliveryModule } from '../delivery/delivery.module.ts';
 import { GuestsModule } from '../guests/guests.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { AttachReport, SendReportNotice } from './send-report-notice.ts';
 import { AccessSourcesStore } from './access-sources.store.ts';
@@ -41,6 +42,7 @@ import { ExposureModule } from './exposure/exposure.module.ts';
     DeliveryModule,
     VotesModule,
     ClustersModule,
+    RebootLocksModule,
     GuestsModule,
     ExposureModule,
   ],

@@ -5,6 +5,7 @@ import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { RestrictionsModule } from '../inventory/permits/restrictions.module.ts';
 import { PortFirewalls } from './evaluate/port-firewalls.ts';
 import { TraceFirewall } from './read/trace-firewall.ts';
@@ -62,6 +63,7 @@ import { CheckNodes } from './watch/check-nodes.ts';
     ArbitersModule,
     ClustersModule,
     MaintenanceModule,
+    RebootLocksModule,
     RestrictionsModule,
   ],
   controllers: [VotesController, ClusterEventsController, ReportsController],

@@ -8,6 +8,7 @@ import { StoreReadings } from '../../src/guests/watch-guests.ts';
 import { DAY_MS, plus } from '../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
 import { openDatabase } from '../../src/platform/database/open-database.ts';
+import { RebootLocksStore } from '../../src/inventory/reboot-locks/reboot-locks.store.ts';
 import { ClusterEventsStore } from '../../src/votes/store/events/cluster-events.store.ts';
 import { Site } from '../unit/guests/site.ts';
 import { optionsOf, record, temporaryDirectory } from './harness/bench.ts';
@@ -56,7 +57,9 @@ const inService = async (clusters: number, guests: number) => {
   using directory = temporaryDirectory();
   const dataDirectory = directory.path;
   const database = await openDatabase({ url: null, dataDirectory, entities: ENTITIES, migrations: MIGRATIONS });
-  const store = new StoreReadings(database, new GuestsStore(), new ClusterEventsStore(), { endFor: async () => {} });
+  const store = new StoreReadings(database, new GuestsStore(), new ClusterEventsStore(), new RebootLocksStore(), {
+    endFor: async () => {},
+  });
   const owners = Array.from({ length: clusters }, () => ({ id: randomUUIDv7(), customerId: randomUUIDv7() }));
   const round = async (number: number): Promise<void> => {
     const at = plus(site.at, number * EVERY_MS);

@@ -5,6 +5,7 @@ import type { ApiDocument } from './api-document.ts';
  * in src/diagnosis/rules/cause.ts. For any other, say here what the release before it answered in that situation.
  */
 const NEW_CAUSES: Readonly<Record<string, string>> = {
+  lock_overdue: 'No incident: there were no reboot locks.',
   node_disk_read_only: 'No incident while corosync ran. After its exit, the advice to start it, which failed.',
   state_directory_unusable: 'No incident while corosync ran, and nothing about the directory after its exit.',
   umpire_backup_failing: 'No incident: only the briefing showed the age of the last backup.',

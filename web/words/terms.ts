@@ -122,6 +122,7 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   guests_frozen: t('Guests stay in HA’s state “freeze”'),
   ha_disarmed: t('HA stays disarmed'),
   guest_unprotected: t('A guest is no longer protected'),
+  lock_overdue: t('Reboot lock overdue'),
   guest_down: t('A guest has not restarted'),
   arbiter_unproven: t('Arbiter failed its test'),
   disk_low: t('Disk almost full'),

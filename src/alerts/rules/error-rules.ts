@@ -68,6 +68,17 @@ export const ERROR_RULES = [
     traits: ['ownCause', 'failedWork'],
   },
   {
+    name: 'lock_overdue',
+    title: 'Reboot lock overdue',
+    about: ['cluster'],
+    why: 'A reboot lock never expires. Until it ends, no other node of the cluster can be patched, and Umpire changes neither the cluster nor its qnetd.',
+    remedy:
+      'Run "umpire locks" for its owner and what it waits for. As the last resort, make sure that nobody will reboot the node any more, and run "umpire locks break".',
+    cause: 'lock_overdue',
+    meaning: 'lock_blocks',
+    traits: ['ownCause'],
+  },
+  {
     name: 'sbd_resets_nodes',
     title: 'sbd will reset the nodes',
     about: ['cluster'],

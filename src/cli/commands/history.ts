@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { eventText, isExplainedBy } from '../../../client/history-text.ts';
+import { eventText, isExplainedBy, lockText } from '../../../client/history-text.ts';
 import { UmpireError, type HistoryRow, type Incident, type Timeline } from '../../../client/umpire.ts';
 import { DAY_MS, HOUR_MS, SECOND_MS } from '../../kernel/time.ts';
 import { inUnits } from '../../kernel/written-span.ts';
@@ -36,7 +36,8 @@ const messageOf = ({ incident }: HistoryRow): string => {
   return incident?.state === 'open' ? 'not yet' : 'none';
 };
 
-const whatOf = ({ event, incident }: HistoryRow): string | undefined => {
+const whatOf = ({ event, incident, rebootLock }: HistoryRow): string | undefined => {
+  if (rebootLock) return lockText(rebootLock, inEnglish);
   if (!event) return incident?.diagnosis.what;
   return incident && isExplainedBy(event, incident)
     ? `${eventText({ ...event, reasons: [] }, inEnglish)} ${incident.diagnosis.what}`
@@ -45,13 +46,17 @@ const whatOf = ({ event, incident }: HistoryRow): string | undefined => {
 
 const latestStartOf = ({ event }: HistoryRow): string => (event?.fromLatest ? toSecond(event.fromLatest) : '');
 
+const nameOf = ({ event, incident, rebootLock }: HistoryRow): string | null => {
+  const own = event ?? rebootLock;
+  return own ? pathOf({ ...own, name: own.clusterName ?? own.clusterId }) : incident && subjectText(incident);
+};
+
 const COLUMNS: Columns<HistoryRow> = {
-  name: ({ event, incident }) =>
-    event ? pathOf({ ...event, name: event.clusterName ?? event.clusterId }) : incident && subjectText(incident),
+  name: nameOf,
   since: ({ from }) => toSecond(from),
   lasted: lengthOf,
   message: messageOf,
-  source: ({ event }) => event?.source ?? 'check',
+  source: ({ event, rebootLock }) => (rebootLock ? 'lock' : (event?.source ?? 'check')),
   what: whatOf,
 };
 
@@ -129,7 +134,7 @@ export const addHistory = (program: Command): void => {
     .command('history [name]')
     .summary('what has happened, including what sent no message')
     .description(
-      `Lists the latest ${MOST_ROWS} events and incidents of a cluster, an arbiter, a customer or the fleet, oldest first. With the id of an incident, shows its timeline.`,
+      `Lists the latest ${MOST_ROWS} events, incidents and reboot locks of a cluster, an arbiter, a customer or the fleet, oldest first. With the id of an incident, shows its timeline.`,
     )
     .option('--customer <name>', 'only of this customer')
     .option('--since <duration>', 'all of this last period, such as 7d', milliseconds)

@@ -12,7 +12,7 @@ import { blockerOf } from './refusals.ts';
  */
 
 /** What decides whether a job can run on a cluster now. */
-export interface Conditions extends Pick<ClusterFacts, 'id' | 'name' | 'customer' | 'isRestricted'> {
+export interface Conditions extends Pick<ClusterFacts, 'id' | 'name' | 'customer' | 'isRestricted' | 'rebootLock'> {
   readonly kind?: ClusterFacts['kind'];
   /** Those of its vote. */
   readonly findings?: readonly Finding[];
@@ -71,6 +71,7 @@ const blockOf = (cause: Cause, cluster: Conditions): Cause['blocked'] => {
   const job = jobIn(cause.action);
   const isOnCluster = job?.['clusterId'] === cluster.id;
   if (isOnCluster && cluster.lock) return { by: 'job', instead: cluster.lock.action };
+  if (isOnCluster && cluster.rebootLock && job['kind'] !== 'start-device') return { by: 'lock', instead: null };
   if ((job?.['kind'] === 'reconcile' || cause.code === 'node_not_invited') && hasNodeWithoutGate(cause, cluster))
     return { by: 'restriction', instead: lift(cluster) };
   const by = job && blockerOf(job, cluster.findings ?? []);

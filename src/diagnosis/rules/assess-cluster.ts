@@ -60,14 +60,16 @@ const RULES: readonly CauseRule[] = [
   unseenHosts,
 ];
 
+const isBeingChanged = ({ job }: ClusterFacts): boolean => job?.isFrozen === false && !job.isOfLock;
+
 /** What is left to say if no rule explains why the vote is not ok. @returns null if only a check is overdue */
 const remainingCause = (facts: ClusterFacts): Cause | null => {
   const { job, vote } = facts;
   if (vote.state === 'lost') return ofCluster(facts, 'too_few_votes');
-  if (job && !job.isFrozen) return ofCluster(facts, 'job_running');
+  if (isBeingChanged(facts)) return ofCluster(facts, 'job_running');
   // A frozen job holds up no check, as after a start of Umpire.
   if (vote.state === 'unknown') return null;
-  if (!job?.isOnCluster) return ofCluster(facts, 'views_differ');
+  if (!job?.isOnCluster || job.isOfLock) return ofCluster(facts, 'views_differ');
   return ofCluster(facts, causeOfFrozenJob(job.finding), {
     key: KEYS.job(job.id),
     action: continueJob(facts, job),
@@ -79,7 +81,7 @@ const causesIn = (facts: ClusterFacts): readonly Cause[] => {
   // The other causes would advise bringing back the very nodes that have to stop.
   const worst = twoVotes(facts);
   if (worst.length > 0) return worst;
-  const isChanging = facts.job?.isFrozen === false && facts.vote.state !== 'lost';
+  const isChanging = isBeingChanged(facts) && facts.vote.state !== 'lost';
   return RULES.flatMap((rule) => rule(facts)).filter(({ code }) => !(isChanging && causeIs(code, 'causedByJobs')));
 };
 

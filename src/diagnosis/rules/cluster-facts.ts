@@ -1,5 +1,6 @@
 import type { Obstacle } from '../../corosync/facts/obstacle.ts';
 import type { Redirect } from '../../inventory/arbiters/rules/vote-address.ts';
+import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
 import { jobRequest, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { ArbiterVote, Presence, State } from '../../votes/rules/vote-state.ts';
@@ -59,9 +60,13 @@ export interface ClusterFacts {
     readonly id: string;
     readonly isFrozen: boolean;
     readonly isOnCluster: boolean;
+    /** It belongs to a reboot lock, so it explains no fault of the vote. */
+    readonly isOfLock?: boolean;
     /** Why it is frozen. */
     readonly finding?: Finding | null;
   } | null;
+  /** The one that is held. */
+  readonly rebootLock?: Pick<RebootLock, 'nodeName' | 'drain'> | undefined;
   readonly isUmpireCutOff: boolean;
   /** Whether its nodes are reached through tunnels; only known while it has a member that is not on record. */
   readonly callsIn?: boolean;

@@ -3,7 +3,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import type { VoteFindingCode } from '../../votes/rules/vote-finding.ts';
 
 /** What has to be dealt with before a job can run. */
-export type Blocker = 'job' | 'restriction' | 'packages' | 'nodes' | 'arbiter' | 'settings';
+export type Blocker = 'job' | 'lock' | 'restriction' | 'packages' | 'nodes' | 'arbiter' | 'settings';
 
 /** The gates of every change require a cluster that is whole. */
 const NODE_AWAY: readonly VoteFindingCode[] = [

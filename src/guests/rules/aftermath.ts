@@ -1,3 +1,4 @@
+import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
 import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { isInUse, shouldHaRun, type Guest, type NodeReport, type Setup } from './evidence/evidence.ts';
@@ -10,6 +11,8 @@ export interface Aftermath {
   readonly reports: readonly NodeReport[];
   /** The nodes for which somebody has requested HA's maintenance mode. */
   readonly drained: readonly string[];
+  /** The reboot locks that were held during the events. */
+  readonly locks?: readonly RebootLock[] | undefined;
   /** Those of all kinds, oldest first. */
   readonly events: readonly ClusterEvent[];
 }

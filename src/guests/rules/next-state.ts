@@ -1,3 +1,4 @@
+import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
 import { HOUR_MS, instant, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { validConfirmations, type Confirmation } from './confirmations.ts';
@@ -121,6 +122,8 @@ export interface Reading {
   readonly failures: readonly DecidedFailure[];
   /** The nodes for which somebody has requested HA's maintenance mode. */
   readonly drained: readonly string[];
+  /** The reboot locks that were held during the events. */
+  readonly locks?: readonly RebootLock[];
 }
 
 /** Evaluates the evidence. The mark of a guest that was deleted must not pass to the next one with its id. */
@@ -146,7 +149,7 @@ const afterFailures = (state: State, before: Knowledge, reading: Reading, events
   const reports = reading.results.filter((result) => typeof result !== 'string');
   const setup = reports.find(({ isQuorate }) => isQuorate)?.setup;
   if (!setup) return null;
-  const aftermath = { at: reading.at, setup, reports, drained: reading.drained, events };
+  const aftermath = { at: reading.at, setup, reports, drained: reading.drained, locks: reading.locks, events };
   const isFollowed = ({ kind, nodeName, guests, to }: ClusterEvent): boolean =>
     kind === 'node_down' && nodeName !== null && (Boolean(guests) || to === null || to > before.readAt);
   const followed = events.map((one) =>

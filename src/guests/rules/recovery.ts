@@ -1,6 +1,7 @@
 import { instant, MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { withoutActions, type GuestRecovery } from '../../votes/rules/events/guest-recovery.ts';
+import { isAllowedBy } from '../../votes/rules/lock-absence.ts';
 import { guestsLeftOn, isOrderly, startOf, type Aftermath } from './aftermath.ts';
 import { shouldHaRun, titleOf, type Guest, type NodeReport } from './evidence/evidence.ts';
 import type { Knowledge } from './prediction/loss.ts';
@@ -44,6 +45,13 @@ const asDown = (guest: Guest, prediction: Prediction | undefined): GuestRecovery
   };
 };
 
+/** A reboot lock is granted only for an empty node, which corrects an older reading. What it has stopped, it starts again. */
+const guestsLostBy = (event: ClusterEvent, { setup, readAt }: Knowledge, aftermath: Aftermath): Guest[] => {
+  const { grantedAt, drain } = aftermath.locks?.find((lock) => isAllowedBy(lock, event)) ?? {};
+  const before = grantedAt && readAt < grantedAt ? { ...setup, guests: [] } : setup;
+  return guestsLeftOn(event, before, aftermath).filter((guest) => !drain?.stopped.some(({ id }) => id === guest.id));
+};
+
 const guestsOn = (event: ClusterEvent, before: Knowledge, aftermath: Aftermath): GuestRecovery[] => {
   const node = event.nodeName ?? '';
   const others = before.nodes.map(({ name }) => name).filter((name) => name !== node);
@@ -51,9 +59,7 @@ const guestsOn = (event: ClusterEvent, before: Knowledge, aftermath: Aftermath):
   const nodes = before.nodes.map((one) => ({ ...one, isInHaMaintenance: false }));
   const expected = predict({ ...before, nodes }, { down: [node], quorate: others }, before.readAt);
   const predictions = new Map(expected.map((prediction) => [prediction.guest.id, prediction]));
-  return guestsLeftOn(event, before.setup, aftermath).map((guest) =>
-    asDown({ ...guest, node }, predictions.get(guest.id)),
-  );
+  return guestsLostBy(event, before, aftermath).map((guest) => asDown({ ...guest, node }, predictions.get(guest.id)));
 };
 
 const asStartedAt = (guest: GuestRecovery, startedAt: Instant, event: ClusterEvent): GuestRecovery =>
@@ -80,11 +86,14 @@ const followed = (guest: GuestRecovery, event: ClusterEvent, reports: readonly N
 
 const IN_MAINTENANCE = { code: 'node_in_maintenance', why: REASONS.node_in_maintenance.why };
 
-/** That mode may have begun after the last complete reading, and people end it when they hear of the failure. */
-const withMaintenance = (guest: GuestRecovery, reports: readonly NodeReport[]): GuestRecovery => {
+/** That mode may have begun after the last complete reading, and people end it when they hear of the failure. A lock ends its own. */
+const withMaintenance = (guest: GuestRecovery, { reports, locks = [] }: Aftermath): GuestRecovery => {
   const hasOwnReason = guest.reason !== null && guest.reason.code !== IN_MAINTENANCE.code;
   if (guest.state !== 'down' || !guest.isUnderHa || hasOwnReason) return guest;
-  const hasNoTarget = reports.every(({ isQuorate, node }) => !isQuorate || node.isInHaMaintenance);
+  const ending = locks.find(({ endedAt, drain }) => endedAt === null && drain?.usesHa)?.nodeName;
+  const hasNoTarget = reports.every(
+    ({ isQuorate, node }) => !isQuorate || (node.isInHaMaintenance && node.name !== ending),
+  );
   return { ...guest, reason: hasNoTarget ? IN_MAINTENANCE : null };
 };
 
@@ -103,7 +112,7 @@ export const recoveryOf = (event: ClusterEvent, before: Knowledge, aftermath: Af
   const waiting = new Set(setup.guests.filter((guest) => waitsForNode(guest, event, at)).map(({ id }) => id));
   const failed = new Set(setup.guests.filter(({ ha }) => ha?.state === 'error').map(({ id }) => id));
   return (event.guests ?? guestsOn(event, before, aftermath))
-    .map((guest) => withMaintenance(followed(guest, event, reports), reports))
+    .map((guest) => withMaintenance(followed(guest, event, reports), aftermath))
     .map((guest) => ({
       ...guest,
       hasHaGivenUp: guest.state === 'down' && failed.has(guest.id),

@@ -15,6 +15,7 @@ import type { Instant } from '../../kernel/time.ts';
 import type { Extent } from '../../votes/rules/lines/line.ts';
 import { GUEST_RULES } from '../../alerts/rules/guest-symptoms.ts';
 import { HA_RULES } from '../../alerts/rules/ha-symptoms.ts';
+import type { LockDetails } from '../../alerts/rules/lock-symptoms.ts';
 import { alertRule, ruleIs, type AlertRuleName, type AlertSeverity } from '../../alerts/rules/rule.ts';
 import type { Owner } from './sighting.ts';
 
@@ -33,6 +34,7 @@ export interface MemberAlert extends Owner {
     readonly disk?: { readonly directories: readonly string[]; readonly usage: string; readonly free?: string };
     readonly backup?: { readonly reason?: string };
     readonly tls?: { readonly notAfter: string };
+    readonly rebootLock?: LockDetails;
   };
   readonly since: Instant;
   readonly openedAt: Instant;
@@ -53,6 +55,8 @@ export interface Subject extends Omit<Conditions, 'customer'> {
   /** It is a cluster, and that is the state of its vote. */
   readonly isUnknown?: boolean;
   readonly owner?: Owner;
+  /** The names of the tokens that hold overdue locks, by their ids. */
+  readonly tokens?: ReadonlyMap<string, string>;
 }
 
 /** For alerts about the service itself. */
@@ -124,6 +128,20 @@ const guestsIn = (findings: readonly Finding[]): Pick<Cause, 'culprits' | 'detai
   detail: String(findings.length),
 });
 
+/** Breaking it is only the last resort, so that is not the action. */
+const overdueLockIn = (lock: LockDetails, [awaited]: readonly Finding[], subject: Subject): Partial<Cause> => {
+  const { nodeName, state, tokenId, owner, isProviders } = lock;
+  const { name, customer, tokens } = subject;
+  const path = customer ? pathOf({ name, customer }) : name;
+  return {
+    culprits: [nodeName],
+    lock: { state, token: tokens?.get(tokenId) ?? tokenId, owner, isProviders },
+    detail: awaited?.message,
+    action: umpireCommand(['locks', path]),
+    alternative: umpireCommand(['locks', 'break', path]).command,
+  };
+};
+
 /** The arbiter may be well again, as when Umpire starts after a reboot and last saw its qnetds stop. */
 const causeOfDegradedQnetd = (findings: readonly Finding[], subject: Subject): CauseCode | undefined => {
   const failures = findings.map(({ code }) => ({ reason: code, unit: 'qnetd' }));
@@ -142,6 +160,8 @@ const causeOf = (alert: MemberAlert, subject: Subject, key: string): Cause => {
   const plain: Cause = { code, key, culprits: [], subject: subject.name, isAboutArbiter: false, action: null };
   const disk = alert.details?.disk;
   if (disk) return { ...plain, culprits: disk.directories, detail: disk.usage, amount: disk.free };
+  const lock = alert.details?.rebootLock;
+  if (lock) return { ...plain, ...overdueLockIn(lock, alert.findings, subject) };
   if (code === 'umpire_backup_failing') return { ...plain, detail: alert.details?.backup?.reason };
   if (code === 'umpire_tls_ends_soon') return { ...plain, detail: alert.details?.tls?.notAfter.slice(0, 10) };
   if (code === 'signature_needed') return { ...plain, action: SIGN_SCRIPTS };

@@ -18,9 +18,10 @@ export const MaintenanceWindowRow = table('maintenance_windows', {
   allowsRenewals: flag().default(false),
   version: count(),
   createdAt: instant(),
-  /** The name of the node for whose maintenance mode in HA Umpire has opened it. */
+  /** The name of the node for whose reboot lock, or maintenance mode in HA, Umpire has opened it. */
   haNode: word().nullable(),
-  /** Only on that node's newest window, while the mode lasts. `dismissed`: a person or lost guests have ended it, so no other follows. */
+  lockId: id().nullable(),
+  /** Only on that node's newest window, while the lock or the mode lasts. `dismissed`: a person or lost guests have ended it, so no other follows. */
   haRequest: word<'followed' | 'dismissed'>().nullable(),
 }).index(['haRequest'], { name: 'windows_requested', where: 'ha_request IS NOT NULL' });
 export type MaintenanceWindowRow = Row<typeof MaintenanceWindowRow>;

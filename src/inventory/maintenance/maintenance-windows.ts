@@ -48,6 +48,7 @@ export class MaintenanceWindows {
         version: 1,
         createdAt,
         haNode: null,
+        lockId: null,
         haRequest: null,
       };
       return createOnce(tx, {

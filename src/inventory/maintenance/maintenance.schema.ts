@@ -53,7 +53,11 @@ export const windowSchema = resource('MaintenanceWindow', {
   reason: shownReason,
   stopsCluster: z.boolean().describe(STOPS),
   allowsRenewals: z.boolean().describe(RENEWALS),
-  haNode: z.string().nullable().describe('Set if Umpire has opened it, because this node is in HA’s maintenance mode.'),
+  haNode: z
+    .string()
+    .nullable()
+    .describe('Set if Umpire has opened it, because this node has the reboot lock, or is in HA’s maintenance mode.'),
+  lockId: uuid.nullable().describe('That reboot lock.'),
   version: z.int(),
   createdAt: time.describe('The maintenance window excuses only outages that began after this.'),
 });
@@ -61,6 +65,6 @@ export const windowPageSchema = pageOf(windowSchema);
 
 export const presentWindow = (scope: Scope, { haRequest: _, ...window }: MaintenanceWindowRow) => ({
   ...withIsoTimes(window, 'from', 'to', 'createdAt'),
-  // Umpire itself has written the reason of a window for HA's maintenance mode.
+  // Umpire itself has written the reason of a window for a node.
   reason: window.haNode === null ? reasonFor(scope, window) : window.reason,
 });

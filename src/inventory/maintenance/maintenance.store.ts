@@ -83,10 +83,10 @@ export class MaintenanceStore {
   }
 }
 
-/** What only the windows need that Umpire opens for HA's maintenance mode. */
+/** What only the windows need that Umpire opens for reboot locks and for HA's maintenance mode. */
 @Injectable()
 export class HaWindowsStore {
-  /** The newest window of each node that is still in that mode. Even a large fleet has few. */
+  /** The newest window of each node that still has its lock, or is in that mode. Even a large fleet has few. */
   requested(session: Session): Promise<MaintenanceWindowRow[]> {
     return entityRows(session, MaintenanceWindowRow, `WHERE ha_request IN ('followed', 'dismissed')`, []);
   }

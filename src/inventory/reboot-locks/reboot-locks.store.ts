@@ -1,11 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull } from 'typeorm';
+import { IsNull, Raw } from 'typeorm';
 import type { ListFilter } from '../../kernel/list-filter.ts';
 import { notFound } from '../../kernel/refusal.ts';
-import { ownedBy, type Scope } from '../../kernel/scope.ts';
+import { narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
+import type { Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
-import { listPage, type List } from '../../platform/database/list.ts';
-import type { Page, PageRequest } from '../../platform/database/page.ts';
+import { inPeriod, listPage, notEndedBy, type List } from '../../platform/database/list.ts';
+import { definedOnly, findPageByTime, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { entityRows, insertRows, replaceRow, rowWhere } from '../../platform/database/rows.ts';
 import { RebootLock } from './reboot-lock.entity.ts';
 import { isHeld } from './rules/states.ts';
@@ -34,6 +35,34 @@ export class RebootLocksStore {
     // Without this, each state that is held would be searched for in the whole history.
     const own = filter.state !== undefined && isHeld(filter.state) ? { narrow: { endedAt: IsNull() } } : {};
     return listPage(session, LOCKS, scope, filter, request, own);
+  }
+
+  /** For the history: the latest to begin come first. */
+  async latest(
+    session: Session,
+    scope: Scope,
+    filter: ListFilter & { readonly arbiterId?: string },
+    limit: number,
+  ): Promise<Page<RebootLock>> {
+    const { clusterId, arbiterId } = filter;
+    const visible = narrowed(scope, filter.customerId);
+    if (visible === null) return { items: [], next: null };
+    const isNarrowed = (clusterId ?? arbiterId) !== undefined || visible.kind !== 'all';
+    const atArbiter = (column: string): string =>
+      `${column} IN (SELECT id FROM clusters WHERE arbiter_id = :arbiterId${clusterId ? ' AND id = :clusterId' : ''})`;
+    const where = definedOnly({
+      clusterId: arbiterId === undefined ? clusterId : Raw(atArbiter, { arbiterId, clusterId }),
+      ...inPeriod(LOCKS, filter, !isNarrowed),
+      ...(!isNarrowed && notEndedBy(LOCKS, filter)),
+      ...ownedBy(visible),
+    });
+    return findPageByTime(session.manager, RebootLock, 'createdAt', where, { limit, after: null });
+  }
+
+  /** Those of a cluster that were held at some time of the period. */
+  during(session: Session, clusterId: string, { from, to }: Period): Promise<RebootLock[]> {
+    const where = 'WHERE cluster_id = ? AND +created_at <= ? AND COALESCE(ended_at, ?) >= ?';
+    return entityRows(session, RebootLock, where, [clusterId, to, to, from]);
   }
 
   heldOn(session: Session, clusterId: string): Promise<RebootLock | null> {

@@ -12,7 +12,7 @@ export class HistoryController {
   @Operation(
     'history.list',
     'List what has happened',
-    'Events and incidents as one list, in which each fault appears once. `umpire history` and the dashboard show it.',
+    'Events, incidents and reboot locks as one list, in which each fault appears once. `umpire history` and the dashboard show it.',
   )
   @Requires('read')
   @Answers(200, 'The rows. The latest to begin comes first.', historyPageSchema)

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { incidentSchema } from '../../incidents/incidents.schema.ts';
 import { parseJson } from '../../kernel/json.ts';
 import { instant } from '../../kernel/time.ts';
+import { lockSchema } from '../../patching/reboot-locks.schema.ts';
 import { by } from '../../platform/http/filters.ts';
 import { invalidCursor, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { clusterEventSchema } from '../../votes/serve/events/cluster-events.schema.ts';
@@ -18,12 +19,15 @@ export type HistoryQuery = z.output<typeof historyQuery>;
 const incidentInHistory = incidentSchema.omit({ affected: true, guests: true }).meta({ id: 'IncidentInHistory' });
 
 const row = resource('HistoryRow', {
-  from: time.describe('When the event began, or else the last cause of the incident.'),
+  from: time.describe('When the event or the lock began, or else the last cause of the incident.'),
   to: time.nullable().describe('null while it lasts.'),
-  event: clusterEventSchema.nullable().describe('null for an incident that no event shows, such as a full disk.'),
+  event: clusterEventSchema
+    .nullable()
+    .describe('null for a reboot lock, and for an incident that no event shows, such as a full disk.'),
   incident: incidentInHistory
     .nullable()
     .describe('The one that is about the event; of several, one that has sent a message. null if there was none.'),
+  rebootLock: lockSchema.nullable().describe('A lock has a row of its own, without an event or an incident.'),
 });
 export const historyPageSchema = pageOf(row);
 

@@ -4,8 +4,11 @@ import type { Incident } from '../../incidents/incident.entity.ts';
 import { IncidentsStore, isReplaced } from '../../incidents/incidents.store.ts';
 import { presentIncident, shownSince } from '../../incidents/incidents.ts';
 import { endedAt } from '../../incidents/rules/event-links.ts';
+import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import { RebootLocksStore } from '../../inventory/reboot-locks/reboot-locks.store.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { earliestOf, instant, iso, isoOrNull, plus } from '../../kernel/time.ts';
+import { presentLock } from '../../patching/reboot-locks.schema.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { presentClusterEvent } from '../../votes/serve/events/cluster-events.schema.ts';
@@ -13,7 +16,12 @@ import { ClusterEventsStore, type EventFilter } from '../../votes/store/events/c
 import { cursorAt, placeIn, type HistoryQuery } from './history.schema.ts';
 import { asPeopleRead, DEVICE_MS, isPartOfStop, newestFirst, type Place } from './rules/rows.ts';
 
-type Row = Place & ({ event: ClusterEvent; incident: Incident | null } | { event: null; incident: Incident });
+type Row = Place &
+  (
+    | { event: ClusterEvent; incident: Incident | null; lock?: never }
+    | { event: null; incident: Incident; lock?: never }
+    | { event: null; incident: null; lock: RebootLock }
+  );
 
 interface Search {
   readonly scope: Scope;
@@ -22,14 +30,15 @@ interface Search {
   readonly linked: Map<string, Promise<Incident | null>>;
 }
 
-const presentRow = (scope: Scope, { from, event, incident }: Row) => ({
+const presentRow = (scope: Scope, { from, event, incident, lock }: Row) => ({
   from: iso(from),
-  to: isoOrNull(event ? event.to : endedAt(incident)),
+  to: isoOrNull(event ? event.to : lock ? lock.endedAt : endedAt(incident)),
   event: event && presentClusterEvent(event),
   incident: incident && presentIncident(scope, incident),
+  rebootLock: lock ? presentLock(lock) : null,
 });
 
-/** The events and the incidents as one list. Its work depends on the size of a page, and not on that of the fleet. */
+/** The events, the incidents and the reboot locks as one list. Its work depends on the size of a page, and not on that of the fleet. */
 @Injectable()
 export class ListHistory {
   constructor(
@@ -37,6 +46,7 @@ export class ListHistory {
     private readonly events: ClusterEventsStore,
     private readonly incidents: IncidentsStore,
     private readonly links: EventLinksStore,
+    private readonly locks: RebootLocksStore,
   ) {}
 
   async page(scope: Scope, { limit, cursor, ...filter }: HistoryQuery) {
@@ -51,7 +61,7 @@ export class ListHistory {
     return { items: shown.map((row) => presentRow(scope, row)), nextCursor: last ? cursorAt(last) : null };
   }
 
-  /** Each event and each incident after a place, newest first. Many may get no row, so it reads more and more of them. */
+  /** Each event, incident and lock after a place, newest first. Many may get no row, so it reads more and more of them. */
   private async *candidates(search: Search, after: Place | null, limit: number): AsyncGenerator<Row> {
     for (let last = after, most = 2 * limit + 1; ; most *= 2) {
       const { rows, end } = await this.latest(search, last, most);
@@ -68,6 +78,14 @@ export class ListHistory {
     const session = this.database.read;
     const to = earliestOf([filter.to ?? null, after && plus(after.from, 1)]) ?? undefined;
     const events = await this.events.page(session, scope, { ...filter, to }, { limit, after: null });
+    const locks = await this.locks.latest(session, scope, { ...filter, to }, limit);
+    const lockRows = locks.items.map((lock) => ({
+      id: lock.id,
+      from: lock.createdAt,
+      event: null,
+      incident: null,
+      lock,
+    }));
     const resolved = await this.incidents.lastResolved(session, scope, { ...filter, to }, limit);
     const { from = -Infinity, to: _, ...subject } = filter;
     const incidents = [...(await this.incidents.allOpen(session, scope, subject)), ...resolved.items].filter(
@@ -76,11 +94,13 @@ export class ListHistory {
     const rows: Row[] = [
       ...events.items.map((event) => ({ id: event.id, from: event.from, event, incident: null })),
       ...incidents.map((incident) => ({ id: incident.id, from: shownSince(incident), event: null, incident })),
+      ...lockRows,
     ];
     // An incident that was not read began no later than the last one that was read was resolved.
     const unreadUntil = resolved.next === null ? null : resolved.items.at(-1)?.resolvedAt;
     const ends: Place[] = [
       ...(events.next === null ? [] : events.items.slice(-1)),
+      ...(locks.next === null ? [] : lockRows.slice(-1)),
       ...(unreadUntil ? [{ from: instant(unreadUntil + 1), id: '' }] : []),
     ];
     return { rows: rows.toSorted(newestFirst), end: ends.toSorted(newestFirst)[0] };
@@ -89,6 +109,7 @@ export class ListHistory {
   /** @returns null if another row tells the same */
   private async listed({ scope, filter, linked }: Search, row: Row): Promise<Row | null> {
     const session = this.database.read;
+    if (row.lock) return row;
     const { event } = row;
     if (event === null) return (await this.links.hasFirstEvent(session, scope, row.incident, filter)) ? null : row;
     if (event.kind === 'no_vote') {

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
+import { RebootLocksStore } from '../../inventory/reboot-locks/reboot-locks.store.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
@@ -11,6 +12,7 @@ import type { Secret } from '../../platform/crypto/secret.ts';
 import { hashToken } from '../../platform/crypto/token-hash.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
 import { FindGuestExposure } from '../../reports/exposure/find-guest-exposure.ts';
+import { AnnouncedStore } from '../../reports/fleet/announced.store.ts';
 import { hasTwoVotes } from '../../votes/rules/split-brain.ts';
 import { ClusterListStore } from '../cluster-list.store.ts';
 import type { Status } from './rules/status.ts';
@@ -25,6 +27,8 @@ export class StatusPages {
     private readonly customers: CustomersStore,
     private readonly clusters: ClusterListStore,
     private readonly guests: FindGuestExposure,
+    private readonly locks: RebootLocksStore,
+    private readonly announced: AnnouncedStore,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -68,12 +72,16 @@ export class StatusPages {
     const guests = new Map(
       (await this.guests.run(onlyCustomer(customer.id))).map((one) => [one.clusterId, one.verdict]),
     );
+    const lockedIds = (await this.locks.held(session)).flatMap(({ clusterId, dueAt }) => (at < dueAt ? clusterId : []));
+    const announced = await this.announced.clusters(session, onlyCustomer(customer.id), at);
+    const isUpdating = (id: string, state: string): boolean =>
+      lockedIds.includes(id) && (state === 'ok' || (state === 'at-risk' && announced.has(id)));
     return {
       customer: customer.name,
       at,
       clusters: clusters.map(({ id, name, state }) => ({
         name,
-        state: splitIds.includes(id) ? 'split' : state,
+        state: splitIds.includes(id) ? 'split' : isUpdating(id, state) ? 'updating' : state,
         guests: guests.get(id) ?? 'unknown',
       })),
     };

@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { withoutVoteMs } from '../../votes/rules/availability.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
+import { isCompleted } from '../../votes/rules/lock-absence.ts';
 import type { Stretch } from '../../votes/rules/stretches.ts';
 import {
   ReportAvailability,
@@ -21,8 +22,10 @@ import {
   type InterruptionOfCluster,
 } from '../rules/kinds/availability.ts';
 import { MAX_LISTED_INTERRUPTIONS, withWorstInterruptions } from '../rules/listed-interruptions.ts';
-import type { Story } from '../rules/stories.ts';
+import type { Stories } from '../rules/stories.ts';
+import { isOnlyUpdate } from '../rules/updates.ts';
 import { SLACK, Worst } from '../rules/worst.ts';
+import { RebootLocksStore } from '../../inventory/reboot-locks/reboot-locks.store.ts';
 import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { readAll } from '../known-names.ts';
@@ -42,6 +45,7 @@ export class AvailabilitySource implements ReportSource {
   constructor(
     private readonly sources: ReportSourcesStore,
     private readonly accounts: ReportAvailability,
+    private readonly locks: RebootLocksStore,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -58,10 +62,10 @@ export class AvailabilitySource implements ReportSource {
 
   /**
    * Covers clusters that had a device in the period, including deleted ones, each from its first check on.
-   * @param onStory receives every interruption, including those that are not listed
+   * @param stories receives every update and every interruption, including those that are not listed
    */
-  async read(question: ReportQuestion, onStory?: (story: Story) => void): Promise<AvailabilityData> {
-    const { names, frame, pace } = question;
+  async read(question: ReportQuestion, stories?: Stories): Promise<AvailabilityData> {
+    const { session, names, frame, pace } = question;
     const isPruned = frame.period.from < plus(frame.madeAt, -this.config.transitionsDays * DAY_MS);
     const bars = new PresenceBars(frame.period);
     const events = new Worst<EventInReport>(MAX_LISTED_EVENTS, rankOfEvent);
@@ -76,7 +80,12 @@ export class AvailabilitySource implements ReportSource {
       const { clusterId, deletedAt, hasDevice, hadDevice } = subject;
       if (hasDevice) onboarded += 1;
       const named = { cluster: subject.name, customer: names.customer(subject.customerId) };
-      const tell = (interruption: Interruption): void => onStory?.({ ...interruption, ...named, clusterId });
+      const locks = stories ? (await this.locks.during(session, clusterId, frame.period)).filter(isCompleted) : [];
+      for (const lock of locks) stories?.updates.add(lock, named, earlier(plus(frame.period.to, -1), lock.endedAt));
+      const tell = (interruption: Interruption): void =>
+        isOnlyUpdate(interruption, locks)
+          ? stories?.updates.addAbsence(interruption)
+          : stories?.add({ ...interruption, ...named, clusterId });
       const period = { ...frame.period, to: earlier(frame.period.to, deletedAt) };
       const own = new PresenceBars(frame.period);
       let isOnRecord = false;

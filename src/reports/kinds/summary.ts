@@ -20,7 +20,7 @@ export class SummarySource implements ReportSource {
   async gather(question: ReportQuestion): Promise<Body> {
     const { frame, words } = question;
     const stories = new Stories(frame.period, frame.timeZone);
-    const past = await this.availability.read(question, (story) => stories.add(story));
+    const past = await this.availability.read(question, stories);
     const exposed = await this.exposure.read(question);
     const guests = await this.exposure.readGuests(question);
     const unprotected = await this.exposure.readUnprotected(

@@ -4,6 +4,7 @@ import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
 import type { Tone } from './document.ts';
 import { barsOf } from './chart-bars.ts';
 import { inZone, localPeriod } from './formats.ts';
+import { Updates } from './updates.ts';
 import { Worst } from './worst.ts';
 
 /** As many as fit on the page. */
@@ -61,6 +62,7 @@ export const BEST_FIRST: readonly Tone[] = ['good', 'nothing', 'middling', 'bad'
 /** Takes one story at a time and holds only the worst, because a large fleet has a million in a year. */
 export class Stories {
   private readonly worst = new Worst<Story>(MAX_STORIES, rankOf);
+  readonly updates = new Updates();
   /** How often a cluster ran on without a node only because of the vote. */
   saves = 0;
   splits = 0;

@@ -11,6 +11,7 @@ import { wordsIn } from './words/words.ts';
 const MAX_NAME_LENGTH = 32;
 const MAX_NODES = 3;
 const MAX_CHARACTERS = 1_400;
+const UPDATE_CHARACTERS = 250;
 
 export interface Telling extends Pick<ReportFrame, 'customer' | 'language' | 'period' | 'timeZone'> {
   /** With one cluster, its name would only be repeated. */
@@ -30,7 +31,7 @@ export const labelOf = (
   frame: Pick<ReportFrame, 'customer'>,
 ): string => [...(frame.customer === null ? [customer] : []), cluster].map(shortened).join('/');
 
-const about = (story: Story, text: string, telling: Telling): string =>
+const about = (story: Pick<Story, 'cluster' | 'customer'>, text: string, telling: Telling): string =>
   telling.namesClusters ? wordsIn(telling.language).summary.about(labelOf(story, telling), text) : text;
 
 const nodeOf = ({ nodeName, address }: ClusterEvent): string => shortened(nodeName ?? address ?? '');
@@ -174,13 +175,31 @@ const startOf = ({ from, events }: Story, { language, timeZone }: Telling): stri
   return `${dayOf(from)}, ${clock}`;
 };
 
-/** One row for each of the worst stories, oldest first, and one for each kind of the others. */
+const updateRows = ({ updates: { nodes, period } }: Stories, telling: Telling): BriefRow[] => {
+  const { language, timeZone } = telling;
+  const says = wordsIn(language).summary;
+  const all = [...nodes.values()];
+  const [node] = all;
+  if (!node || !period) return [];
+  const dayOf = (at: Instant): string => writtenDayOfYear(inZone(at, timeZone), language);
+  const [first, last] = [dayOf(period.from), dayOf(period.to)];
+  const names = new Intl.ListFormat(language).format(all.map(({ nodeName }) => shortened(nodeName)).sort());
+  const what =
+    all.length <= MAX_NODES && all.every(({ clusterId }) => clusterId === node.clusterId)
+      ? about(node, says.updated(all.length, names), telling)
+      : says.updated(all.length, says.servers(writtenCount(all.length, language)));
+  return [{ when: first === last ? first : says.between(first, last), what }];
+};
+
+/** One row for each of the worst stories, oldest first, one for each kind of the others, and one for all updates. */
 export const storyRows = (stories: Stories, telling: Telling): BriefRow[] => {
   const { language } = telling;
   const says = wordsIn(language).summary;
   const textOf = (story: Story): string => about(story, sentencesOf(story, telling).join(' '), telling);
   const listed = stories.notable();
-  while (listed.length > 1 && listed.map(textOf).join('').length > MAX_CHARACTERS) listed.pop();
+  const updates = updateRows(stories, telling);
+  const room = MAX_CHARACTERS - updates.length * UPDATE_CHARACTERS;
+  while (listed.length > 1 && listed.map(textOf).join('').length > room) listed.pop();
   listed.sort((a, b) => a.from - b.from);
   return [
     ...listed.map((story) => ({ when: startOf(story, telling), what: textOf(story) })),
@@ -197,5 +216,6 @@ export const storyRows = (stories: Stories, telling: Telling): BriefRow[] => {
         ...shareSentences(kind === 'maintenance' ? { ...total, maintenanceMs: 0 } : total, telling),
       ].join(' '),
     })),
+    ...updates,
   ];
 };

@@ -1,16 +1,19 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { HaWindowsStore, MaintenanceStore } from '../../inventory/maintenance/maintenance.store.ts';
 import type { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
 import { countsFor, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
+import { RebootLocksStore } from '../../inventory/reboot-locks/reboot-locks.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
 import { instant, iso, type Instant } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import type { Transaction } from '../../platform/database/database.ts';
 import type { ClusterEvent } from '../rules/events/event.ts';
 import { evidenceIn } from '../rules/evidence.ts';
 import { announcedSince, firstWindow, followWindow, isInHaMaintenance, restOf } from '../rules/ha-maintenance.ts';
-import type { Observed } from '../rules/ha-maintenance.ts';
+import { underLock, type Observed } from '../rules/ha-maintenance.ts';
+import { mayGoSince } from '../rules/lock-absence.ts';
 import { withoutPushes } from '../rules/pushes.ts';
 import type { VoteStateRow } from '../store/vote.entity.ts';
 import { VotesStore } from '../store/votes.store.ts';
@@ -22,28 +25,34 @@ export interface Evaluated {
   readonly unwatchedSince: Instant | undefined;
 }
 
-type Owner = Pick<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'haNode'>;
+type Owner = Pick<MaintenanceWindowRow, 'customerId' | 'clusterId' | 'haNode' | 'lockId'>;
 
 const GONE: Observed = { isRequested: false, rest: 'faulty' };
 
 /**
- * Opens and ends the maintenance windows of nodes in HA's maintenance mode. It shares the transaction of the vote states, so that no alert
- * is judged with a new state and an old window.
+ * Opens and ends the maintenance windows of nodes that have the reboot lock, or are in HA's maintenance mode. It shares the transactions of
+ * the vote states and of the locks, so that no alert is judged with a new state and an old window.
  */
 @Injectable()
-export class FollowHaMaintenance {
+export class FollowHaMaintenance implements OnModuleInit {
   constructor(
     private readonly windows: MaintenanceStore,
     private readonly haWindows: HaWindowsStore,
+    private readonly locks: RebootLocksStore,
     private readonly votes: VotesStore,
     private readonly audit: AuditStore,
   ) {}
 
+  onModuleInit(): void {
+    this.audit.follow(async (tx, { kind, data }) => {
+      if (kind === 'reboot-lock.granted' || kind === 'reboot-lock.released' || kind === 'reboot-lock.broken')
+        await this.ofLock(tx, data.lockId);
+    });
+  }
+
   async run(tx: Transaction, all: readonly Evaluated[]): Promise<void> {
-    const ofProxmox = all.filter(({ evaluation }) => evaluation.cluster.kind === 'pve');
-    if (ofProxmox.length === 0) return;
     const requested = Map.groupBy(await this.haWindows.requested(tx), ({ clusterId }) => clusterId);
-    for (const one of ofProxmox) await this.ofCluster(tx, one, requested.get(one.evaluation.cluster.id) ?? []);
+    for (const one of all) await this.ofCluster(tx, one, requested.get(one.evaluation.cluster.id) ?? []);
   }
 
   /** For clusters that are no longer watched. */
@@ -71,6 +80,29 @@ export class FollowHaMaintenance {
     }
   }
 
+  /** A lock begins and ends between two readings. */
+  private async ofLock(tx: Transaction, lockId: string): Promise<void> {
+    const lock = await this.locks.require(tx, EVERYTHING, lockId);
+    const { customerId, clusterId, nodeName: haNode, grantedAt, dueAt, endedAt } = lock;
+    const from = mayGoSince(lock);
+    if (from === null || grantedAt === null) return;
+    const now = endedAt ?? grantedAt;
+    // This also keeps an evaluation from changing the window meanwhile.
+    const { state } = (await this.votes.statesForChange(tx, [clusterId])).get(clusterId) ?? {};
+    const window = (await this.haWindows.requested(tx)).find(
+      (one) => one.clusterId === clusterId && one.haNode === haNode,
+    );
+    if (endedAt === null) {
+      if (window) await this.follow(tx, window, GONE, now);
+      const to = instant(Math.max(from, dueAt));
+      await this.open(tx, { customerId, clusterId, haNode, lockId }, { from, to, createdAt: from });
+    } else if (window) {
+      const observed = underLock({ isRequested: null, rest: 'well' }, lock, { to: window.to, state, now });
+      await this.follow(tx, window, observed, now);
+      await this.votes.evaluateAlertsAt(tx, clusterId, now);
+    }
+  }
+
   private async ofCluster(
     tx: Transaction,
     evaluated: Evaluated,
@@ -85,10 +117,16 @@ export class FollowHaMaintenance {
     for (const { name, subject } of evidence.nodes) {
       const observed = { isRequested: isInHaMaintenance(evidence, name), rest: restOf(vote, subject), unwatchedSince };
       const window = windows.find(({ haNode }) => haNode === name);
-      if (window) await this.follow(tx, window, observed, at);
-      else if (observed.isRequested) {
+      if (window?.lockId) {
+        const lock = await this.locks.find(tx, EVERYTHING, window.lockId);
+        const moment = { to: window.to, state: vote.state, now: at };
+        await this.follow(tx, window, lock ? underLock(observed, lock, moment) : GONE, at);
+      } else if (window) await this.follow(tx, window, observed, at);
+      // The mode that a lock has begun excuses nothing before the grant.
+      else if (observed.isRequested && (await this.locks.heldOn(tx, cluster.id))?.nodeName !== name) {
+        const owner = { customerId: cluster.customerId, clusterId: cluster.id, haNode: name, lockId: null };
         const first = firstWindow(observed.rest, announcedSince(unwatchedSince ? undefined : known, subject, at), at);
-        if (first) await this.open(tx, { customerId: cluster.customerId, clusterId: cluster.id, haNode: name }, first);
+        if (first) await this.open(tx, owner, first);
       }
     }
   }
@@ -112,13 +150,15 @@ export class FollowHaMaintenance {
 
   private async open(
     tx: Transaction,
-    { customerId, clusterId, haNode }: Owner,
+    { customerId, clusterId, haNode, lockId }: Owner,
     times: MaintenanceWindow,
   ): Promise<void> {
     const id = randomUUIDv7();
-    const about = { clusterId, arbiterId: null, reason: `${haNode} is in HA’s maintenance mode` };
+    const reason = lockId === null ? `${haNode} is in HA’s maintenance mode` : `${haNode} is being updated`;
+    const about = { clusterId, arbiterId: null, reason };
     const terms = { ...times, stopsCluster: false, allowsRenewals: false };
-    await this.windows.insert(tx, { id, customerId, ...about, ...terms, haNode, haRequest: 'followed', version: 1 });
+    const node = { haNode, lockId, haRequest: 'followed' } as const;
+    await this.windows.insert(tx, { id, customerId, ...about, ...terms, ...node, version: 1 });
     const data = { windowId: id, ...about, from: iso(times.from), to: iso(times.to) };
     await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'maintenance.planned', data });
   }

@@ -1,14 +1,16 @@
 import type { MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
+import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { HOUR_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Evidence } from './evidence.ts';
 import { isQuorate } from './ha-rules.ts';
+import { isCompleted } from './lock-absence.ts';
 import { hasProbablyStopped } from './split-brain.ts';
 import { isMissingView } from './view-rules.ts';
 import type { VoteFindingCode } from './vote-finding.ts';
 import type { State } from './vote-state.ts';
 
-/* A node in HA's maintenance mode gets an ordinary maintenance window, for as long as nothing else is wrong with its cluster. */
+/* A node that has the reboot lock, or is in HA's maintenance mode, gets an ordinary maintenance window, for as long as nothing else is wrong with its cluster. */
 
 /** People forget to end that mode. */
 export const LONGEST_HA_WINDOW_MS = 4 * HOUR_MS;
@@ -86,7 +88,24 @@ export interface Observed {
   readonly isRequested: boolean | null;
   readonly rest: Rest;
   readonly unwatchedSince?: Instant | undefined;
+  /** The latest end, if a lock sets it. */
+  readonly until?: Instant;
 }
+
+/**
+ * What counts for the window of a lock. Its job may see that the node is back before the vote state does, so the window outlasts the release
+ * until that is ok. A broken lock excuses nothing any more, and neither does the maintenance mode that it has left behind.
+ */
+export const underLock = (
+  observed: Observed,
+  lock: RebootLock,
+  { to, state, now }: { readonly to: Instant; readonly state: State | undefined; readonly now: Instant },
+): Observed => {
+  if (lock.endedAt === null) return { ...observed, isRequested: true, until: lock.dueAt };
+  if (!isCompleted(lock)) return { ...observed, until: instant(Math.min(to, now)) };
+  const until = instant(Math.min(to, lock.endedAt + SETTLES_WITHIN_MS));
+  return { ...observed, isRequested: state !== 'ok' && now < until, until };
+};
 
 /**
  * Where the newest window of a request ends now, and the one that continues it after a break. That keeps `createdAt`, so that it counts
@@ -94,11 +113,11 @@ export interface Observed {
  */
 export const followWindow = (
   { from, to, createdAt }: MaintenanceWindow,
-  { isRequested, rest, unwatchedSince }: Observed,
+  { isRequested, rest, unwatchedSince, until = plus(createdAt, LONGEST_HA_WINDOW_MS) }: Observed,
   now: Instant,
 ): { readonly to: Instant; readonly next?: MaintenanceWindow } => {
   const ended = instant(Math.min(to, Math.max(from, unwatchedSince ?? now)));
-  const latest = rest === 'well' ? plus(createdAt, LONGEST_HA_WINDOW_MS) : to;
+  const latest = rest === 'well' ? until : instant(Math.min(to, until));
   if (isRequested === false || rest === 'faulty' || latest <= now) return { to: ended };
   const end = endOf(rest, latest, now);
   const isUnbroken = now < to && unwatchedSince === undefined;

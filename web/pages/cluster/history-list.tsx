@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { eventText, isExplainedBy } from '../../../client/history-text.ts';
+import { eventText, isExplainedBy, lockText } from '../../../client/history-text.ts';
 import { sentencesOf } from '../../parts/diagnosis.tsx';
 import { When } from '../../parts/section.tsx';
 import { Table } from '../../parts/table.tsx';
@@ -25,12 +25,14 @@ const lengthOf = ({ from, to, event }: HistoryRow) => {
 };
 
 const Summary = ({ of: row }: { of: HistoryRow }) => {
-  const { from, event, incident } = row;
+  const { from, event, incident, rebootLock } = row;
   const isExplained = event && incident && isExplainedBy(event, incident);
   const what = event
     ? eventText(isExplained ? { ...event, reasons: [] } : event, t)
-    : incident && sentencesOf(incident.diagnosis).what;
-  const messages = incident ? (silenceOf(incident) ?? t('a message was sent')) : t('no message was sent');
+    : rebootLock
+      ? lockText(rebootLock, t)
+      : incident && sentencesOf(incident.diagnosis).what;
+  const messages = incident ? (silenceOf(incident) ?? t('a message was sent')) : event && t('no message was sent');
   return (
     <>
       {incident ? <a href={`/incidents/${incident.id}`}>{what}</a> : what}

@@ -15,6 +15,7 @@ export interface Words {
   needsWindow(command: string): string;
   /** Follows a `next` about an absent node, if the remaining one is in HA's maintenance mode. */
   endMaintenance(node: string): string;
+  maintenanceEnds(node: string): string;
   /** What a customer can do about a fault of the arbiter. */
   readonly leaveToProvider: string;
   upTo(span: string): string;

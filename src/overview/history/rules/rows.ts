@@ -4,7 +4,7 @@ import type { ClusterEvent } from '../../../votes/rules/events/event.ts';
 /** Where a row is in the history. */
 export interface Place {
   readonly from: Instant;
-  /** Of its event, or else of its incident. */
+  /** Of its event or its lock, or else of its incident. */
   readonly id: string;
 }
 

@@ -3,8 +3,8 @@ import type { Instant } from '../../../kernel/time.ts';
 import type { ReportLanguage } from '../../../reports/rules/report-kind.ts';
 import type { State } from '../../../votes/rules/vote-state.ts';
 
-/** `split`: the vote is lost because the cluster has two votes, not because it has stopped. */
-export type QuorumState = State | 'split';
+/** `split`: the vote is lost because the cluster has two votes, not because it has stopped. `updating`: a node has the reboot lock, and nothing else is wrong. */
+export type QuorumState = State | 'split' | 'updating';
 /** With a vote that is ok: `ok` if the guests are protected too, `guests-at-risk` if one is not, and otherwise `quorum-only`. */
 export type ShownState = QuorumState | 'guests-at-risk' | 'quorum-only';
 
@@ -20,7 +20,7 @@ export interface Status {
   readonly clusters: readonly ClusterStatus[];
 }
 
-const WORST_FIRST = ['split', 'lost', 'at-risk', 'guests-at-risk', 'unknown', 'quorum-only', 'ok'] as const;
+const WORST_FIRST = ['split', 'lost', 'at-risk', 'guests-at-risk', 'unknown', 'updating', 'quorum-only', 'ok'] as const;
 
 export const shownStateOf = ({ state, guests }: ClusterStatus): ShownState => {
   if (state !== 'ok' || guests === 'protected') return state;
@@ -40,6 +40,7 @@ export const COLORS: Readonly<Record<ShownState, string>> = {
   lost: '#c21f36',
   split: '#c21f36',
   unknown: '#666',
+  updating: '#1f5f99',
 };
 
 interface StatusWords {
@@ -59,6 +60,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       lost: 'stopped',
       split: 'split',
       unknown: 'unknown',
+      updating: 'being updated',
     },
     headlines: {
       ok: 'Every cluster would survive its next failure',
@@ -68,6 +70,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       lost: 'A cluster has stopped',
       split: 'A cluster’s vote is split, and its data is in danger',
       unknown: 'The state of a cluster is not known',
+      updating: 'Servers are being updated, one at a time',
     },
     none: 'No cluster is protected yet',
     asOf: 'As of',
@@ -81,6 +84,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       lost: 'arrêté',
       split: 'scindé',
       unknown: 'inconnu',
+      updating: 'en mise à jour',
     },
     headlines: {
       ok: 'Chaque cluster survivrait à sa prochaine panne',
@@ -90,6 +94,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       lost: 'Un cluster s’est arrêté',
       split: 'La voix d’un cluster est scindée, et ses données sont en danger',
       unknown: 'L’état d’un cluster est inconnu',
+      updating: 'Des serveurs sont mis à jour, l’un après l’autre',
     },
     none: 'Aucun cluster n’est encore protégé',
     asOf: 'État au',
@@ -103,6 +108,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       lost: 'gestoppt',
       split: 'gespalten',
       unknown: 'unbekannt',
+      updating: 'wird aktualisiert',
     },
     headlines: {
       ok: 'Jeder Cluster würde den nächsten Ausfall überstehen',
@@ -112,6 +118,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       lost: 'Ein Cluster steht still',
       split: 'Die Stimme eines Clusters ist gespalten, seine Daten sind in Gefahr',
       unknown: 'Der Zustand eines Clusters ist unbekannt',
+      updating: 'Server werden nacheinander aktualisiert',
     },
     none: 'Noch ist kein Cluster geschützt',
     asOf: 'Stand:',

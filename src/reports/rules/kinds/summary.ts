@@ -184,12 +184,14 @@ const happenedIn = ({ past, stories }: SummaryData, telling: Telling, { summary:
 };
 
 const savesIn = (
-  { past, stories: { saves, count } }: SummaryData,
+  { past, stories: { saves, count, updates } }: SummaryData,
   { language }: Frame,
   { summary: says }: Words,
 ): string => {
   if (saves > 0) return says.saves(saves, writtenCount(saves, language));
-  return ranShareOf(runningOf(past.clusters)) === 1 && count === 0 ? says.notNeeded : says.noSaves;
+  if (updates.wasVoteNeeded) return says.savedUpdates;
+  const wasWhole = count === 0 && !updates.wasNodeAway;
+  return ranShareOf(runningOf(past.clusters)) === 1 && wasWhole ? says.notNeeded : says.noSaves;
 };
 
 const removalsIn = ({ clusters }: AvailabilityData, telling: Telling, { summary: says }: Words): string[] => {

@@ -79,6 +79,7 @@ export const DE_SUMMARY = {
   keptRunning: 'Der Cluster lief weiter.',
   unchecked: (length: string) => `Für ${length} wissen wir nicht, ob der Cluster lief.`,
   maintenance: 'Das war eine angekündigte Wartung.',
+  updated: (count: number, nodes: string) => `${nodes} ${count === 1 ? 'wurde' : 'wurden'} planmäßig aktualisiert.`,
   partlyMaintenance: (length: string) => `Davon angekündigte Wartung: ${length}.`,
   beganEarlier: 'Gezählt ist nur der Teil in diesem Zeitraum.',
   notOver: 'Das dauerte am Ende des Zeitraums noch an.',
@@ -102,6 +103,8 @@ export const DE_SUMMARY = {
     `Die Stimme des Arbiters hielt ${count === 1 ? 'einmal' : count === 2 ? 'zweimal' : `${shown}-mal`} einen Cluster am Laufen, während ein Server fehlte.`,
   restarted: (shown: string, all: string) =>
     `Systeme, die auf einem anderen Server wieder liefen: ${shown} von ${all}.`,
+  savedUpdates:
+    'Die Stimme des Arbiters hielt einen Cluster am Laufen, während ein Server für sein Update neu startete.',
   notNeeded: 'Kein Server fehlte, deshalb wurde die Stimme nicht gebraucht. Sie stand die ganze Zeit bereit.',
   removedOn: (day: string) => `Die Stimme wurde am ${day} entfernt. Die Zeit ohne sie wird nicht gezählt.`,
   removedFrom: (shown: string) =>

@@ -79,6 +79,7 @@ export const EN_SUMMARY = {
   keptRunning: 'The cluster kept running.',
   unchecked: (length: string) => `For ${length}, we do not know whether the cluster ran.`,
   maintenance: 'This was announced maintenance.',
+  updated: (count: number, nodes: string) => `${nodes} ${count === 1 ? 'was' : 'were'} updated as planned.`,
   partlyMaintenance: (length: string) => `Announced maintenance covers ${length} of this.`,
   beganEarlier: 'Only the part in this period is counted.',
   notOver: 'It was not over at the end of the period.',
@@ -101,6 +102,7 @@ export const EN_SUMMARY = {
   saves: (count: number, shown: string) =>
     `The arbiter’s vote kept a cluster running ${count === 1 ? 'once' : count === 2 ? 'twice' : `${shown} times`} while a server was down.`,
   restarted: (shown: string, all: string) => `Systems that ran again on another server: ${shown} of ${all}.`,
+  savedUpdates: 'The arbiter’s vote kept a cluster running while a server restarted for its update.',
   notNeeded: 'No server was down, so the vote was not needed. It was ready the whole time.',
   removedOn: (day: string) => `The vote was removed on ${day}. Time without it is not counted.`,
   removedFrom: (shown: string) => `The vote was removed from ${shown} clusters. Time without it is not counted.`,

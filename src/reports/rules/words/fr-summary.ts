@@ -80,6 +80,7 @@ export const FR_SUMMARY = {
   keptRunning: 'Le cluster a continué de fonctionner.',
   unchecked: (length: string) => `Pendant ${length}, nous ignorons si le cluster a fonctionné.`,
   maintenance: 'Il s’agissait d’une maintenance annoncée.',
+  updated: (count: number, nodes: string) => `${nodes} ${count === 1 ? 'a' : 'ont'} été mis à jour comme prévu.`,
   partlyMaintenance: (length: string) => `Dont maintenance annoncée : ${length}.`,
   beganEarlier: 'Seule la partie située dans cette période est comptée.',
   notOver: 'Ce n’était pas terminé à la fin de la période.',
@@ -103,6 +104,8 @@ export const FR_SUMMARY = {
     `La voix de l’arbitre a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois pendant l’absence d’un serveur.`,
   restarted: (shown: string, all: string) =>
     `Systèmes de nouveau en marche sur un autre serveur : ${shown} sur ${all}.`,
+  savedUpdates:
+    'La voix de l’arbitre a maintenu un cluster en marche pendant qu’un serveur redémarrait pour sa mise à jour.',
   notNeeded: 'Aucun serveur n’a manqué, la voix n’a donc pas été nécessaire. Elle était prête en permanence.',
   removedOn: (day: string) => `La voix a été retirée le ${day}. Le temps sans elle n’est pas compté.`,
   removedFrom: (shown: string) => `La voix a été retirée à ${shown} clusters. Le temps sans elle n’est pas compté.`,
