@@ -69,7 +69,7 @@ const patchCluster = async (run: Run, planned: ClusterPatch): Promise<ClusterPat
   if (!isDue(planned)) return planned;
   const { cluster } = planned;
   const row = { cluster, nodes: planned.nodes, findings: [] as Finding[] };
-  if (run.hasFailed) return { ...row, state: 'not begun' };
+  if (run.hasFailed) return { ...row, state: 'postponed' };
   let current: NodePatch | undefined;
   try {
     await using _claim = await claimCluster(cluster.id);
@@ -78,7 +78,7 @@ const patchCluster = async (run: Run, planned: ClusterPatch): Promise<ClusterPat
     for (const node of row.nodes) {
       current = new NodePatch(run, cluster, node);
       const released = await current.patch();
-      if (!released) return { ...row, state: 'not begun' };
+      if (!released) return { ...row, state: 'postponed' };
       row.findings.push(...released.findings);
       row.nodes = row.nodes.slice(1);
     }

@@ -74,7 +74,7 @@ export const workLeft = async (run: Run, cluster: Cluster): Promise<{ nodes: Nod
 /** A row of the plan, and later of the result. */
 export interface ClusterPatch {
   readonly cluster: Cluster;
-  readonly state: 'begun' | 'ready' | 'blocked' | 'patched' | 'failed' | 'not begun';
+  readonly state: 'begun' | 'ready' | 'blocked' | 'patched' | 'failed' | 'postponed';
   /** Those that are not patched yet. */
   readonly nodes: readonly Node[];
   readonly findings: readonly Finding[];

@@ -45,7 +45,8 @@ export const DRAIN = {
   },
   guest_cannot_move: {
     message: (guest: string, { detail }: Obstacles) => `${guest} cannot move while it runs. ${detail}`,
-    remedy: 'Remove the obstacle, or allow Umpire to stop this guest and start it again: add its id to `mayStop`.',
+    remedy:
+      'Remove the obstacle, or allow Umpire to stop this guest and start it again: add its id to `--may-stop`, or in the API to `mayStop`.',
     see,
   },
   guest_will_stop: {

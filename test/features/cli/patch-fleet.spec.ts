@@ -64,14 +64,16 @@ describe('umpire patch on several clusters', () => {
   it('does a few at once, begins no node after a failure, and begins with that one next time', async () => {
     using operator = new Operator(app);
     const selection = [...PATCH, '--customer', 'ACME'];
-    const failing = commandOf(`[ $UMPIRE_CLUSTER = a ] || { until [ -e fail ]; do sleep 0.1; done; exit 1; }; ${UNTIL_GO}`);
+    const failing = commandOf(
+      `[ $UMPIRE_CLUSTER = a ] || { until [ -e fail ]; do sleep 0.1; done; exit 1; }; ${UNTIL_GO}`,
+    );
     const running = operator.start(...selection, '--at-once', '2', ...failing);
     await expect.poll(() => operator.ran).toHaveLength(2);
     operator.file('fail', '');
     await running.says(/has failed with 1/);
     operator.file('go', '');
     const first = await toItsEnd(app, running);
-    expect([first.exitCode, statesIn(first.out)]).toEqual([1, ['a not begun', 'b failed', 'c not begun']]);
+    expect([first.exitCode, statesIn(first.out)]).toEqual([1, ['a postponed', 'b failed', 'c postponed']]);
     expect((await locksIn(app)).map(({ state }) => state).toSorted()).toEqual(['granted', 'released']);
 
     const second = await toItsEnd(app, operator.start(...selection, '--at-once', '1', ...commandOf()));

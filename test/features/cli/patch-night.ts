@@ -37,7 +37,11 @@ export const locksIn = async ({ admin }: TestApp): Promise<RebootLock[]> =>
  * Runs the loop of the locks until the command has ended.
  * @param onRelease called once for each granted lock whose release is asked for, before Umpire looks at its node
  */
-export const toItsEnd = async (app: TestApp, running: Running, onRelease?: (lock: RebootLock) => void): Promise<Ran> => {
+export const toItsEnd = async (
+  app: TestApp,
+  running: Running,
+  onRelease?: (lock: RebootLock) => void,
+): Promise<Ran> => {
   const seen = new Set<string>();
   while (running.process.exitCode === null) {
     const held = (await locksIn(app)).filter(({ endedAt }) => endedAt === null);

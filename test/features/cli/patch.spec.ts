@@ -135,9 +135,11 @@ describe('umpire patch', () => {
     const first = operator.start(...PATCH, ...commandOf(UNTIL_GO));
     await first.says(/\| working/);
     await first.stop('SIGKILL');
+    app.hosts.printed.set(addressOf(1), { system: told('starting\n') });
     expect(await operator.run('locks', 'release', CLUSTER_NAME, '--no-reboot')).toMatchObject({ exitCode: 0 });
     const second = operator.start(...PATCH, ...commandOf());
     await second.says(/earlier run/);
+    app.hosts.printed.clear();
     expect(await withReboots(app, second)).toMatchObject({ exitCode: 0 });
     expect(operator.ran).toEqual(runsOn(app, 1, 1, 2));
   });
