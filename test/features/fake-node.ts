@@ -221,7 +221,9 @@ const REBOOT_LOCK: Record<string, NodeScript> = {
     else return refusing('lock_unknown');
     return DONE;
   },
-  'set-maintenance.sh': always((run) => askProxmox(run, `ha-manager crm-command node-maintenance ${run.args.join(' ')}`)),
+  'set-maintenance.sh': always((run) =>
+    askProxmox(run, `ha-manager crm-command node-maintenance ${run.args.join(' ')}`),
+  ),
   'change-guest.sh': always((run) => askProxmox(run, guestCommand(run.args))),
 };
 

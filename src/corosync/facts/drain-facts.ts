@@ -87,7 +87,8 @@ const haOf = (name: string, manager: Status, own: Status, lines: readonly string
 export const drainFacts = (sections: Sections, name: string, isProxmox: boolean): DrainFacts | null => {
   const [bootId, mark] = [answer(sections, 'bootId') ?? '', answer(sections, 'lockMark')];
   const [, lockId, node] = MARK.exec(mark ?? '') ?? [];
-  const ofProxmox = (part: string, otherwise: string): string | null => (isProxmox ? answer(sections, part) : otherwise);
+  const ofProxmox = (part: string, otherwise: string): string | null =>
+    isProxmox ? answer(sections, part) : otherwise;
   const lines = ofProxmox('work', 'end')?.split('\n', MOST_LINES) ?? [];
   const [manager, own] = [statusOf(ofProxmox('haManager', '')), statusOf(ofProxmox('haNode', ''))];
   if (!UUID.test(bootId) || (mark !== '' && !lockId) || !manager || !own) return null;

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { JOB_KINDS, type JobKindName } from '../../../src/changes/engine/records/job-requests.schema.ts';
+import type { JobKindName } from '../../../src/changes/engine/records/job-requests.schema.ts';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
 import { addressOf, CLUSTER_NAME } from '../fake-cluster.ts';
-import { requestsOf } from './job-requests.ts';
+import { REQUESTED_KINDS, requestsOf } from './job-requests.ts';
 import { created, startJobsApp, type JobsApp, type ShownJob } from './jobs-app.ts';
 
 const NAME = `'The customer/${CLUSTER_NAME}'`;
@@ -48,7 +48,7 @@ const certificateStates = async (): Promise<string[]> => {
 };
 
 describe('a frozen job that is given up', () => {
-  it.each(JOB_KINDS)(
+  it.each(REQUESTED_KINDS)(
     'touches no host, and lets the same request through again: %s',
     { tags: 'thorough' },
     async (kind) => {

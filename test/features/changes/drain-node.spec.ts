@@ -182,7 +182,10 @@ describe('The jobs of a reboot lock on Proxmox VE', () => {
       'qm shutdown 104 --timeout 300',
     ]);
     await app.finish(lock);
-    expect([places(), pve.stops]).toEqual([[first, first, second, first, first], [103, 104]]);
+    expect([places(), pve.stops]).toEqual([
+      [first, first, second, first, first],
+      [103, 104],
+    ]);
   });
 
   it.each([

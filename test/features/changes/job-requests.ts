@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { Authorities } from '../../../src/certificates/authorities.ts';
 import { CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
-import type { JobKindName } from '../../../src/changes/engine/records/job-requests.schema.ts';
+import { JOB_KINDS, type JobKindName } from '../../../src/changes/engine/records/job-requests.schema.ts';
 import { theJob } from '../../../src/kernel/actor.ts';
 import type { HostAddress } from '../../../src/kernel/names.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
@@ -20,8 +20,12 @@ const ownInstance = async (app: JobsApp, customerId: string): Promise<{ customer
   return { customerId };
 };
 
+/** Only a reboot lock starts the others, so `drain-node.spec.ts` tries those. */
+export type RequestedKind = Exclude<JobKindName, 'drain-node' | 'return-node'>;
+export const REQUESTED_KINDS = JOB_KINDS.filter((kind) => kind !== 'drain-node' && kind !== 'return-node');
+
 /** For each kind, prepares the hosts and returns a request that is allowed once the cluster is onboarded. */
-export const requestsOf = (app: JobsApp): Record<Exclude<JobKindName, 'onboard'>, () => object | Promise<object>> => {
+export const requestsOf = (app: JobsApp): Record<Exclude<RequestedKind, 'onboard'>, () => object | Promise<object>> => {
   const ofCluster = (kind: JobKindName, options: object = {}) => ({ kind, clusterId: app.clusterId, options });
   const ofArbiter = (kind: JobKindName, options: object = {}) => ({ kind, arbiterId: app.arbiterId, options });
   return {

@@ -38,8 +38,7 @@ export const lockingIn = async (app: JobsApp): Promise<Locking> => {
   const { admin, clusterId, hosts, clock } = app;
   const nodes: { name: string }[] = (await admin.get(`/v1/clusters/${clusterId}`).expect(200)).body.nodes;
   const names = nodes.map(({ name }) => name);
-  const lock = async (id: string): Promise<RebootLock> =>
-    (await admin.get(`/v1/reboot-locks/${id}`).expect(200)).body;
+  const lock = async (id: string): Promise<RebootLock> => (await admin.get(`/v1/reboot-locks/${id}`).expect(200)).body;
   const afterJob = async (id: string): Promise<RebootLock> => {
     await app.ended((await lock(id)).jobId);
     return lock(id);

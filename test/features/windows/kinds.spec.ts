@@ -1,10 +1,9 @@
 /** @module-tag thorough */
 import { afterEach, describe, expect, it } from 'vitest';
-import { JOB_KINDS, type JobKindName } from '../../../src/changes/engine/records/job-requests.schema.ts';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
 import { StepFailure } from '../../../src/changes/engine/step.ts';
 import { anyError } from '../../unit/any-finding.ts';
-import { requestsOf } from '../changes/job-requests.ts';
+import { REQUESTED_KINDS, requestsOf, type RequestedKind } from '../changes/job-requests.ts';
 import { acceptAnyScript, part, startRestrictedApp, type RestrictedApp } from './restricted-app.ts';
 
 const NEED_WINDOW: readonly string[] = [
@@ -20,7 +19,7 @@ const NEED_WINDOW: readonly string[] = [
 let app: RestrictedApp;
 afterEach(() => app.close());
 
-const requestFor = async (kind: JobKindName): Promise<object> => {
+const requestFor = async (kind: RequestedKind): Promise<object> => {
   app = await startRestrictedApp({ isOnboarded: kind !== 'onboard' });
   const request = kind === 'onboard' ? { kind, clusterId: app.clusterId } : await requestsOf(app)[kind]();
   acceptAnyScript(app);
@@ -47,7 +46,7 @@ const expectBothWays = async (request: object): Promise<void> => {
 };
 
 describe('on a restricted cluster without a window', () => {
-  it.each(JOB_KINDS.filter((kind) => NEED_WINDOW.includes(kind)))('the plan asks for one: %s', async (kind) => {
+  it.each(REQUESTED_KINDS.filter((kind) => NEED_WINDOW.includes(kind)))('the plan asks for one: %s', async (kind) => {
     const request = await requestFor(kind);
     const plan = await app.plan(request);
     expect(plan.steps).not.toEqual([]);
@@ -57,7 +56,7 @@ describe('on a restricted cluster without a window', () => {
     expect(app.hosts.changes).toEqual([]);
   });
 
-  it.each(JOB_KINDS.filter((kind) => !NEED_WINDOW.includes(kind)))(
+  it.each(REQUESTED_KINDS.filter((kind) => !NEED_WINDOW.includes(kind)))(
     'no gate refuses the job or its undo: %s',
     async (kind) => expectBothWays(await requestFor(kind)),
   );

@@ -69,7 +69,8 @@ export class DrainNode implements JobKind<Options> {
     const obstacles = [...reading.faults, ...nodesIn(reading).flatMap(whyNotAtRest)];
     if (!node || peers.length < cluster.nodes.length - 1) return refusal(obstacles);
     const notes = cluster.kind === 'pve' ? [] : [info('drain_left_to_owner', node.name)];
-    const guests = cluster.kind === 'pve' ? await this.planGuests(request, node, peers) : { departures: [], findings: [] };
+    const guests =
+      cluster.kind === 'pve' ? await this.planGuests(request, node, peers) : { departures: [], findings: [] };
     const findings = [...obstacles, ...guests.findings, ...notes];
     if (hasError(findings)) return refusal(findings);
     const grant = [grantLock(cluster.name, { findings })];
@@ -87,7 +88,10 @@ export class DrainNode implements JobKind<Options> {
   }
 
   /** @returns null unless every node has reported in full */
-  private async knowledgeOf({ target, openHost }: PlanRequest<Options>, nodes: readonly ReadNode[]): Promise<Knowledge | null> {
+  private async knowledgeOf(
+    { target, openHost }: PlanRequest<Options>,
+    nodes: readonly ReadNode[],
+  ): Promise<Knowledge | null> {
     const read = async ({ id, name }: ReadNode) => {
       const found = await gatherFacts(openHost(id, name), SCRIPTS.lookGuests, this.clock, (sections, at) =>
         reportIn(answer(sections, 'guestFacts') ?? '', at),
@@ -97,7 +101,9 @@ export class DrainNode implements JobKind<Options> {
     const found = evidenceFrom((await Promise.all(nodes.map(read))).flat(), nodes.length);
     if (!found) return null;
     const state = await this.guests.state(this.database.read, clusterOf(target).id);
-    const confirmed = validConfirmations(state?.confirmations ?? [], found.evidence.setup).map(({ guestId }) => guestId);
+    const confirmed = validConfirmations(state?.confirmations ?? [], found.evidence.setup).map(
+      ({ guestId }) => guestId,
+    );
     return { ...found.evidence, ...found.figures, readAt: this.clock.now(), confirmed };
   }
 }

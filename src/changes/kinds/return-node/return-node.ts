@@ -111,7 +111,8 @@ export class ReturnNode implements JobKind<Options> {
     const node = namedNode(cluster, request.options.node, 'options.node');
     const lock = await this.locks.heldOn(this.database.read, cluster.id);
     if (lock?.nodeId === node.id) {
-      if (request.options.peerIsDown && lock.state !== 'draining' && lock.drain?.usesHa) return this.planRescue(request, node);
+      if (request.options.peerIsDown && lock.state !== 'draining' && lock.drain?.usesHa)
+        return this.planRescue(request, node);
       if (!request.options.peerIsDown && lock.state === 'returning') return this.planReturn(request, lock);
     }
     return refusal([error('lock_missing', cluster.name)]);

@@ -2,8 +2,16 @@ import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { DrainedGuest } from '../../../inventory/reboot-locks/reboot-lock.entity.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { hostStep, passedOn, StepFailure, type HostStepWork, type PassedOn } from '../../engine/step.ts';
-import { LockWork, type SoundReading } from './lock-work.ts';
-import { guestStays, nodesIn, notRunning, whyBusy, whyNotOnline, whyNotSettled, type ReadNode } from './rules/evidence.ts';
+import { LockWork, type SoundReading, type Work } from './lock-work.ts';
+import {
+  guestStays,
+  nodesIn,
+  notRunning,
+  whyBusy,
+  whyNotOnline,
+  whyNotSettled,
+  type ReadNode,
+} from './rules/evidence.ts';
 
 /* None of these has an undo: `return-node` brings the guests back, also after a drain that has failed. */
 
@@ -20,7 +28,7 @@ interface Order {
 }
 
 /** A guest that somebody has deleted needs nothing. */
-const carryOut = async (work: HostStepWork<DrainedGuest, unknown>, locks: LockWork, order: Order): Promise<void> => {
+const carryOut = async (work: Work & { input: DrainedGuest }, locks: LockWork, order: Order): Promise<void> => {
   const { id, type, isUnderHa } = work.input;
   const commandsIn = (reading: SoundReading): Finding[] =>
     nodesIn(reading).flatMap((node) => (node.commands.includes(id) ? whyBusy(node) : []));

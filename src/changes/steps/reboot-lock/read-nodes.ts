@@ -83,7 +83,9 @@ export class ReadNodes {
     const faults = [
       ...reading.faults,
       ...gateFindings(situation).filter(({ code, severity }) => severity === 'error' && !OTHER_GATES.includes(code)),
-      ...(vote.state === 'ok' || ofVote.length > 0 ? [] : [error('node_not_ready', cluster.name, { reason: 'unreadable' })]),
+      ...(vote.state === 'ok' || ofVote.length > 0
+        ? []
+        : [error('node_not_ready', cluster.name, { reason: 'unreadable' })]),
       ...ofVote.map((finding): Finding => ({ ...finding, severity: 'error' })),
       ...(await this.unknownMarks(reading, cluster.id)),
     ];

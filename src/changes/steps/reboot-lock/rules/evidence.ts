@@ -48,7 +48,9 @@ export const whyNotOnline = ({ name, isMaintenanceRequested, ha }: ReadNode): Fi
 
 const unsettledGuests = ({ name, ha }: ReadNode, except: readonly number[] = []): Finding[] =>
   (ha?.services ?? [])
-    .filter(({ id, state, isRunning }) => state !== 'stopped' && !(state === 'started' && isRunning) && !except.includes(id))
+    .filter(
+      ({ id, state, isRunning }) => state !== 'stopped' && !(state === 'started' && isRunning) && !except.includes(id),
+    )
     .map(({ id, state }) => error('node_not_ready', name, { reason: 'ha-guest', guestId: id, state }));
 
 /** Before a drain. */
