@@ -58,7 +58,7 @@ describeWorld('A Proxmox VE node in HA’s maintenance mode', { env }, (world) =
   });
 
   it('reboots without a message, and no guest that was moved or stopped before counts as lost', THOROUGH, async () => {
-    await drained().run('rm -r /run/lab-guests/vm:102');
+    await drained().run('qm shutdown 102');
     await setMode('enable');
     await expect.poll(announced, PATIENCE).toEqual(['pve-1']);
     await expectGuests(peer(), 100, 101, 103);

@@ -85,7 +85,8 @@ describeWorld('Proxmox VE with HA, a lock or a stopped pve-cluster', { ...PAUSAB
     expect(await planOf('onboard')).toMatchObject({ allowed: true });
     const job = await expectDisarmedFor(1, () => expectDone('onboard', DISARM));
     expect(codesOf(job.findings)).toContain('ha_disarmed_meanwhile');
-    await expect.poll(async () => (await first().run('ls /etc/pve/priv/lock')).stdout).toBe('');
+    const locks = async () => (await first().run('ls /etc/pve/priv/lock')).stdout;
+    await expect.poll(locks, { timeout: 30_000 }).toBe('ha_agent_pve-1_lock\nha_agent_pve-2_lock\n');
   });
 
   it('names a stopped pve-cluster as the cause everywhere, and stays Proxmox VE', THOROUGH, async () => {

@@ -12,6 +12,12 @@ const GUESTS = '/run/lab-guests';
 /** The guest that `startHa` gives to the node at this index: `vm:100`, `vm:101`, … */
 export const guestOf = (index: number): string => `vm:${100 + index}`;
 
+/** Gives Proxmox-shaped nodes `ha-manager` and its daemons, as on a cluster that has never used HA. A migration needs them. */
+export async function installHa(nodes: readonly LabHost[]): Promise<void> {
+  const command = await readFile(join(SCRIPTS, 'ha-manager.sh'));
+  for (const node of nodes) await node.writeFile('/usr/sbin/ha-manager', command, 0o755);
+}
+
 /** Gives a Proxmox-shaped cluster the imitation of HA, with one guest on each node, and waits until they all run. */
 export async function startHa(nodes: readonly LabHost[]): Promise<void> {
   const configs = nodes.map(({ name }, index) => {
@@ -21,18 +27,19 @@ export async function startHa(nodes: readonly LabHost[]): Promise<void> {
   await nodes[0]?.run(['mkdir -p /etc/pve/ha', ...configs].join(' && '));
   const resources = nodes.map((_, index) => `vm: ${100 + index}\n\tstate started\n`);
   await nodes[0]?.writeFile('/etc/pve/ha/resources.cfg', resources.join('\n'));
-  const command = await readFile(join(SCRIPTS, 'ha-manager.sh'));
-  for (const node of nodes) await node.writeFile('/usr/sbin/ha-manager', command, 0o755);
+  await installHa(nodes);
   for (const [index, node] of nodes.entries())
     await until(`HA runs a guest on ${node.name}`, async () => (await guestsOn(node)).includes(guestOf(index)));
 }
 
 /** Takes HA away again, with its guests and the state that it has stored. */
 export async function removeHa(nodes: readonly LabHost[]): Promise<void> {
-  for (const node of nodes)
-    await node.run(`rm /usr/sbin/ha-manager && systemctl stop pve-ha.service && rm -rf ${GUESTS}`);
+  for (const node of nodes) {
+    await node.run('rm /usr/sbin/ha-manager && systemctl stop pve-ha && /usr/lib/pve-lab stop_guests');
+    await node.run('systemctl stop pve-ha-lrm pve-ha-crm');
+  }
   await nodes[0]?.run(
-    'rm -rf /etc/pve/ha /etc/pve/nodes/*/lrm_status* /etc/pve/nodes/*/qemu-server /etc/pve/nodes/*/lxc',
+    'cd /etc/pve && rm -rf ha nodes/*/lrm_status* nodes/*/qemu-server nodes/*/lxc priv/lock/ha_agent_* priv/lab-migrations',
   );
 }
 

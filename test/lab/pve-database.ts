@@ -12,8 +12,8 @@ interface Entry {
   readonly data: string | null;
 }
 
-/** The HA managers write these in every round. */
-const VOLATILE = /^(ha\/manager_status|nodes\/[^/]+\/lrm_status)/;
+/** The HA managers write these as they work. */
+const VOLATILE = /^(ha\/manager_status|nodes\/[^/]+\/lrm_status|priv\/lock\/ha_agent_)/;
 
 /** A database with these files. Its version is above that of a node that joins without one. */
 export function pveDatabase(files: PveFiles): string {

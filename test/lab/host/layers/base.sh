@@ -74,6 +74,20 @@ WantedBy=multi-user.target
 UNIT
 ln -s /lib/systemd/system/umpire-lab-sampler.service /etc/systemd/system/multi-user.target.wants/
 
+# A reboot ends a host, as a power-off does. This mark tells the two apart (test/lab/reboots.ts).
+cat >/usr/lib/systemd/system/umpire-lab-reboot.service <<'UNIT'
+[Unit]
+Description=Lab: asks for the next boot
+DefaultDependencies=no
+Before=systemd-reboot.service
+
+[Service]
+Type=oneshot
+ExecStart=/bin/cp /proc/sys/kernel/random/boot_id /run/umpire-lab/rebooted
+UNIT
+install -d /usr/lib/systemd/system/reboot.target.wants
+ln -s ../umpire-lab-reboot.service /usr/lib/systemd/system/reboot.target.wants/
+
 # sshd: the lab's key logs in as root, a sudoer and an unprivileged user.
 rm -f /etc/ssh/ssh_host_*
 cat >/etc/ssh/sshd_config.d/lab.conf <<'CONF'

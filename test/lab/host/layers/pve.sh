@@ -3,6 +3,9 @@
 set -eu
 
 install -d -m 750 /etc/pve /var/lib/pve-cluster /var/lib/lab-zvols
+install -d /var/log/pve/tasks /usr/lib/pve-lab-guests
+: >/var/log/pve/tasks/active
+for program in kvm lxc-start; do ln -s /bin/echo "/usr/lib/pve-lab-guests/$program"; done
 cat >/usr/lib/pve-lab <<'SCRIPT'
 #!/bin/sh
 program=$1
@@ -39,6 +42,8 @@ Before=corosync.service
 Type=notify
 # Plain files stand for these devices. /dev is new at each boot, and the volumes are not.
 ExecStartPre=/bin/sh -c 'touch /dev/kvm && ln -sfn /var/lib/lab-zvols /dev/zvol'
+# Empty cgroups of guests outlive a shutdown, because the machine's kernel does.
+ExecStartPre=-/bin/sh -c 'rmdir /sys/fs/cgroup/lxc/*/ /sys/fs/cgroup/qemu.slice/*/ 2>/dev/null'
 ExecStart=/usr/lib/pve-lab pmxcfs
 ExecStopPost=-/bin/umount --lazy --no-canonicalize /etc/pve
 Restart=on-failure
@@ -54,12 +59,34 @@ UNIT
 cat >pve-ha.service <<'UNIT'
 [Unit]
 Description=Lab: imitation of the Proxmox VE HA managers
+Wants=pve-ha-crm.service pve-ha-lrm.service
 After=pve-cluster.service corosync.service
 
 [Service]
 # The real managers take 10 seconds.
 Environment=ROUND_SECONDS=1
 ExecStart=/usr/lib/pve-lab ha_daemon
+UNIT
+# These two only have the names and the order of the real units. pve-ha.service does their work.
+cat >pve-ha-crm.service <<'UNIT'
+[Unit]
+After=pve-cluster.service corosync.service
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/true
+UNIT
+cat >pve-ha-lrm.service <<'UNIT'
+[Unit]
+After=pve-cluster.service corosync.service pve-ha-crm.service
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/true
+ExecStop=-/usr/lib/pve-lab ha_stop
+TimeoutStopSec=infinity
 UNIT
 # What `pvecm updatecerts` does to root's keys before pveproxy starts (setup_ssh_keys and ssh_merge_keys in PVE/Cluster/Setup.pm).
 cat >/usr/lib/pve-lab-keys <<'SCRIPT'

@@ -1,10 +1,10 @@
-"""Imitates `ha-manager` of pve-ha-manager 5.2.0."""
+"""Imitates `ha-manager` of pve-ha-manager 5.2.0, and the maintenance mode of 5.2.8."""
 
 import socket
 import sys
 import time
 
-from ha_files import COMMANDS, RESOURCES, STATUS, lrm_status, resources, with_state
+from ha_files import COMMANDS, RESOURCES, STATUS, is_maintenance_requested, lrm_status, obstacle_to_maintenance, resources, with_state
 from tools import is_quorate, locked, read, read_json, require_quorum, run_command, write
 
 NODE = socket.gethostname()
@@ -34,6 +34,8 @@ def describe_lrm(lrm):
         return "unable to read lrm status"
     if lrm["mode"] == "disarm":
         return f"disarm mode, watchdog released, {time.ctime(lrm['timestamp'])}"
+    if lrm["mode"] == "maintenance":
+        return f"maintenance mode, {time.ctime(lrm['timestamp'])}"
     return f"{'active, watchdog active' if lrm['state'] == 'active' else 'idle, watchdog standby'}, {time.ctime(lrm['timestamp'])}"
 
 
@@ -51,6 +53,19 @@ def request_state(guest, state):
     change(RESOURCES, lambda text: with_state(text, guest, state))
 
 
+def request_maintenance(verb, node):
+    status = read_json(STATUS)
+    if node not in read_json(".members").get("nodelist", {}):
+        raise OSError(f"no such cluster node '{node}'")
+    if node not in status.get("node_status", {}):
+        raise OSError(f"cannot {verb} maintenance mode for node '{node}' - not tracked by HA yet")
+    is_current = time.time() - status["timestamp"] <= 30 and not read(COMMANDS)
+    if verb == "enable" and is_current and not is_maintenance_requested(status, node):
+        if obstacle := obstacle_to_maintenance(status, node):
+            raise OSError(f"cannot enable maintenance mode for node '{node}' - {obstacle}")
+    change(COMMANDS, lambda queued: f"{queued}{verb}-node-maintenance {node}\n")
+
+
 def main(arguments):
     match arguments:
         case ["status"]:
@@ -58,7 +73,9 @@ def main(arguments):
         case ["crm-command", "arm-ha"] | ["crm-command", "disarm-ha", "freeze" | "ignore"]:
             change(COMMANDS, lambda queued: f"{queued}{' '.join(arguments[1:])}\n")
         case ["crm-command", "node-maintenance", "enable" | "disable" as verb, node]:
-            change(COMMANDS, lambda queued: f"{queued}{verb}-node-maintenance {node}\n")
+            request_maintenance(verb, node)
+        case ["migrate", guest, node]:
+            change(COMMANDS, lambda queued: f"{queued}migrate {guest} {node}\n")
         case ["set", guest, "--state", "started" | "stopped" | "disabled" | "ignored" as state]:
             request_state(guest, state)
         case _:

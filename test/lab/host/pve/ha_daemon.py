@@ -4,6 +4,8 @@ import os
 import socket
 import time
 
+import tasks
+from arrivals import answer_requests
 from ha_cluster import run_cluster_manager
 from ha_files import FENCE_SECONDS
 from ha_local import LocalManager, start_at_boot
@@ -14,6 +16,7 @@ def main():
     for manager in ("crm", "lrm"):
         with open(f"/run/pve-ha-{manager}.pid", "w", encoding="utf-8") as file:
             file.write(f"{os.getpid()}\n")
+    tasks.update()
     local, missed_since = LocalManager(), {}
     while os.path.exists("/usr/sbin/ha-manager"):
         try:
@@ -24,6 +27,7 @@ def main():
                 missed_since = {node: missed_since.get(node, now) for node in nodes if node not in online}
                 local.run_round()
                 start_at_boot()
+                answer_requests()
                 if online[:1] == [socket.gethostname()]:
                     run_cluster_manager(nodes, online, [node for node, since in missed_since.items() if now - since > FENCE_SECONDS])
             else:

@@ -12,6 +12,8 @@ COMMANDS, STATUS, RESOURCES = "ha/crm_commands", "ha/manager_status", "ha/resour
 # The real watchdog resets a node after 60 seconds, and the others take its guests after 120.
 FENCE_SECONDS = 20
 SUCCESS, ERROR = 0, 1
+# A VM migrates live. A container is relocated, for which it stops.
+MOVING = ("migrate", "relocate")
 
 
 def shuffled(value):
@@ -34,6 +36,17 @@ def with_state(text, guest, state):
     """The text of resources.cfg, with another requested state for one guest."""
     section = re.compile(rf"^({guest.replace(':', ': ')}\n)((?:\t.*\n)*)", re.MULTILINE)
     return section.sub(lambda found: f"{found[1]}\tstate {state}\n" + re.sub(r"\tstate .*\n", "", found[2]), text)
+
+
+def is_maintenance_requested(status, node):
+    return bool(status.get("node_request", {}).get(node))
+
+
+def obstacle_to_maintenance(status, node):
+    """Why a request for the mode is ignored, or None (check_enable_maintenance in PVE::HA::Helpers)."""
+    if "disarm" in status:
+        return "HA stack is disarmed"
+    return None if status["node_status"].get(node) in ("online", "maintenance") else "node is not online"
 
 
 def lrm_status(node):

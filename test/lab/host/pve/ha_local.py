@@ -1,5 +1,6 @@
-"""The manager that runs on every node, and starts and stops its guests (PVE::HA::LRM)."""
+"""The manager that runs on every node, and starts, stops and moves its guests (PVE::HA::LRM)."""
 
+import contextlib
 import glob
 import os
 import socket
@@ -8,12 +9,15 @@ import time
 
 import guests
 from formats import guest_config, number
-from ha_files import ERROR, FENCE_SECONDS, STATUS, SUCCESS, resources, write_json
+from guest_locks import require_unlocked
+from ha_files import ERROR, FENCE_SECONDS, MOVING, STATUS, SUCCESS, is_maintenance_requested, resources, write_json
+from migration import migrate
 from start import start
 from tools import read, read_json
 
 NODE = socket.gethostname()
 HAS_BOOTED = "/run/lab-guests-booted"
+AGENT_LOCK = f"/etc/pve/priv/lock/ha_agent_{NODE}_lock"
 
 
 class Watchdog:
@@ -28,7 +32,7 @@ class Watchdog:
             updated = self.updated
             if updated is not None and time.monotonic() - updated > FENCE_SECONDS:
                 print("watchdog expired")
-                guests.stop_all()
+                guests.stop_all("watchdog")
                 self.updated = None
             time.sleep(0.5)
 
@@ -38,24 +42,77 @@ class LocalManager:
         self._watchdog = Watchdog()
         # By the `uid` of each order, which is carried out only once.
         self._results = {}
+        self._moves = {}
+        self._state = "wait_for_agent_lock"
 
     def run_round(self):
         status = read_json(STATUS)
-        is_disarmed = "disarm" in status
-        services = {} if is_disarmed else status.get("service_status", {})
-        own = {guest: service for guest, service in services.items() if service["node"] == NODE}
-        started = {service["uid"]: guest for guest, service in own.items() if service["state"] == "started"}
-        self._results = {uid: result for uid, result in self._results.items() if uid in started}
-        mode, state = "disarm" if is_disarmed else "active", "active" if started else "wait_for_agent_lock"
+        services = {} if "disarm" in status else status.get("service_status", {})
+        active = {guest: service for guest, service in services.items() if is_active_here(service)}
+        orders = {service["uid"]: guest for guest, service in active.items() if service["node"] == NODE}
+        self._collect_moves()
+        self._results = {uid: result for uid, result in self._results.items() if uid in orders}
+        is_busy = bool(active or self._moves)
+        mode = "maintenance" if is_maintenance_requested(status, NODE) else "disarm" if "disarm" in status else "active"
+        # A node that was idle stays so in maintenance mode. One that has been drained keeps its state, but not its lock.
+        if mode == "maintenance" and (is_busy or self._state != "wait_for_agent_lock"):
+            self._state = "maintenance"
+        else:
+            self._state = "active" if is_busy else "wait_for_agent_lock"
         # The write comes first, because it fails on a node that has just lost its quorum.
-        write_json(f"nodes/{NODE}/lrm_status", {"mode": mode, "state": state, "results": self._results})
-        self._watchdog.updated = time.monotonic() if started else None
-        for uid, guest in started.items():
-            if uid not in self._results:
-                self._results[uid] = {"sid": guest, "state": "started", "exit_code": keep_running(guest)}
+        write_json(f"nodes/{NODE}/lrm_status", {"mode": mode, "state": self._state, "results": self._results})
+        self._watchdog.updated = time.monotonic() if is_busy else None
+        hold_agent_lock(is_busy)
+        for uid, guest in orders.items():
+            if uid not in self._results and guest not in self._moves:
+                self._carry_out(guest, active[guest])
         for guest, service in services.items():
-            if service["state"] == "stopped" or service["node"] != NODE:
-                guests.stop(guest)
+            if service["state"] == "stopped" or NODE not in (service["node"], service.get("target")):
+                guests.stop(guest, "ha")
+
+    def _carry_out(self, guest, service):
+        if service["state"] in MOVING:
+            self._moves[guest] = Move(guest, service)
+        else:
+            self._results[service["uid"]] = {"sid": guest, "state": "started", "exit_code": keep_running(guest)}
+
+    def _collect_moves(self):
+        for guest, move in list(self._moves.items()):
+            if not move.is_alive():
+                self._results[move.service["uid"]] = {"sid": guest, "state": move.service["state"], "exit_code": move.exit_code}
+                del self._moves[guest]
+
+
+class Move(threading.Thread):
+    """One attempt. A guest that is relocated stops first, and nothing here starts it again."""
+
+    def __init__(self, guest, service):
+        super().__init__(daemon=True)
+        self._guest, self.service, self.exit_code = guest, service, ERROR
+        self.start()
+
+    def run(self):
+        guest, target = self._guest, self.service["target"]
+        try:
+            if not os.path.exists(f"/etc/pve/{guests.config_path(guest, target)}"):
+                if guest.startswith("ct:"):
+                    require_unlocked(guest)
+                    guests.stop(guest, "migration")
+                migrate(guest, target, with_local_disks=True)
+            self.exit_code = SUCCESS
+        except OSError as failure:
+            print(f"service {guest} not moved (migration error): {failure}")
+
+
+def is_active_here(service):
+    """The target of a migration counts too (count_active_services in PVE::HA::Tools)."""
+    return service["state"] in ("started", *MOVING) and NODE in (service["node"], service.get("target"))
+
+
+def hold_agent_lock(is_needed):
+    if is_needed != os.path.isdir(AGENT_LOCK):
+        with contextlib.suppress(FileExistsError, FileNotFoundError):
+            (os.mkdir if is_needed else os.rmdir)(AGENT_LOCK)
 
 
 def start_at_boot():

@@ -7,6 +7,7 @@ import socket
 
 import guests
 from formats import guest_config, is_set, number, properties, sections
+from guest_locks import config_text
 from hardware import hardware
 from storage import Storages
 from tools import read, read_json
@@ -15,11 +16,10 @@ NODE = socket.gethostname()
 DRIVE = re.compile(r"(ide|sata|scsi|virtio|efidisk|tpmstate|mp)\d+|rootfs")
 
 
-def start(guest):
-    path = guests.config_path(guest, NODE)
-    if not os.path.exists(f"/etc/pve/{path}"):
-        raise OSError(f"Configuration file '{path}' does not exist")
-    config = guest_config(read(path))
+def start(guest, config=None):
+    """The target of a migration is given `config`, because the file is still on the source."""
+    if config is None:
+        config = guest_config(config_text(guest))
     if is_set(config, "template"):
         raise OSError("you can't start a guest if it's a template")
     if guests.started_at(guest) is not None:
@@ -34,12 +34,17 @@ def start(guest):
     guests.run(guest, data)
 
 
-def read_drives(config):
-    storages, data = Storages(read("storage.cfg"), read_json(".members")), b""
+def drives_of(config):
+    """Each volume, with the properties of its drive."""
     for drive in (properties(value, "file") for key, value in sorted(config.items()) if DRIVE.fullmatch(key)):
         volume = drive.get("file") or drive["volume"]
-        if volume in ("none", "cdrom"):
-            continue
+        if volume not in ("none", "cdrom"):
+            yield volume, drive
+
+
+def read_drives(config):
+    storages, data = Storages(read("storage.cfg"), read_json(".members")), b""
+    for volume, drive in drives_of(config):
         if not volume.startswith("/") and (obstacle := storages.obstacle(volume.partition(":")[0])):
             raise OSError(obstacle)
         path = storages.path(volume)

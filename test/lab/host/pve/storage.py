@@ -6,6 +6,7 @@ import socket
 from formats import is_set, items, sections
 
 LOCAL = {"type": "dir", "path": "/var/lib/vz"}
+ALWAYS_SHARED = ("cephfs", "cifs", "glusterfs", "iscsi", "iscsidirect", "nfs", "pbs", "rbd", "zfs")
 
 
 class Storages:
@@ -20,6 +21,14 @@ class Storages:
     def active(self):
         return [name for name in self._all if self.obstacle(name) is None]
 
+    def is_shared(self, name):
+        storage = self._all.get(name, {})
+        return storage.get("type") in ALWAYS_SHARED or is_set(storage, "shared")
+
+    def is_offered_to(self, name, node):
+        nodes = self._all.get(name, {}).get("nodes")
+        return not nodes or node in items(nodes)
+
     def obstacle(self, name):
         """Why this node cannot activate the storage, or None."""
         storage, node = self._all.get(name), socket.gethostname()
@@ -27,7 +36,7 @@ class Storages:
             return f"storage '{name}' does not exist"
         if is_set(storage, "disable"):
             return f"storage '{name}' is disabled"
-        if storage.get("nodes") and node not in items(storage["nodes"]):
+        if not self.is_offered_to(name, node):
             return f"storage '{name}' is not available on node '{node}'"
         if storage.get("server", storage.get("portal")) in self._lost_servers:
             return f"storage '{name}' is not online"
