@@ -23,6 +23,8 @@ describe('a cluster that is not ok in a maintenance window', () => {
       .expect(201);
     app.clock.advance(1_000);
   };
+  /** One cluster is judged afresh from its readings, and the made-up one of the qnetd has no content. */
+  const dropReading = () => app.database.write((tx) => tx.manager.delete(Reading, { instanceId: app.instanceId }));
   const shown = async () => {
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
     const { exitCode, out } = await user.run('status');
@@ -65,8 +67,7 @@ describe('a cluster that is not ok in a maintenance window', () => {
 
   it('is ok in the check of its own name until the window ends', async () => {
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
-    // One cluster is judged afresh from its readings, and the made-up one of the qnetd has no content.
-    await app.database.write((tx) => tx.manager.delete(Reading, { instanceId: app.instanceId }));
+    await dropReading();
     await announce();
     await app.vote(UNKNOWN);
     expect(await user.run('check', 'duo')).toMatchObject({
@@ -94,11 +95,17 @@ describe('a cluster that is not ok in a maintenance window', () => {
     expect(await shown()).toMatchObject(IN_TROUBLE);
   });
 
-  it('needs none without quorum if the whole cluster was to stop, but still with two votes', async () => {
+  it('is announced by the command, which says whether a lost quorum alerts', async () => {
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
-    expect((await user.run('maintenance', 'duo', '1h', '--whole-cluster')).out).toContain('Even a lost quorum');
-    expect((await user.run('maintenance', 'list')).out).toContain('Maintenance (whole cluster)');
-    app.clock.advance(1_000);
+    await dropReading();
+    expect((await user.run('maintenance', 'duo', '1h')).out).toContain('add --whole-cluster');
+    const { out } = await user.run('maintenance', 'duo', '2h', '--whole-cluster', '--allow-renewals');
+    expect(out).toContain('Even a lost quorum');
+    expect((await user.run('maintenance', 'list')).out).toContain('Maintenance (whole cluster) (allows renewals)');
+  });
+
+  it('needs none without quorum if the whole cluster was to stop, but still with two votes', async () => {
+    await announce({ clusterId: app.clusterId, stopsCluster: true });
     await app.vote(LOST);
     expect(await shown()).toMatchObject(ANNOUNCED);
     await app.vote({ ...LOST, findings: found('two_quorate_partitions') });
@@ -106,9 +113,10 @@ describe('a cluster that is not ok in a maintenance window', () => {
   });
 
   it('needs attention if all its nodes are off', async () => {
+    await dropReading();
     await announce();
     await app.vote({ ...UNKNOWN, findings: found('no_fresh_node_view', 'cluster_absent_at_arbiter') });
-    expect(await shown()).toMatchObject({ ...IN_TROUBLE, exitCode: 3, check: { exitCode: 3 } });
+    expect(await shown()).toMatchObject({ ...IN_TROUBLE, check: { exitCode: 3 } });
   });
 
   it('needs attention if it has an alert that no window silences', async () => {

@@ -56,9 +56,13 @@ describe('a maintenance window', () => {
     expect(timeline.messages).toEqual([]);
   });
 
-  it('goes on excusing its node after a lost quorum has been reported and has ended', async () => {
+  it('does not hide that its node is still away when a lost quorum has ended (invariant 48)', async () => {
     const timeline = await announce(false);
     await timeline.play([30, nodeDown('duo')], [60, stopped('duo')], [900, nodeDown('duo')]);
-    expect(timeline.messages.map(({ event }) => event)).toEqual(['incident.opened', 'incident.resolved']);
+    expect(timeline.messages).toMatchObject([
+      { event: 'incident.opened' },
+      { event: 'incident.resolved' },
+      { event: 'incident.opened', subject: expect.stringContaining(`${TWO} is down`) },
+    ]);
   });
 });

@@ -265,8 +265,12 @@ onEachDatabase('automatic renewal', (start) => {
     const { clusterId } = app;
     const { instanceId } = await app.database.read.manager.findOneByOrFail(Cluster, { id: clusterId });
     app.about = 'arbiter';
-    const ending = { notBefore: plus(app.clock.now(), -300 * DAY_MS), notAfter: plus(app.clock.now(), 100 * DAY_MS) };
-    await app.database.write((tx) => tx.manager.update(Certificate, { purpose: 'server' }, ending));
+    const ending = { notBefore: plus(app.clock.now(), -300 * DAY_MS), notAfter: plus(app.clock.now(), 60 * DAY_MS) };
+    const [ofNode] = await app.certificates();
+    const server = { id: randomUUIDv7(), serial: '05'.repeat(16), purpose: 'server' } as const;
+    const owner = { customerId: null, clusterId: null, nodeId: app.arbiterId, subject: 'CN=Qnetd Server' };
+    await app.database.write((tx) => tx.manager.insert(Certificate, { ...ofNode, ...server, ...owner, ...ending }));
+    app.clock.advance(DAY_MS);
     const period = { from: iso(app.clock.now()), to: iso(plus(app.clock.now(), HOUR_MS)) };
     await created(app.admin, '/v1/maintenance-windows', { clusterId, ...period, reason: 'Reboot' });
     await app.pass();
