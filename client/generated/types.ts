@@ -1992,6 +1992,14 @@ export type NewMaintenanceWindow = {
      * What work is planned, for readers of the history. No customer reads the provider’s.
      */
     reason: string;
+    /**
+     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down. False by default.
+     */
+    stopsCluster?: boolean;
+    /**
+     * Renewals may begin in it, whatever the schedules say. Otherwise routine ones wait for its end. False by default.
+     */
+    allowsRenewals?: boolean;
 };
 
 export type MaintenanceWindow = {
@@ -2020,6 +2028,14 @@ export type MaintenanceWindow = {
      * For a customer’s token, "Set by the provider" in place of the provider’s words.
      */
     reason: string;
+    /**
+     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down.
+     */
+    stopsCluster: boolean;
+    /**
+     * Renewals may begin in it, whatever the schedules say. Otherwise routine ones wait for its end.
+     */
+    allowsRenewals: boolean;
     /**
      * Set if Umpire has opened it, because this node is in HA’s maintenance mode.
      */
@@ -2135,7 +2151,7 @@ export type Availability = {
         unknown: number;
     };
     /**
-     * How much of this time was covered by maintenance windows that were created before the interruption began. Always 0 for `present`.
+     * How much of this time was covered by maintenance windows that were created before the interruption began. A lost quorum needs one with `stopsCluster`. Always 0 for `present`.
      */
     maintenanceSeconds: {
         present: number;
@@ -4212,7 +4228,7 @@ export type Renewal = {
      */
     lastCallAt: string | null;
     /**
-     * schedule: for its schedule to open; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.
+     * schedule: for its schedule to open, or a maintenance window to end; back_off: for the pause after a failure; turn: for other rotations on its arbiter or of its customer; job: for its job to end.
      */
     waitsFor: 'schedule' | 'back_off' | 'turn' | 'job' | null;
     /**
@@ -4639,6 +4655,10 @@ export type Vote = {
         fresh: boolean;
     }>;
     /**
+     * The nodes that are shutting down, still starting, or in HA’s maintenance mode. Even if the state is `ok`, reboot no other node.
+     */
+    notReady: Array<Finding>;
+    /**
      * The connection from each node to the arbiter over the last hour. A bad connection does not change the state.
      */
     lines: Array<Line>;
@@ -4971,6 +4991,9 @@ export type AlertRule = {
     about: Array<'cluster' | 'instance' | 'arbiter' | 'job' | 'service'>;
     why: string;
     remedy: string;
+    /**
+     * For a cluster or guests that have stopped, only in a window with `stopsCluster`.
+     */
     quietInMaintenance: boolean;
     enabled: boolean;
     severity: 'critical' | 'error' | 'warning' | 'info';
@@ -6394,6 +6417,8 @@ export type Fleet = {
         from: string;
         to: string;
         reason: string;
+        stopsCluster?: boolean;
+        allowsRenewals?: boolean;
     }>;
     webhooks?: Array<{
         name: string;
@@ -6651,6 +6676,8 @@ export type ExportedFleet = {
         from: string;
         to: string;
         reason: string;
+        stopsCluster?: boolean;
+        allowsRenewals?: boolean;
     }>;
     webhooks?: Array<{
         name: string;
@@ -6840,7 +6867,7 @@ export type VoteSummary = {
      */
     alertSeverity: 'critical' | 'error' | null;
     /**
-     * It stopped being ok in a maintenance window that is still open, so it needs no attention. Never with a lost quorum, two votes or an `alertSeverity`.
+     * It stopped being ok in a maintenance window that is still open, so it needs no attention. A lost quorum needs one with `stopsCluster`. Never with two votes or an `alertSeverity`.
      */
     isAnnounced: boolean;
 };
@@ -6968,7 +6995,7 @@ export type FoundVote = {
 
 export type MonitoringCheck = {
     /**
-     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     * A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.
      */
     status: 'critical' | 'warning' | 'unknown' | 'ok';
     /**
@@ -6979,7 +7006,7 @@ export type MonitoringCheck = {
 
 export type FleetCheck = {
     /**
-     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     * A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.
      */
     status: 'critical' | 'warning' | 'unknown' | 'ok';
     /**
@@ -7012,7 +7039,7 @@ export type ClusterCheck = {
      */
     customerName: string | null;
     /**
-     * A fault that a maintenance window has announced is `ok`. A lost quorum is always `critical`.
+     * A fault that a maintenance window has announced is `ok`. A lost quorum needs one with `stopsCluster`.
      */
     status: 'critical' | 'warning' | 'unknown' | 'ok';
     /**
@@ -9277,6 +9304,10 @@ export type VotesWhatIfData = {
          * `now`: the failure comes on top of whatever is broken. `healthy`: assume that nothing is broken.
          */
         from?: 'now' | 'healthy';
+        /**
+         * true: read the nodes first, to see a shutdown that has just begun. That takes up to ten seconds.
+         */
+        refresh?: 'true' | 'false';
         /**
          * The nodes that fail, each by its node id, name, address or inventory id: `1,2` or `pve-1,pve-2`.
          */
