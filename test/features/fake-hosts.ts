@@ -305,7 +305,7 @@ export class FakeHosts {
   }
 
   private ofDrain({ bootId, lockMark }: FakeNode): Record<string, ToolOutput> {
-    return { bootId: told(`${bootId}\n`), system: told('running\n'), lockMark: told(lockMark ?? '') };
+    return { bootId: told(`${bootId}\n`), lockMark: told(lockMark ?? '') };
   }
 
   private ringOf({ id }: FakeNode): ToolOutput {

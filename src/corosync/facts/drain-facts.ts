@@ -1,6 +1,6 @@
 import { clockIn } from './clock.ts';
 import { statusOf } from './node-facts.ts';
-import { answer, section, type Sections } from './sections.ts';
+import { answer, type Sections } from './sections.ts';
 
 /** A guest of this node, as the HA manager sees it. */
 export interface HaService {
@@ -27,8 +27,6 @@ export interface NodeInHa {
 /** What `look-drain.sh` prints. A node without Proxmox VE has no guests and no work. */
 export interface DrainFacts {
   readonly bootId: string;
-  /** As `systemctl is-system-running`. */
-  readonly system: string;
   readonly mark: { readonly lockId: string; readonly node: string } | null;
   /** The guests whose configuration it has, and those that have a process there. */
   readonly guests: readonly number[];
@@ -98,8 +96,6 @@ export const drainFacts = (sections: Sections, name: string, isProxmox: boolean)
   ];
   return {
     bootId,
-    // Its exit code is 0 only for `running`.
-    system: wordOf(section(sections, 'system').stdout.trim()),
     mark: lockId && node ? { lockId, node } : null,
     guests: valuesOf('guest').map(Number),
     running: valuesOf('running').map(Number),

@@ -56,7 +56,6 @@ work() {
 }
 
 section bootId cat /proc/sys/kernel/random/boot_id
-section system timeout -s KILL 5 systemctl is-system-running
 section lockMark lock_mark
 if is_proxmox; then
   section work work

@@ -12,7 +12,6 @@ export const DRAIN = {
   node_not_ready: {
     message: messageByReason({
       unreadable: (node) => `The state of ${node}, of its guests or of HA cannot be read.`,
-      system: (node, { state }: { state: string }) => `systemd on ${node} is "${state}", not "running".`,
       'ha-silent': (node) => `pve-ha-crm or pve-ha-lrm does not run on ${node}, or has been silent for 30 s.`,
       'ha-disarmed': (node) => `HA is disarmed, so it neither moves nor recovers the guests of ${node}.`,
       'ha-state': (node, { state }: { state: string }) => `For HA, ${node} is "${state}", not "online".`,
@@ -20,8 +19,7 @@ export const DRAIN = {
       'ha-guest': (node, { guestId, state }: OfGuest & { state: string }) =>
         `Guest ${guestId} on ${node} has the HA state "${state}", and is neither running nor stopped.`,
     }),
-    remedy:
-      'After a boot, this passes within minutes. Otherwise look at `systemctl list-jobs` and `ha-manager status` on that node.',
+    remedy: 'After a boot, this passes within minutes. Otherwise look at `ha-manager status` on that node.',
     see,
   },
   node_busy: {

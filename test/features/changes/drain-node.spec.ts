@@ -32,11 +32,11 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
   });
 
   it('invariant 55: refuse it with every reason, and change nothing', async () => {
-    app.hosts.printed.set(addressOf(1), { system: told('starting\n') });
+    app.hosts.printed.set(addressOf(1), { signs: told('package-lock apt 7 /var/lib/dpkg/lock\n') });
     app.hosts.printed.set(addressOf(2), { signs: told('going-down /run/nologin\nreboot-required /run/x\n') });
     app.hosts.cluster.unconnected.add(2);
     expect(await refusalBy(app)).toEqual(
-      expect.arrayContaining(['node_not_ready system', 'host_going_down', 'device_not_connected']),
+      expect.arrayContaining(['package_manager_locked', 'host_going_down', 'device_not_connected']),
     );
     expect(app.hosts.changes).toEqual([]);
   });
@@ -56,7 +56,7 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     app.hosts.before('mark-lock.sh', () => void (app.hosts.cluster.arbiterIsDown = true));
     const id = await app.take();
     const { jobId } = await whenWaiting(app, id, 'ssh_connect_timeout');
-    app.clock.advance(MINUTE_MS);
+    await app.passInJob(MINUTE_MS);
     expect(await app.ended(jobId)).toMatchObject({ state: 'undone', finding: { code: 'waited_in_vain' } });
     app.hosts.leave('mark-lock.sh');
     app.hosts.cluster.arbiterIsDown = false;
@@ -73,8 +73,8 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     app.hosts.cluster.down.add(1);
     expect(await waitsFor()).toEqual(['node_not_back away']);
     app.reboot();
-    app.hosts.printed.set(addressOf(1), { system: told('starting\n') });
-    expect(await waitsFor()).toEqual(['node_not_ready system']);
+    app.hosts.printed.set(addressOf(1), { systemState: told('starting\n') });
+    expect(await waitsFor()).toEqual(['host_going_down']);
     app.hosts.printed.clear();
     expect(await app.round(id)).toMatchObject({ state: 'released' });
   });
@@ -88,9 +88,9 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
 
   it('release it without a reboot if it needs none, but not while the node shuts down', async () => {
     const { id } = await app.grant(1, { reboots: false });
-    app.hosts.printed.set(addressOf(1), { system: { ...told('stopping\n'), exitCode: 1 } });
+    app.hosts.printed.set(addressOf(1), { systemState: told('stopping\n') });
     await app.release(id);
-    expect(codesIn((await app.round(id)).findings)).toEqual(['node_not_ready system']);
+    expect(codesIn((await app.round(id)).findings)).toEqual(['host_going_down']);
     app.hosts.printed.clear();
     expect(await app.round(id)).toMatchObject({ state: 'released' });
   });
@@ -100,6 +100,7 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     const { body } = await app.admin.post('/v1/reboot-locks').send(app.asking()).expect(409);
     expect(body.findings).toMatchObject([
       { code: 'lock_unknown', message: expect.stringContaining('rm /run/umpire/reboot-lock') },
+      { code: 'drain_left_to_owner' },
     ]);
   });
 
@@ -206,14 +207,14 @@ describe('The jobs of a reboot lock on Proxmox VE', () => {
   it('give up a drain in which nothing happens any more', async () => {
     app.hosts.before('set-maintenance.sh', () => told(''));
     const { jobId } = await whenWaiting(app, await app.take(), 'node_not_drained');
-    app.clock.advance(3 * MINUTE_MS);
+    await app.passInJob(3 * MINUTE_MS);
     expect(await app.ended(jobId)).toMatchObject({ state: 'undone', finding: { code: 'waited_in_vain' } });
   });
 
   it('end the maintenance mode from the peer if the node dies during its drain, and do not freeze', async () => {
     app.hosts.before('change-guest.sh', () => void app.hosts.cluster.down.add(1));
     const { jobId } = await whenWaiting(app, await app.take(), 'ssh_connect_timeout');
-    app.clock.advance(MINUTE_MS);
+    await app.passInJob(MINUTE_MS);
     expect(await app.ended(jobId)).toMatchObject({ state: 'undone' });
     expect([...pve.inMaintenance]).toEqual([]);
   });

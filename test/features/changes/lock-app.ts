@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import type { RebootLock } from '../../../client/umpire.ts';
+import { LEASE_MS } from '../../../src/changes/engine/hosts/leases.ts';
+import { Lease } from '../../../src/changes/engine/records/job.entity.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
-import { SECOND_MS } from '../../../src/kernel/time.ts';
+import { plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import { FakeProxmox } from '../fake-proxmox.ts';
 import { created, eventually, startOnboardedApp, type JobsApp, type Wishes } from './jobs-app.ts';
 
@@ -25,6 +27,8 @@ export interface Locking {
   release(id: string, body?: object): Promise<void>;
   /** Lets ten seconds pass, runs the loop of the locks, and waits for the job that this has requested. */
   round(id: string): Promise<RebootLock>;
+  /** Advances the clock while a job waits. That alone would end its lease, and it would begin to wait anew. */
+  passInJob(ms: number): Promise<void>;
   /** Reboots its node, and takes a granted lock to `released`. */
   finish(lock: RebootLock): Promise<RebootLock>;
   /** Makes it a cluster of Proxmox VE without guests. `site.guest(100, SHARED)` adds one. Dispose of it. */
@@ -66,6 +70,11 @@ export const lockingIn = async (app: JobsApp): Promise<Locking> => {
       await app.tick('continue-locks');
       return afterJob(id);
     },
+    passInJob: (ms) =>
+      app.database.write(async (tx) => {
+        clock.advance(ms);
+        await tx.manager.update(Lease, { subject: `cluster-${clusterId}` }, { expiresAt: plus(clock.now(), LEASE_MS) });
+      }),
     finish: async ({ id, nodeName, owner }) => {
       locking.reboot(names.indexOf(nodeName) + 1);
       await locking.release(id, owner === null ? {} : { owner });

@@ -12,13 +12,15 @@ import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { ReadVotes } from '../../../votes/read/read-votes.ts';
 import { deviceFor, figures } from '../../../votes/rules/arithmetic.ts';
+import { evidenceIn } from '../../../votes/rules/evidence.ts';
+import { unsettledNodes } from '../../../votes/rules/readiness.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
 import { clusterOf, type PlanRequest } from '../../engine/job-kind.ts';
 import { gateFindings } from '../../rules/gates/gates.ts';
 import type { QuorumForecast } from '../../rules/jobs/plan.ts';
 import { isHostAway } from '../../rules/jobs/resumption.ts';
-import { nodesIn, whyNotAlive, type Reading, type ReadNode } from './rules/evidence.ts';
+import { nodesIn, whyHaIsOff, type Reading, type ReadNode } from './rules/evidence.ts';
 
 export type Hosts = Pick<PlanRequest<unknown>, 'target' | 'openHost'>;
 
@@ -62,7 +64,7 @@ export class ReadNodes {
     return {
       node: nodes.find(({ id }) => id === nodeId) ?? null,
       peers: nodes.filter(({ id }) => id !== nodeId),
-      faults: all.flatMap((one) => ('bootId' in one ? whyNotAlive(one) : [one])),
+      faults: all.flatMap((one) => ('bootId' in one ? whyHaIsOff(one) : [one])),
     };
   }
 
@@ -82,6 +84,7 @@ export class ReadNodes {
     const ofVote = vote.state === 'ok' ? [] : vote.findings.filter(({ severity }) => severity !== 'info');
     const faults = [
       ...reading.faults,
+      ...unsettledNodes(evidenceIn(vote.views)),
       ...gateFindings(situation).filter(({ code, severity }) => severity === 'error' && !OTHER_GATES.includes(code)),
       ...(vote.state === 'ok' || ofVote.length > 0
         ? []

@@ -20,10 +20,7 @@ export interface Reading {
 
 export const nodesIn = ({ node, peers }: Reading): ReadNode[] => (node ? [node, ...peers] : [...peers]);
 
-export const whyNotAlive = ({ name, system, ha }: ReadNode): Finding[] => [
-  ...(['running', 'degraded'].includes(system)
-    ? []
-    : [error('node_not_ready', name, { reason: 'system', state: system })]),
+export const whyHaIsOff = ({ name, ha }: ReadNode): Finding[] => [
   ...(ha && !ha.isAlive ? [error('node_not_ready', name, { reason: 'ha-silent' })] : []),
   ...(ha?.isDisarmed ? [error('node_not_ready', name, { reason: 'ha-disarmed' })] : []),
 ];
