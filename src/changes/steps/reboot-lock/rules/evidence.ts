@@ -20,10 +20,7 @@ export interface Reading {
 
 export const nodesIn = ({ node, peers }: Reading): ReadNode[] => (node ? [node, ...peers] : [...peers]);
 
-export const whyNotAlive = ({ name, system, ha }: ReadNode): Finding[] => [
-  ...(['running', 'degraded'].includes(system)
-    ? []
-    : [error('node_not_ready', name, { reason: 'system', state: system })]),
+export const whyHaIsOff = ({ name, ha }: ReadNode): Finding[] => [
   ...(ha && !ha.isAlive ? [error('node_not_ready', name, { reason: 'ha-silent' })] : []),
   ...(ha?.isDisarmed ? [error('node_not_ready', name, { reason: 'ha-disarmed' })] : []),
 ];
@@ -48,7 +45,9 @@ export const whyNotOnline = ({ name, isMaintenanceRequested, ha }: ReadNode): Fi
 
 const unsettledGuests = ({ name, ha }: ReadNode, except: readonly number[] = []): Finding[] =>
   (ha?.services ?? [])
-    .filter(({ id, state, isRunning }) => state !== 'stopped' && !(state === 'started' && isRunning) && !except.includes(id))
+    .filter(
+      ({ id, state, isRunning }) => state !== 'stopped' && !(state === 'started' && isRunning) && !except.includes(id),
+    )
     .map(({ id, state }) => error('node_not_ready', name, { reason: 'ha-guest', guestId: id, state }));
 
 /** Before a drain. */
