@@ -34,7 +34,11 @@ export class Updates {
   wasNodeAway = false;
   wasVoteNeeded = false;
 
-  add({ nodeId, nodeName, clusterId }: RebootLock, named: Pick<UpdatedNode, 'cluster' | 'customer'>, at: number): void {
+  add(
+    { nodeId, nodeName, clusterId }: Pick<RebootLock, 'nodeId' | 'nodeName' | 'clusterId'>,
+    named: Pick<UpdatedNode, 'cluster' | 'customer'>,
+    at: number,
+  ): void {
     this.nodes.set(nodeId, { ...named, clusterId, nodeName });
     const { from = at, to = at } = this.period ?? {};
     this.period = { from: instant(Math.min(from, at)), to: instant(Math.max(to, at)) };

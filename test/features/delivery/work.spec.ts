@@ -1,8 +1,11 @@
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { Steps } from '../../../src/changes/engine/steps.ts';
 import { webhookMessage } from '../../../src/delivery/messages.schema.ts';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
+import { THE_SERVICE } from '../../../src/kernel/actor.ts';
+import { info } from '../../../src/kernel/finding.ts';
 import { NOTICE_EVENTS, WORK_EVENTS } from '../../../src/kernel/notice.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';
 import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
@@ -18,6 +21,7 @@ import { addressOf } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { keyOfNode, requestsOf, startUnregistered } from '../onboardings/onboardings-app.ts';
 import { patch, shown } from '../records/requests.ts';
+import { GRANT, RELEASE, storeLock } from '../stored-locks.ts';
 import { jobRow } from '../stored-rows.ts';
 import { ALLOWED, registerAt, settled } from './receiver.ts';
 
@@ -63,6 +67,38 @@ onEachDatabase('webhooks for work', (start) => {
     for (const { certificateId: id, serial, notAfter } of messages.slice(1).map(({ data }) => data))
       expect(items).toContainEqual(expect.objectContaining({ id, serial, notAfter }));
     expect((await own()).map(({ data }) => data)).toEqual(messages.map(({ data }) => ({ ...data, arbiter: null })));
+    expect([await stranger(), await unasked()]).toEqual([[], []]);
+  });
+
+  it('tell of each state of a reboot lock, and of its jobs only if they freeze', async () => {
+    const app = closing(await startAlertsApp(start, WISHES.app));
+    const all = await subscribe(app);
+    const stranger = await subscribe(app, { customerId: await app.customer('Stranger') });
+    const unasked = await subscribe(app, { events: undefined });
+    const failing = await storeLock(app, app.clusterId, 0, { owner: 'ansible' });
+    for (const state of ['done', 'undone', 'frozen'] as const) {
+      const data = { jobId: await failing.job('drain-node', state), kind: 'drain-node', state, finding: null };
+      const audit = app.umpire.app.get(AuditStore, { strict: false });
+      await app.database.write((tx) => audit.record(tx, THE_SERVICE, app.customerId, { kind: 'job.ended', data }));
+    }
+    await failing.change({ state: 'returning', failure: [info('lock_withdrawn', 'duo-1')] }, { state: 'failed' });
+    const lock = await storeLock(app, app.clusterId, 1);
+    await lock.change(GRANT, { findings: [] }, ...RELEASE);
+    const messages = await all();
+    expect(messages.map(({ type, data }) => `${type} ${data.state}`)).toEqual([
+      'reboot-lock.changed draining',
+      'job.ended frozen',
+      ...['returning', 'failed', 'draining', 'granted', 'returning', 'released'].map(
+        (state) => `reboot-lock.changed ${state}`,
+      ),
+    ]);
+    expect(messages[3].data).toMatchObject({
+      lockId: failing.id,
+      nodeName: 'duo-1.example',
+      owner: 'ansible',
+      findingCode: 'lock_withdrawn',
+      cluster: { name: 'duo' },
+    });
     expect([await stranger(), await unasked()]).toEqual([[], []]);
   });
 

@@ -5,6 +5,7 @@ import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import { forAllTests } from '../../runner/set-up.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
+import { GRANT, RELEASE, storeLock } from '../stored-locks.ts';
 import { startFleetApp } from './fleet-app.ts';
 
 onEachDatabase('the stream of events', (start) => {
@@ -52,6 +53,20 @@ onEachDatabase('the stream of events', (start) => {
       event: 'changed',
       data: { type: 'customer', id },
     });
+  });
+
+  it('follows a reboot lock, which the status of the fleet has while it is held', async () => {
+    const held = async (agent = app.admin) => (await agent.get('/v1/fleet/status').expect(200)).body.rebootLocks;
+    const { next } = await begun('reboot-lock');
+    const lock = await storeLock(app, app.id('Spedition Krüger/pve'), 0);
+    const data = { id: lock.id, clusterName: 'pve', customerName: 'Spedition Krüger' };
+    expect(await next()).toMatchObject({ event: 'reboot-lock', data: { ...data, state: 'draining' } });
+    await lock.change(GRANT);
+    expect(await next()).toMatchObject({ event: 'reboot-lock', data: { ...data, state: 'granted' } });
+    const { agent: stranger } = await app.tokenFor({ scopes: ['read'], customerId: app.id('Bäckerei Hansen') });
+    expect([await held(), await held(stranger)]).toMatchObject([[data], []]);
+    await lock.change(...RELEASE);
+    expect(await held()).toEqual([]);
   });
 
   it('resumes with what was missed', async () => {

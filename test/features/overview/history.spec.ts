@@ -3,12 +3,16 @@ import type { HistoryRow } from '../../../client/umpire.ts';
 import { EventLinks1764000134000 } from '../../../migrations/1764000134000-event-links.ts';
 import { BLANK, Incident, SightingRow } from '../../../src/incidents/incident.entity.ts';
 import { LinkEvents } from '../../../src/incidents/link-events.ts';
+import { RebootLock } from '../../../src/inventory/reboot-locks/reboot-lock.entity.ts';
 import { iso, MINUTE_MS, plus, type Instant } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';
 import type { EventKind } from '../../../src/votes/rules/events/event.ts';
 import { ClusterEventRow } from '../../../src/votes/store/events/cluster-event.entity.ts';
+import { User } from '../../cli/user.ts';
+import { ADMIN_TOKEN } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
+import { lockRow } from '../stored-rows.ts';
 import { putEvent } from '../vote-rows.ts';
 import { startFleetApp, type FleetApp } from './fleet-app.ts';
 
@@ -134,7 +138,8 @@ onEachDatabasePreferringPostgres('the history', (start) => {
   afterAll(() => app.close());
   afterEach(() =>
     app.database.write(async ({ manager }) => {
-      for (const name of ['cluster_events', 'sightings', 'incidents']) await manager.query(`DELETE FROM ${name}`);
+      for (const name of ['cluster_events', 'sightings', 'incidents', 'reboot_locks'])
+        await manager.query(`DELETE FROM ${name}`);
     }),
   );
 
@@ -181,7 +186,9 @@ onEachDatabasePreferringPostgres('the history', (start) => {
     const { body } = await agent.get('/v1/history').query(query).expect(200);
     for (const { event, incident } of body.items as HistoryRow[])
       if (event && incident) expect(event.incidentIds).toContain(incident.id);
-    const own = (body.items as HistoryRow[]).map((row) => `${row.event?.kind ?? '-'} ${row.incident?.key ?? '-'}`);
+    const own = (body.items as HistoryRow[]).map(
+      (row) => row.rebootLock?.nodeName ?? `${row.event?.kind ?? '-'} ${row.incident?.key ?? '-'}`,
+    );
     const earlier = body.nextCursor ? await rowsOf({ ...query, cursor: body.nextCursor }, agent) : [];
     return [...earlier, ...own.toReversed()];
   };
@@ -206,6 +213,29 @@ onEachDatabasePreferringPostgres('the history', (start) => {
       await putEvents(events);
       expect(await rowsOf()).toEqual(rows);
     });
+  });
+
+  it('has a row for each reboot lock, in pages of any size and within each filter', async () => {
+    const times = Array.from({ length: 8 }, (_, at) => 100 + 10 * at);
+    const lockAt = (at: number, path: string, more: Partial<RebootLock>) =>
+      lockRow(minute(at), { ...whose(path), nodeId: randomUUIDv7(), nodeName: `n${at}`, state: 'released', ...more });
+    await app.database.write(async (tx) => {
+      for (const at of times) await insertRows(tx, RebootLock, lockAt(at, OURS, { endedAt: minute(at + 5) }));
+      await insertRows(tx, RebootLock, lockAt(50, OTHER, { state: 'granted' }));
+    });
+    await putEvents([['node_down', 101, 103]]);
+    const ours = ['n100', 'node_down -', ...times.slice(1).map((at) => `n${at}`)];
+    for (const limit of [1, 2, 500]) expect(await rowsOf({ limit }), `limit ${limit}`).toEqual(['n50', ...ours]);
+    expect(await rowsOf({ clusterId: app.id(OURS) })).toEqual(ours);
+    expect(await rowsOf({ arbiterId: app.arbiterId })).toEqual(['n50', ...ours]);
+    expect(await rowsOf({ arbiterId: randomUUIDv7() })).toEqual([]);
+    expect(await rowsOf({ from: iso(minute(112)), to: iso(minute(125)) })).toEqual(['n50', 'n110', 'n120']);
+    const { agent } = await app.tokenFor({ scopes: ['read'], customerId: whose(OTHER).customerId });
+    expect(await rowsOf({}, agent)).toEqual(['n50']);
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    const { stdout } = await user.run('history');
+    expect(stdout).toMatch(/Spedition Krüger\/pve .* ongoing .* n50 has the reboot lock\./);
+    expect(stdout).toMatch(/hansen-pve .* 5 min .* n100 had the reboot lock, and is back\./);
   });
 
   it('has the same rows in pages of any size, also if many get no row or begin together', async () => {

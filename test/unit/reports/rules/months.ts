@@ -173,6 +173,18 @@ export const MONTHS = {
     exposed: exposed(),
     frame: { customer: null },
   },
+  'crowded and updated': {
+    clusters: Array.from({ length: 12 }, (_, index) => ({
+      ...crowded(index),
+      updated: index === 0 ? [1, 2, 3].map((node) => `${node}-${LONG_NAME}`) : [],
+    })),
+    exposed: exposed(),
+    frame: { customer: null },
+  },
+  'twenty updated': {
+    clusters: Array.from({ length: 20 }, (_, index) => ({ ...branch(index), updated: ['pve1', 'pve2'] })),
+    exposed: needs('branch-7', 'exposed', 'reconcile'),
+  },
 } satisfies Readonly<Record<string, Month>>;
 
 export const summaryOf = (month: Month, language: ReportLanguage = 'en'): ReportDocument => {

@@ -1,5 +1,5 @@
 import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/rules/window.ts';
-import { instant, type Instant } from '../../../../src/kernel/time.ts';
+import { DAY_MS, instant, type Instant } from '../../../../src/kernel/time.ts';
 import { PresenceBars } from '../../../../src/reports/rules/chart-bars.ts';
 import { MAX_LISTED_EVENTS, type EventInReport } from '../../../../src/reports/rules/events-table.ts';
 import type { AvailabilityOfCluster } from '../../../../src/reports/rules/kinds/availability.ts';
@@ -24,6 +24,8 @@ export interface ClusterHistory {
   readonly changes?: readonly PresenceChange[];
   readonly events: readonly ClusterEvent[];
   readonly windows?: readonly MaintenanceWindow[];
+  /** The nodes that had the reboot lock, one on each day. */
+  readonly updated?: readonly string[];
 }
 
 export type Past = Pick<SummaryData, 'past' | 'stories'>;
@@ -47,6 +49,10 @@ export const pastOf = (histories: readonly ClusterHistory[], timeZone: string): 
     const account = availability({ period: PERIOD, changes, events, evidenceUntil: DECEMBER, windows });
     bars.add(stretchesOf(changes, DECEMBER, events), DECEMBER);
     for (const one of account.interruptions) stories.add({ ...one, cluster, customer, clusterId: cluster });
+    for (const [day, nodeName] of (history.updated ?? []).entries()) {
+      const node = { nodeId: `${cluster} ${nodeName}`, nodeName, clusterId: cluster };
+      stories.updates.add(node, { cluster, customer }, NOVEMBER + day * DAY_MS);
+    }
     for (const one of events) listed.add({ ...one, cluster, customer });
     return {
       ...account,
