@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { RebootLock } from '../../../client/umpire.ts';
+import { tokenLabel } from '../../kernel/bearer.ts';
 import { action } from '../command.ts';
 import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 import { EXIT, Stop } from '../exit.ts';
@@ -16,7 +17,7 @@ const clusterOf = ({ clusterId, clusterName, customerName }: RebootLock) => ({
 });
 
 const ownerOf = ({ owner, tokenName }: RebootLock): string =>
-  [owner, tokenName && `with the token "${tokenName}"`].filter(Boolean).join(' ') || 'the provider';
+  [owner, tokenLabel(tokenName)].filter(Boolean).join(', ') || 'the provider';
 
 const textOf = (lock: RebootLock): string =>
   [

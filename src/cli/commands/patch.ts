@@ -46,7 +46,7 @@ const textOf = (row: ClusterPatch): string => {
     isDue(row) &&
       nodes.some(({ via }) => via) &&
       'warning: Umpire reaches it through a tunnel or jump host. Check that its addresses mean the same hosts for your command.',
-    findingsText(findings.filter(({ severity }) => severity !== 'info')),
+    findingsText(findings),
     failure,
   ];
   const left = nodes.length > 0 ? `; to do: ${namesOf(nodes).join(', ')}` : '';
@@ -116,7 +116,7 @@ const patch = async (session: Session, words: string[], flags: PatchFlags): Prom
   }
   session.terminal.say([...plan.map(textOf), `The command: ${command.map(quoted).join(' ')}`].join('\n'));
   const nodes = counted(due.flatMap((row) => row.nodes).length, 'node');
-  await session.confirm(`Drain ${nodes} of ${counted(due.length, 'cluster')} in turn, and run it for each?`);
+  await session.confirm(`Run it for ${nodes} of ${counted(due.length, 'cluster')}?`);
 
   for (const signal of ['SIGINT', 'SIGTERM'])
     process.once(signal, () => {

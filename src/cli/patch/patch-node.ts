@@ -89,7 +89,6 @@ export class NodePatch {
       return this.lock.state === 'granted' ? this.request() : this.lock;
     });
     if (lock.id !== id || lock.state !== 'granted') throw lost(lock);
-    if (lock.findings.length > 0) this.say(findingsText(lock.findings));
   }
 
   private async runCommand(): Promise<void> {
@@ -150,6 +149,7 @@ export class NodePatch {
 }
 
 const lost = ({ state, isBroken, findings }: RebootLock): Stop => {
-  const what = isBroken ? 'Somebody has broken the lock.' : `The lock is ${state}, and the node is not patched.`;
+  const ending = state === 'failed' ? 'The drain has failed, and is undone.' : 'The lock has changed meanwhile.';
+  const what = isBroken ? 'Somebody has broken the lock.' : ending;
   return new Stop(EXIT.no, 'lock_lost', `${what}\n${findingsText(findings)}`.trim(), findings);
 };

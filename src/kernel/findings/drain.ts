@@ -107,7 +107,7 @@ export const DRAIN = {
       'same-boot': (node) => `${node} has not rebooted since the lock was granted.`,
     }),
     remedy:
-      'Wait for the node, or look at its console. If it needs no reboot after all, ask for the release with `rebooted: false`.',
+      'Wait for the node, or look at its console. If it needs no reboot after all, run `umpire locks release CLUSTER --no-reboot`, or ask for the release with `rebooted: false`.',
     see,
   },
   guest_not_returned: {

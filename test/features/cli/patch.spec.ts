@@ -206,7 +206,7 @@ describe('umpire patch', () => {
     using operator = new Operator(app);
     const asking = commandOf('[ -t 1 ] && printf "%s? " "$UMPIRE_NODE" && read word && [ "$word" = yes ]');
     const running = operator.type('patch', CLUSTER_NAME, '--interactive', ...asking);
-    await running.answer(/Drain 2 nodes of 1 cluster .*\[y\/N/, 'y');
+    await running.answer(/drains only nodes of Proxmox[^]*Run it for 2 nodes of 1 cluster\? \[y\/N/, 'y');
     const ended = withReboots(app, running);
     for (const name of app.names) await running.answer(new RegExp(`^${name}\\? `, 'm'), 'yes');
     expect(await ended).toMatchObject({ exitCode: 0 });
@@ -252,7 +252,9 @@ describe('umpire patch', () => {
     expect(await operator.run('locks', 'release', CLUSTER_NAME)).toMatchObject({ exitCode: 1 });
     expect(await operator.run('locks', 'release', CLUSTER_NAME, '--owner', 'rmm')).toMatchObject({ exitCode: 0 });
     await app.round(id);
-    expect((await operator.run('locks', CLUSTER_NAME)).out).toMatch(/is returning\.\n.* by rmm .*\n.*has not rebooted/);
+    expect((await operator.run('locks', CLUSTER_NAME)).out).toMatch(
+      /is returning\.\n.* by rmm, first admin token.*\n.*has not rebooted/,
+    );
     expect(await operator.run('locks', 'break', CLUSTER_NAME)).toMatchObject({
       exitCode: 2,
       err: expect.stringContaining('the cluster stops'),

@@ -1,10 +1,11 @@
 import { Action } from '../../parts/action.tsx';
 import { Findings } from '../../parts/findings.tsx';
 import { ask } from '../../parts/form.tsx';
-import { Facts, Section, When } from '../../parts/section.tsx';
+import { Facts, Section } from '../../parts/section.tsx';
 import { isMsp } from '../../service/session.ts';
 import { serviceNow } from '../../service/time.ts';
 import { umpire, type RebootLock } from '../../service/umpire.ts';
+import { dayAndTime, tokenLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
 const stateOf = ({ state, nodeName: node, grantedAt, reboots }: RebootLock): string => {
@@ -40,6 +41,9 @@ const askToBreak = (lock: RebootLock): void =>
 
 export const LockSection = ({ lock, isStale }: { lock: RebootLock; isStale: boolean }) => {
   const isOverdue = Date.parse(lock.dueAt) < serviceNow();
+  const due = dayAndTime(lock.dueAt);
+  const token = tokenLabel(lock.tokenName);
+  const owner = lock.owner && lock.tokenName ? `${lock.owner} (${token})` : (lock.owner ?? token);
   // A customer does not see the name of the provider's token, and cannot break its lock.
   const mayBreak = isMsp() || lock.tokenName !== null;
   return (
@@ -56,13 +60,10 @@ export const LockSection = ({ lock, isStale }: { lock: RebootLock; isStale: bool
       }
     >
       <p role="status">{isStale ? t('Its state is not known at the moment.') : stateOf(lock)}</p>
-      <Facts
-        rows={[
-          [t('Lock owner'), [lock.owner, lock.tokenName].filter(Boolean).join(' · ')],
-          [t('Held since'), <When at={lock.createdAt} />],
-          [isOverdue ? t('Overdue since') : t('Expected to end by'), <When at={lock.dueAt} />],
-        ]}
-      />
+      <p class="soft">
+        {t('Held by {owner} since {time}.', { owner, time: dayAndTime(lock.createdAt) })}{' '}
+        {isOverdue ? t('Overdue since {time}.', { time: due }) : t('Expected to end by {time}.', { time: due })}
+      </p>
       <Findings of={lock.findings} />
     </Section>
   );
