@@ -74,9 +74,10 @@ const patchCluster = async (run: Run, planned: ClusterPatch): Promise<ClusterPat
   try {
     await using _claim = await claimCluster(cluster.id);
     // Another run may have worked on it since the plan.
-    row.nodes = (await workLeft(run, cluster)).nodes;
-    for (const node of row.nodes) {
-      current = new NodePatch(run, cluster, node);
+    const { nodes, held } = await workLeft(run, cluster);
+    row.nodes = nodes;
+    for (const node of nodes) {
+      current = new NodePatch(run, cluster, node, held?.nodeId === node.id ? held : undefined);
       const released = await current.patch();
       if (!released) return { ...row, state: 'postponed' };
       row.findings.push(...released.findings);
@@ -159,7 +160,7 @@ export const addPatch = (program: Command): void => {
     .option(
       '--may-stop <ids>',
       'guests that may be stopped if they cannot move; they are started again',
-      (text, earlier: number[] = []) => [...earlier, ...several(text).map(wholeNumber)],
+      (text, earlier?: number[]) => [...(earlier ?? []), ...several(text).map(wholeNumber)],
     )
     .option('--again', 'skip no node')
     .option('--at-once <count>', 'how many clusters at the same time', wholeNumber, 3)

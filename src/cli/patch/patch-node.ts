@@ -23,14 +23,14 @@ const LONGEST_PAUSE_MS = 30 * SECOND_MS;
 
 /** Takes one node through its lock. Whether the node may go, and whether it is back, is for the service to say. */
 export class NodePatch {
-  /** As last seen. */
-  private lock?: RebootLock;
   private waiting: { doing: string; findings: readonly Finding[] } = { doing: '', findings: [] };
 
   constructor(
     private readonly run: Run,
     private readonly cluster: Cluster,
     private readonly node: Node,
+    /** As last seen; at first, one that an earlier run has kept. */
+    private lock: RebootLock | undefined,
   ) {}
 
   say(text: string): void {

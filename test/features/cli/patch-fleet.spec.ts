@@ -16,10 +16,10 @@ const startFleet = async () => {
   const app = await startApp({ clock: presentClock() });
   const { admin, clock } = app;
   const fleet = new SimulatedFleet(clock);
-  app.ssh.answer = async ({ address }): Promise<SshConnection> => {
+  app.ssh.answer = ({ address }): Promise<SshConnection> => {
     const host = fleet.hosts.get(address) ?? assert.fail(address);
     const close = (): Promise<void> => Promise.resolve();
-    return {
+    return Promise.resolve({
       host: address,
       isOpen: true,
       run: () => assert.fail(),
@@ -27,7 +27,7 @@ const startFleet = async () => {
       script: async (...call) => ({ ...(await host.run(...call)), startedAt: clock.now(), durationMs: 1 }),
       close,
       [Symbol.asyncDispose]: close,
-    };
+    });
   };
   const customerId = await app.customer('ACME');
   const login = { name: 'fleet', user: 'root', generate: true, isShared: true };

@@ -87,7 +87,9 @@ describe('umpire patch', () => {
     await expect.poll(() => statesIn(app)).toEqual(['granted']);
     app.hosts.cluster.arbiterIsDown = true;
     running.process.kill('SIGCONT');
-    expect(await running.ended()).toMatchObject({ exitCode: 1, out: expect.stringContaining('keeps its lock') });
+    const kept = { exitCode: 1, out: expect.stringContaining('keeps its lock') };
+    expect(await running.ended()).toMatchObject(kept);
+    expect(await operator.run(...PATCH, ...commandOf())).toMatchObject(kept);
     expect([operator.ran, await statesIn(app)]).toEqual([[], ['granted']]);
   });
 
