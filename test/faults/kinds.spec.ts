@@ -6,12 +6,12 @@ const kindsBetween = (from: Stage, to: Stage) => wayBetween(from, to)?.map(({ ki
 
 describe('The kinds of the matrix', () => {
   // A lane has no second arbiter. The failover suite makes sync-standby fail. start-device has one step for each node, and no undo.
-  it.each(JOB_KINDS.filter((kind) => kind !== 'sync-standby' && kind !== 'start-device'))(
-    'have a row for the job kind %s',
-    (kind) => {
-      expect(KINDS.filter((row) => row.kind === kind)).toHaveLength(1);
-    },
-  );
+  // Only a reboot lock starts the last two, and no lane has guests. drain-node.spec.ts repeats and fails each of their steps.
+  const WITHOUT_ROW: readonly string[] = ['sync-standby', 'start-device', 'drain-node', 'return-node'];
+
+  it.each(JOB_KINDS.filter((kind) => !WITHOUT_ROW.includes(kind)))('have a row for the job kind %s', (kind) => {
+    expect(KINDS.filter((row) => row.kind === kind)).toHaveLength(1);
+  });
 
   it('are all known to the service', () => {
     expect(

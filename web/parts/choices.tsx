@@ -9,6 +9,8 @@ const PURPOSES: Readonly<Record<Kind, string>> = {
   onboard: t('Gives the cluster the arbiter’s vote, without downtime.'),
   verify: t('Checks that the vote works. Changes nothing.'),
   'start-device': t('On each node where it has stopped.'),
+  'drain-node': t('Only a reboot lock starts it.'),
+  'return-node': t('Only a reboot lock starts it.'),
   reconcile: t('After a node has joined, left or been installed again, or if the vote is broken.'),
   rotate: t('Now, instead of at the next automatic renewal.'),
   move: t('Between the shared qnetd and the customer’s own.'),

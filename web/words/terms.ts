@@ -75,6 +75,8 @@ export const JOB_KINDS: Readonly<Record<JobSummary['kind'], string>> = {
   onboard: t('Onboard'),
   verify: t('Verify the vote'),
   'start-device': t('Start the device'),
+  'drain-node': t('Drain a node'),
+  'return-node': t('Return a node to service'),
   reconcile: t('Reconcile'),
   rotate: t('Replace the certificates'),
   move: t('Move to another qnetd'),

@@ -42,8 +42,8 @@ export interface DrainFacts {
   readonly ha: NodeInHa | null;
 }
 
-const UUID = /^[0-9a-f-]{36}$/;
-const MARK = /^([0-9a-f-]{36}) ([\w.:-]{1,253})$/;
+const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+const MARK = /^(\S+) ([\w.:-]{1,253})$/;
 const LINE = /^(?:(?:guest|running|command|locked|copied) \d{1,9}|(?:task|stopped|ha) [\w-]{1,40})$/;
 const MOST_LINES = 10_000;
 const FRESH_S = 30;
@@ -89,7 +89,7 @@ export const drainFacts = (sections: Sections, name: string, isProxmox: boolean)
     isProxmox ? answer(sections, part) : otherwise;
   const lines = ofProxmox('work', 'end')?.split('\n', MOST_LINES) ?? [];
   const [manager, own] = [statusOf(ofProxmox('haManager', '')), statusOf(ofProxmox('haNode', ''))];
-  if (!UUID.test(bootId) || (mark !== '' && !lockId) || !manager || !own) return null;
+  if (!UUID.test(bootId) || (mark !== '' && !UUID.test(lockId ?? '')) || !manager || !own) return null;
   if (lines.pop() !== 'end' || !lines.every((line) => LINE.test(line))) return null;
   const valuesOf = (kind: string): string[] => [
     ...new Set(lines.filter((line) => line.startsWith(`${kind} `)).map((line) => line.slice(kind.length + 1))),

@@ -16,5 +16,5 @@ case $1-$3 in
   ct-start) set -- pct start "$2" ;;
 esac
 # It takes minutes, so it runs in a unit, which outlives this login. What it starts for the guest has to outlive the unit.
-systemctl is-active --quiet "$unit" || systemd-run --quiet --collect --unit="$unit" --property=KillMode=process "$@" ||
+systemctl is-active --quiet "$unit.service" || systemd-run --quiet --collect --unit="$unit" --property=KillMode=process "$@" ||
   refuse guest_command_failed "systemd does not start $*"

@@ -49,7 +49,7 @@ work() {
   ! is_held /run/vzdump.lock || echo 'task vzdump'
   # A replication sets no lock in the configuration, and is no task.
   for file in /var/lock/pve-manager/pve-migrate-*; do ! is_held "$file" || echo "copied ${file##*-}"; done
-  for unit in pve-ha-crm pve-ha-lrm; do systemctl is-active --quiet "$unit" || echo "stopped $unit"; done
+  for unit in pve-ha-crm pve-ha-lrm; do systemctl is-active --quiet "$unit.service" || echo "stopped $unit"; done
   [ ! -s /etc/pve/ha/crm_commands ] || echo 'ha queue'
   [ ! -e "/etc/pve/priv/lock/ha_agent_${self}_lock" ] || echo 'ha agent-lock'
   echo end

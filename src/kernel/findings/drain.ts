@@ -127,6 +127,11 @@ export const DRAIN = {
     remedy: `Make sure that the tool which took that lock has ended, and that its node is back. Then run \`${REMOVE_MARK}\` on each node.`,
     see,
   },
+  lock_taken_back: {
+    message: () => 'The reboot lock was withdrawn or broken while this job ran.',
+    remedy: 'The lock says what is left to do. Take it again when you want to patch the node.',
+    see,
+  },
   lock_mark_missing: {
     message: (node: string) => `${node} no longer has the mark of this lock, so it may have rebooted meanwhile.`,
     remedy: 'Do not reboot the drained node. Release the lock, and take it again.',

@@ -1,14 +1,19 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Finding } from '../../../client/umpire.ts';
+import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
+import { StepFailure } from '../../../src/changes/engine/step.ts';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { forEachTest } from '../../runner/set-up.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { addressOf, told } from '../fake-cluster.ts';
 import type { FakeProxmox } from '../fake-proxmox.ts';
-import { SHARED, startLockApp, whenWaiting, type LockApp } from './lock-app.ts';
+import { part, startRestrictedApp } from '../windows/restricted-app.ts';
+import { lockingIn, SHARED, startLockApp, whenWaiting, type LockApp } from './lock-app.ts';
 
 const ISO = `${SHARED}\nide2: local:iso/windows.iso,media=cdrom`;
 const OUTSIDE_HA = { ha: null };
 const OTHER_LOCK = '01900000-0000-7000-8000-000000000001';
+const FAILURE = new StepFailure(anyError('command_failed', 'a host', 'It has failed.'));
 
 const codesIn = (findings: readonly Finding[]): string[] =>
   findings.map(({ code, params }) => [code, params?.['reason'], params?.['guestId']].filter(Boolean).join(' '));
@@ -204,6 +209,70 @@ describe('The jobs of a reboot lock on Proxmox VE', () => {
     expect([places(), pve.stops]).toEqual([[first, first, second, first], []]);
   });
 
+  const observe: StepWatch['observe'] = (watcher) => part(app, StepWatch).observe(watcher);
+  const addGuestsThatStop = () => (pve.site.guest(103, ISO).guest(104, ISO, OUTSIDE_HA), { mayStop: [103, 104] });
+  const expectAtHome = () =>
+    expect([places(), [...pve.inMaintenance], marksIn(app)]).toEqual([
+      [first, first, second, first, first],
+      [],
+      [null, null],
+    ]);
+
+  it('invariant 10: come to the same end if every step runs twice', async () => {
+    const repeated = new Set<string>();
+    observe((moment, { jobId, position }) => {
+      const key = `${jobId} ${position}`;
+      if (moment !== 'effected' || repeated.has(key)) return Promise.resolve();
+      repeated.add(key);
+      return Promise.reject(new StepFailure(anyError('ssh_connection_lost', 'a host', 'It is lost.')));
+    });
+    await app.finish(await app.grant(1, addGuestsThatStop()));
+    expectAtHome();
+    expect([repeated.size, pve.stops]).toEqual([16, [103, 104]]);
+    const commands = app.hosts.cluster.nodes.flatMap(({ pveCommands }) => pveCommands);
+    expect(commands.filter((command) => command.startsWith('qm '))).toHaveLength(4);
+  });
+
+  it.each(['note-drain', 'mark-lock', 'stop-guest', 'begin-maintenance', 'move-guest'])(
+    'invariant 9: leave everything as it was if the drain fails at %s',
+    async (name) => {
+      observe((moment, step, direction) =>
+        moment === 'effected' && direction === 'do' && step.name === name ? Promise.reject(FAILURE) : Promise.resolve(),
+      );
+      const id = await app.take(1, addGuestsThatStop());
+      await app.ended((await app.lock(id)).jobId);
+      await app.round(id);
+      expect(await app.round(id)).toMatchObject({ state: 'failed', grantedAt: null });
+      expectAtHome();
+    },
+  );
+
+  it.each(['end-maintenance', 'start-guest', 'move-guest-back', 'await-return', 'unmark-lock'])(
+    'invariant 55: keep it, and try again later, if the return fails at %s',
+    async (name) => {
+      const { id } = await app.grant(1, addGuestsThatStop());
+      observe((moment, step, direction) =>
+        moment === 'effected' && direction === 'do' && step.name === name ? Promise.reject(FAILURE) : Promise.resolve(),
+      );
+      await app.release(id, { rebooted: false });
+      const { state, jobId } = await app.round(id);
+      expect([state, (await app.job(jobId)).state]).toEqual(['returning', 'undone']);
+      observe(() => Promise.resolve());
+      app.clock.advance(5 * MINUTE_MS);
+      expect(await app.round(id)).toMatchObject({ state: 'released' });
+      expectAtHome();
+    },
+  );
+
+  it('keep a node in maintenance mode whose lock was granted, even if somebody cancels the job at that moment', async () => {
+    observe(async (moment, { name, jobId }, direction) => {
+      if (moment === 'effected' && direction === 'do' && name === 'grant-lock')
+        await app.admin.post(`/v1/jobs/${jobId}/cancel`);
+    });
+    const { jobId } = await app.grant();
+    expect([(await app.job(jobId)).state, [...pve.inMaintenance]]).toEqual(['cancelled', [first]]);
+  });
+
   it('give up a drain in which nothing happens any more', async () => {
     app.hosts.before('set-maintenance.sh', () => told(''));
     const { jobId } = await whenWaiting(app, await app.take(), 'node_not_drained');
@@ -271,5 +340,24 @@ describe('The jobs of a reboot lock on four nodes', () => {
     expect([100, 101, 102].map((id) => pve.placeOf(id))).toEqual(app.names.slice(1));
     await app.finish(lock);
     expect([100, 101, 102].map((id) => pve.placeOf(id))).toEqual([1, 2, 3].map(() => app.names[0]));
+  });
+});
+
+describe('The jobs of a reboot lock on restricted nodes', () => {
+  const app = forEachTest(async () => {
+    const restricted = await startRestrictedApp();
+    return { ...restricted, ...(await lockingIn(restricted)) };
+  });
+
+  it('need a window only for a drain', async () => {
+    await app.finish(await app.grant());
+    using pve = await app.becomeProxmox();
+    pve.site.guest(100, SHARED, { ...OUTSIDE_HA, node: app.names[1] ?? '' });
+    await app.finish(await app.grant(1));
+    pve.site.move(100, app.names[0] ?? '');
+    expect(await refusalBy(app)).toEqual([expect.stringMatching(/^window_needed/)]);
+    await app.openWindow(60);
+    await app.finish(await app.grant());
+    expect(app.refusals()).toEqual([]);
   });
 });

@@ -30,6 +30,8 @@ export interface NodeState extends HostState {
   readonly hasSupport: boolean;
   readonly handOver: FakeNode['handOver'];
   readonly agent: FakeNode['agent'];
+  readonly lockMark: string | null;
+  readonly lastPveCommand: string | null;
   /** The identity and the signers of its gate. */
   readonly gate: string | null;
 }

@@ -32,6 +32,8 @@ export const fakeNodeState = (hosts: FakeHosts, node: FakeNode): NodeState => {
     hasSupport,
     handOver: { ...node.handOver },
     agent,
+    lockMark: node.lockMark,
+    lastPveCommand: node.pveCommands.at(-1) ?? null,
     gate: gateOf(hosts, node.address),
   };
 };

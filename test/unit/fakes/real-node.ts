@@ -103,6 +103,7 @@ export const buildNode = (host: Sandbox, hosts: FakeHosts, node: FakeNode, hasNs
   addCorosync(host, hosts, node);
   host.on('systemctl', 'start umpire-agent.service', START_AGENT);
   host.write(`/lib/systemd/system/${DEVICE}`);
+  host.write('/proc/sys/kernel/random/boot_id', `${node.bootId}\n`);
   // The age of a hold is that of its file, so the clock must agree with the file system.
   host.on('date', '+%s', 'exec stat -c %Y /proc/uptime');
   if (!hasNss) stagePlainDatabase(host, LIVE);
@@ -142,5 +143,11 @@ const stateOf = (host: Sandbox, restarts: number): NodeState => {
       side: linesIn(host, `${HOME}/umpire-side`)[0] ?? null,
     },
     agent: url && token ? { url, token } : null,
+    lockMark: linesIn(host, '/run/umpire/reboot-lock')[0] ?? null,
+    lastPveCommand:
+      host
+        .commands()
+        .flatMap((line) => /\b(?:ha-manager|qm|pct) .*/.exec(line) ?? [])
+        .at(-1) ?? null,
   };
 };

@@ -79,6 +79,8 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
   restrict: [check('lift', t('Lift the restriction'))],
   verify: [],
   'start-device': [check('otherNodesAreOff', t('Somebody has seen that the missing nodes are switched off'))],
+  'drain-node': [],
+  'return-node': [],
   'remove-agent': [],
   'prepare-arbiter': [],
   'prove-arbiter': [],

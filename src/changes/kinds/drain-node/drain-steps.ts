@@ -33,7 +33,7 @@ type MaintenanceWork = HostStepWork<{ readonly node: string; readonly peerIds: r
 export const beginMaintenance = hostStep({
   name: 'begin-maintenance',
   title: 'Begin HA’s maintenance mode, and wait until its guests have left',
-  undoTitle: 'End the maintenance mode',
+  undoTitle: 'End HA’s maintenance mode',
   uses: { locks: LockWork },
 
   async do(work: MaintenanceWork, { locks }): Promise<void> {

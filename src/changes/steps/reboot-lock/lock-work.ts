@@ -105,5 +105,5 @@ const inVain = ({ nodeName }: RebootLock, missing: readonly Finding[]): Finding 
 const requireOwn = (lock: RebootLock | null, { id, kind }: Job): RebootLock => {
   const states = kind === 'drain-node' ? ['draining'] : ['granted', 'returning'];
   if (lock?.jobId === id && states.includes(lock.state)) return lock;
-  throw new StepFailure(error('lock_missing', kind));
+  throw new StepFailure(error('lock_taken_back', kind));
 };

@@ -14,6 +14,7 @@ import { HAND_OVER_TABLES } from './refusals/hand-over.ts';
 import { LOGIN_TABLES, ENROL } from './refusals/logins.ts';
 import { PACKAGE_TABLES } from './refusals/packages.ts';
 import { QNETD_TABLES } from './refusals/qnetd.ts';
+import { REBOOT_LOCK_TABLES } from './refusals/reboot-lock.ts';
 import { RESTORE_TABLES } from './refusals/restore.ts';
 import { TRACE, traced } from './refusals/sites.ts';
 import { STANDBY_TABLES } from './refusals/standby.ts';
@@ -29,6 +30,7 @@ const TABLES: readonly Table[] = [
   ...HAND_OVER_TABLES,
   ...ALONE_TABLES,
   ...WATCHDOG_TABLES,
+  ...REBOOT_LOCK_TABLES,
   ...QNETD_TABLES,
   ...STANDBY_TABLES,
   ...FIREWALL_TABLES,

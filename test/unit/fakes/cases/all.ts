@@ -6,6 +6,7 @@ import { DEVICE } from './device.ts';
 import { GATE } from './gate.ts';
 import { HAND_OVER } from './hand-over.ts';
 import { PACKAGES } from './packages.ts';
+import { REBOOT_LOCK } from './reboot-lock.ts';
 import { SERVICES } from './services.ts';
 
 export { ARBITER } from './arbiter.ts';
@@ -20,4 +21,5 @@ export const NODE: readonly NodeCase[] = [
   ...DEVICE,
   ...HAND_OVER,
   ...SERVICES,
+  ...REBOOT_LOCK,
 ];

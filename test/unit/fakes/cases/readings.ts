@@ -4,6 +4,7 @@ import { nodeGlance } from '../../../../src/changes/rules/gates/step-gates.ts';
 import { rejoinFacts } from '../../../../src/changes/rules/jobs/rejoin.ts';
 import { accessFacts } from '../../../../src/corosync/facts/access.ts';
 import { arbiterFacts } from '../../../../src/corosync/facts/arbiter-facts.ts';
+import { drainFacts } from '../../../../src/corosync/facts/drain-facts.ts';
 import { nodeFacts } from '../../../../src/corosync/facts/node-facts.ts';
 import { answer, section, type Sections } from '../../../../src/corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
@@ -16,6 +17,7 @@ import { addressOf } from '../../../features/fake-cluster.ts';
 import { DEGRADED, devicesRun, hasDatabase, OLD, ONBOARDED, type ReadingCase } from '../case.ts';
 import { RESTRICTED, WITH_KEYS } from './gate.ts';
 import { HELD } from './hand-over.ts';
+import { LOCK, MARK_LOCK } from './reboot-lock.ts';
 
 const NOW = instant(0);
 const KNOWN = { kind: 'known' };
@@ -145,6 +147,13 @@ export const READINGS: readonly ReadingCase[] = [
       reads: (sections) => ({ certificates: seenCertificates(sections, 'node') }),
     },
     { 'without a database': { facts: { certificates: [] } } },
+  ),
+  ...readingsOf(
+    { script: SCRIPTS.lookDrain, on: 'node', reads: (sections) => drainFacts(sections, 'pve1', false) },
+    {
+      'without a lock': { facts: { mark: null, ha: null } },
+      'with the mark of one': { earlier: [MARK_LOCK], facts: { mark: { lockId: LOCK, node: 'pve1' } } },
+    },
   ),
   ...readingsOf(
     { script: SCRIPTS.gatherArbiter, on: 'arbiter', args: ['stock'], reads: ofArbiter },
