@@ -6,10 +6,12 @@ import { configPathOf, startCommandOf } from '../lab/guests.ts';
 import { guestsOn, startHa } from '../lab/ha.ts';
 import type { LabHost } from '../lab/host.ts';
 import { shutDown } from './shutdown.ts';
+import { TUNNELS_ON } from './site-access.ts';
+import { SiteCustomer } from './site-customer.ts';
 import { codesOf, describeWorld, watched } from './world.ts';
 
-const env = { UMPIRE_NODES_EVERY_SECONDS: '5' };
-const PATIENCE = { timeout: 180_000, interval: 500 };
+const env = { ...TUNNELS_ON, UMPIRE_NODES_EVERY_SECONDS: '5' };
+const PATIENCE = { timeout: 180_000, interval: 1_000 };
 const THOROUGH = { tags: 'thorough' };
 const MARK = 'cat /run/umpire/reboot-lock 2>/dev/null || :';
 const AT_HOME = [
@@ -74,11 +76,10 @@ describeWorld('The jobs of a reboot lock', { env }, (world) => {
     await startHa(both());
     await create(first(), 'vm:102');
     await create(second(), 'vm:103');
-    for (const name of ['pve', 'duo']) {
-      const id = await inventory.register(name);
-      clusterIds.set(name, id);
-      expect((await inventory.onboard(id)).state).toBe('done');
-    }
+    const acme = await SiteCustomer.begin(world(), 'acme');
+    await acme.register();
+    clusterIds.set('pve', await inventory.register('pve')).set('acme', acme.clusterId);
+    for (const id of clusterIds.values()) expect((await inventory.onboard(id)).state).toBe('done');
   });
 
   it('invariant 55: both nodes of Proxmox VE reboot in turn, with no stopped guest and no sample without quorum', async () => {
@@ -109,7 +110,7 @@ describeWorld('The jobs of a reboot lock', { env }, (world) => {
 
   it('a backup on the peer means "not now"', THOROUGH, async () => {
     const end = await startBackup(second(), 'vm:103');
-    expect(await refusalOf(first())).toEqual(['node_busy']);
+    await expect.poll(() => refusalOf(first()), PATIENCE).toEqual(['node_busy']);
     await end();
   });
 
@@ -139,7 +140,7 @@ describeWorld('The jobs of a reboot lock', { env }, (world) => {
       await makeUnmovable(first(), 'vm:100', 'local-iso'),
       await makeUnmovable(first(), 'vm:102', 'local-iso'),
     ];
-    expect(await refusalOf(first())).toEqual([100, 102, 104].map(() => 'guest_cannot_move'));
+    await expect.poll(() => refusalOf(first()), PATIENCE).toEqual([100, 102, 104].map(() => 'guest_cannot_move'));
     const lock = await when(await take(first(), { mayStop: [100, 102, 104] }), 'granted');
     expect(lock).toMatchObject({ moved: [{ id: 104 }], stopped: [{ id: 100 }, { id: 102 }] });
     expect(await placement()).toEqual([[], ['ct:104', 'vm:101', 'vm:103']]);
@@ -149,15 +150,15 @@ describeWorld('The jobs of a reboot lock', { env }, (world) => {
     await first().run('pct shutdown 104');
   });
 
-  it('a plain cluster is not drained, and its nodes carry the mark of the lock until the release', async () => {
-    const [node, peer] = world().lab.cluster('duo').nodes as [LabHost, LabHost];
+  it('a plain cluster behind tunnels is not drained, and its nodes carry the mark of the lock until the release', async () => {
+    const [node, peer] = world().lab.cluster('acme').nodes as [LabHost, LabHost];
     const patch = async (): Promise<void> => {
       const { id, findings } = await when(await take(node), 'granted');
       expect(codesOf(findings)).toEqual(['drain_left_to_owner']);
       expect((await peer.run(MARK)).stdout).toContain(id);
       await reboot(id, node);
     };
-    await watched(world(), ['duo'], patch, { nodes: [peer.name] });
+    await watched(world(), ['acme'], patch, { nodes: [peer.name] });
     expect((await peer.run(MARK)).stdout).toBe('');
   });
 

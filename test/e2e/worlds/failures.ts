@@ -56,7 +56,7 @@ export const FAILURES: Worlds = {
   ha: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 6, isQuick: true },
   guests: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 3, isQuick: true },
   drained: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 4 },
-  patching: { clusters: ['pve:2:pve', 'duo:2'], arbiter: 'fresh', minutes: 8, isQuick: true },
+  patching: { clusters: ['pve:2:pve', 'acme:2:nat'], arbiter: 'fresh', minutes: 8, isQuick: true },
   'proxmox-leftovers': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 4 },
   'debian-13': { clusters: ['old:2', 'new:2:pve:trixie'], arbiter: 'fresh:trixie', minutes: 2 },
 };
