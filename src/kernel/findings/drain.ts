@@ -55,7 +55,8 @@ export const DRAIN = {
   guest_needs_node: {
     message: (guest: string, { detail, node }: Obstacles & { node: string }) =>
       `${guest} runs on another node, but may hang while ${node} is down. ${detail}`,
-    remedy: 'Shut this guest down first, or move its disks to a storage that does not need that node.',
+    remedy:
+      'Shut this guest down first, or move its disks to a storage that does not need that node. If you have tested that it does not, confirm the guest.',
     see,
   },
   drain_left_to_owner: {

@@ -273,6 +273,17 @@ describe('The jobs of a reboot lock on Proxmox VE', () => {
     expect([(await app.job(jobId)).state, [...pve.inMaintenance]]).toEqual(['cancelled', [first]]);
   });
 
+  it('do not begin the maintenance mode if the peer has failed since the plan', async () => {
+    observe((moment, { name }) => {
+      if (moment === 'intended' && name === 'begin-maintenance') app.hosts.cluster.down.add(2);
+      return Promise.resolve();
+    });
+    const { jobId } = await whenWaiting(app, await app.take(), 'ssh_connect_timeout');
+    expect([places(), [...pve.inMaintenance]]).toEqual([[first, first, second], []]);
+    await app.passInJob(MINUTE_MS);
+    expect(await app.ended(jobId)).toMatchObject({ state: 'undone' });
+  });
+
   it('give up a drain in which nothing happens any more', async () => {
     app.hosts.before('set-maintenance.sh', () => told(''));
     const { jobId } = await whenWaiting(app, await app.take(), 'node_not_drained');

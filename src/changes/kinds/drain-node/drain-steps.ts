@@ -4,7 +4,7 @@ import type { Drain } from '../../../inventory/reboot-locks/reboot-lock.entity.t
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { hostStep, jobStep, StepFailure, type HostStepWork, type StepWork } from '../../engine/step.ts';
 import { LockWork } from '../../steps/reboot-lock/lock-work.ts';
-import { whyHaHasNotLeft, whyNotDrained } from '../../steps/reboot-lock/rules/evidence.ts';
+import { whyHaHasNotLeft, whyNotDrained, whyNotOnline } from '../../steps/reboot-lock/rules/evidence.ts';
 
 export const noteDrain = jobStep({
   name: 'note-drain',
@@ -37,7 +37,8 @@ export const beginMaintenance = hostStep({
   uses: { locks: LockWork },
 
   async do(work: MaintenanceWork, { locks }): Promise<void> {
-    await locks.require(work.job);
+    // The plan may have waited in the queue.
+    await locks.until(work, ({ peers }) => peers.flatMap(whyNotOnline));
     await work.host().change(SCRIPTS.setMaintenance, { args: ['enable', work.input.node] });
     // HA tries for ever. One failure may only have met a replication.
     const firstFailures = new Map<number, string>();

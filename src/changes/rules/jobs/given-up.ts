@@ -51,6 +51,8 @@ const COMMANDS: Readonly<Record<string, string>> = {
 };
 
 const adviceOn = ({ clusterId, arbiterId, options: { customerId } }: GivenUpJob, repair: string): string => {
+  if (repair === 'drain-node' || repair === 'return-node')
+    return 'Its reboot lock requests the job that brings the node back, unless somebody breaks the lock.';
   const command = COMMANDS[repair];
   if (!command) return `To repair this, request the same ${repair} job again when the hosts are back.`;
   const instance = typeof customerId === 'string' ? ` --customer ${customerId}` : '';
