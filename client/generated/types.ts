@@ -2443,7 +2443,7 @@ export type Rejection = {
     reason: string;
 };
 
-export type NewJob = PrepareArbiterJob | RetireInstanceJob | FirewallJob | RedirectJob | ProveArbiterJob | SyncStandbyJob | OnboardJob | ReconcileJob | OffboardJob | MoveJob | RotateJob | VerifyJob | StartDeviceJob | InstallAgentJob | RemoveAgentJob | RestrictJob | RevokeJob | TrustCaJob | DistrustCaJob;
+export type NewJob = PrepareArbiterJob | RetireInstanceJob | FirewallJob | RedirectJob | ProveArbiterJob | SyncStandbyJob | OnboardJob | ReconcileJob | OffboardJob | MoveJob | RotateJob | VerifyJob | StartDeviceJob | DrainNodeJob | ReturnNodeJob | InstallAgentJob | RemoveAgentJob | RestrictJob | RevokeJob | TrustCaJob | DistrustCaJob;
 
 export type PrepareArbiterJob = {
     kind: 'prepare-arbiter';
@@ -2813,6 +2813,52 @@ export type StartDeviceJob = {
          * A person has seen that the missing nodes are switched off. This ends the wait of a node that has booted without them, or has met one that ran alone.
          */
         otherNodesAreOff?: boolean;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
+};
+
+export type DrainNodeJob = {
+    kind: 'drain-node';
+    clusterId: string;
+    options?: {
+        /**
+         * A node’s name, address, node id or inventory id.
+         */
+        node: string;
+        /**
+         * The ids of guests that may be stopped if they cannot move.
+         */
+        mayStop?: Array<number>;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
+};
+
+export type ReturnNodeJob = {
+    kind: 'return-node';
+    clusterId: string;
+    options?: {
+        /**
+         * A node’s name, address, node id or inventory id.
+         */
+        node: string;
+        /**
+         * Only end the maintenance mode, because another node has failed.
+         */
+        peerIsDown?: boolean;
     };
     /**
      * Answer with the plan (200), and change nothing.

@@ -19,6 +19,6 @@ export const lockSymptom = (lock: RebootLock | null, clusterName: string, now: I
   verdict: bad(lock !== null && lock.dueAt <= now),
   since: lock?.dueAt ?? now,
   summary: `The reboot lock of cluster ${clusterName} is overdue${lock ? `: ${lock.nodeName} is still ${lock.state}` : ''}.`,
-  findings: lock ? [...lock.findings, ...lock.failure] : [],
+  findings: lock ? [...lock.findings, ...lock.failure].filter(({ severity }) => severity !== 'info') : [],
   details: lock ? { rebootLock: detailsOf(lock) } : {},
 });

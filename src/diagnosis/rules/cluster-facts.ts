@@ -66,7 +66,7 @@ export interface ClusterFacts {
     readonly finding?: Finding | null;
   } | null;
   /** The one that is held. */
-  readonly rebootLock?: Pick<RebootLock, 'nodeName' | 'drain'> | undefined;
+  readonly rebootLock?: Pick<RebootLock, 'nodeName'> | undefined;
   readonly isUmpireCutOff: boolean;
   /** Whether its nodes are reached through tunnels; only known while it has a member that is not on record. */
   readonly callsIn?: boolean;

@@ -90,7 +90,7 @@ const IN_MAINTENANCE = { code: 'node_in_maintenance', why: REASONS.node_in_maint
 const withMaintenance = (guest: GuestRecovery, { reports, locks = [] }: Aftermath): GuestRecovery => {
   const hasOwnReason = guest.reason !== null && guest.reason.code !== IN_MAINTENANCE.code;
   if (guest.state !== 'down' || !guest.isUnderHa || hasOwnReason) return guest;
-  const ending = locks.find(({ endedAt, drain }) => endedAt === null && drain?.usesHa)?.nodeName;
+  const ending = locks.find(({ endedAt }) => endedAt === null)?.nodeName;
   const hasNoTarget = reports.every(
     ({ isQuorate, node }) => !isQuorate || (node.isInHaMaintenance && node.name !== ending),
   );

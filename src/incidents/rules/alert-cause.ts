@@ -135,8 +135,7 @@ const overdueLockIn = (lock: LockDetails, [awaited]: readonly Finding[], subject
   const path = customer ? pathOf({ name, customer }) : name;
   return {
     culprits: [nodeName],
-    lock: { state, token: tokens?.get(tokenId) ?? tokenId, owner, isProviders },
-    detail: awaited?.message,
+    lock: { state, token: tokens?.get(tokenId) ?? tokenId, owner, isProviders, awaited: awaited?.message },
     action: umpireCommand(['locks', path]),
     alternative: umpireCommand(['locks', 'break', path]).command,
   };

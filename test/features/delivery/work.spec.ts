@@ -77,7 +77,7 @@ onEachDatabase('webhooks for work', (start) => {
     const unasked = await subscribe(app, { events: undefined });
     const failing = await storeLock(app, app.clusterId, 0, { owner: 'ansible' });
     for (const state of ['done', 'undone', 'frozen'] as const) {
-      const data = { jobId: await failing.job('drain-node', state), kind: 'drain-node', state, finding: null };
+      const data = { jobId: await failing.job('drain-node', state), jobKind: 'drain-node', state, finding: null };
       const audit = app.umpire.app.get(AuditStore, { strict: false });
       await app.database.write((tx) => audit.record(tx, THE_SERVICE, app.customerId, { kind: 'job.ended', data }));
     }

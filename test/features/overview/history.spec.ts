@@ -233,9 +233,9 @@ onEachDatabasePreferringPostgres('the history', (start) => {
     const { agent } = await app.tokenFor({ scopes: ['read'], customerId: whose(OTHER).customerId });
     expect(await rowsOf({}, agent)).toEqual(['n50']);
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
-    const { stdout } = await user.run('history');
-    expect(stdout).toMatch(/Spedition Krüger\/pve .* ongoing .* n50 has the reboot lock\./);
-    expect(stdout).toMatch(/hansen-pve .* 5 min .* n100 had the reboot lock, and is back\./);
+    const { out } = await user.run('history');
+    expect(out).toMatch(/Spedition Krüger\/pve .* ongoing .* n50 has the reboot lock\./);
+    expect(out).toMatch(/hansen-pve .* 5 min .* n100 had the reboot lock, and is back\./);
   });
 
   it('has the same rows in pages of any size, also if many get no row or begin together', async () => {

@@ -1,10 +1,11 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
 import type { RebootLock } from '../../../src/inventory/reboot-locks/reboot-lock.entity.ts';
 import { iso, MINUTE_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { Playback } from '../alerts/playback.ts';
 import { Timeline } from '../alerts/timeline.ts';
+import { startLockApp } from '../changes/lock-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { readJson } from '../reports/reports-app.ts';
 import { BREAK, GRANT, RELEASE, storeLock, type StoredLock } from '../stored-locks.ts';
@@ -98,7 +99,7 @@ onEachDatabase('a node with the reboot lock', (start) => {
       ['corosync stops while no device runs', 'vote_lost', 'critical'],
     ] as const)('is no excuse when %s', async (name, rule, check) => {
       await granted();
-      await cluster.lasting(name, 60);
+      await cluster.lasting(name, 25);
       expect(await status()).toEqual([[], expect.arrayContaining([rule])]);
       expect(await monitoring()).toEqual({ check, isAnnounced: false, needsAttention: true });
       expect(await statusPage()).not.toContain('being updated');
@@ -202,4 +203,15 @@ onEachDatabase('a node with the reboot lock', (start) => {
       expect(await status()).toMatchObject([[{ lockId: second.id }], []]);
     });
   });
+});
+
+it('the jobs of a reboot lock open its window with the grant, and end it with the release', async () => {
+  const app = await startLockApp();
+  onTestFinished(() => app.close());
+  await app.tick('read-after-job');
+  const windows = async (state: string) => (await app.admin.get(`/v1/maintenance-windows?state=${state}`)).body.items;
+  const lock = await app.grant();
+  expect(await windows('open')).toMatchObject([{ lockId: lock.id, haNode: lock.nodeName, to: lock.dueAt }]);
+  const { endedAt } = await app.finish(lock);
+  expect(await windows('over')).toMatchObject([{ lockId: lock.id, to: endedAt }]);
 });

@@ -8,6 +8,7 @@ import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
 import { instanceSymptoms } from '../../../../src/alerts/rules/instance-symptoms.ts';
 import { jobSymptom } from '../../../../src/alerts/rules/job-symptoms.ts';
 import { lineSymptom } from '../../../../src/alerts/rules/line-symptoms.ts';
+import { lockSymptom } from '../../../../src/alerts/rules/lock-symptoms.ts';
 import { forcedVoteSymptom, outputSymptom } from '../../../../src/alerts/rules/node-symptoms.ts';
 import { ALERT_RULES, ALERT_SEVERITIES } from '../../../../src/alerts/rules/rule.ts';
 import { canBeSetForCustomer, rulesInForce, type SetRule } from '../../../../src/alerts/rules/settings.ts';
@@ -76,6 +77,7 @@ describe('the rules', () => {
           .filter(({ name }) => GUEST_RULES.includes(name))
           .map((rule) => guestSymptom(rule, 'duo', firstState(now), now).symptom),
         line,
+        lockSymptom(null, 'duo', now),
         breaks,
         ...certificates,
         ...rules,
