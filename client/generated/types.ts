@@ -4884,7 +4884,7 @@ export type AlertRule = {
     why: string;
     remedy: string;
     /**
-     * For a cluster or guests that have stopped, only in a window with `stopsCluster`.
+     * For a cluster or guests that have stopped, only in a maintenance window with `stopsCluster`.
      */
     quietInMaintenance: boolean;
     enabled: boolean;

@@ -38,7 +38,7 @@ export const alertRuleSchema = resource('AlertRule', {
   remedy: z.string(),
   quietInMaintenance: z
     .boolean()
-    .describe('For a cluster or guests that have stopped, only in a window with `stopsCluster`.'),
+    .describe('For a cluster or guests that have stopped, only in a maintenance window with `stopsCluster`.'),
   ...newRuleSettings.shape,
   source: z.enum(['default', 'everybody', 'customer']).describe('Where these settings come from.'),
   default: z.object(newRuleSettings.shape),

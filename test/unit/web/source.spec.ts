@@ -20,6 +20,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'fleet.export',
     'fleet.status',
     'votes.find',
+    'votes.getFresh',
     'votes.report',
     'webhooks.reportTicket',
     'audit.checkpoints',
