@@ -1,9 +1,9 @@
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { bad, type Symptom } from './symptom.ts';
 
 /** Customers read alerts, so the token is only given by its id. */
-const detailsOf = ({ id, nodeName, state, owner, askedBy }: RebootLock) => ({
+const detailsOf = ({ id, nodeName, state, owner, askedBy }: KnownLock) => ({
   id,
   nodeName,
   state,
@@ -14,7 +14,7 @@ const detailsOf = ({ id, nodeName, state, owner, askedBy }: RebootLock) => ({
 export type LockDetails = ReturnType<typeof detailsOf>;
 
 /** @param lock the one that is held on the cluster */
-export const lockSymptom = (lock: RebootLock | null, clusterName: string, now: Instant): Symptom => ({
+export const lockSymptom = (lock: KnownLock | null, clusterName: string, now: Instant): Symptom => ({
   rule: 'lock_overdue',
   verdict: bad(lock !== null && lock.dueAt <= now),
   since: lock?.dueAt ?? now,

@@ -1,5 +1,5 @@
 import { withCustomerFirst, type Names } from '../../alerts/rules/notice.ts';
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Notice, WorkEvent } from '../../kernel/notice.ts';
 import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
@@ -96,7 +96,7 @@ export const approvalRequested = ({ id, kind, customerId, request, expiresAt }: 
   sentence: `A second person has to approve "${kind}": umpire approve ${id}`,
 });
 
-export const lockChanged = (lock: RebootLock): WorkNews => {
+export const lockChanged = (lock: KnownLock): WorkNews => {
   const { id: lockId, customerId, clusterId, nodeName, state, owner, isBroken, failure } = lock;
   return {
     customerId,

@@ -1,6 +1,6 @@
 import type { Obstacle } from '../../corosync/facts/obstacle.ts';
 import type { Redirect } from '../../inventory/arbiters/rules/vote-address.ts';
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import { jobRequest, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { ArbiterVote, Presence, State } from '../../votes/rules/vote-state.ts';
@@ -66,7 +66,7 @@ export interface ClusterFacts {
     readonly finding?: Finding | null;
   } | null;
   /** The one that is held. */
-  readonly rebootLock?: Pick<RebootLock, 'nodeName'> | undefined;
+  readonly rebootLock?: Pick<KnownLock, 'nodeName'> | undefined;
   readonly isUmpireCutOff: boolean;
   /** Whether its nodes are reached through tunnels; only known while it has a member that is not on record. */
   readonly callsIn?: boolean;

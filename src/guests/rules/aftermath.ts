@@ -1,4 +1,4 @@
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { isInUse, shouldHaRun, type Guest, type NodeReport, type Setup } from './evidence/evidence.ts';
@@ -12,7 +12,7 @@ export interface Aftermath {
   /** The nodes for which somebody has requested HA's maintenance mode. */
   readonly drained: readonly string[];
   /** The reboot locks that were held during the events. */
-  readonly locks?: readonly RebootLock[] | undefined;
+  readonly locks?: readonly KnownLock[] | undefined;
   /** Those of all kinds, oldest first. */
   readonly events: readonly ClusterEvent[];
 }

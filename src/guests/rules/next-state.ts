@@ -1,4 +1,4 @@
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import { HOUR_MS, instant, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { validConfirmations, type Confirmation } from './confirmations.ts';
@@ -123,7 +123,7 @@ export interface Reading {
   /** The nodes for which somebody has requested HA's maintenance mode. */
   readonly drained: readonly string[];
   /** The reboot locks that were held during the events. */
-  readonly locks?: readonly RebootLock[];
+  readonly locks?: readonly KnownLock[];
 }
 
 /** Evaluates the evidence. The mark of a guest that was deleted must not pass to the next one with its id. */

@@ -1,13 +1,13 @@
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import { hasLostGuests } from '../../guests/rules/recovery.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import { instant, type Period } from '../../kernel/time.ts';
 import { reasonsOf, type ClusterEvent } from '../../votes/rules/events/event.ts';
-import { hasLostGuests } from '../../guests/rules/recovery.ts';
 import { overlap, spanOf } from '../../votes/rules/events/spans.ts';
 import type { Interruption } from '../../votes/rules/interruptions.ts';
 import { isAllowedBy } from '../../votes/rules/lock-absence.ts';
 
 /** Whether nothing has happened but what these locks had allowed. Another window may excuse more, which then is told as maintenance. */
-export const isOnlyUpdate = (interruption: Interruption, locks: readonly RebootLock[]): boolean => {
+export const isOnlyUpdate = (interruption: Interruption, locks: readonly KnownLock[]): boolean => {
   const { inMaintenance, uncheckedMs, events } = interruption;
   const own = locks.filter((lock) => overlap(spanOf({ from: lock.createdAt, to: lock.endedAt }), spanOf(interruption)));
   // A node that has booted asks for the vote some seconds later.
@@ -35,7 +35,7 @@ export class Updates {
   wasVoteNeeded = false;
 
   add(
-    { nodeId, nodeName, clusterId }: Pick<RebootLock, 'nodeId' | 'nodeName' | 'clusterId'>,
+    { nodeId, nodeName, clusterId }: Pick<KnownLock, 'nodeId' | 'nodeName' | 'clusterId'>,
     named: Pick<UpdatedNode, 'cluster' | 'customer'>,
     at: number,
   ): void {

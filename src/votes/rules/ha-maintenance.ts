@@ -1,5 +1,5 @@
 import type { MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { HOUR_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Evidence } from './evidence.ts';
@@ -98,7 +98,7 @@ export interface Observed {
  */
 export const underLock = (
   observed: Observed,
-  lock: RebootLock,
+  lock: KnownLock,
   { to, state, now }: { readonly to: Instant; readonly state: State | undefined; readonly now: Instant },
 ): Observed => {
   if (lock.endedAt === null) return { ...observed, isRequested: true, until: lock.dueAt };
