@@ -22,6 +22,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'rebootLocks.create',
     'rebootLocks.release',
     'votes.find',
+    'votes.getFresh',
     'votes.report',
     'webhooks.reportTicket',
     'audit.checkpoints',
