@@ -50,6 +50,21 @@ const JOBS = [
     at: madeAt('/v1/onboardings', '/approve'),
     body: ({ made }) => ({ confirmed: JSON.parse(made['outline'] ?? '') }),
   }),
+  call('post /v1/reboot-locks', 'reboot-lock.draining', 'owner: night', {
+    ...CIRRUS,
+    first: untilIdle,
+    body: ({ cirrus: { clusterId } }) => ({ clusterId, node: '1', owner: 'night' }),
+  }),
+  call('post /v1/reboot-locks/{id}/release', 'reboot-lock.returning', 'owner: night', {
+    ...CIRRUS,
+    first: untilIdle,
+    at: madeAt('/v1/reboot-locks', '/release'),
+    body: { owner: 'night' },
+  }),
+  call('post /v1/reboot-locks/{id}/break', 'reboot-lock.broken', 'owner: night', {
+    ...CIRRUS,
+    at: madeAt('/v1/reboot-locks', '/break'),
+  }),
   call('post /v1/jobs', 'job.requested', 'jobKind: rotate', {
     ...CIRRUS,
     first: untilIdle,
