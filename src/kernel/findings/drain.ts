@@ -55,7 +55,8 @@ export const DRAIN = {
   guest_needs_node: {
     message: (guest: string, { detail, node }: Obstacles & { node: string }) =>
       `${guest} runs on another node, but may hang while ${node} is down. ${detail}`,
-    remedy: 'Shut this guest down first, or move its disks to a storage that does not need that node.',
+    remedy:
+      'Shut this guest down first, or move its disks to a storage that does not need that node. If you have tested that it does not, confirm the guest.',
     see,
   },
   drain_left_to_owner: {
@@ -125,6 +126,11 @@ export const DRAIN = {
     message: (subject: string, { lockId, node }: { lockId: string; node: string }) =>
       `${subject} says that ${node} has the reboot lock ${lockId}, which Umpire does not know, as after a restore. If nobody will reboot that node any more, run "${REMOVE_MARK}" on ${subject}.`,
     remedy: `Make sure that the tool which took that lock has ended, and that its node is back. Then run \`${REMOVE_MARK}\` on each node.`,
+    see,
+  },
+  lock_taken_back: {
+    message: () => 'The reboot lock was withdrawn or broken while this job ran.',
+    remedy: 'The lock says what is left to do. Take it again when you want to patch the node.',
     see,
   },
   lock_mark_missing: {
