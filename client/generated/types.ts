@@ -2037,9 +2037,13 @@ export type MaintenanceWindow = {
      */
     allowsRenewals: boolean;
     /**
-     * Set if Umpire has opened it, because this node is in HA’s maintenance mode.
+     * Set if Umpire has opened it, because this node has the reboot lock, or is in HA’s maintenance mode.
      */
     haNode: string | null;
+    /**
+     * That reboot lock.
+     */
+    lockId: string | null;
     version: number;
     /**
      * The maintenance window excuses only outages that began after this.
@@ -2439,7 +2443,7 @@ export type Rejection = {
     reason: string;
 };
 
-export type NewJob = PrepareArbiterJob | RetireInstanceJob | FirewallJob | RedirectJob | ProveArbiterJob | SyncStandbyJob | OnboardJob | ReconcileJob | OffboardJob | MoveJob | RotateJob | VerifyJob | StartDeviceJob | InstallAgentJob | RemoveAgentJob | RestrictJob | RevokeJob | TrustCaJob | DistrustCaJob;
+export type NewJob = PrepareArbiterJob | RetireInstanceJob | FirewallJob | RedirectJob | ProveArbiterJob | SyncStandbyJob | OnboardJob | ReconcileJob | OffboardJob | MoveJob | RotateJob | VerifyJob | StartDeviceJob | DrainNodeJob | ReturnNodeJob | InstallAgentJob | RemoveAgentJob | RestrictJob | RevokeJob | TrustCaJob | DistrustCaJob;
 
 export type PrepareArbiterJob = {
     kind: 'prepare-arbiter';
@@ -2809,6 +2813,52 @@ export type StartDeviceJob = {
          * A person has seen that the missing nodes are switched off. This ends the wait of a node that has booted without them, or has met one that ran alone.
          */
         otherNodesAreOff?: boolean;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
+};
+
+export type DrainNodeJob = {
+    kind: 'drain-node';
+    clusterId: string;
+    options?: {
+        /**
+         * A node’s name, address, node id or inventory id.
+         */
+        node: string;
+        /**
+         * The ids of guests that may be stopped if they cannot move.
+         */
+        mayStop?: Array<number>;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
+};
+
+export type ReturnNodeJob = {
+    kind: 'return-node';
+    clusterId: string;
+    options?: {
+        /**
+         * A node’s name, address, node id or inventory id.
+         */
+        node: string;
+        /**
+         * Only end the maintenance mode, because another node has failed.
+         */
+        peerIsDown?: boolean;
     };
     /**
      * Answer with the plan (200), and change nothing.
@@ -4702,7 +4752,7 @@ export type Diagnosis = {
     /**
      * Stable. Later versions may add more, but never split one.
      */
-    cause: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'node_disk_full' | 'node_disk_read_only' | 'state_directory_unusable' | 'node_missed_change' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_clock_wrong' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'name_not_resolved' | 'handshake_stalls' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'gate_refuses' | 'gate_missing' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_key_unknown' | 'tunnel_stalls' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'unknown_client' | 'cluster_changed' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'node_output_excessive' | 'other_qnetd' | 'other_qnetd_silent' | 'job_running' | 'job_frozen' | 'job_stopped_by_freeze' | 'job_waits_for_permit' | 'umpire_disk_low' | 'umpire_backup_failing' | 'umpire_tls_ends_soon' | 'signature_needed' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'versions_differ' | 'guest_unprotected' | 'guest_down' | 'had_no_quorum' | 'node_had_crashed';
+    cause: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'node_disk_full' | 'node_disk_read_only' | 'state_directory_unusable' | 'node_missed_change' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_clock_wrong' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'name_not_resolved' | 'handshake_stalls' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'gate_refuses' | 'gate_missing' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_key_unknown' | 'tunnel_stalls' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'unknown_client' | 'cluster_changed' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'node_output_excessive' | 'other_qnetd' | 'other_qnetd_silent' | 'job_running' | 'job_frozen' | 'job_stopped_by_freeze' | 'job_waits_for_permit' | 'umpire_disk_low' | 'umpire_backup_failing' | 'umpire_tls_ends_soon' | 'signature_needed' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'versions_differ' | 'guest_unprotected' | 'guest_down' | 'lock_overdue' | 'had_no_quorum' | 'node_had_crashed';
     /**
      * A finer reason for the cause, if Umpire knows one.
      */
@@ -4863,7 +4913,7 @@ export type Alert = {
      * Identifies the rule and the subject. At most one alert with the same key is open.
      */
     dedupKey: string;
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     severity: 'critical' | 'error' | 'warning' | 'info';
     state: 'open' | 'resolved';
     subject: {
@@ -4986,7 +5036,7 @@ export type AlertRulePage = {
 };
 
 export type AlertRule = {
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     title: string;
     about: Array<'cluster' | 'instance' | 'arbiter' | 'job' | 'service'>;
     why: string;
@@ -5183,7 +5233,7 @@ export type NewWebhook = {
     /**
      * Default for the format `umpire`: `alert.*`, `report.ready` and `audit.damaged`, and the messages `report.failed` and `restore.digest`. Other formats get `incident.*` in place of `alert.*`, and pagers and ticket systems get no reports. All other events are sent only if you name them.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5232,7 +5282,7 @@ export type RepeatedWebhook = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5278,7 +5328,7 @@ export type WebhookWithSecret = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5332,7 +5382,7 @@ export type Webhook = {
      * Why the last attempt to send it a message has failed. Only in the list, and only if it has.
      */
     lastFailure?: Finding;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
@@ -5366,7 +5416,7 @@ export type WebhookChange = {
     /**
      * null: `alert.*` or `incident.*`, `report.ready` and `audit.damaged`.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     state?: 'active' | 'disabled';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -5387,7 +5437,7 @@ export type Delivery = {
      * The `webhook-id` of the message, the same in every attempt.
      */
     noticeId: string;
-    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'report.failed' | 'restore.digest' | 'test';
+    event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed' | 'report.failed' | 'restore.digest' | 'test';
     /**
      * Counts the notices for this receiver.
      */
@@ -5441,7 +5491,7 @@ export type NewMailRecipient = {
     /**
      * Default: `incident.*`, `report.ready` and `audit.damaged`. Others are sent only if you name them.
      */
-    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
     /**
      * Of mails about incidents. Default: English.
      */
@@ -5460,7 +5510,7 @@ export type MailRecipient = {
      * null if it no longer exists, or the token may not see it.
      */
     customerName: string | null;
-    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'> | null;
+    events: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
     language: 'en' | 'fr' | 'de';
     /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
@@ -6445,7 +6495,7 @@ export type Fleet = {
          * The name, a reference or the id of a customer.
          */
         customer?: string;
-        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
         enabled?: boolean;
         monthlyTest?: boolean;
     }>;
@@ -6502,7 +6552,7 @@ export type Fleet = {
         provider?: string;
     }>;
     alertRules?: Array<{
-        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         /**
          * The name, a reference or the id of a customer.
          */
@@ -6704,7 +6754,7 @@ export type ExportedFleet = {
          * The name, a reference or the id of a customer.
          */
         customer?: string;
-        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested'>;
+        events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'>;
         enabled?: boolean;
         monthlyTest?: boolean;
     }>;
@@ -6761,7 +6811,7 @@ export type ExportedFleet = {
         provider?: string;
     }>;
     alertRules?: Array<{
-        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         /**
          * The name, a reference or the id of a customer.
          */
@@ -6957,18 +7007,21 @@ export type Event = {
     event: 'freeze';
     data: Freeze;
 } | {
+    event: 'reboot-lock';
+    data: RebootLock;
+} | {
     event: 'audit';
     data: AuditEvent;
 } | {
     event: 'changed';
     data: {
-        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'audit';
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'reboot-lock' | 'audit';
         id: string;
     };
 } | {
     event: 'deleted';
     data: {
-        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'audit';
+        type: 'vote' | 'cluster' | 'customer' | 'arbiter' | 'job' | 'alert' | 'incident' | 'approval' | 'freeze' | 'reboot-lock' | 'audit';
         id: string;
     };
 } | {
@@ -7271,11 +7324,11 @@ export type TimelineEntry = {
     findings?: Array<Finding>;
     alert?: {
         id: string;
-        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         summary: string;
     };
     message?: {
-        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'report.failed' | 'restore.digest' | 'test';
+        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed' | 'report.failed' | 'restore.digest' | 'test';
         state: 'pending' | 'delivered' | 'failed' | 'cancelled';
         channel: 'webhook' | 'mail';
         /**
@@ -7345,6 +7398,10 @@ export type FleetStatus = {
      * Those that wait for a decision.
      */
     approvals: Array<Approval>;
+    /**
+     * Those that are held, oldest first. An overdue one also is an incident.
+     */
+    rebootLocks: Array<RebootLock>;
 };
 
 export type Trouble = {
@@ -7369,7 +7426,7 @@ export type HistoryRowPage = {
 
 export type HistoryRow = {
     /**
-     * When the event began, or else the last cause of the incident.
+     * When the event or the lock began, or else the last cause of the incident.
      */
     from: string;
     /**
@@ -7377,13 +7434,17 @@ export type HistoryRow = {
      */
     to: string | null;
     /**
-     * null for an incident that no event shows, such as a full disk.
+     * null for a reboot lock, and for an incident that no event shows, such as a full disk.
      */
     event: ClusterEvent | null;
     /**
      * The one that is about the event; of several, one that has sent a message. null if there was none.
      */
     incident: IncidentInHistory | null;
+    /**
+     * A lock has a row of its own, without an event or an incident.
+     */
+    rebootLock: RebootLock | null;
 };
 
 export type IncidentInHistory = {
@@ -7751,7 +7812,7 @@ export type Problem = {
     findings?: Array<Finding>;
 };
 
-export type WebhookMessage = AlertOpenedMessage | AlertUpdatedMessage | AlertResolvedMessage | IncidentOpenedMessage | IncidentUpdatedMessage | IncidentResolvedMessage | AuditEventsMessage | AuditCheckpointMessage | AuditDamagedMessage | ReportReadyMessage | JobEndedMessage | OnboardingDoneMessage | CampaignEndedMessage | CertificateRenewedMessage | ApprovalRequestedMessage | ReportFailedMessage | RestoreDigestMessage | TestMessage;
+export type WebhookMessage = AlertOpenedMessage | AlertUpdatedMessage | AlertResolvedMessage | IncidentOpenedMessage | IncidentUpdatedMessage | IncidentResolvedMessage | AuditEventsMessage | AuditCheckpointMessage | AuditDamagedMessage | ReportReadyMessage | JobEndedMessage | OnboardingDoneMessage | CampaignEndedMessage | CertificateRenewedMessage | ApprovalRequestedMessage | RebootLockChangedMessage | ReportFailedMessage | RestoreDigestMessage | TestMessage;
 
 export type AlertOpenedMessage = {
     type: 'alert.opened';
@@ -7797,7 +7858,7 @@ export type AlertNews = {
      * The same whenever a problem returns. Messages with one key arrive in order.
      */
     dedupKey: string;
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     severity: 'critical' | 'error' | 'warning' | 'info';
     summary: string;
     description: string;
@@ -7912,7 +7973,7 @@ export type IncidentNews = {
      * The same whenever a problem returns. Messages with one key arrive in order.
      */
     dedupKey: string;
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     severity: 'critical' | 'error' | 'warning' | 'info';
     summary: string;
     description: string;
@@ -8251,6 +8312,60 @@ export type ApprovalRequestedMessage = {
         approvalId: string;
         kind: 'offboard' | 'retire-instance' | 'trust-ca' | 'distrust-ca' | 'rotation' | 'ca-rollover' | 'move' | 'forget' | 'waive-approvals' | 'restriction';
         expiresAt: string;
+        customer: {
+            id: string;
+            name: string;
+            externalRefs: Array<{
+                system: string;
+                id: string;
+            }>;
+        } | null;
+        cluster: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Always null for a webhook with a customer.
+         */
+        arbiter: {
+            id: string;
+            name: string;
+        } | null;
+        /**
+         * Paths in the API; `page` is a URL of the dashboard.
+         */
+        links: {
+            [key: string]: string;
+        };
+    };
+};
+
+export type RebootLockChangedMessage = {
+    type: 'reboot-lock.changed';
+    timestamp: string;
+    /**
+     * Counts the messages to this receiver.
+     */
+    sequence: number;
+    /**
+     * One for each state of a lock, in order. Its jobs send `job.ended` only if they freeze.
+     */
+    data: {
+        lockId: string;
+        nodeName: string;
+        /**
+         * Only in `granted` may the node be upgraded or rebooted. `returning` becomes `released`, or `failed` if nothing was granted. Until then, no other node gets the lock.
+         */
+        state: 'draining' | 'granted' | 'returning' | 'released' | 'failed';
+        owner: string | null;
+        /**
+         * A person has ended it, without evidence.
+         */
+        isBroken: boolean;
+        /**
+         * Why its drain has failed. The API has the whole finding.
+         */
+        findingCode: FindingCode | null;
         customer: {
             id: string;
             name: string;
@@ -9353,7 +9468,7 @@ export type AlertsListData = {
          * Leaves out those that began after this time.
          */
         to?: string;
-        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'lock_overdue' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'backup_failing' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         severity?: 'critical' | 'error' | 'warning' | 'info';
         /**
          * Up to 100 ids, separated by commas.
@@ -9638,7 +9753,7 @@ export type EventsFollowData = {
     path?: never;
     query?: {
         /**
-         * Some of vote, cluster, customer, arbiter, job, alert, incident, approval, freeze, audit, separated by commas. By default all except audit.
+         * Some of vote, cluster, customer, arbiter, job, alert, incident, approval, freeze, reboot-lock, audit, separated by commas. By default all except audit.
          */
         types?: string;
         /**

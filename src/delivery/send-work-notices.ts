@@ -8,6 +8,8 @@ import { CertificatesStore } from '../certificates/certificates.store.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
+import { isJobOfLock } from '../inventory/reboot-locks/rules/jobs.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { ReadOnboarding } from '../onboardings/read-onboarding.ts';
@@ -19,6 +21,7 @@ import {
   campaignEnded,
   certificateRenewed,
   jobEnded,
+  lockChanged,
   noticeOfWork,
   onboardingDone,
   type WorkNews,
@@ -35,6 +38,7 @@ export class SendWorkNotices implements OnModuleInit {
     private readonly certificates: CertificatesStore,
     private readonly campaigns: CampaignsStore,
     private readonly approvals: ApprovalsStore,
+    private readonly locks: RebootLocksStore,
     private readonly names: SendAlertNotice,
     private readonly outbox: EnqueueNotice,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -58,6 +62,10 @@ export class SendWorkNotices implements OnModuleInit {
       const campaign = await this.campaigns.find(tx, EVERYTHING, data.campaignId);
       return campaign ? [campaignEnded(campaign)] : [];
     }
+    if ('lockId' in data) {
+      const lock = await this.locks.find(tx, EVERYTHING, data.lockId);
+      return lock ? [lockChanged(lock)] : [];
+    }
     if (kind !== 'approval.asked') return [];
     const approval = await this.approvals.find(tx, EVERYTHING, data.approvalId);
     return approval ? [approvalRequested(approval)] : [];
@@ -72,6 +80,7 @@ export class SendWorkNotices implements OnModuleInit {
   private async newsOfJob(tx: Transaction, job: Job): Promise<WorkNews[]> {
     // One that is cancelled while it runs ends later, after its undo.
     if (job.state === 'queued' || job.state === 'running') return [];
+    if (isJobOfLock(job) && job.state !== 'frozen') return [];
     if (job.state !== 'done') return [jobEnded(job)];
     if (job.isScheduledTest) return [];
     // Only now, because an undo would bring the old certificates back.
