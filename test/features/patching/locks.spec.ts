@@ -16,7 +16,9 @@ const ask = (app: LockApp, node: number, more: object = {}, agent: Agent = app.a
   agent.post(PATH).send(app.asking(node, more));
 const codesOf = ({ findings }: { findings: readonly Finding[] }): string[] => findings.map(({ code }) => code);
 const refusalOf = async (request: ReturnType<typeof ask>): Promise<string[]> =>
-  codesOf((await request.expect(409)).body);
+  codesOf({
+    findings: (await request.expect(409)).body.findings.filter(({ severity }: Finding) => severity === 'error'),
+  });
 
 /** Keeps the next run of a script waiting. @returns what lets it go on */
 const holdAt = async ({ hosts }: LockApp, script: string, begin: () => Promise<unknown>): Promise<() => void> => {
@@ -118,7 +120,8 @@ describe('a reboot lock', () => {
 
   it('does not delay the replacement of a qnetd that is gone', async () => {
     await app.grant(1);
-    await putInstanceState(app, app, 'unreachable');
+    const { instanceId } = await shown(app.admin, `/v1/clusters/${app.clusterId}`);
+    await putInstanceState(app, { ...app, instanceId }, 'unreachable', { clients: null });
     const plan = await dryRun(app, { kind: 'prepare-arbiter', arbiterId: app.arbiterId });
     expect(codesOf(plan)).not.toContain('lock_at_qnetd');
   });
