@@ -57,6 +57,12 @@ export const FAILURES: Worlds = {
   guests: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 3, isQuick: true },
   drained: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 4 },
   patching: { clusters: ['pve:2:pve', 'acme:2:nat'], arbiter: 'fresh', minutes: 8, isQuick: true },
+  'patch-night': { clusters: ['pve:2:pve', 'acme:2:nat'], arbiter: 'fresh', minutes: 4, isQuick: true },
+  'patch-night-faults': {
+    clusters: ['draining:2:pve', 'granted:2:pve', 'returning:2:pve', 'plain:2'],
+    arbiter: 'fresh',
+    minutes: 18,
+  },
   'proxmox-leftovers': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 4 },
   'debian-13': { clusters: ['old:2', 'new:2:pve:trixie'], arbiter: 'fresh:trixie', minutes: 2 },
 };
