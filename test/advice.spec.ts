@@ -45,6 +45,9 @@ const IN_SUITES = Object.entries({
     firewall_list_full`,
   '../features/guests/command.spec.ts': 'nothing_to_confirm',
   '../features/guests/messages.spec.ts': 'guest_unprotected guest_down',
+  '../features/changes/drain-node.spec.ts': `node_not_ready replication_failing guest_needs_node node_not_drained guest_not_running
+    guest_command_failed ha_request_failed waited_in_vain node_not_back guest_not_returned lock_unknown lock_mark_missing lock_taken_back`,
+  'patching.spec.ts': 'node_busy guest_cannot_move',
   'ha.spec.ts': 'guests_frozen ha_disarmed',
   'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',
   'third-node.spec.ts': 'switches_to_lms',
@@ -127,6 +130,7 @@ const WITHOUT_ADVICE =
   rollover_rests awaits_renewal phase_not_reached vote_not_watched vote_flapping vote_watched_no_more restart_keeps_quorum
   quorum_lost_already refusal_cannot_be_tried certificate_not_revocable sbd_timeout_raised sbd_timeout_restored
   sbd_timeout_kept split_brain_suspected device_in_hand_over ha_disarmed_meanwhile ha_stays_armed ha_already_disarmed already_revoked address_taken
+  guest_will_stop drain_left_to_owner no_peer_down
   devices_restart_too stock_qnetd_stops older_job_under_way restriction_unchanged site_address_changed client_unconfirmed`);
 
 /** These are about the service, its own keys or the form of a request, and not about hosts, clusters or votes. */

@@ -78,6 +78,11 @@ export const listing = (script: Script): Script => ({
   ...script,
   maxOutputBytes: LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters,
 });
+/** For one that lists those of several instances of an arbiter at once. */
+export const listingAll = (script: Script, count: number): Script => ({
+  ...script,
+  maxOutputBytes: count * (LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters),
+});
 /** For scripts that read one qnetd instance, which is their last argument. */
 export const readingQnetd = (name: string, ...helpers: readonly string[]): Script =>
   listing(reading(name, 'qnetd-instance', ...helpers));

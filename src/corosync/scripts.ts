@@ -13,17 +13,10 @@ import {
 } from './compose-scripts.ts';
 import { GUEST_FACTS_LIMIT } from './facts/guests.ts';
 import { JOURNAL_LIMIT } from './tools/journal.ts';
-import { LIST_OUTPUT_LIMIT } from './tools/qnetd-tool.ts';
 import { CONNECTIONS_LIMIT } from './tools/ss.ts';
 import { OUTPUT_LIMIT } from './tools/strict-tool.ts';
 import type { ScriptDigest } from '../kernel/permit.ts';
-import { programOf, type Script } from '../platform/ssh/script.ts';
-
-/** Reads several instances of an arbiter at once. */
-export const readingInstances = (count: number): Script => {
-  const { lookArbiter } = SCRIPTS;
-  return { ...lookArbiter, maxOutputBytes: count * (LIST_OUTPUT_LIMIT.characters + OUTPUT_LIMIT.characters) };
-};
+import { programOf } from '../platform/ssh/script.ts';
 
 /** An arbiter's certificate database in base64. Each certificate that was ever distrusted adds a few kilobytes. */
 const MAX_DATABASE_BYTES = 64 * 2 ** 20;

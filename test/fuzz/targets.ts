@@ -1,6 +1,7 @@
 import type { Target } from './target.ts';
 import { certificateTargets } from './targets/certificates.ts';
 import { confTargets } from './targets/conf.ts';
+import { drainTargets } from './targets/drain.ts';
 import { echoTargets } from './targets/echoes.ts';
 import { factTargets } from './targets/facts.ts';
 import { firewallTargets } from './targets/firewall.ts';
@@ -26,6 +27,7 @@ export const TARGETS: readonly Target[] = [
   ...lineTargets,
   ...journalTargets,
   ...guestTargets,
+  ...drainTargets,
   ...handOverTargets,
   ...certificateTargets,
   ...voteStateTargets,

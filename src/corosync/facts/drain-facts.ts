@@ -45,14 +45,16 @@ export interface DrainFacts {
 const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const MARK = /^(\S+) ([\w.:-]{1,253})$/;
 const LINE = /^(?:(?:guest|running|command|locked|copied) \d{1,9}|(?:task|stopped|ha) [\w-]{1,40})$/;
-const MOST_LINES = 10_000;
+/** A few for each of the most guests that `look-guests.sh` reads. */
+const MOST_LINES = 4_000;
 const FRESH_S = 30;
 
 type Status = Readonly<Record<string, unknown>>;
 
 const objectOf = (value: unknown): Status => (typeof value === 'object' && value !== null ? (value as Status) : {});
 const wordOf = (value: unknown): string => (typeof value === 'string' && /^\w{1,40}$/.test(value) ? value : 'unknown');
-const guestIdOf = (service: unknown): number => Number(/^(?:vm|ct):(\d{1,9})$/.exec(String(service))?.[1] ?? 0);
+const guestIdOf = (service: unknown): number =>
+  typeof service === 'string' ? Number(/^(?:vm|ct):(\d{1,9})$/.exec(service)?.[1] ?? 0) : 0;
 
 const failedMovesIn = ({ results }: Status): NodeInHa['failedMoves'] =>
   Object.entries(objectOf(results)).flatMap(([attempt, result]) => {

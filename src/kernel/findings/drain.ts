@@ -43,7 +43,8 @@ export const DRAIN = {
   },
   guest_cannot_move: {
     message: (guest: string, { detail }: Obstacles) => `${guest} cannot move while it runs. ${detail}`,
-    remedy: 'Remove the obstacle, or allow Umpire to stop this guest and start it again: add its id to `mayStop`.',
+    remedy:
+      'Remove the obstacle, or allow Umpire to stop this guest and start it again: give its id with `--may-stop`, or in `mayStop`.',
     see,
   },
   guest_will_stop: {
@@ -107,7 +108,7 @@ export const DRAIN = {
       'same-boot': (node) => `${node} has not rebooted since the lock was granted.`,
     }),
     remedy:
-      'Wait for the node, or look at its console. If it needs no reboot after all, ask for the release with `rebooted: false`.',
+      'Wait for the node, or look at its console. If it needs no reboot after all, ask for the release with `--no-reboot`, or with `rebooted: false`.',
     see,
   },
   guest_not_returned: {

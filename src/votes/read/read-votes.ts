@@ -18,7 +18,8 @@ import type { VoteState } from '../rules/vote-state.ts';
 import { SECOND_MS, type Clock } from '../../kernel/time.ts';
 import { HostRefusal, type HostSession, type ReadOptions } from '../../inventory/hosts/host-session.ts';
 import { StorePermit } from '../../inventory/permits/store-permit.ts';
-import { readingInstances, SCRIPTS } from '../../corosync/scripts.ts';
+import { listingAll } from '../../corosync/compose-scripts.ts';
+import { SCRIPTS } from '../../corosync/scripts.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { SshFailure, type SshFailureCode } from '../../platform/ssh/ssh-failure.ts';
 import type { Script } from '../../platform/ssh/script.ts';
@@ -164,7 +165,7 @@ export class ReadVotes {
   private async probeInstances(asked: readonly AskedInstance[], session: HostSession): Promise<NewReading[]> {
     const options = { args: asked.map(({ key }) => key), timeoutMs: INSTANCES_LOOK_MS };
     const askedAt = this.clock.now();
-    const raw = await rawOf(session, readingInstances(asked.length), options);
+    const raw = await rawOf(session, listingAll(SCRIPTS.lookArbiter, asked.length), options);
     const at = this.clock.now();
     if ('unreachable' in raw) return asked.map(({ source }) => ({ source, at, raw }));
     const sections = new Map(Object.entries(raw.tools));

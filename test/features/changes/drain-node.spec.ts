@@ -5,7 +5,8 @@ import { StepFailure } from '../../../src/changes/engine/step.ts';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { forEachTest } from '../../runner/set-up.ts';
 import { anyError } from '../../unit/any-finding.ts';
-import { addressOf, told } from '../fake-cluster.ts';
+import { STORAGES } from '../../unit/guests/site.ts';
+import { addressOf, refusing, told } from '../fake-cluster.ts';
 import type { FakeProxmox } from '../fake-proxmox.ts';
 import { part, startRestrictedApp } from '../windows/restricted-app.ts';
 import { lockingIn, SHARED, startLockApp, whenWaiting, type LockApp } from './lock-app.ts';
@@ -68,6 +69,7 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     await app.round(id);
     expect(await app.round(id)).toMatchObject({ state: 'failed', grantedAt: null });
     expect(marksIn(app)).toEqual([null, null]);
+    await app.grant();
   });
 
   it('invariant 55: release it only after a reboot, once the node has finished starting', async () => {
@@ -107,6 +109,8 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
       { code: 'lock_unknown', message: expect.stringContaining('rm /run/umpire/reboot-lock') },
       { code: 'drain_left_to_owner' },
     ]);
+    app.hosts.cluster.node(addressOf(2)).lockMark = null;
+    await app.grant();
   });
 
   it('replace the mark of a lock that was broken', async () => {
@@ -121,6 +125,8 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     expect(await app.take()).toBe(id);
     app.reboot(2);
     expect(await refusalBy(app)).toEqual(['lock_mark_missing']);
+    await app.finish(await app.lock(id));
+    await app.grant();
   });
 
   it('cannot be started without one', async () => {
@@ -207,6 +213,8 @@ describe('The jobs of a reboot lock on Proxmox VE', () => {
     const lock = await app.round(id);
     expect([lock.state, lock.grantedAt, codesIn(lock.findings)]).toEqual(['failed', null, [why]]);
     expect([places(), pve.stops]).toEqual([[first, first, second, first], []]);
+    pve.unmovable.clear();
+    await app.grant();
   });
 
   const observe: StepWatch['observe'] = (watcher) => part(app, StepWatch).observe(watcher);
@@ -284,6 +292,44 @@ describe('The jobs of a reboot lock on Proxmox VE', () => {
     expect(await app.ended(jobId)).toMatchObject({ state: 'undone' });
   });
 
+  it('refuse it until HA speaks, the replication works, and no guest elsewhere needs the node', async () => {
+    pve.work.set(second, ['stopped pve-ha-lrm']);
+    pve.site.replicated(100, { last_sync: pve.site.now, fail_count: 1 });
+    pve.site.write('storage.cfg', `${STORAGES}\nnfs: own\n\tpath /mnt/pve/own\n\tserver 192.0.2.1\n`);
+    pve.site.guest(103, 'scsi0: own:103/vm-103-disk-0.raw', { ...OUTSIDE_HA, node: second });
+    expect(await refusalBy(app)).toEqual([
+      'node_not_ready ha-silent',
+      'guest_needs_node 103',
+      'replication_failing 100',
+    ]);
+    pve.work.clear();
+    pve.site.replicated(100, { last_sync: pve.site.now });
+    pve.run('qm shutdown 103');
+    await app.grant();
+  });
+
+  it('fail it if HA takes no request, and grant the next once it does', async () => {
+    app.hosts.before('set-maintenance.sh', ({ args }) =>
+      args.includes('enable') ? refusing('ha_request_failed') : undefined,
+    );
+    const id = await app.take();
+    await app.ended((await app.lock(id)).jobId);
+    await app.round(id);
+    expect(await app.round(id)).toMatchObject({ state: 'failed', findings: [{ code: 'ha_request_failed' }] });
+    app.hosts.leave('set-maintenance.sh');
+    await app.grant();
+  });
+
+  it('invariant 55: keep it until a guest that was stopped runs again', async () => {
+    const { id } = await app.grant(1, addGuestsThatStop());
+    app.hosts.before('change-guest.sh', ({ args }) => (args.includes('started') ? told('') : undefined));
+    await app.release(id, { rebooted: false });
+    const ended = app.round(id);
+    expect(await whenWaiting(app, id, 'guest_not_running')).toMatchObject({ state: 'returning' });
+    pve.run('ha-manager set vm:103 --state started');
+    expect(await ended).toMatchObject({ state: 'released' });
+  });
+
   it('give up a drain in which nothing happens any more', async () => {
     app.hosts.before('set-maintenance.sh', () => told(''));
     const { jobId } = await whenWaiting(app, await app.take(), 'node_not_drained');
@@ -305,13 +351,14 @@ describe('The jobs of a reboot lock on Proxmox VE', () => {
     const { jobId } = await whenWaiting(app, id, 'node_busy');
     app.hosts.leave('change-guest.sh');
     await app.release(id);
-    expect(await app.ended(jobId)).toMatchObject({ state: 'cancelled' });
+    expect(await app.ended(jobId)).toMatchObject({ state: 'cancelled', finding: { code: 'lock_taken_back' } });
     const ended = app.round(id);
     await whenWaiting(app, id, 'node_busy');
     pve.site.move(101, second);
     pve.work.clear();
     expect(await ended).toMatchObject({ state: 'failed' });
     expect(places()).toEqual([first, first, second]);
+    await app.grant();
   });
 
   it('release it with a warning if a guest cannot come back', async () => {

@@ -7,7 +7,7 @@ import { validConfirmations } from '../../../guests/rules/confirmations.ts';
 import { titleOf } from '../../../guests/rules/evidence/evidence.ts';
 import { evidenceFrom, reportIn } from '../../../guests/rules/evidence/read-report.ts';
 import type { Knowledge } from '../../../guests/rules/prediction/loss.ts';
-import type { Departure } from '../../../guests/rules/prediction/migration.ts';
+import type { GuestDeparture } from '../../../guests/rules/prediction/migration.ts';
 import { nodeName } from '../../../inventory/clusters/clusters.schema.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
@@ -108,14 +108,14 @@ export class DrainNode implements JobKind<Options> {
   }
 }
 
-const drained = ({ guest: { id, type, ha } }: Departure): DrainedGuest => ({ id, type, isUnderHa: ha !== null });
+const drained = ({ guest: { id, type, ha } }: GuestDeparture): DrainedGuest => ({ id, type, isUnderHa: ha !== null });
 
 /** HA's guests stop before it tries to move them. The others stop last, so that a drain which gets stuck has not stopped them. */
-const stagesOf = (node: ReadNode, peers: readonly ReadNode[], departures: readonly Departure[]): Stage[] => {
+const stagesOf = (node: ReadNode, peers: readonly ReadNode[], departures: readonly GuestDeparture[]): Stage[] => {
   const { id, name, bootId } = node;
   const stopped = departures.filter(({ target }) => target === null);
   const moved = departures.filter(({ guest, target }) => target !== null && !guest.ha);
-  const stop = (one: Departure): Stage => [stopGuest(titleOf(one.guest), id, drained(one))];
+  const stop = (one: GuestDeparture): Stage => [stopGuest(titleOf(one.guest), id, drained(one))];
   const usesHa = node.ha !== null;
   return [
     [noteDrain(name, { bootId, usesHa, moved: moved.map(drained), stopped: stopped.map(drained) })],

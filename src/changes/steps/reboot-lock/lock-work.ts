@@ -15,12 +15,12 @@ import { JobContext } from '../../engine/plan/job-context.ts';
 import type { Job } from '../../engine/records/job.entity.ts';
 import { StepFailure, type StepWork } from '../../engine/step.ts';
 import { ReadNodes } from './read-nodes.ts';
-import { nodesIn, type Reading, type ReadNode } from './rules/evidence.ts';
+import { nodesIn, type LockReading, type ReadNode } from './rules/evidence.ts';
 
 export type Work = Pick<StepWork<unknown>, 'job' | 'hostOf' | 'signal'>;
 
 /** A reading in which every node is alive. */
-export type SoundReading = Reading & { readonly node: ReadNode };
+export type SoundReading = LockReading & { readonly node: ReadNode };
 
 /** Enough for a new connection, and far less than HA takes to fence a node whose guests would then have nowhere to go. */
 const FAULT_MS = 30 * SECOND_MS;

@@ -20,7 +20,7 @@ import { clusterOf, type PlanRequest } from '../../engine/job-kind.ts';
 import { gateFindings } from '../../rules/gates/gates.ts';
 import type { QuorumForecast } from '../../rules/jobs/plan.ts';
 import { isHostAway } from '../../rules/jobs/resumption.ts';
-import { nodesIn, whyHaIsOff, type Reading, type ReadNode } from './rules/evidence.ts';
+import { nodesIn, whyHaIsOff, type LockReading, type ReadNode } from './rules/evidence.ts';
 
 export type Hosts = Pick<PlanRequest<unknown>, 'target' | 'openHost'>;
 
@@ -48,7 +48,7 @@ export class ReadNodes {
   ) {}
 
   /** One small script on each node, for a step that waits. */
-  async briefly({ target, openHost }: Hosts, nodeId: string): Promise<Reading> {
+  async briefly({ target, openHost }: Hosts, nodeId: string): Promise<LockReading> {
     const cluster = clusterOf(target);
     const read = async (node: Node): Promise<ReadNode | Finding> => {
       const { id, address } = node;
@@ -69,7 +69,7 @@ export class ReadNodes {
   }
 
   /** Also the gates of any job, the arbiter, and the vote. That is `ok` only if the cluster survives the loss of any node. */
-  async fully(hosts: Hosts, nodeId: string): Promise<Reading> {
+  async fully(hosts: Hosts, nodeId: string): Promise<LockReading> {
     const { target, openHost } = hosts;
     const cluster = clusterOf(target);
     const addressOf = (id: string): string => (cluster.nodes.find((node) => node.id === id) ?? target.arbiter).address;
@@ -95,7 +95,7 @@ export class ReadNodes {
     return { ...reading, faults: [...new Map(faults.map((one) => [one.message, one])).values()] };
   }
 
-  private async unknownMarks(reading: Reading, clusterId: string): Promise<Finding[]> {
+  private async unknownMarks(reading: LockReading, clusterId: string): Promise<Finding[]> {
     const findings: Finding[] = [];
     for (const { name, mark } of nodesIn(reading)) {
       const lock = mark && (await this.locks.find(this.database.read, EVERYTHING, mark.lockId));

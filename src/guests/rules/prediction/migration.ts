@@ -21,7 +21,7 @@ export interface Obstacle {
 }
 
 /** A guest that has to leave its node. */
-export interface Departure {
+export interface GuestDeparture {
   readonly guest: Guest;
   /** null if it cannot move. HA makes its own choice. */
   readonly target: string | null;
@@ -69,13 +69,13 @@ export const predictDrain = (
   knowledge: Knowledge,
   node: string,
   mayStop: readonly number[],
-): { readonly departures: readonly Departure[]; readonly stalled: readonly Omit<Departure, 'target'>[] } => {
+): { readonly departures: readonly GuestDeparture[]; readonly stalled: readonly Omit<GuestDeparture, 'target'>[] } => {
   const loss = lossIn(knowledge, { down: [node], quorate: null });
   const [starts, placementOf] = [new Starts(loss), placementsIn(loss)];
   const free = new Map(knowledge.freeMemory.map(({ node: name, mib }) => [name, mib]));
   const freeOn = ({ name }: NodeFacts): number => free.get(name) ?? 0;
 
-  const depart = (guest: Guest): Departure => {
+  const depart = (guest: Guest): GuestDeparture => {
     const placement = guest.ha ? placementOf(guest.id, guest.ha) : { targets: loss.survivors };
     if ('reason' in placement) return { guest, target: null, obstacles: [ofReason(placement.reason)] };
     const tried = placement.targets

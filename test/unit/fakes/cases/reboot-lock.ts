@@ -26,6 +26,9 @@ export const REBOOT_LOCK: readonly NodeCase[] = [
     'removes its own': { earlier, call: call(SCRIPTS.markLock, [LOCK]), changes: { lockMark: null } },
     'removes no other': { earlier, call: call(SCRIPTS.markLock, [NEXT]) },
   }),
+  ...onNode(call(SCRIPTS.setMaintenance, ['enable', 'pve1']), {
+    'refuses if HA does': { injected: (host) => host.fails('ha-manager'), refuses: 'ha_request_failed' },
+  }),
   ...asking(SCRIPTS.setMaintenance, 'disable pve1', 'ha-manager crm-command node-maintenance disable pve1'),
   ...asking(SCRIPTS.changeGuest, 'ct 100 ha started', 'ha-manager set ct:100 --state started'),
   ...asking(SCRIPTS.changeGuest, 'vm 100 migrate pve2', 'qm migrate 100 pve2 --online --with-local-disks'),

@@ -1,11 +1,11 @@
 import { titleOf, type Guest } from '../../../../guests/rules/evidence/evidence.ts';
 import type { Knowledge } from '../../../../guests/rules/prediction/loss.ts';
-import { predictDrain, type Departure } from '../../../../guests/rules/prediction/migration.ts';
+import { predictDrain, type GuestDeparture } from '../../../../guests/rules/prediction/migration.ts';
 import { error, warning, type Finding } from '../../../../kernel/finding.ts';
 
 const MOST_REASONS = 5;
 
-const reasonsOf = ({ guest, obstacles }: Omit<Departure, 'target'>) => {
+const reasonsOf = ({ guest, obstacles }: Omit<GuestDeparture, 'target'>) => {
   const shown = obstacles.slice(0, MOST_REASONS);
   return { guestId: guest.id, reasons: shown.map(({ code }) => code), detail: shown.map(({ why }) => why).join(' ') };
 };
@@ -27,7 +27,7 @@ const failingReplications = ({ setup: { guests, jobs }, replicas }: Knowledge): 
 export const decideGuests = (
   knowledge: Knowledge,
   { node, running, mayStop }: { node: string; running: readonly number[]; mayStop: readonly number[] },
-): { readonly departures: readonly Departure[]; readonly findings: readonly Finding[] } => {
+): { readonly departures: readonly GuestDeparture[]; readonly findings: readonly Finding[] } => {
   const guests = knowledge.setup.guests.map((guest): Guest => ({ ...guest, isRunning: running.includes(guest.id) }));
   const { departures, stalled } = predictDrain({ ...knowledge, setup: { ...knowledge.setup, guests } }, node, mayStop);
   const stopping = departures.filter(({ target, obstacles }) => target === null || obstacles.length > 0);

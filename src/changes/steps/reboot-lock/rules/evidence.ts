@@ -1,6 +1,6 @@
 import type { DrainFacts } from '../../../../corosync/facts/drain-facts.ts';
-import type { RebootLock } from '../../../../inventory/reboot-locks/reboot-lock.entity.ts';
 import { error, warning, type Finding } from '../../../../kernel/finding.ts';
+import type { Instant } from '../../../../kernel/time.ts';
 
 /* The evidence on which a reboot lock is taken, granted and released (invariant 55). Each function returns what is missing. */
 
@@ -10,7 +10,7 @@ export interface ReadNode extends DrainFacts {
   readonly name: string;
 }
 
-export interface Reading {
+export interface LockReading {
   /** The node that the lock is for, and the others, as far as they could be read. */
   readonly node: ReadNode | null;
   readonly peers: readonly ReadNode[];
@@ -18,7 +18,17 @@ export interface Reading {
   readonly faults: readonly Finding[];
 }
 
-export const nodesIn = ({ node, peers }: Reading): ReadNode[] => (node ? [node, ...peers] : [...peers]);
+type Guests = readonly { readonly id: number }[];
+
+interface Lock {
+  readonly id: string;
+  readonly nodeName: string;
+  readonly reboots: boolean;
+  readonly grantedAt: Instant | null;
+  readonly drain: { readonly bootId: string; readonly moved: Guests; readonly stopped: Guests } | null;
+}
+
+export const nodesIn = ({ node, peers }: LockReading): ReadNode[] => (node ? [node, ...peers] : [...peers]);
 
 export const whyHaIsOff = ({ name, ha }: ReadNode): Finding[] => [
   ...(ha && !ha.isAlive ? [error('node_not_ready', name, { reason: 'ha-silent' })] : []),
@@ -71,7 +81,7 @@ export const guestStays = (node: string, guestId: number): Finding =>
   error('node_not_drained', node, { reason: 'guest', guestId });
 
 /** Before the grant, and whenever its owner asks again. The node may have rebooted since, which removes its mark. */
-export const whyNotDrained = ({ node, peers }: Reading, { id, drain, grantedAt }: RebootLock): Finding[] => {
+export const whyNotDrained = ({ node, peers }: LockReading, { id, drain, grantedAt }: Lock): Finding[] => {
   // A boot starts those with `onboot` again.
   const mayRun = grantedAt === null ? [] : (drain?.stopped ?? []).map((guest) => guest.id);
   const ofNode = (own: ReadNode): Finding[] => [
@@ -87,7 +97,7 @@ export const whyNotDrained = ({ node, peers }: Reading, { id, drain, grantedAt }
 };
 
 /** That a node is online proves no reboot. */
-export const whyNotRebooted = ({ node }: Reading, { reboots, grantedAt, drain }: RebootLock): Finding[] =>
+export const whyNotRebooted = ({ node }: LockReading, { reboots, grantedAt, drain }: Lock): Finding[] =>
   node && reboots && grantedAt !== null && node.bootId === drain?.bootId
     ? [error('node_not_back', node.name, { reason: 'same-boot' })]
     : [];
@@ -97,7 +107,7 @@ const failingToReturn = ({ ha, running }: ReadNode): number[] =>
   (ha?.failedMoves ?? []).map(({ id }) => id).filter((id) => running.includes(id));
 
 /** After the maintenance mode. It does not wait for HA's guests to be back: some never are. */
-export const whyNotSettled = (reading: Reading): Finding[] =>
+export const whyNotSettled = (reading: LockReading): Finding[] =>
   nodesIn(reading).flatMap((one) => [
     ...whyBusy(one),
     ...whyNotOnline(one),
@@ -105,7 +115,7 @@ export const whyNotSettled = (reading: Reading): Finding[] =>
   ]);
 
 /** Before the release. */
-export const whyNotBack = (reading: Reading, lock: RebootLock): Finding[] => {
+export const whyNotBack = (reading: LockReading, lock: Lock): Finding[] => {
   const isOff = ({ guests, running }: ReadNode, id: number): boolean => guests.includes(id) && !running.includes(id);
   const notStarted = nodesIn(reading).flatMap((one) =>
     (lock.drain?.stopped ?? []).filter(({ id }) => isOff(one, id)).map(({ id }) => notRunning(one.name, id)),
@@ -117,7 +127,7 @@ export const notRunning = (node: string, guestId: number): Finding =>
   error('guest_not_running', node, { guestId, node });
 
 /** Only a warning, because they run where they are. */
-export const guestsLeftBehind = ({ peers }: Reading, { nodeName, drain }: RebootLock): Finding[] =>
+export const guestsLeftBehind = ({ peers }: LockReading, { nodeName, drain }: Lock): Finding[] =>
   peers.flatMap((peer) => {
     const moved = (drain?.moved ?? []).map(({ id }) => id).filter((id) => peer.guests.includes(id));
     return [...moved, ...failingToReturn(peer)].map((guestId) =>
