@@ -39,7 +39,9 @@ it('a cluster’s page follows its reboot lock in each language, and breaks it a
     ['fr-FR', token, 'a le verrou de redémarrage', 0],
   ] as const) {
     const visitor = await visit(who, locale);
-    await visitor.sees(`${nodeName} ${text}`);
+    await visitor.page.getByRole('heading', { name: `${nodeName} ${text}` }).waitFor();
+    // The lock's own maintenance window would only repeat it.
+    expect(await visitor.page.getByText('is being updated').count()).toBe(0);
     expect(await visitor.page.getByRole('button', { name: /^(Aufbrechen|Forcer)/ }).count()).toBe(buttons);
     expect([...(await visitor.inspect(`lock-${locale}`)), ...visitor.faults]).toEqual([]);
   }

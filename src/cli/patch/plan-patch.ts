@@ -36,7 +36,7 @@ const isBusy = ({ code, params }: Finding): boolean =>
   code === 'node_busy' || (code === 'change_in_progress' && params['reason'] !== 'frozen');
 
 /** These block a plan, but are usual for a while after the first node's reboot. */
-const AFTER_A_REBOOT = ['node_not_ready', 'replication_failing'];
+const AFTER_A_REBOOT = ['host_going_down', 'node_not_ready', 'replication_failing'];
 
 const errorsIn = (findings: readonly Finding[]): Finding[] => findings.filter(({ severity }) => severity === 'error');
 

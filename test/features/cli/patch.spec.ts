@@ -137,7 +137,7 @@ describe('umpire patch', () => {
     const first = operator.start(...PATCH, ...commandOf(UNTIL_GO));
     await first.says(/\| working/);
     await first.stop('SIGKILL');
-    app.hosts.printed.set(addressOf(1), { system: told('starting\n') });
+    app.hosts.printed.set(addressOf(1), { systemState: told('starting\n') });
     expect(await operator.run('locks', 'release', CLUSTER_NAME, '--no-reboot')).toMatchObject({ exitCode: 0 });
     const second = operator.start(...PATCH, ...commandOf());
     await second.says(/earlier run/);
@@ -167,9 +167,9 @@ describe('umpire patch', () => {
     });
     const running = operator.start(...PATCH, ...commandOf());
     await running.says(/\] Not now: a backup runs/);
-    app.hosts.printed.set(addressOf(1), { system: told('starting\n') });
+    app.hosts.printed.set(addressOf(1), { systemState: told('starting\n') });
     pve.work.clear();
-    await running.says(/\] systemd .* is "starting"/);
+    await running.says(/\] .* still starting/);
     expect(await locksIn(app)).toEqual([]);
     app.hosts.printed.clear();
     expect(await withReboots(app, running)).toMatchObject({ exitCode: 0 });

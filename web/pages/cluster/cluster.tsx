@@ -133,7 +133,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
           {t('Plan a job…')}
         </Action>
       </Heading>
-      <OpenWindows of={windows} subjectId={id} />
+      <OpenWindows of={windows.filter(({ lockId }) => lockId === null)} subjectId={id} />
       <HeldLock of={lock} />
       {cluster.restricted && <AccessWindows customerId={cluster.customerId} />}
       <div class="grid">
