@@ -96,7 +96,7 @@ export const DRAIN = {
     see,
   },
   waited_in_vain: {
-    message: (_subject: string, { detail }: Detail & { codes: readonly string[] }) =>
+    message: (_subject: string, { detail }: Detail & { isFault: boolean; codes: readonly string[] }) =>
       `Umpire has stopped waiting. ${detail}`,
     remedy:
       'Remove that cause. A drain is undone, so take the lock again afterwards. A return is tried again by itself.',

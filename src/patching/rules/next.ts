@@ -1,10 +1,12 @@
 import type { Job } from '../../changes/engine/records/job.entity.ts';
+import { isHostAway } from '../../changes/rules/jobs/resumption.ts';
 import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 
 interface Circumstances {
   /** The latest job of the lock. */
-  readonly job: Pick<Job, 'kind' | 'state' | 'endedAt'> | null;
+  readonly job: Pick<Job, 'kind' | 'state' | 'endedAt' | 'finding'> | null;
   readonly isPeerDown: boolean;
   /** When a job for the lock was last planned. */
   readonly plannedAt: Instant | undefined;
@@ -15,6 +17,10 @@ const LOOK_AGAIN_MS = 10 * SECOND_MS;
 const LOOK_AGAIN_IF_OVERDUE_MS = MINUTE_MS;
 /** A return that has failed would probably fail again at once. */
 const AFTER_FAILURE_MS = 5 * MINUTE_MS;
+
+/** The plan of the next job is refused for as long as that lasts, so it needs no pause. */
+const isFault = (finding: Finding | null): boolean =>
+  finding !== null && (isHostAway(finding) || finding.params['isFault'] === true);
 
 /** What Umpire does next for a lock that is held. No time ends one (invariant 55). */
 export const nextFor = (
@@ -30,6 +36,6 @@ export const nextFor = (
   // HA recovers no guest on a node that is in maintenance mode.
   if (isPeerDown && drain?.usesHa) return 'end-maintenance';
   if (state !== 'returning') return 'wait';
-  const hasFailed = job?.kind === 'return-node' && job.state !== 'done';
+  const hasFailed = job?.kind === 'return-node' && job.state !== 'done' && !isFault(job.finding);
   return hasFailed && now - (job.endedAt ?? now) < AFTER_FAILURE_MS ? 'wait-for-person' : 'return';
 };

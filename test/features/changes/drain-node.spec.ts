@@ -86,6 +86,20 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     expect(await app.round(id)).toMatchObject({ state: 'released' });
   });
 
+  it('take up a return that a fault has ended as soon as the fault is over', async () => {
+    const { id } = await app.grant(1, { reboots: false });
+    app.hosts.before('mark-lock.sh', () => void (app.hosts.cluster.arbiterIsDown = true));
+    await app.release(id);
+    const ended = app.round(id);
+    await whenWaiting(app, id, 'ssh_connect_timeout');
+    await app.passInJob(MINUTE_MS);
+    const { jobId } = await ended;
+    app.hosts.leave('mark-lock.sh');
+    expect(await app.round(id)).toMatchObject({ state: 'returning', jobId });
+    app.hosts.cluster.arbiterIsDown = false;
+    expect(await app.round(id)).toMatchObject({ state: 'released' });
+  });
+
   it('do not take a reboot before the grant for the one that the release needs', async () => {
     app.hosts.before('mark-lock.sh', () => app.reboot(), addressOf(1));
     const { id } = await app.grant();

@@ -6,7 +6,7 @@ import { nextFor } from '../../../src/patching/rules/next.ts';
 const now = instant(Date.UTC(2027, 0, 9));
 const dueAt = plus(now, HOUR_MS);
 const drain = { bootId: 'first', usesHa: true, moved: [], stopped: [] };
-const drained = { kind: 'drain-node', state: 'done', endedAt: now } as const;
+const drained = { kind: 'drain-node', state: 'done', endedAt: now, finding: null } as const;
 
 const next = (state: 'draining' | 'granted' | 'returning', more: object = {}, lock: object = {}, at = now) =>
   nextFor({ state, drain, dueAt, ...lock }, { job: drained, isPeerDown: false, plannedAt: undefined, ...more }, at);
@@ -49,7 +49,7 @@ describe('the next thing to do for a reboot lock', () => {
   });
 
   it('is to repeat a return that has failed after five minutes', () => {
-    const job = { kind: 'return-node', state: 'undone', endedAt: now };
+    const job = { kind: 'return-node', state: 'undone', endedAt: now, finding: null };
     const after = (minutes: number) => next('returning', { job }, {}, plus(now, minutes * MINUTE_MS));
     expect([after(4), after(5)]).toEqual(['wait-for-person', 'return']);
   });

@@ -86,7 +86,7 @@ export class LockWork {
       if (sound) soundAt = now;
       if (sound && nodesIn(sound).some(isAtWork)) busyAt = now;
       const deadline = Math.min(soundAt + FAULT_MS, busyAt + IDLE_MS, Math.max(lock.dueAt, begunAt + BUSY_MS));
-      if (now > deadline) throw new StepFailure(inVain(lock, missing));
+      if (now > deadline) throw new StepFailure(inVain(lock, missing, !sound));
       const findings = missing.map((finding): Finding => (sound ? { ...finding, severity: 'info' } : finding));
       if (findingsKey(findings) !== findingsKey(lock.findings)) await this.change(job, () => ({ findings }));
       await wait(pauseMs, undefined, { signal });
@@ -96,8 +96,9 @@ export class LockWork {
 
 const isAtWork = ({ commands, tasks, copied }: ReadNode): boolean => commands.length + tasks.length + copied.length > 0;
 
-const inVain = ({ nodeName }: RebootLock, missing: readonly Finding[]): Finding =>
+const inVain = ({ nodeName }: RebootLock, missing: readonly Finding[], isFault: boolean): Finding =>
   error('waited_in_vain', nodeName, {
+    isFault,
     codes: missing.map(({ code }) => code),
     detail: missing.map(({ message }) => message).join(' '),
   });
