@@ -6,6 +6,7 @@ import socket
 import subprocess
 
 from formats import is_set, number
+from guest_locks import unlock
 from guests import config_path, move_config
 from ha_files import COMMANDS, MOVING, STATUS, SUCCESS, is_maintenance_requested, lrm_status, obstacle_to_maintenance, resources, write_json
 from ha_placement import select_node
@@ -99,6 +100,8 @@ class Round:
         target = select_node(guest, self._settings[guest], self._services, self._online)
         if target is None:
             return service if service["state"] == "recovery" else order(service["node"], "recovery")
+        # As `fence_recovery_cleanup` does, for a migration or a backup that has ended with its node.
+        unlock(guest, service["node"])
         move_config(guest, service["node"], target)
         return order(target, self._wanted(guest))
 
