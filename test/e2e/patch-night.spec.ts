@@ -9,10 +9,11 @@ import { startWebServer, type WebServer } from '../unit/platform/webhook/web-ser
 import {
   AT_HOME,
   bootIdOf,
-  expectQuorate,
+  expectOneAfterTheOther,
   expectRebooted,
   markOn,
   modesOn,
+  NOTE_REBOOT,
   PATIENCE,
   placementOn,
   startGuests,
@@ -22,11 +23,12 @@ import { TUNNELS_ON } from './site-access.ts';
 import { SiteCustomer } from './site-customer.ts';
 import { describeWorld } from './world.ts';
 
+const env = { ...TUNNELS_ON, UMPIRE_WEBHOOK_ALLOW: '127.0.0.1/32' };
 const CLUSTERS = ['pve', 'acme'];
 const REBOOT = 'systemctl reboot';
 
 /* Every interval and delay is the default, because those decide whether a reboot sends a message. */
-describeWorld('Patch night', { env: TUNNELS_ON }, (world) => {
+describeWorld('Patch night', { env }, (world) => {
   let umpire: Umpire, receiver: WebServer, webhookId: string, pveId: string;
   const nodesOf = (cluster: string) => world().lab.cluster(cluster).nodes as unknown as Pair;
 
@@ -77,7 +79,7 @@ describeWorld('Patch night', { env: TUNNELS_ON }, (world) => {
       const words = (await node.enter(REBOOT)).map((word) => `'${word.replaceAll("'", `'\\''`)}'`);
       return `${node.name}) ${words.join(' ')} ;;`;
     });
-    const script = `echo "$UMPIRE_NODE $(date +%s%3N)" >>${log}
+    const script = `${NOTE_REBOOT} >>${log}
       case $UMPIRE_NODE in
         ${(await Promise.all(agents)).join('\n')}
         *) ${reboots.ssh} "$UMPIRE_NODE_ADDRESS" ${REBOOT} ;;
@@ -92,17 +94,7 @@ describeWorld('Patch night', { env: TUNNELS_ON }, (world) => {
     expect(exitCode, out + err).toBe(0);
 
     await expectRebooted(nodes, bootIds);
-    const lines = (await readFile(log, 'utf8')).trim().split('\n');
-    const rebootedAt = new Map(lines.map((line) => [line.split(' ')[0], Number(line.split(' ')[1])]));
-    expect(lines).toHaveLength(nodes.length);
-    const timeOf = ({ name }: LabHost): number => rebootedAt.get(name) ?? expect.fail(`no command ran for ${name}`);
-    for (const cluster of CLUSTERS) {
-      const [first, second] = nodesOf(cluster).toSorted((a, b) => timeOf(a) - timeOf(b)) as unknown as Pair;
-      // At every moment, one of the two is there and has quorum.
-      expectQuorate(record, first, record.start, timeOf(first));
-      expectQuorate(record, second, record.start, timeOf(second));
-      expectQuorate(record, first, timeOf(second), record.end);
-    }
+    for (const cluster of CLUSTERS) expectOneAfterTheOther(record, nodesOf(cluster), await readFile(log, 'utf8'));
     expect([await placementOn(nodesOf('pve')), await stops()]).toEqual([AT_HOME, []]);
     expect(await modesOn(lab.host('pve-1'))).toEqual({ 'pve-1': 'online', 'pve-2': 'online' });
     expect(await Promise.all(nodes.map(markOn))).toEqual(['', '', '', '']);
@@ -110,7 +102,9 @@ describeWorld('Patch night', { env: TUNNELS_ON }, (world) => {
     // No alert is left that could still send a message, and the receiver would have got one.
     const openRules = async () =>
       (await client.get<{ items: { rule: string }[] }>('/v1/alerts?state=open')).items.map(({ rule }) => rule);
-    await expect.poll(async () => (await openRules()).filter((rule) => rule !== 'not_conformant'), PATIENCE).toEqual([]);
+    await expect
+      .poll(async () => (await openRules()).filter((rule) => rule !== 'not_conformant'), PATIENCE)
+      .toEqual([]);
     await client.post(`/v1/webhooks/${webhookId}/test`, {});
     await expect.poll(() => receiver.seen.length, PATIENCE).toBeGreaterThan(0);
     expect(receiver.seen.map(({ body }) => JSON.parse(body))).toMatchObject([{ type: 'test' }]);

@@ -40,5 +40,24 @@ export const expectRebooted = async (nodes: readonly LabHost[], bootIds: readonl
 };
 
 /** Fails unless the node was watched closely between these times, and had quorum in every sample. */
-export const expectQuorate = (record: SampleRecord, { name, cluster = '' }: LabHost, from: number, to: number): void =>
+const expectQuorate = (record: SampleRecord, { name, cluster = '' }: LabHost, from: number, to: number): void =>
   new SampleRecord([{ node: name, cluster, samples: record.samples(name) }], from, to).assertNeverInquorate(STRICTNESS);
+
+/** For the command of `umpire patch`, just before it reboots a node. */
+export const NOTE_REBOOT = 'echo "$UMPIRE_NODE $(date +%s%3N)"';
+
+/**
+ * Each node was rebooted once, and had quorum in every sample except between its own reboot and that of the other.
+ * @param notes what `NOTE_REBOOT` has printed
+ */
+export const expectOneAfterTheOther = (record: SampleRecord, nodes: Pair, notes: string): void => {
+  const timeOf = ({ name }: LabHost): number => {
+    const own = notes.split('\n').filter((line) => line.startsWith(`${name} `));
+    expect(own, `the reboots of ${name}`).toHaveLength(1);
+    return Number(own[0]?.split(' ')[1]);
+  };
+  const [first, second] = nodes.toSorted((a, b) => timeOf(a) - timeOf(b)) as unknown as Pair;
+  expectQuorate(record, first, record.start, timeOf(first));
+  expectQuorate(record, second, record.start, timeOf(second));
+  expectQuorate(record, first, timeOf(second), record.end);
+};
