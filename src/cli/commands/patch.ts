@@ -7,7 +7,7 @@ import { EXIT, worstOf, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { failureText } from '../failure.ts';
 import { findCluster, pathOf, quoted } from '../find.ts';
 import { aFewAtOnce, IN_BULK } from '../onboarding/a-few-at-once.ts';
-import { requireProgram } from '../patch/operator-command.ts';
+import { NO_SHELL, requireProgram } from '../patch/operator-command.ts';
 import { claimCluster, ownerOption } from '../patch/own-locks.ts';
 import { NodePatch } from '../patch/patch-node.ts';
 import {
@@ -139,7 +139,7 @@ const anHour = (flags: string, meaning: string): Option =>
   new Option(flags, meaning).argParser(milliseconds).default(HOUR_MS, '1h');
 
 const DESCRIPTION = `Runs your command on this machine, once for each node, while that node is drained and has its cluster's reboot lock. The next node follows when it is back. Blocked clusters are left out, and after a failure no further node is begun.
-The command gets UMPIRE_NODE, UMPIRE_NODE_ADDRESS, UMPIRE_NODE_PORT (of SSH), UMPIRE_CLUSTER and UMPIRE_CUSTOMER, but not your token. It gets no shell: for variables or &&, write sh -c 'LINE'. It must exit with 0, or with 255, as ssh does when a node reboots. Otherwise the node keeps its lock.
+The command gets UMPIRE_NODE, UMPIRE_NODE_ADDRESS, UMPIRE_NODE_PORT (of SSH), UMPIRE_CLUSTER and UMPIRE_CUSTOMER, but not your token. ${NO_SHELL} It must exit with 0, or with 255, as ssh does when a node reboots. Otherwise the node keeps its lock.
 Run it again to continue. It repeats the command for a node that has kept its lock, and skips the nodes whose lock you have released in the last ${RECENT_HOURS} hours, after a reboot unless you give --no-reboot.`;
 
 const EXAMPLES = `

@@ -9,12 +9,14 @@ import type { Cluster, Node } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { wrongUsage } from '../exit.ts';
 
+export const NO_SHELL = "Your command gets no shell: for variables or &&, write sh -c 'LINE'.";
+
 /** A typing error should not show only after a node has been drained. */
 export const requireProgram = ([program]: readonly string[]): void => {
   if (program === undefined) throw wrongUsage('Write your command after "--". "umpire patch --help" has an example.');
   const folders = /[/\\]/.test(program) ? ['.'] : (process.env['PATH'] ?? '').split(delimiter);
   if (!folders.some((folder) => ['', '.exe'].some((ending) => existsSync(resolve(folder, program + ending)))))
-    throw wrongUsage(`There is no program "${program}". For a line of shell, write: -- sh -c 'LINE'`);
+    throw wrongUsage(`There is no program "${program}". ${NO_SHELL}`);
 };
 
 export const environmentFor = (cluster: Cluster, node: Node): NodeJS.ProcessEnv => ({

@@ -50,7 +50,7 @@ describe('the help of the umpire command', () => {
   it.each(Object.keys(EVERYDAY))('shows "%s", which exists', (usage) => {
     const [name, ...words] = usage.split(' ');
     const flags = program.commands.find((command) => command.name() === name)?.options.map(({ long }) => long);
-    expect(flags).toEqual(expect.arrayContaining(words.filter((word) => word.startsWith('--'))));
+    expect(flags).toEqual(expect.arrayContaining(words.filter((word) => /^--\w/.test(word))));
   });
 
   it('names every command that an example on a main page of the manual uses, and only commands that exist', async () => {
