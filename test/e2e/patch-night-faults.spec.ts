@@ -41,8 +41,7 @@ describeWorld('Faults in a patch night', { env }, (world) => {
   /** Of the incidents that the receiver has heard of in this test. */
   const reported = async (): Promise<Incident[]> => {
     const { items } = await world().client.get<{ items: Incident[] }>('/v1/incidents?limit=200');
-    const news = receiver.seen.map(({ body }) => body).filter((body) => !body.includes('"incident.resolved"'));
-    return items.filter(({ id }) => news.some((body) => body.includes(id)));
+    return items.filter(({ id }) => receiver.seen.some(({ body }) => body.includes(id)));
   };
   const whenReported = (cause: string, customerId: string | null, meanwhile: () => Promise<unknown>) =>
     vi.waitFor(async () => {
@@ -111,8 +110,8 @@ describeWorld('Faults in a patch night', { env }, (world) => {
       resolveAfterSeconds,
     });
     receiver = await startWebServer();
-    receiver.answer = (response) => void response.writeHead(204).end();
-    await client.post('/v1/webhooks', { name: 'on call', url: `http://127.0.0.1:${receiver.port}/hook` });
+    const events = ['incident.opened', 'incident.updated'];
+    await client.post('/v1/webhooks', { name: 'on call', url: `http://127.0.0.1:${receiver.port}/hook`, events });
   }, LONG.timeout);
   beforeEach(async () => {
     await inEach((cluster) => cluster.bringGuestsHome());
@@ -123,10 +122,6 @@ describeWorld('Faults in a patch night', { env }, (world) => {
     await reboots?.[Symbol.asyncDispose]();
     await receiver?.close();
   });
-
-  it('invariant 55: Umpire is killed, and the tool finishes after its restart', LONG, () =>
-    patchDespite(() => world().service.restart()),
-  );
 
   it('invariant 55: the peer fails, and HA recovers its guests on the node, which keeps the lock', LONG, async () => {
     await inEach(async (cluster) => {
@@ -206,6 +201,10 @@ describeWorld('Faults in a patch night', { env }, (world) => {
         cluster.startTool('--again');
       }),
     ),
+  );
+
+  it('invariant 55: Umpire is killed, and the tool finishes after its restart', LONG, () =>
+    patchDespite(() => world().service.restart()),
   );
 
   it('a restricted plain cluster is patched without an access window', LONG, async () => {

@@ -42,9 +42,10 @@ describeWorld('Patch night', { env }, (world) => {
     const jobs = await Promise.all([pveId, acme.clusterId].map((id) => inventory.onboard(id)));
     expect(jobs.map(({ state }) => state)).toEqual(['done', 'done']);
     receiver = await startWebServer();
-    receiver.answer = (response) => void response.writeHead(204).end();
-    const webhook = { name: 'on call', url: `http://127.0.0.1:${receiver.port}/hook` };
-    webhookId = (await client.post<{ id: string }>('/v1/webhooks', webhook)).id;
+    const url = `http://127.0.0.1:${receiver.port}/hook`;
+    // By default, Umpire's own format gets alerts, and a chat gets incidents.
+    webhookId = (await client.post<{ id: string }>('/v1/webhooks', { name: 'program', url })).id;
+    await client.post('/v1/webhooks', { name: 'chat', url: `${url}/chat`, format: 'slack' });
   });
   afterAll(() => receiver?.close());
 

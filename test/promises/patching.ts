@@ -9,6 +9,7 @@ export const PATCHING: readonly SafetyPromise[] = [
       ['features/patching/locks.spec.ts', '(invariant 55)'],
       ['features/changes/drain-node.spec.ts', 'invariant 55'],
       ['e2e/patching.spec.ts', 'invariant 55'],
+      ['e2e/patch-night.spec.ts', 'invariant 55'],
     ],
     mutations: [
       {
