@@ -86,6 +86,18 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     expect(await app.round(id)).toMatchObject({ state: 'released' });
   });
 
+  it('do not say that the peer is away if it was read just before the node rejoined', async () => {
+    const { id } = await app.grant();
+    const { cluster, printed } = app.hosts;
+    cluster.down.add(1);
+    printed.set(addressOf(2), cluster.viewOf(cluster.node(addressOf(2))));
+    app.reboot();
+    await app.release(id);
+    const waitsFor = codesIn((await app.round(id)).findings);
+    expect(waitsFor).toContain('membership_differs');
+    expect(waitsFor).not.toContain('node_not_back away');
+  });
+
   it('take up a return that a fault has ended as soon as the fault is over', async () => {
     const { id } = await app.grant(1, { reboots: false });
     app.hosts.before('mark-lock.sh', () => void (app.hosts.cluster.arbiterIsDown = true));

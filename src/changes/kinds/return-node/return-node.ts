@@ -23,7 +23,7 @@ import { isHostAway } from '../../rules/jobs/resumption.ts';
 import { moveGuestBack, startGuest } from '../../steps/reboot-lock/guest-steps.ts';
 import { LockWork } from '../../steps/reboot-lock/lock-work.ts';
 import { forecastFor, nameOf, ReadNodes } from '../../steps/reboot-lock/read-nodes.ts';
-import { guestsLeftBehind, whyNotBack, whyNotRebooted } from '../../steps/reboot-lock/rules/evidence.ts';
+import { guestsLeftBehind, nodesIn, whyNotBack, whyNotRebooted } from '../../steps/reboot-lock/rules/evidence.ts';
 
 const options = z.strictObject({
   node: nodeName,
@@ -122,9 +122,10 @@ export class ReturnNode implements JobKind<Options> {
     const { name, nodes } = clusterOf(request.target);
     const { nodeId, nodeName: to, drain } = lock;
     const reading = await this.read.fully(request, nodeId);
+    const unread = nodes.filter(({ id }) => !nodesIn(reading).some((read) => read.id === id));
     // How a connection fails changes several times during a reboot.
     const steadily = (fault: Finding): Finding => {
-      const away = isHostAway(fault) && nodes.find(({ address }) => address === fault.subject);
+      const away = isHostAway(fault) && unread.find(({ address }) => address === fault.subject);
       return away ? error('node_not_back', nameOf(away), { reason: 'away' }) : fault;
     };
     const obstacles = [...whyNotRebooted(reading, lock), ...reading.faults.map(steadily)];
