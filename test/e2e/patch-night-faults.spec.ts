@@ -27,7 +27,7 @@ const LONG = { timeout: 900_000 };
 
 /* Each fault meets three clusters at once, with one lock in each state. All intervals and delays are the defaults. */
 describeWorld('Faults in a patch night', { env }, (world) => {
-  let clusters: LockedCluster[], reboots: Reboots, receiver: WebServer;
+  let clusters: LockedCluster[], reboots: Reboots, receiver: WebServer, begunAt: string;
 
   /** Lets each finish, so that one run shows every state that fails. */
   const inEach = async (work: (cluster: LockedCluster) => Promise<unknown>): Promise<void> => {
@@ -38,10 +38,10 @@ describeWorld('Faults in a patch night', { env }, (world) => {
     if (failures.length > 0) throw new AggregateError(failures);
   };
 
-  /** Of the incidents that the receiver has heard of in this test. */
+  /** The incidents of this test that the receiver has heard of. */
   const reported = async (): Promise<Incident[]> => {
     const { items } = await world().client.get<{ items: Incident[] }>('/v1/incidents?limit=200');
-    return items.filter(({ id }) => receiver.seen.some(({ body }) => body.includes(id)));
+    return items.filter(({ id, since }) => since >= begunAt && receiver.seen.some(({ body }) => body.includes(id)));
   };
   const whenReported = (cause: string, customerId: string | null, meanwhile: () => Promise<unknown>) =>
     vi.waitFor(async () => {
@@ -115,7 +115,7 @@ describeWorld('Faults in a patch night', { env }, (world) => {
   }, LONG.timeout);
   beforeEach(async () => {
     await inEach((cluster) => cluster.bringGuestsHome());
-    receiver.seen.length = 0;
+    begunAt = new Date().toISOString();
   });
   afterAll(async () => {
     for (const cluster of clusters ?? []) cluster[Symbol.dispose]();

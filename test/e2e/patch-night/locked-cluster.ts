@@ -84,7 +84,7 @@ export class LockedCluster implements Disposable {
       this.startTool('--again');
       this.lockId = await vi.waitFor(async () => (await this.#heldLock())?.id ?? expect.fail(this.#said), PATIENCE);
     };
-    await this.#enter(take, async () => void this.#operator.file('go', ''));
+    await this.#enter(take, () => this.#operator.file('go', ''));
     await vi.waitUntil(() => this.state !== 'granted' || existsSync(`${this.#operator.home}/waits`), PATIENCE);
   }
 
@@ -150,7 +150,7 @@ export class LockedCluster implements Disposable {
     return locks.find(({ endedAt }) => endedAt === null);
   }
 
-  async #enter(take: () => Promise<void>, reboot: () => Promise<void>): Promise<void> {
+  async #enter(take: () => Promise<void>, reboot: () => unknown): Promise<void> {
     const obstacles = async (): Promise<string[]> =>
       codesOf((await this.#umpire.rebootLocks.create({ ...this.#request(this.node), dryRun: true })).findings);
     await expect.poll(obstacles, { ...PATIENCE, interval: 3_000 }).toEqual([]);
@@ -163,7 +163,7 @@ export class LockedCluster implements Disposable {
     expect(await bootIdOf(this.node)).not.toBe(bootId);
   }
 
-  async #holdMigration(from: LabHost, cause: () => Promise<void>): Promise<void> {
+  async #holdMigration(from: LabHost, cause: () => unknown): Promise<void> {
     this.#letMigrate = await holdMigrations(from);
     await cause();
     await expect.poll(() => from.readFile(configPathOf('vm:100', from.name)), PATIENCE).toContain('lock: migrate');

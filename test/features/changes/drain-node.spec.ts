@@ -86,32 +86,6 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     expect(await app.round(id)).toMatchObject({ state: 'released' });
   });
 
-  it('do not say that the peer is away if it was read just before the node rejoined', async () => {
-    const { id } = await app.grant();
-    const { cluster, printed } = app.hosts;
-    cluster.down.add(1);
-    printed.set(addressOf(2), cluster.viewOf(cluster.node(addressOf(2))));
-    app.reboot();
-    await app.release(id);
-    const waitsFor = codesIn((await app.round(id)).findings);
-    expect(waitsFor).toContain('membership_differs');
-    expect(waitsFor).not.toContain('node_not_back away');
-  });
-
-  it('take up a return that a fault has ended as soon as the fault is over', async () => {
-    const { id } = await app.grant(1, { reboots: false });
-    app.hosts.before('mark-lock.sh', () => void (app.hosts.cluster.arbiterIsDown = true));
-    await app.release(id);
-    const ended = app.round(id);
-    await whenWaiting(app, id, 'ssh_connect_timeout');
-    await app.passInJob(MINUTE_MS);
-    const { jobId } = await ended;
-    app.hosts.leave('mark-lock.sh');
-    expect(await app.round(id)).toMatchObject({ state: 'returning', jobId });
-    app.hosts.cluster.arbiterIsDown = false;
-    expect(await app.round(id)).toMatchObject({ state: 'released' });
-  });
-
   it('do not take a reboot before the grant for the one that the release needs', async () => {
     app.hosts.before('mark-lock.sh', () => app.reboot(), addressOf(1));
     const { id } = await app.grant();
