@@ -18,8 +18,22 @@ export const commandOf = (line = 'true'): string[] => [
 export const UNTIL_GO = 'echo working; until [ -e go ] || [ ! -e ran ]; do sleep 0.1; done';
 
 export class Operator extends User {
+  readonly #started: Running[] = [];
+
   constructor({ url }: TestApp, env: Record<string, string> = {}, command?: readonly string[]) {
     super({ UMPIRE_URL: url, UMPIRE_TOKEN: ADMIN_TOKEN, ...env }, command);
+  }
+
+  override start(...args: string[]): Running {
+    const running = super.start(...args);
+    this.#started.push(running);
+    return running;
+  }
+
+  /** After a failed test, the command would wait an hour for Umpire. */
+  override [Symbol.dispose](): void {
+    for (const { process } of this.#started) process.kill('SIGKILL');
+    super[Symbol.dispose]();
   }
 
   /** The cluster and the node of each run of the command. */
