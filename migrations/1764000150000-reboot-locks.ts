@@ -32,6 +32,7 @@ const LOCKS = new Table({
     { ...uniqueIndexOn('held_cluster_id'), name: 'reboot_locks_held' },
     indexOn('created_at'),
     indexOn('ended_at'),
+    { ...indexOn('state', 'id'), name: 'reboot_locks_by_state', where: `state <> ''` },
   ],
 });
 

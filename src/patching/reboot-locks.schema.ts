@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { dryRun } from '../changes/engine/records/job-requests.schema.ts';
 import { nodeName } from '../inventory/clusters/clusters.schema.ts';
-import { LOCK_STATES, type RebootLock } from '../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { RebootLock } from '../inventory/reboot-locks/reboot-lock.entity.ts';
+import { LOCK_STATES } from '../inventory/reboot-locks/rules/known-lock.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { LONGEST_LOCK_MS } from '../inventory/reboot-locks/rules/states.ts';
 import { MINUTE_MS } from '../kernel/time.ts';

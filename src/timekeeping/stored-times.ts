@@ -76,7 +76,12 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   jump_hosts: { created_at: RECORD },
   arbiters: { created_at: RECORD },
   clusters: { created_at: RECORD, updated_at: past("state = 'registered'") },
-  reboot_locks: { created_at: RECORD, granted_at: RECORD, due_at: limited(LONGEST_LOCK_MS), ended_at: RECORD },
+  reboot_locks: {
+    created_at: RECORD,
+    granted_at: RECORD,
+    due_at: limited(LONGEST_LOCK_MS, 'ended_at IS NULL'),
+    ended_at: RECORD,
+  },
   maintenance_windows: { created_at: RECORD, from_at: GIVEN, to_at: GIVEN },
   invitation_lines: {
     expires_at: [limited(INVITATION_MS, 'host_limit IS NULL'), limited(MAX_INVITATION_MS, 'host_limit IS NOT NULL')],

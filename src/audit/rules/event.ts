@@ -1,6 +1,7 @@
 import { ARBITER_EVENTS } from './arbiter-event.ts';
 import { CERTIFICATE_EVENTS } from './certificate-event.ts';
 import { events, type EventOf } from './event-of.ts';
+import { LOCK_EVENTS } from './lock-event.ts';
 import { REPORT_EVENTS } from './report-event.ts';
 import { ROTATION_EVENTS } from './rotation-event.ts';
 import { TUNNEL_EVENTS } from './tunnel-event.ts';
@@ -172,14 +173,7 @@ const EVENTS = [
     Maintenance & { from: string; to: string; stopsCluster?: boolean; allowsRenewals?: boolean }
   >(),
   events('maintenance.ended', 'maintenance.cancelled').with<Maintenance>(),
-  events(
-    'reboot-lock.draining',
-    'reboot-lock.granted',
-    'reboot-lock.returning',
-    'reboot-lock.released',
-    'reboot-lock.failed',
-    'reboot-lock.broken',
-  ).with<{ lockId: string; clusterId: string; node: string; owner: string | null }>(),
+  LOCK_EVENTS,
   events('freeze.set', 'freeze.released').with<{ reason: string }>(),
   events('backup.requested').with<Record<string, never>>(),
   events('restore.noticed').with<{ restoreId: string; cause: string }>(),

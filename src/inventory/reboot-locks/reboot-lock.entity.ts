@@ -1,25 +1,8 @@
 import type { Party } from '../../access/approvals/approval.entity.ts';
 import type { Finding } from '../../kernel/finding.ts';
+import { optional } from '../../platform/database/index-choice.ts';
 import { count, flag, id, instant, json, table, text, word, type Row } from '../../platform/database/table.ts';
-
-export const LOCK_STATES = ['draining', 'granted', 'returning', 'released', 'failed'] as const;
-export type LockState = (typeof LOCK_STATES)[number];
-
-export interface DrainedGuest {
-  readonly id: number;
-  readonly type: 'vm' | 'ct';
-  readonly isUnderHa: boolean;
-}
-
-/** What the return has to reverse. It is stored before the first change. */
-export interface Drain {
-  readonly bootId: string;
-  /** Whether Umpire switches HA's maintenance mode on. */
-  readonly usesHa: boolean;
-  /** The guests that Umpire moves itself, because HA does not. */
-  readonly moved: readonly DrainedGuest[];
-  readonly stopped: readonly DrainedGuest[];
-}
+import type { Drain, LockState } from './rules/known-lock.ts';
 
 /** The right to upgrade and reboot one node of a cluster (invariant 55). It outlives its cluster, as history. */
 export const RebootLock = table('reboot_locks', {
@@ -53,5 +36,5 @@ export const RebootLock = table('reboot_locks', {
   /** From then on it is overdue, which is an incident and permits nothing. */
   dueAt: instant(),
   endedAt: instant().nullable().indexed(),
-});
+}).index(['state', 'id'], { name: 'reboot_locks_by_state', where: optional('state') });
 export type RebootLock = Row<typeof RebootLock>;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull, Raw } from 'typeorm';
+import { Raw } from 'typeorm';
 import type { ListFilter } from '../../kernel/list-filter.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
@@ -9,7 +9,6 @@ import { inPeriod, listPage, notEndedBy, type List } from '../../platform/databa
 import { definedOnly, findPageByTime, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { entityRows, insertRows, replaceRow, rowWhere } from '../../platform/database/rows.ts';
 import { RebootLock } from './reboot-lock.entity.ts';
-import { isHeld } from './rules/states.ts';
 
 const LOCKS: List<RebootLock> = { table: RebootLock, begin: 'createdAt', end: 'endedAt', common: ['released'] };
 
@@ -32,9 +31,7 @@ export class RebootLocksStore {
   }
 
   page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<RebootLock>> {
-    // Without this, each state that is held would be searched for in the whole history.
-    const own = filter.state !== undefined && isHeld(filter.state) ? { narrow: { endedAt: IsNull() } } : {};
-    return listPage(session, LOCKS, scope, filter, request, own);
+    return listPage(session, LOCKS, scope, filter, request);
   }
 
   /** For the history: the latest to begin come first. */

@@ -43,8 +43,7 @@ export const DRAIN = {
   },
   guest_cannot_move: {
     message: (guest: string, { detail }: Obstacles) => `${guest} cannot move while it runs. ${detail}`,
-    remedy:
-      'Remove the obstacle, or allow Umpire to stop this guest and start it again: add its id to `--may-stop`, or in the API to `mayStop`.',
+    remedy: 'Remove the obstacle, or allow Umpire to stop this guest and start it again: add its id to `--may-stop`.',
     see,
   },
   guest_will_stop: {
@@ -108,7 +107,7 @@ export const DRAIN = {
       'same-boot': (node) => `${node} has not rebooted since the lock was granted.`,
     }),
     remedy:
-      'Wait for the node, or look at its console. If it needs no reboot after all, run `umpire locks release CLUSTER --no-reboot`, or ask for the release with `rebooted: false`.',
+      'Wait for the node, or look at its console. If it needs no reboot after all, release its lock with `umpire locks release --no-reboot`.',
     see,
   },
   guest_not_returned: {

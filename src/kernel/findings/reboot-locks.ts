@@ -7,7 +7,7 @@ export const REBOOT_LOCKS = {
     message: (_subject: string, { node, owner }: { lockId: string; node: string; owner: string | null }) =>
       `${node} is being patched${owner === null ? '' : ` by ${owner}`}, and has the reboot lock.`,
     remedy:
-      'Wait until the lock is released. If its owner has given up, check that the node is back, and run `umpire locks break CLUSTER`.',
+      'Wait until the lock is released. If its owner has given up, check that the node is back, and break the lock with `umpire locks break`.',
     see,
   },
   lock_at_qnetd: {
@@ -17,7 +17,7 @@ export const REBOOT_LOCKS = {
   },
   lock_missing: {
     message: () => 'Only a reboot lock starts this job.',
-    remedy: 'Take the lock with `umpire patch`, or with `POST /v1/reboot-locks`.',
+    remedy: 'Take the lock, as `umpire patch` does.',
     see,
   },
   lock_of_another: {
@@ -38,9 +38,9 @@ export const REBOOT_LOCKS = {
   },
   lock_broken: {
     message: (node: string) =>
-      `The lock was broken, so Umpire brings no guest back to ${node}, and does not end its maintenance mode.`,
+      `The lock was broken, so Umpire brings no guest back to ${node}. If that is in HA’s maintenance mode, end it when the node is back: ha-manager crm-command node-maintenance disable ${node}`,
     remedy:
-      'When the node is back, run `ha-manager crm-command node-maintenance disable NODE` on it if it is in maintenance mode. Move back or start the guests in the lock’s `moved` and `stopped`.',
+      'End the maintenance mode. Then move back the guests that the lock has moved, and start those that it has stopped.',
     see,
   },
 } satisfies Declarations;

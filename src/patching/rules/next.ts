@@ -1,12 +1,16 @@
-import type { Job } from '../../changes/engine/records/job.entity.ts';
 import { isHostAway } from '../../changes/rules/jobs/resumption.ts';
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 
 interface Circumstances {
   /** The latest job of the lock. */
-  readonly job: Pick<Job, 'kind' | 'state' | 'endedAt' | 'finding'> | null;
+  readonly job: {
+    readonly kind: string;
+    readonly state: string;
+    readonly endedAt: Instant | null;
+    readonly finding: Finding | null;
+  } | null;
   readonly isPeerDown: boolean;
   /** When a job for the lock was last planned. */
   readonly plannedAt: Instant | undefined;
@@ -24,7 +28,7 @@ const isFault = (finding: Finding | null): boolean =>
 
 /** What Umpire does next for a lock that is held. No time ends one (invariant 55). */
 export const nextFor = (
-  { state, drain, dueAt }: Pick<RebootLock, 'state' | 'drain' | 'dueAt'>,
+  { state, drain, dueAt }: Pick<KnownLock, 'state' | 'drain' | 'dueAt'>,
   { job, isPeerDown, plannedAt }: Circumstances,
   now: Instant,
 ): 'wait' | 'wait-for-person' | 'undo' | 'end-maintenance' | 'return' => {

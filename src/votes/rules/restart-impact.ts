@@ -1,4 +1,4 @@
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import { lockHeld } from '../../inventory/reboot-locks/rules/owner.ts';
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
 import { evidenceIn } from './evidence.ts';
@@ -45,7 +45,7 @@ export const whileOk = (name: string): RestartImpact => ({
 });
 
 /** Its node may go at any moment, however well the cluster looks now (invariant 55). */
-export const whileLocked = (lock: RebootLock): RestartImpact => ({ impact: 'would-lose', reason: lockHeld(lock) });
+export const whileLocked = (lock: KnownLock): RestartImpact => ({ impact: 'would-lose', reason: lockHeld(lock) });
 
 const impactIn = (views: ClusterViews): RestartImpact => {
   const evidence = evidenceIn(views);

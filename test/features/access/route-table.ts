@@ -1,4 +1,5 @@
 import { JOB_ROUTES } from './job-routes.ts';
+import { LOCK_ROUTES } from './lock-routes.ts';
 import { RECORD_ROUTES } from './record-routes.ts';
 import { RESTRICTION_ROUTES } from './restriction-routes.ts';
 import { admin, open, operate, read, report, type Row } from './route-row.ts';
@@ -225,6 +226,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   }),
 
   ...JOB_ROUTES,
+  ...LOCK_ROUTES,
 
   'get /v1/renewals': read('/v1/renewals'),
   'get /v1/renewals/weeks': read('/v1/renewals/weeks'),
@@ -256,19 +258,6 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'get /v1/maintenance-windows/{id}': read(({ windowId }) => `/v1/maintenance-windows/${windowId}`),
   'delete /v1/maintenance-windows/{id}': operate(({ windowId }) => `/v1/maintenance-windows/${windowId}`, {
     own: 204,
-  }),
-
-  'post /v1/reboot-locks': operate('/v1/reboot-locks', {
-    body: ({ clusterId }) => ({ clusterId, node: '1', dryRun: true }),
-    naming: (_, { clusterId }) => [{ clusterId, node: '1', dryRun: true }],
-  }),
-  'get /v1/reboot-locks': read('/v1/reboot-locks'),
-  'get /v1/reboot-locks/{id}': read(({ lockId }) => `/v1/reboot-locks/${lockId}`),
-  // Another token of the provider has taken it.
-  'post /v1/reboot-locks/{id}/release': operate(({ lockId }) => `/v1/reboot-locks/${lockId}/release`, { own: 409 }),
-  'post /v1/reboot-locks/{id}/break': operate(({ lockId }) => `/v1/reboot-locks/${lockId}/break`, {
-    own: 403,
-    msp: 200,
   }),
 
   // The tunnel server is off.

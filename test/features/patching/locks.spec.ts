@@ -5,7 +5,7 @@ import { DAY_MS, HOUR_MS, iso, MINUTE_MS, plus } from '../../../src/kernel/time.
 import { forEachTest } from '../../runner/set-up.ts';
 import { startApp, type Agent } from '../app.ts';
 import { created, dryRun } from '../changes/jobs-app.ts';
-import { startLockApp, type LockApp } from '../changes/lock-app.ts';
+import { SHARED, startLockApp, type LockApp } from '../changes/lock-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { shown } from '../records/requests.ts';
 import { putInstanceState, putState } from '../vote-rows.ts';
@@ -59,6 +59,7 @@ onEachDatabase('the one reboot lock of a cluster (invariant 55)', (start) => {
     for (const [agent, body] of [[colleague, mine] as const, [app.admin, {}] as const])
       expect((await agent.post(`${PATH}/${lock.id}/release`).send(body)).body.code).toBe('lock_of_another');
     expect(await app.lock(lock.id)).toMatchObject({ state: 'granted' });
+    await app.finish(lock);
   });
 
   it('passes to the next node only after its release, which can be repeated', async () => {
@@ -102,6 +103,8 @@ describe('a reboot lock', () => {
     expect(await refusalFor({ kind: 'prepare-arbiter', arbiterId })).toBe('lock_at_qnetd');
     expect(codesOf(await dryRun(app, { kind: 'start-device', clusterId }))).not.toContain('lock_held');
     await app.finish(lock);
+    expect(await refusalFor({ kind: 'drain-node', clusterId, options: { node: '1' } })).toBe('lock_missing');
+    expect(await dryRun(app, { kind: 'rotate', arbiterId })).toMatchObject({ allowed: true });
     expect(await app.ended(await app.rotate())).toMatchObject({ state: 'done' });
   });
 
@@ -165,6 +168,7 @@ describe('a reboot lock', () => {
     await app.round(id);
     const lock = await app.round(id);
     expect([lock.state, lock.grantedAt, codesOf(lock)]).toEqual(['failed', null, ['lock_withdrawn']]);
+    await app.grant(1);
   });
 
   it('can be broken by a person, on record, but the provider’s not by a customer', async () => {
@@ -177,6 +181,16 @@ describe('a reboot lock', () => {
     expect((await colleague.agent.post(`${PATH}/${id}/break`).expect(200)).body).toEqual(lock);
     const { items } = await shown(app.admin, '/v1/audit/events?kind=reboot-lock.broken');
     expect(items).toMatchObject([{ actor: { tokenId: colleague.id }, data: { lockId: id } }]);
+    await app.grant(2);
+  });
+
+  it('leaves the maintenance mode to the person who breaks it, and says how to end that', async () => {
+    using proxmox = await app.becomeProxmox();
+    proxmox.site.guest(100, SHARED);
+    const { id } = await app.grant(1);
+    const { findings } = (await app.admin.post(`${PATH}/${id}/break`).expect(200)).body;
+    expect(await refusalOf(ask(app, 2))).toContain('host_in_maintenance');
+    proxmox.run(/ha-manager .*/.exec(findings[0].message)?.[0] ?? '');
     await app.grant(2);
   });
 

@@ -134,7 +134,7 @@ export class RequestJob {
       const { name } = draft.target.cluster ?? draft.target.arbiter;
       if (asked.confirmed && isAllowed(plan)) requireConfirmedOutline(outlineOf(plan), asked.confirmed, name);
       if (asked.dryRun || !isAllowed(plan)) return refusedFor(asked, plan);
-      if (approved !== null && planDigest(asked, plan) !== approved) throw planChanged();
+      if (approved !== null && planDigest(asked, plan) !== approved) throw conflict('plan_changed');
       const { job, steps } = this.rowsOf(draft, { plan, plannedAt, askedBy: caller.actor });
       // If the plan found other nodes than the recorded ones, its connections lead to the wrong hosts.
       handedOn = plan.nodes === undefined;
@@ -225,8 +225,6 @@ export class RequestJob {
     return { job, steps };
   }
 }
-
-const planChanged = () => conflict('plan_changed');
 
 /** A dry run returns a refused plan like any other; otherwise a refused plan is an error. */
 const refusedFor = (asked: NewJob, plan: Plan): DryRun => {

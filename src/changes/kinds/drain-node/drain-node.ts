@@ -11,7 +11,7 @@ import type { GuestDeparture } from '../../../guests/rules/prediction/migration.
 import { nodeName } from '../../../inventory/clusters/clusters.schema.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
-import type { DrainedGuest } from '../../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { DrainedGuest } from '../../../inventory/reboot-locks/rules/known-lock.ts';
 import { RebootLocksStore } from '../../../inventory/reboot-locks/reboot-locks.store.ts';
 import { lockHeld } from '../../../inventory/reboot-locks/rules/owner.ts';
 import { error, hasError, info, type Finding } from '../../../kernel/finding.ts';

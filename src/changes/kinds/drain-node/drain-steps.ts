@@ -1,6 +1,6 @@
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
-import type { Drain } from '../../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { Drain } from '../../../inventory/reboot-locks/rules/known-lock.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { hostStep, jobStep, StepFailure, type HostStepWork, type StepWork } from '../../engine/step.ts';
 import { LockWork } from '../../steps/reboot-lock/lock-work.ts';

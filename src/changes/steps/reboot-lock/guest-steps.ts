@@ -1,5 +1,5 @@
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import type { DrainedGuest } from '../../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { DrainedGuest } from '../../../inventory/reboot-locks/rules/known-lock.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { hostStep, passedOn, StepFailure, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { LockWork, type SoundReading, type Work } from './lock-work.ts';

@@ -1,9 +1,9 @@
 import type { Caller } from '../../../kernel/caller.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
-import type { RebootLock } from '../reboot-lock.entity.ts';
+import type { KnownLock } from './known-lock.ts';
 
-export const isOwner = (lock: RebootLock, { tokenId }: Pick<Caller, 'tokenId'>, owner: string | null): boolean =>
+export const isOwner = (lock: KnownLock, { tokenId }: Pick<Caller, 'tokenId'>, owner: string | null): boolean =>
   lock.askedBy.actor.tokenId === tokenId && lock.owner === owner;
 
-export const lockHeld = ({ id, nodeName, owner }: RebootLock): Finding =>
+export const lockHeld = ({ id, nodeName, owner }: KnownLock): Finding =>
   error('lock_held', nodeName, { lockId: id, node: nodeName, owner });

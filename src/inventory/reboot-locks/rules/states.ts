@@ -1,9 +1,9 @@
 import { warning } from '../../../kernel/finding.ts';
 import { DAY_MS, type Instant } from '../../../kernel/time.ts';
-import type { LockState, RebootLock } from '../reboot-lock.entity.ts';
+import type { KnownLock, LockState } from './known-lock.ts';
 
 export type LockChange = Partial<
-  Pick<RebootLock, 'state' | 'reboots' | 'jobId' | 'drain' | 'failure' | 'findings' | 'isBroken'>
+  Pick<KnownLock, 'state' | 'drain' | 'failure' | 'findings' | 'isBroken'> & { reboots: boolean; jobId: string }
 >;
 
 /** The latest that a lock can be due. */
@@ -12,15 +12,19 @@ export const LONGEST_LOCK_MS = DAY_MS;
 export const isHeld = (state: string): boolean => state !== 'released' && state !== 'failed';
 
 /** How a lock ends once its node is back. */
-export const lastStateOf = ({ grantedAt }: RebootLock): LockState => (grantedAt === null ? 'failed' : 'released');
+export const lastStateOf = ({ grantedAt }: KnownLock): LockState => (grantedAt === null ? 'failed' : 'released');
 
-export const broken = (lock: RebootLock): LockChange => ({
+export const broken = (lock: KnownLock): LockChange => ({
   state: lastStateOf(lock),
   isBroken: true,
   findings: [warning('lock_broken', lock.nodeName)],
 });
 
-export const afterChange = (before: RebootLock, change: LockChange, now: Instant): RebootLock => {
+export const afterChange = <Lock extends KnownLock & { readonly version: number }>(
+  before: Lock,
+  change: LockChange,
+  now: Instant,
+): Lock => {
   const { state = before.state } = change;
   return {
     ...before,
@@ -32,4 +36,4 @@ export const afterChange = (before: RebootLock, change: LockChange, now: Instant
   };
 };
 
-export const eventOf = ({ state, isBroken }: RebootLock) => `reboot-lock.${isBroken ? 'broken' : state}` as const;
+export const eventOf = ({ state, isBroken }: KnownLock) => `reboot-lock.${isBroken ? 'broken' : state}` as const;
