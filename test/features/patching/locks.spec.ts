@@ -21,7 +21,7 @@ const refusalOf = async (request: ReturnType<typeof ask>): Promise<string[]> =>
   });
 
 /** Keeps the next run of a script waiting. @returns what lets it go on */
-const holdAt = async ({ hosts }: LockApp, script: string, begin: () => Promise<unknown>): Promise<() => void> => {
+const holdAt = async ({ hosts }: LockApp, script: string, begin: () => unknown): Promise<() => void> => {
   const [begun, mayGoOn] = [Promise.withResolvers<void>(), Promise.withResolvers<undefined>()];
   hosts.before(script, () => {
     hosts.leave(script);
@@ -110,7 +110,7 @@ describe('a reboot lock', () => {
 
   it('also keeps a job away that was planned before it (invariant 55)', async () => {
     let asked: Promise<{ body: { code: string } }> | undefined;
-    const goOn = await holdAt(app, 'gather-node.sh', async () => {
+    const goOn = await holdAt(app, 'gather-node.sh', () => {
       asked = app.admin
         .post('/v1/jobs')
         .send({ kind: 'rotate', clusterId: app.clusterId })
