@@ -20,7 +20,7 @@ import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import { VotesStore } from '../votes/store/votes.store.ts';
-import { nextFor } from './rules/next.ts';
+import { asAwaited, nextFor } from './rules/next.ts';
 
 /** A plan waits 25 s for a node that is down. */
 const AT_ONCE = 16;
@@ -82,7 +82,8 @@ export class ContinueLocks {
       await store(job, steps, (tx) => this.changeLock.run(tx, THE_SERVICE, lock, { jobId: job.id, findings: [] }));
     } catch (thrown) {
       if (!(thrown instanceof Refusal)) throw thrown;
-      await this.show(lock, thrown.findings.length > 0 ? thrown.findings : [thrown.asFinding(lock.nodeName)]);
+      const reasons = thrown.findings.length > 0 ? thrown.findings : [thrown.asFinding(lock.nodeName)];
+      await this.show(lock, asAwaited(reasons, lock, this.clock.now()));
     }
   }
 

@@ -66,8 +66,12 @@ onEachDatabase('the one reboot lock of a cluster (invariant 55)', (start) => {
     const lock = await app.grant(1);
     await app.release(lock.id);
     await app.release(lock.id);
-    expect(await app.round(lock.id)).toMatchObject({ state: 'returning' });
+    const waitingAs = (severity: string) => ({ state: 'returning', findings: [{ code: 'node_not_back', severity }] });
+    expect(await app.round(lock.id)).toMatchObject(waitingAs('info'));
+    app.clock.advance(HOUR_MS);
+    expect(await app.round(lock.id)).toMatchObject(waitingAs('error'));
     expect(await refusalOf(ask(app, 2))).toEqual(['lock_held']);
+    app.clock.advance(MINUTE_MS);
     await app.finish(lock);
     await app.release(lock.id);
     expect(await app.grant(2)).toMatchObject({ nodeName: app.names[1] });
