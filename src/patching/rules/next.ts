@@ -1,12 +1,16 @@
-import type { Job } from '../../changes/engine/records/job.entity.ts';
 import { isHostAway } from '../../changes/rules/jobs/resumption.ts';
-import type { RebootLock } from '../../inventory/reboot-locks/reboot-lock.entity.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 
 interface Circumstances {
   /** The latest job of the lock. */
-  readonly job: Pick<Job, 'kind' | 'state' | 'endedAt' | 'finding'> | null;
+  readonly job: {
+    readonly kind: string;
+    readonly state: string;
+    readonly endedAt: Instant | null;
+    readonly finding: Finding | null;
+  } | null;
   readonly isPeerDown: boolean;
   /** When a job for the lock was last planned. */
   readonly plannedAt: Instant | undefined;
@@ -24,7 +28,7 @@ const isFault = (finding: Finding | null): boolean =>
 
 /** What Umpire does next for a lock that is held. No time ends one (invariant 55). */
 export const nextFor = (
-  { state, drain, dueAt }: Pick<RebootLock, 'state' | 'drain' | 'dueAt'>,
+  { state, drain, dueAt }: Pick<KnownLock, 'state' | 'drain' | 'dueAt'>,
   { job, isPeerDown, plannedAt }: Circumstances,
   now: Instant,
 ): 'wait' | 'wait-for-person' | 'undo' | 'end-maintenance' | 'return' => {
@@ -39,3 +43,7 @@ export const nextFor = (
   const hasFailed = job?.kind === 'return-node' && job.state !== 'done' && !isFault(job.finding);
   return hasFailed && now - (job.endedAt ?? now) < AFTER_FAILURE_MS ? 'wait-for-person' : 'return';
 };
+
+/** That a node is still on its way back is no error until its lock is due. */
+export const asAwaited = (reasons: readonly Finding[], { dueAt }: Pick<KnownLock, 'dueAt'>, now: Instant): Finding[] =>
+  reasons.map((one) => (one.code === 'node_not_back' && now < dueAt ? { ...one, severity: 'info' } : one));
