@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { JobsModule } from '../changes/jobs.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
+import { PermitsModule } from '../inventory/permits/permits.module.ts';
 import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { ContinueLocks } from './continue-locks.ts';
@@ -10,7 +11,7 @@ import { RebootLocksController } from './reboot-locks.controller.ts';
 import { TakeLock } from './take-lock.ts';
 
 @Module({
-  imports: [ClustersModule, MaintenanceModule, RebootLocksModule, VotesModule, JobsModule],
+  imports: [ClustersModule, MaintenanceModule, PermitsModule, RebootLocksModule, VotesModule, JobsModule],
   controllers: [RebootLocksController],
   providers: [TakeLock, EndLock, ContinueLocks],
 })

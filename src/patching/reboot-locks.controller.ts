@@ -60,9 +60,13 @@ export class RebootLocksController {
   }
 
   @Get(':id')
-  @Operation('rebootLocks.get', 'Get a reboot lock', 'No host is contacted.')
+  @Operation(
+    'rebootLocks.get',
+    'Get a reboot lock',
+    'Follow it until it is `granted`, and later `released`. No host is contacted.',
+  )
   @Requires('read')
-  @Answers(200, 'The lock.', lockSchema)
+  @Answers(200, 'The lock, with what it waits for.', lockSchema)
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     return presentLock(await this.locks.require(this.database.read, scope, id));
   }

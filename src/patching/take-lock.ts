@@ -6,6 +6,7 @@ import { isAllowed, refusal, type Plan } from '../changes/rules/jobs/plan.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { namedNode } from '../inventory/clusters/rules/named-node.ts';
 import { MaintenanceStore } from '../inventory/maintenance/maintenance.store.ts';
+import { CheckPermits } from '../inventory/permits/check-permits.ts';
 import { ChangeLock } from '../inventory/reboot-locks/change-lock.ts';
 import type { RebootLock } from '../inventory/reboot-locks/reboot-lock.entity.ts';
 import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
@@ -39,6 +40,7 @@ export class TakeLock {
     private readonly locks: RebootLocksStore,
     private readonly changeLock: ChangeLock,
     private readonly requestJob: RequestJob,
+    private readonly permits: CheckPermits,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -67,8 +69,9 @@ export class TakeLock {
   }
 
   private async take(caller: Caller, cluster: ClusterWithNodes, lock: RebootLock): Promise<RebootLock> {
-    if ((await this.arbiterMaintenance(cluster, lock)).length > 0)
-      throw refused((await this.planOf(caller, cluster, lock)).findings);
+    // The job's own plan knows nothing of these reasons.
+    if (cluster.restriction !== null || (await this.arbiterMaintenance(cluster, lock)).length > 0)
+      await this.requireAllowed(caller, cluster, lock);
     const { job, steps, store } = await this.requestJob.withoutStoring(
       { ...caller, newResourceId: lock.jobId },
       drainOf(lock),
@@ -81,16 +84,29 @@ export class TakeLock {
   private async repeat(caller: Caller, cluster: ClusterWithNodes, wanted: RebootLock, held: RebootLock) {
     if (!isOwner(held, caller, wanted.owner) || held.nodeId !== wanted.nodeId) throw refused([lockHeld(held)]);
     if (held.state !== 'granted') return held;
-    const plan = await this.planOf(caller, cluster, held);
-    if (!isAllowed(plan)) throw refused(plan.findings);
+    await this.requireAllowed(caller, cluster, held);
     return this.locks.require(this.database.read, caller.scope, held.id);
+  }
+
+  private async requireAllowed(caller: Caller, cluster: ClusterWithNodes, lock: RebootLock): Promise<void> {
+    const plan = await this.planOf(caller, cluster, lock);
+    if (!isAllowed(plan)) throw refused(plan.findings);
   }
 
   private async planOf(caller: Caller, cluster: ClusterWithNodes, lock: RebootLock): Promise<Plan> {
     const planned = await this.requestJob.run({ ...caller, newResourceId: null }, { ...drainOf(lock), dryRun: true });
     if (planned.kind !== 'plan') throw new Error('a dry run starts no job');
-    const { plan } = planned;
+    const plan = await this.withWindowUntilDue(planned.plan, cluster, lock);
     return { ...plan, findings: [...(await this.arbiterMaintenance(cluster, lock)), ...plan.findings] };
+  }
+
+  /** On restricted nodes, the return needs an access window too, and so does ending the maintenance mode if the peer fails. */
+  private async withWindowUntilDue(plan: Plan, cluster: ClusterWithNodes, lock: RebootLock): Promise<Plan> {
+    if (plan.windowMinutes === undefined) return plan;
+    const windowMinutes = Math.max(plan.windowMinutes, (lock.dueAt - lock.createdAt) / MINUTE_MS);
+    const missing = await this.permits.windows([cluster], windowMinutes);
+    const others = plan.findings.filter(({ code }) => !missing.some((one) => one.code === code));
+    return { ...plan, windowMinutes, findings: [...others, ...missing] };
   }
 
   private async arbiterMaintenance({ name, arbiterId }: ClusterWithNodes, { dueAt }: RebootLock): Promise<Finding[]> {

@@ -415,6 +415,8 @@ describe('The jobs of a reboot lock on restricted nodes', () => {
     pve.site.move(100, app.names[0] ?? '');
     expect(await refusalBy(app)).toEqual([expect.stringMatching(/^window_needed/)]);
     await app.openWindow(60);
+    // It would close before the lock is due.
+    expect(await refusalBy(app, { minutes: 120 })).toEqual([expect.stringMatching(/^window_/)]);
     await app.finish(await app.grant());
     expect(app.refusals()).toEqual([]);
   });

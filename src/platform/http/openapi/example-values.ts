@@ -116,6 +116,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   ...same(['delete the cluster hansen-pve (019ab2c0-…)'], 'CustomerRemovalPlan.outline'),
   ...same('token', 'CustomerRemovalPlan.noun'),
   ...same('patch night', 'RebootLock.owner'),
+  ...same('pve-1', 'RebootLock.nodeName'),
   ...same([], 'RebootLock.moved', 'RebootLock.stopped'),
   ...same([], 'CustomerRemoval.leftOnHosts', 'CustomerRemoval.approvals', 'CustomerRemoval.findings'),
   ...same(['wave 1 with hansen-pve (3f9a6c01d2b84e57)'], 'Waves.outline'),
