@@ -11,6 +11,7 @@ import { notFound } from '../kernel/refusal.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { Database } from '../platform/database/database.ts';
 import { AnnouncedStore } from '../reports/fleet/announced.store.ts';
 import { cursorAt, placeIn, presentVoteSummary, type ClusterQuery } from './cluster-list.schema.ts';
@@ -59,7 +60,9 @@ export class ListClusters {
     const all = { sort: 'trouble', after: null, limit: Number.MAX_SAFE_INTEGER, now } as const;
     const places = await this.list.places(session, scope, { state: 'not-ok' }, all);
     const keys = [];
+    const yielder = new EventLoopYielder();
     for (const ids of chunksOf(places.map(({ id }) => id))) {
+      await yielder.yieldIfDue();
       const votes = await this.list.votesOf(session, ids);
       const clusters = await this.clusters.findAll(session, scope, ids);
       const assessments = await this.assess.clusters(

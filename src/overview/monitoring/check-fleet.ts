@@ -8,6 +8,7 @@ import { chunksOf } from '../../kernel/chunks.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
+import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { Database } from '../../platform/database/database.ts';
 import { AnnouncedStore } from '../../reports/fleet/announced.store.ts';
 import { OpenIncidents } from '../../reports/fleet/open-incidents.ts';
@@ -39,7 +40,11 @@ export class CheckFleet {
     const total = state ? await this.list.count(session, scope, onboarded, now) : listed.length;
     const announced = await this.announced.clusters(session, scope, now);
     const items = [];
-    for (const some of chunksOf(listed)) items.push(...(await this.checksOf(scope, some, announced, now)));
+    const yielder = new EventLoopYielder();
+    for (const some of chunksOf(listed)) {
+      await yielder.yieldIfDue();
+      items.push(...(await this.checksOf(scope, some, announced, now)));
+    }
     return { ...checkOfFleet(items, total, await this.otherTrouble(scope, query, items, now)), total, items };
   }
 
