@@ -48,7 +48,7 @@ const IN_SUITES = Object.entries({
   '../features/changes/drain-node.spec.ts': `node_not_ready replication_failing guest_needs_node node_not_drained guest_not_running
     guest_command_failed ha_request_failed waited_in_vain node_not_back guest_not_returned lock_unknown lock_mark_missing lock_taken_back`,
   '../features/patching/locks.spec.ts': `lock_held lock_at_qnetd lock_missing lock_of_another arbiter_maintenance_near lock_withdrawn
-    lock_broken`,
+    lock_broken lock_unsafe`,
   'patching.spec.ts': 'node_busy guest_cannot_move',
   'ha.spec.ts': 'guests_frozen ha_disarmed',
   'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',

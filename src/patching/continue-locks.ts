@@ -20,7 +20,8 @@ import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import { VotesStore } from '../votes/store/votes.store.ts';
-import { asAwaited, nextFor } from './rules/next.ts';
+import { isPeerDown, whileGranted, whileReturning, type Peers } from './rules/findings.ts';
+import { nextFor } from './rules/next.ts';
 
 /** A plan waits 25 s for a node that is down. */
 const AT_ONCE = 16;
@@ -58,48 +59,49 @@ export class ContinueLocks {
     void this.repeat.wake();
   }
 
-  private async run(lock: RebootLock): Promise<void> {
+  private async run(stored: RebootLock): Promise<void> {
     const session = this.database.read;
-    const cluster = await this.clusters.find(session, EVERYTHING, lock.clusterId);
-    if (!cluster) return this.change(lock, broken(lock));
-    const job = await this.jobs.find(session, EVERYTHING, lock.jobId);
+    const cluster = await this.clusters.find(session, EVERYTHING, stored.clusterId);
+    if (!cluster) return void (await this.change(stored, broken(stored)));
+    const job = await this.jobs.find(session, EVERYTHING, stored.jobId);
     const now = this.clock.now();
-    const isPeerDown = await this.isPeerDown(cluster, lock);
-    const next = nextFor(lock, { job, isPeerDown, plannedAt: this.plannedAt.get(lock.id) }, now);
-    if (next === 'undo') return this.change(lock, { state: 'returning', failure: findingsOf(job) });
-    if (next === 'wait-for-person') return this.show(lock, findingsOf(job));
-    if (next === 'wait') return;
-    this.plannedAt.set(lock.id, now);
-    await this.requestReturn(lock, next === 'end-maintenance');
+    const peers = await this.peersOf(cluster, stored);
+    const lock = stored.state === 'granted' ? await this.show(stored, whileGranted(stored, peers, now)) : stored;
+    const next = nextFor(lock, { job, isPeerDown: isPeerDown(peers), plannedAt: this.plannedAt.get(lock.id) }, now);
+    if (next === 'undo') await this.change(lock, { state: 'returning', failure: findingsOf(job) });
+    else if (next === 'wait-for-person') await this.show(lock, findingsOf(job));
+    else if (next !== 'wait') await this.requestReturn(lock, next === 'end-maintenance');
   }
 
   private async requestReturn(lock: RebootLock, peerIsDown: boolean): Promise<void> {
+    this.plannedAt.set(lock.id, this.clock.now());
     const { clusterId, nodeId, askedBy } = lock;
     const caller = theServiceAsCaller(randomUUIDv7(), askedBy.actor);
     const request = { kind: 'return-node', clusterId, options: { node: nodeId, peerIsDown }, dryRun: false } as const;
+    const kept = lock.findings.filter(({ code }) => code === 'lock_unsafe');
     try {
       const { job, steps, store } = await this.requestJob.withoutStoring(caller, request);
-      await store(job, steps, (tx) => this.changeLock.run(tx, THE_SERVICE, lock, { jobId: job.id, findings: [] }));
+      await store(job, steps, (tx) => this.changeLock.run(tx, THE_SERVICE, lock, { jobId: job.id, findings: kept }));
     } catch (thrown) {
       if (!(thrown instanceof Refusal)) throw thrown;
       const reasons = thrown.findings.length > 0 ? thrown.findings : [thrown.asFinding(lock.nodeName)];
-      await this.show(lock, asAwaited(reasons, lock, this.clock.now()));
+      await this.show(lock, [...kept, ...whileReturning(reasons, lock, this.clock.now())]);
     }
   }
 
-  /** Only a reason to look: the plan of the job checks it. */
-  private async isPeerDown({ id, nodes }: ClusterWithNodes, { nodeId }: RebootLock): Promise<boolean> {
+  private async peersOf({ id, nodes }: ClusterWithNodes, { nodeId, createdAt }: RebootLock): Promise<Peers> {
     const peers = nodes.filter((node) => node.id !== nodeId).map((node) => subjectOf(node, nodes));
     const vote = await this.votes.findState(this.database.read, EVERYTHING, id);
-    return (vote?.findings ?? []).some(({ code, subject }) => code === 'node_offline' && peers.includes(subject));
+    const { findings = [], since = createdAt } = vote ?? {};
+    return { findings: findings.filter(({ subject }) => peers.includes(subject)), since };
   }
 
-  private async show(lock: RebootLock, findings: readonly Finding[]): Promise<void> {
-    if (JSON.stringify(findings) !== JSON.stringify(lock.findings)) await this.change(lock, { findings });
+  private async show(lock: RebootLock, findings: readonly Finding[]): Promise<RebootLock> {
+    return JSON.stringify(findings) === JSON.stringify(lock.findings) ? lock : this.change(lock, { findings });
   }
 
-  private async change(lock: RebootLock, change: LockChange): Promise<void> {
-    await this.database.write((tx) => this.changeLock.run(tx, THE_SERVICE, lock, change));
+  private change(lock: RebootLock, change: LockChange): Promise<RebootLock> {
+    return this.database.write((tx) => this.changeLock.run(tx, THE_SERVICE, lock, change));
   }
 }
 

@@ -57,7 +57,7 @@ export const lockSchema = resource('RebootLock', {
   nodeId: uuid,
   nodeName: z.string(),
   state: state.describe(
-    'Only in `granted` may the node be upgraded or rebooted. `returning` becomes `released`, or `failed` if nothing was granted. Until then, no other node gets the lock.',
+    'Only in `granted` may the node be upgraded or rebooted, and not while it has the finding `lock_unsafe`. `returning` becomes `released`, or `failed` if nothing was granted. Until then, no other node gets the lock.',
   ),
   tokenId: z.string().describe('Who has taken it.'),
   owner: z.string().nullable(),

@@ -28,7 +28,7 @@ export const PATCHING: readonly SafetyPromise[] = [
         what: 'ends a lock that is overdue',
         file: 'src/patching/continue-locks.ts',
         from: 'if (!cluster) return',
-        to: 'if (!cluster || lock.dueAt < this.clock.now()) return',
+        to: 'if (!cluster || stored.dueAt < this.clock.now()) return',
       },
       {
         what: 'stores a job that was planned before the lock',

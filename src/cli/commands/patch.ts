@@ -139,8 +139,8 @@ const anHour = (flags: string, meaning: string): Option =>
   new Option(flags, meaning).argParser(milliseconds).default(HOUR_MS, '1h');
 
 const DESCRIPTION = `Runs your command on this machine, once for each node, while that node is drained and has its cluster's reboot lock. The next node follows when it is back. Blocked clusters are left out, and after a failure no further node is begun.
-The command gets UMPIRE_NODE, UMPIRE_NODE_ADDRESS, UMPIRE_NODE_PORT (of SSH), UMPIRE_CLUSTER and UMPIRE_CUSTOMER, but not your token. ${NO_SHELL} It must exit with 0, or with 255, as ssh does when a node reboots. Otherwise the node keeps its lock.
-Run it again to continue. It repeats the command for a node that has kept its lock, and skips the nodes whose lock you have released in the last ${RECENT_HOURS} hours, after a reboot unless you give --no-reboot.`;
+The command gets UMPIRE_NODE, UMPIRE_NODE_ADDRESS, UMPIRE_NODE_PORT (of SSH), UMPIRE_CLUSTER and UMPIRE_CUSTOMER, but not your token. ${NO_SHELL} It must exit with 0, or with 255, as ssh does when a node reboots. Otherwise the node keeps its lock. If another node fails or loses the arbiter's vote meanwhile, the command is stopped.
+Run it again to continue. It repeats the command for a node whose lock is still granted, and skips the nodes whose lock you have released in the last ${RECENT_HOURS} hours, after a reboot unless you give --no-reboot.`;
 
 const EXAMPLES = `
 Examples:

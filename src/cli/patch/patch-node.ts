@@ -43,6 +43,7 @@ export class NodePatch {
     const first = await this.until(async () => (this.run.hasFailed ? null : this.request()));
     if (!first) return null;
     if (first.state === 'returning') {
+      if (first.findings.some(({ params }) => params['reason'] === 'same-boot')) this.say(this.advice);
       const earlier = await this.awaitEndOf(first, 'Waiting for the end of the lock of an earlier run.');
       if (earlier.isBroken) throw lost(earlier);
       return showsPatch(this.run, earlier) ? earlier : this.patch();
@@ -50,7 +51,7 @@ export class NodePatch {
     const drained = await this.awaitEndOf(first, 'Draining the node.');
     if (drained.state === 'returning') await this.awaitEndOf(drained, 'Undoing the drain.');
     await this.confirmGrant(first);
-    await this.runCommand();
+    await this.runCommand(first);
     const { owner, reboot: rebooted } = this.run.flags;
     const asked = await this.until(async () => (this.lock = await this.locks.release(first, { owner, rebooted })));
     const ended = await this.awaitEndOf(asked, 'Waiting until the node and its guests are back.');
@@ -61,16 +62,19 @@ export class NodePatch {
 
   /** What to do after a failure. */
   get advice(): string {
-    const again = 'To continue, run the same command again.';
+    const { owner, again: skipsNone } = this.run.flags;
+    const again = `To continue, run the same command again${skipsNone ? ', without --again' : ''}.`;
     if (this.lock?.endedAt !== null) return again;
     const { state, reboots } = this.lock;
-    const { owner } = this.run.flags;
+    const danger = dangerIn(this.lock);
+    if (danger) return `${findingsText([danger])}\nThe node keeps its lock. ${again}`;
     const whose = owner === usualOwner() ? '' : ` --owner ${quoted(owner)}`;
     const release = `umpire locks release ${quoted(pathOf(this.cluster))}${whose}`;
     return [
       `The node keeps its lock, which is ${state}. ${again}`,
       ...(state === 'granted' ? [`If you finish the node yourself: ${release}`] : []),
-      ...(reboots ? [`If it has not rebooted, and you want its guests back: ${release} --no-reboot`] : []),
+      ...(state === 'returning' && reboots ? ['If it has not rebooted, reboot it yourself first.'] : []),
+      ...(reboots ? [`To get its guests back without a reboot, and begin that node anew: ${release} --no-reboot`] : []),
     ].join('\n');
   }
 
@@ -91,16 +95,34 @@ export class NodePatch {
     if (lock.id !== id || lock.state !== 'granted') throw lost(lock);
   }
 
-  private async runCommand(): Promise<void> {
+  private async runCommand({ id }: RebootLock): Promise<void> {
     const { command, flags, interruption } = this.run;
     this.say('The lock is granted. Running your command.');
     const say = flags.interactive ? null : (line: string) => this.say(`| ${line}`);
-    const end = await runCommand(command, environmentFor(this.cluster, this.node), say, interruption);
+    const ending = new AbortController();
+    void this.abortInDanger(id, ending);
+    const signal = AbortSignal.any([interruption, ending.signal]);
+    const end = await runCommand(command, environmentFor(this.cluster, this.node), say, signal).finally(() =>
+      ending.abort(),
+    );
     if (end === 0) return;
     if (end !== SSH_DISCONNECTED || !flags.reboot)
       throw new Stop(EXIT.no, 'command_failed', `Your command has failed with ${end}.`);
     // The service releases the lock only after a reboot, so a failure of ssh cannot pass for one.
     this.say(`Your command has ended with ${end}, as ssh does when a node reboots. If it has failed, press Ctrl-C.`);
+  }
+
+  /** An upgrade that is cut short can be finished, whereas the reboot of the last node stops every guest. */
+  private async abortInDanger(id: string, ending: AbortController): Promise<void> {
+    while (!ending.signal.aborted) {
+      await pause(2 * SECOND_MS, null, { ref: false });
+      // The command may outlast a restart of Umpire.
+      const lock = await this.locks.get(id).catch(() => null);
+      if (ending.signal.aborted || !lock || !dangerIn(lock)) continue;
+      this.lock = lock;
+      const message = 'Your command was stopped. What it has begun on the node may go on, so look there now.';
+      ending.abort(new Stop(EXIT.no, 'lock_unsafe', message));
+    }
   }
 
   /** Waits while the lock is draining or returning, whichever it is now. */
@@ -147,6 +169,8 @@ export class NodePatch {
     return new Stop(EXIT.unknown, 'timeout', message.trim());
   }
 }
+
+const dangerIn = ({ findings }: RebootLock): Finding | undefined => findings.find(({ code }) => code === 'lock_unsafe');
 
 const lost = ({ state, isBroken, findings }: RebootLock): Stop => {
   const ending = state === 'failed' ? 'The drain has failed, and is undone.' : 'The lock has changed meanwhile.';

@@ -73,12 +73,12 @@ export const DRAIN = {
       moves: (node, { guestId }: OfGuest) => `HA has failed twice to move guest ${guestId} away from ${node}.`,
     }),
     remedy:
-      'Do not upgrade or reboot the node. If this lasts, look at its tasks and at `journalctl -u pve-ha-lrm`, release the lock, and take it again.',
+      'Do not upgrade or reboot the node. If this lasts, look at its tasks and at `journalctl -u pve-ha-lrm`. Release the lock if it is still held, and take it again.',
     see,
   },
   guest_not_running: {
     message: (_subject: string, { guestId, node }: OfGuest & { node: string }) =>
-      `Guest ${guestId} does not run on ${node} yet.`,
+      `Guest ${guestId} does not run on ${node}.`,
     remedy: 'If this lasts, look at the tasks of that node, and start the guest there.',
     see,
   },
@@ -104,10 +104,11 @@ export const DRAIN = {
   node_not_back: {
     message: messageByReason({
       away: (node) => `${node} does not answer.`,
+      unsettled: (node) => `${node} is not fully back in its cluster yet.`,
       'same-boot': (node) => `${node} has not rebooted since the lock was granted.`,
     }),
     remedy:
-      'Wait for the node, or look at its console. If it needs no reboot after all, release its lock with `umpire locks release --no-reboot`.',
+      'Wait for the node, or look at its console and at `umpire status`. If nothing has rebooted it, do so. If it needs no reboot after all, release its lock with `umpire locks release --no-reboot`.',
     see,
   },
   guest_not_returned: {

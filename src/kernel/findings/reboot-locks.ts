@@ -31,16 +31,28 @@ export const REBOOT_LOCKS = {
     remedy: 'Patch the cluster after that maintenance, or ask for a lock that is due before it.',
     see,
   },
+  lock_unsafe: {
+    message: (node: string, { isPeerDown, stopped }: { isPeerDown: boolean; stopped: readonly number[] }) =>
+      [
+        `Do not upgrade or reboot ${node} now: another node ${isPeerDown ? 'is down' : 'lacks the arbiter’s vote'}, so the cluster could stop.`,
+        ...(stopped.length > 0 ? [`These guests stay off until the lock is released: ${stopped.join(', ')}.`] : []),
+      ].join(' '),
+    remedy:
+      'Make sure that no reboot is under way or scheduled on that node. Repair what `umpire status` names, and then go on.',
+    see,
+  },
   lock_withdrawn: {
     message: () => 'Its owner asked for the release before the lock was granted.',
     remedy: 'Take the lock again when you want to patch the node.',
     see,
   },
   lock_broken: {
-    message: (node: string) =>
-      `The lock was broken, so Umpire brings no guest back to ${node}. If that is in HA’s maintenance mode, end it when the node is back: ha-manager crm-command node-maintenance disable ${node}`,
+    message: (node: string, { usesHa }: { usesHa: boolean }) =>
+      usesHa
+        ? `The lock was broken, so Umpire brings no guest back to ${node}. End its maintenance mode when it is back: ha-manager crm-command node-maintenance disable ${node}`
+        : `The lock was broken, so Umpire does not check that ${node} is back, and brings no guest back to it.`,
     remedy:
-      'End the maintenance mode. Then move back the guests that the lock has moved, and start those that it has stopped.',
+      'End any maintenance mode. Then move back the guests that the lock has moved, and start those that it has stopped.',
     see,
   },
 } satisfies Declarations;

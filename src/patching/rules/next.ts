@@ -43,7 +43,3 @@ export const nextFor = (
   const hasFailed = job?.kind === 'return-node' && job.state !== 'done' && !isFault(job.finding);
   return hasFailed && now - (job.endedAt ?? now) < AFTER_FAILURE_MS ? 'wait-for-person' : 'return';
 };
-
-/** That a node is still on its way back is no error until its lock is due. */
-export const asAwaited = (reasons: readonly Finding[], { dueAt }: Pick<KnownLock, 'dueAt'>, now: Instant): Finding[] =>
-  reasons.map((one) => (one.code === 'node_not_back' && now < dueAt ? { ...one, severity: 'info' } : one));

@@ -51,6 +51,7 @@ const NEVER_ACCEPTING = [
   'post /v1/onboardings/{id}/invite',
   'post /v1/onboardings/{id}/approve',
   'post /v1/clusters/discovery',
+  'post /v1/reboot-locks/{id}/release',
   'post /v1/restrictions/signers',
   'post /v1/restrictions/permits',
 ];

@@ -81,7 +81,7 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     expect(await waitsFor()).toEqual(['node_not_back away']);
     app.reboot();
     app.hosts.printed.set(addressOf(1), { systemState: told('starting\n') });
-    expect(await waitsFor()).toEqual(['host_going_down']);
+    expect(await waitsFor()).toEqual(['node_not_back unsettled']);
     app.hosts.printed.clear();
     expect(await app.round(id)).toMatchObject({ state: 'released' });
   });
@@ -97,7 +97,10 @@ describe('The jobs of a reboot lock on a plain cluster', () => {
     const { id } = await app.grant(1, { reboots: false });
     app.hosts.printed.set(addressOf(1), { systemState: told('stopping\n') });
     await app.release(id);
+    expect(codesIn((await app.round(id)).findings)).toEqual(['node_not_back unsettled']);
+    app.clock.advance(60 * MINUTE_MS);
     expect(codesIn((await app.round(id)).findings)).toEqual(['host_going_down']);
+    app.clock.advance(MINUTE_MS);
     app.hosts.printed.clear();
     expect(await app.round(id)).toMatchObject({ state: 'released' });
   });
@@ -366,6 +369,13 @@ describe('The jobs of a reboot lock on Proxmox VE', () => {
     pve.unmovable.add(101);
     expect((await app.finish(lock)).findings).toMatchObject([{ code: 'guest_not_returned', severity: 'warning' }]);
     expect(places()).toEqual([first, second, second]);
+  });
+
+  it('release it with a warning if a guest that they have moved is off', async () => {
+    const lock = await app.grant();
+    pve.run('qm shutdown 101');
+    const { findings } = await app.finish(lock);
+    expect(findings).toMatchObject([{ code: 'guest_not_running', severity: 'warning', params: { guestId: 101 } }]);
   });
 
   it('tell its owner if the node is no longer drained', async () => {

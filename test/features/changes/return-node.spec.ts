@@ -14,6 +14,10 @@ describe('The return of a node with the reboot lock', () => {
     printed.set(addressOf(2), cluster.viewOf(cluster.node(addressOf(2))));
     app.reboot();
     await app.release(id);
+    const usual = [{ subject: app.names[0], severity: 'info', params: { reason: 'unsettled' } }];
+    expect((await app.round(id)).findings).toMatchObject(usual);
+    // An overdue lock shows each reason.
+    app.clock.advance(60 * MINUTE_MS);
     const waitsFor = (await app.round(id)).findings.map(({ code }) => code);
     expect(waitsFor).toContain('membership_differs');
     expect(waitsFor).not.toContain('node_not_back');

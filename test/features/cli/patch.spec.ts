@@ -5,9 +5,11 @@ import type { Ran, Running } from '../../cli/user.ts';
 import { exampleOn } from '../../e2e/manual/pages.ts';
 import { freePort } from '../../machine/free-port.ts';
 import { forEachTest } from '../../runner/set-up.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { ADMIN_TOKEN, presentClock, startApp } from '../app.ts';
 import { SHARED, startLockApp, type LockApp } from '../changes/lock-app.ts';
 import { addressOf, CLUSTER_NAME, told } from '../fake-cluster.ts';
+import { putState } from '../vote-rows.ts';
 import { commandOf, locksIn, Operator, toItsEnd, UNTIL_GO } from './patch-night.ts';
 
 const PATCH = ['patch', CLUSTER_NAME, '--yes'];
@@ -91,6 +93,19 @@ describe('umpire patch', () => {
     expect(await running.ended()).toMatchObject(kept);
     expect(await operator.run(...PATCH, ...commandOf())).toMatchObject(kept);
     expect([operator.ran, await statesIn(app)]).toEqual([[], ['granted']]);
+  });
+
+  it('invariant 55: stops the command when the other node fails, and says not to reboot', async () => {
+    using operator = new Operator(app);
+    const running = operator.start(...PATCH, ...commandOf(`${UNTIL_GO}; echo rebooting`));
+    await running.says(/\| working/);
+    await putState(app, app, 'at-risk', { findings: [anyError('node_offline', addressOf(2), '')] });
+    await app.tick('continue-locks');
+    const { exitCode, out, err } = await running.ended();
+    expect([exitCode, out]).toEqual([1, expect.stringMatching(/was stopped[^]*Do not upgrade or reboot/)]);
+    expect(out).not.toContain('finish the node yourself');
+    expect(err).not.toContain('| rebooting');
+    expect(await statesIn(app)).toEqual(['granted']);
   });
 
   it('invariant 55: takes the exit code 255 for a reboot only once the node has rebooted', async () => {

@@ -3,10 +3,12 @@ import type { Finding, RebootLock } from '../../../client/umpire.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { DAY_MS, HOUR_MS, iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import { forEachTest } from '../../runner/set-up.ts';
+import { anyError } from '../../unit/any-finding.ts';
 import { startApp, type Agent } from '../app.ts';
 import { created, dryRun } from '../changes/jobs-app.ts';
 import { SHARED, startLockApp, type LockApp } from '../changes/lock-app.ts';
 import { onEachDatabase } from '../each-database.ts';
+import { addressOf } from '../fake-cluster.ts';
 import { shown } from '../records/requests.ts';
 import { putInstanceState, putState } from '../vote-rows.ts';
 
@@ -161,6 +163,26 @@ describe('a reboot lock', () => {
     // Its owner is late, and asks again before the reboot.
     app.clock.advance(25 * MINUTE_MS);
     expect(await refusalOf(ask(app, 1))).toEqual(['arbiter_maintenance_near']);
+  });
+
+  it.each([
+    ['node_offline', true],
+    ['device_not_connected', false],
+  ] as const)('warns its owner while another node has the fault %s, but not for its own node', async (code, atOnce) => {
+    const lock = await app.grant(1);
+    const faultOn = (node: number) =>
+      putState(app, app, 'at-risk', { findings: [anyError(code, addressOf(node), '')] });
+    const isUnsafe = async () => codesOf(await app.round(lock.id)).includes('lock_unsafe');
+    await faultOn(1);
+    app.clock.advance(MINUTE_MS);
+    expect(await isUnsafe()).toBe(false);
+    await faultOn(2);
+    expect(await isUnsafe()).toBe(atOnce);
+    app.clock.advance(MINUTE_MS);
+    expect(await isUnsafe()).toBe(true);
+    await putState(app, app, 'ok');
+    expect(codesOf(await app.round(lock.id))).toEqual(['drain_left_to_owner']);
+    await app.finish(lock);
   });
 
   it('is not granted after its owner has withdrawn it', async () => {

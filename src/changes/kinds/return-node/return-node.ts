@@ -24,7 +24,13 @@ import { isHostAway } from '../../rules/jobs/resumption.ts';
 import { moveGuestBack, startGuest } from '../../steps/reboot-lock/guest-steps.ts';
 import { LockWork } from '../../steps/reboot-lock/lock-work.ts';
 import { forecastFor, nameOf, ReadNodes } from '../../steps/reboot-lock/read-nodes.ts';
-import { guestsLeftBehind, nodesIn, whyNotBack, whyNotRebooted } from '../../steps/reboot-lock/rules/evidence.ts';
+import {
+  guestsLeftBehind,
+  movedGuestsOff,
+  nodesIn,
+  whyNotBack,
+  whyNotRebooted,
+} from '../../steps/reboot-lock/rules/evidence.ts';
 
 const options = z.strictObject({
   node: nodeName,
@@ -75,7 +81,10 @@ const releaseLock = jobStep({
     // This step has run before. No other lock can be taken while its job runs.
     if (!(await locks.find(work.job))) return;
     const reading = await locks.until(work, whyNotBack, 'fully');
-    await locks.change(work.job, (lock) => ({ state: lastStateOf(lock), findings: guestsLeftBehind(reading, lock) }));
+    await locks.change(work.job, (lock) => ({
+      state: lastStateOf(lock),
+      findings: [...guestsLeftBehind(reading, lock), ...movedGuestsOff(reading, lock)],
+    }));
   },
   undo: null,
 });

@@ -17,7 +17,7 @@ export const lastStateOf = ({ grantedAt }: KnownLock): LockState => (grantedAt =
 export const broken = (lock: KnownLock): LockChange => ({
   state: lastStateOf(lock),
   isBroken: true,
-  findings: [warning('lock_broken', lock.nodeName)],
+  findings: [warning('lock_broken', lock.nodeName, { usesHa: lock.drain?.usesHa ?? false })],
 });
 
 export const afterChange = <Lock extends KnownLock & { readonly version: number }>(

@@ -126,6 +126,14 @@ export const whyNotBack = (reading: LockReading, lock: Lock): Finding[] => {
 export const notRunning = (node: string, guestId: number): Finding =>
   error('guest_not_running', node, { guestId, node });
 
+/** Only a warning, because a person may have stopped them. The failure of the node that they were on stops them too. */
+export const movedGuestsOff = (reading: LockReading, { drain }: Lock): Finding[] =>
+  nodesIn(reading).flatMap(({ name, guests, running }) =>
+    (drain?.moved ?? [])
+      .filter(({ id }) => guests.includes(id) && !running.includes(id))
+      .map(({ id }): Finding => ({ ...notRunning(name, id), severity: 'warning' })),
+  );
+
 /** Only a warning, because they run where they are. */
 export const guestsLeftBehind = ({ peers }: LockReading, { nodeName, drain }: Lock): Finding[] =>
   peers.flatMap((peer) => {
