@@ -639,7 +639,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Take the reboot lock for a node. Umpire drains the node. Wait for `granted` before you upgrade or reboot it. Its owner can repeat the request: once the lock is granted, that reads the hosts again, and is refused if the node must not go now. Needs the scope `operate`. */
     create: (body: T.NewRebootLock, options?: CallOptions) =>
       connection.json<T.Plan | T.RebootLock>('POST', '/v1/reboot-locks', { ...options, body }),
-    /** Get a reboot lock. No host is contacted. Needs the scope `read`. */
+    /** Get a reboot lock. Follow it until it is `granted`, and later `released`. No host is contacted. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.RebootLock>('GET', '/v1/reboot-locks/{id}', { ...options, refs: [id] }),
     /** List reboot locks. Includes those that have ended. Needs the scope `read`. */

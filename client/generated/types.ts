@@ -3729,7 +3729,7 @@ export type RebootLock = {
     nodeId: string;
     nodeName: string;
     /**
-     * Only in `granted` may the node be upgraded or rebooted. `returning` becomes `released`, or `failed` if nothing was granted. Until then, no other node gets the lock.
+     * Only in `granted` may the node be upgraded or rebooted, and not while it has the finding `lock_unsafe`. `returning` becomes `released`, or `failed` if nothing was granted. Until then, no other node gets the lock.
      */
     state: 'draining' | 'granted' | 'returning' | 'released' | 'failed';
     /**
@@ -8354,7 +8354,7 @@ export type RebootLockChangedMessage = {
         lockId: string;
         nodeName: string;
         /**
-         * Only in `granted` may the node be upgraded or rebooted. `returning` becomes `released`, or `failed` if nothing was granted. Until then, no other node gets the lock.
+         * Only in `granted` may the node be upgraded or rebooted, and not while it has the finding `lock_unsafe`. `returning` becomes `released`, or `failed` if nothing was granted. Until then, no other node gets the lock.
          */
         state: 'draining' | 'granted' | 'returning' | 'released' | 'failed';
         owner: string | null;
