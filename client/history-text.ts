@@ -30,12 +30,13 @@ export const eventText = (event: ClusterEvent, t: Translate): string => {
   return `${nodeDownText(event, t)}${saved}`;
 };
 
-export const lockText = ({ nodeName: node, state, isBroken }: RebootLock, t: Translate): string => {
+export const lockText = ({ nodeName: node, state, isBroken, reboots }: RebootLock, t: Translate): string => {
   if (isBroken) return t('The reboot lock of {node} was broken.', { node });
   if (state === 'failed') return t('{node} could not be drained, so it did not get the reboot lock.', { node });
-  return state === 'released'
+  if (state !== 'released') return t('{node} has the reboot lock.', { node });
+  return reboots
     ? t('{node} had the reboot lock, and is back.', { node })
-    : t('{node} has the reboot lock.', { node });
+    : t('{node} had the reboot lock, which was released without a reboot.', { node });
 };
 
 /** If the incident gives the same reason as the event, or the event gives none, its sentence says more: it names the host. */

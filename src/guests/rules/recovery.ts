@@ -129,6 +129,8 @@ export const hasLostGuests = (event: ClusterEvent, notNeeded: readonly number[])
       (isUnderHa ? reason?.code !== 'ha_error' : !isOrderly(event)),
   );
 
+const isStopOrUnknown = ({ kind }: ClusterEvent): boolean => kind === 'no_quorum' || kind === 'unchecked';
+
 /**
  * The guests that these events have stopped. Of one that has seen several failures, the last one counts.
  * @param events oldest first
@@ -136,10 +138,14 @@ export const hasLostGuests = (event: ClusterEvent, notNeeded: readonly number[])
 export const recoveriesIn = (events: readonly ClusterEvent[]): GuestRecovery[] => {
   // An event also ends when Umpire loses sight of the cluster, and another may then follow for the same failure.
   const down = events.filter(({ kind, to }) => kind === 'node_down' && to === null).map(({ nodeName }) => nodeName);
+  // A guest that had restarted is known to run only while its cluster is.
+  const mayHaveStopped = events.some((event) => isStopOrUnknown(event) && event.to === null);
   const stopped = events
     .flatMap(({ guests, nodeName }) => (down.includes(nodeName) ? guests : withoutActions(guests)) ?? [])
     .filter(({ state }) => state !== 'kept_running');
-  return [...new Map(stopped.map((guest) => [guest.id, guest])).values()].toSorted((a, b) => a.id - b.id);
+  return [...new Map(stopped.map((guest) => [guest.id, guest])).values()]
+    .filter(({ state }) => !mayHaveStopped || state !== 'restarted')
+    .toSorted((a, b) => a.id - b.id);
 };
 
 /** HA needs about this long to start the guests of a failed node. */
@@ -160,7 +166,7 @@ const isLeftDown = (guest: Guest, { setup, reports }: Aftermath): boolean => {
 export const downGuestsIn = (aftermath: Aftermath): DownGuest[] => {
   const { events, at: now } = aftermath;
   const leftDown = new Set(aftermath.setup.guests.filter((one) => isLeftDown(one, aftermath)).map(({ id }) => id));
-  const stops = events.filter(({ kind }) => kind === 'no_quorum' || kind === 'unchecked').map(({ to }) => to ?? now);
+  const stops = events.filter(isStopOrUnknown).map(({ to }) => to ?? now);
   const down = events.flatMap(({ guests, nodeName, from, fromLatest, to }) => {
     const since = instant(Math.max(to ?? fromLatest ?? from, ...stops));
     return (guests ?? [])

@@ -40,12 +40,21 @@ export interface Availability {
 export const withoutVoteMs = ({ withoutVote }: Pick<Availability, 'withoutVote'>): number =>
   withoutVote.reduce((sum, { from, to }) => sum + to - from, 0);
 
+/** The window of one node ends only when a reading shows that another has failed, which is some seconds after the failure. */
+const isOfOtherNode = ({ haNode }: MaintenanceWindow, { events }: Stretch): boolean =>
+  Boolean(haNode) &&
+  events.some(({ kind, nodeName, address }) => kind === 'node_down' && (nodeName ?? address) !== haNode);
+
 const partOf = (stretch: Stretch, { period: { from, to }, windows }: AvailabilityQuestion): Part => {
   const begin = Math.max(stretch.from ?? from, from) as Instant;
   const end = Math.min(stretch.to ?? to, to) as Instant;
   const { badSince, state } = stretch;
   const counted =
-    badSince === null ? [] : excusing(windows, state === 'lost').filter((window) => countsFor(window, badSince));
+    badSince === null
+      ? []
+      : excusing(windows, state === 'lost').filter(
+          (window) => countsFor(window, badSince) && !isOfOtherNode(window, stretch),
+        );
   return {
     stretch,
     lengthMs: Math.max(0, end - begin),

@@ -137,6 +137,25 @@ onEachDatabase('messages about guests', (start) => {
       expect(JSON.stringify(brief)).toContain('ran again on another server: 2 of 4.');
     });
 
+    it.each([
+      ['has lost its quorum', 'unconnected'],
+      ['is off too', 'down'],
+    ] as const)('do not say that guests run again once the survivor %s', async (_, fault) => {
+      await app.pass(1);
+      app.power(false);
+      await app.pass(1);
+      for (const id of [100, 101]) recover(id);
+      await app.pass(1);
+      expect(await states()).toEqual(['100 restarted', '101 restarted']);
+      app.hosts.cluster[fault].add(2);
+      for (const minutes of [1, 1, 5]) await app.pass(minutes);
+      const later = app.messages.slice(1).map(({ text }) => text);
+      expect(later).not.toEqual([]);
+      expect(later.join('\n')).not.toContain('Running again');
+      const open = (await app.incidents()).filter(({ state }) => state === 'open');
+      expect([open.flatMap(({ guests }) => guests ?? []), (await app.guests()).recoveries]).toEqual([[], []]);
+    });
+
     it('keep the alert of a guest that stays down when the journal shows that its node was back earlier', async () => {
       await app.pass(1);
       app.power(false);

@@ -220,7 +220,8 @@ onEachDatabasePreferringPostgres('the history', (start) => {
     const lockAt = (at: number, path: string, more: Partial<RebootLock>) =>
       lockRow(minute(at), { ...whose(path), nodeId: randomUUIDv7(), nodeName: `n${at}`, state: 'released', ...more });
     await app.database.write(async (tx) => {
-      for (const at of times) await insertRows(tx, RebootLock, lockAt(at, OURS, { endedAt: minute(at + 5) }));
+      for (const at of times)
+        await insertRows(tx, RebootLock, lockAt(at, OURS, { endedAt: minute(at + 5), reboots: at !== 110 }));
       await insertRows(tx, RebootLock, lockAt(50, OTHER, { state: 'granted' }));
     });
     await putEvents([['node_down', 101, 103]]);
@@ -236,6 +237,7 @@ onEachDatabasePreferringPostgres('the history', (start) => {
     const { out } = await user.run('history');
     expect(out).toMatch(/Spedition Krüger\/pve .* ongoing .* n50 has the reboot lock\./);
     expect(out).toMatch(/hansen-pve .* 5 min .* n100 had the reboot lock, and is back\./);
+    expect(out).toContain('n110 had the reboot lock, which was released without a reboot.');
   });
 
   it('has the same rows in pages of any size, also if many get no row or begin together', async () => {

@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
 import type { RebootLock } from '../../../src/inventory/reboot-locks/reboot-lock.entity.ts';
-import { iso, MINUTE_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
+import { instant, iso, MINUTE_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
+import { ClusterEventRow } from '../../../src/votes/store/events/cluster-event.entity.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { Playback } from '../alerts/playback.ts';
 import { Timeline } from '../alerts/timeline.ts';
@@ -68,6 +69,7 @@ onEachDatabase('a node with the reboot lock', (start) => {
       ] as const) {
         const report = await readJson(app.admin, { ...asked, kind: 'summary', language });
         expect(report.summary).toMatchObject({ interruptions: 0, shortBreaks: 0 });
+        expect(report.brief?.figures.at(-1)?.text).toBe('0');
         expect(report.brief?.paragraphs[0]?.lines).toEqual([expect.stringContaining(sentence)]);
       }
     });
@@ -126,6 +128,24 @@ onEachDatabase('a node with the reboot lock', (start) => {
       const lock = await storeLock(app, app.clusterId, 1);
       await lock.job('drain-node', 'running');
       expect(await messagesOfFault()).toEqual(usual);
+    });
+
+    it('does not make maintenance of the failure of its peer', async () => {
+      const from = iso(app.clock.now());
+      await granted({}, 0);
+      await cluster.well(10);
+      await cluster.lasting('a node crashes', 60);
+      const [window] = await cluster.windows();
+      const [crash] = (await app.admin.get('/v1/cluster-events?kind=node_down').expect(200)).body.items;
+      expect(crash.address).not.toBe(window?.haNode);
+      // The journal later shows that it began before any reading noticed.
+      const began = instant(Date.parse(window?.to ?? '') - 10 * SECOND_MS);
+      await app.database.write((tx) =>
+        tx.manager.update(ClusterEventRow, { id: crash.id }, { from: began, fromLatest: null }),
+      );
+      const asked = { kind: 'summary', customerId: app.customerId, from, to: iso(app.clock.now()) };
+      const { brief } = await readJson(app.admin, asked);
+      expect(brief?.paragraphs[0]?.lines).toEqual([expect.not.stringContaining('maintenance')]);
     });
 
     it('is told as an interruption if more has happened', async () => {

@@ -8,6 +8,8 @@ export interface MaintenanceWindow {
   /** It excuses nothing that began before this. */
   readonly createdAt: Instant;
   readonly stopsCluster?: boolean;
+  /** The only node that it is for, if Umpire has opened it. */
+  readonly haNode?: string | null;
 }
 
 /** Whoever announces the reboot of one node does not expect the cluster or its guests to stop, and wants to hear of that. */

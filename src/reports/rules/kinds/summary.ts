@@ -49,21 +49,22 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
     { title: says.next, lines: tasksOf({ ...data, offboarded: past.offboarded }, stories.splits > 0, telling, words) },
     { title: says.background, lines: backgroundOf(past, frame, words) },
   ];
+  const figures = [
+    ...summary.filter(({ key }) => FIGURES.includes(key)),
+    figuresOf(says.figures)('interruptions', stories.count),
+    figuresOf(says.figures)('shortBreaks', data.shortBreaks),
+    figuresOf(says.figures)('exposed', exposed.length),
+    ...guestFigures(guests, words),
+    figuresOf(says.figures)('guestsDown', down.flatMap((one) => one.guests).length),
+  ];
   return {
-    summary: [
-      ...summary.filter(({ key }) => FIGURES.includes(key)),
-      figuresOf(says.figures)('interruptions', stories.count),
-      figuresOf(says.figures)('shortBreaks', data.shortBreaks),
-      figuresOf(says.figures)('exposed', exposed.length),
-      ...guestFigures(guests, words),
-      figuresOf(says.figures)('guestsDown', down.flatMap((one) => one.guests).length),
-    ],
+    summary: figures,
     chart,
     days: past.clusters.length === 0 ? undefined : daysOf(data, frame, words),
     tables: [eventsTable(past.events, frame, words)],
     notes: past.events.count > MAX_LISTED_EVENTS ? [words.availability.eventsCapped] : [],
     caveat,
-    brief: { ...verdictOf(data, frame, words), figures: shownFigures(summary, frame, words), paragraphs },
+    brief: { ...verdictOf(data, frame, words), figures: shownFigures(figures, frame, words), paragraphs },
   };
 };
 

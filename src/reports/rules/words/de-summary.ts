@@ -142,7 +142,7 @@ export const DE_SUMMARY = {
       ? 'Wir stellen diese Stimme bereit und prüfen sie rund um die Uhr.'
       : `${name} stellt diese Stimme bereit und prüft sie rund um die Uhr.`,
   protection:
-    'Eine Unterbrechung ist eine Zeit ohne den vollen Schutz der Stimme, auch wenn der Cluster lief. Angekündigte Wartung senkt den Prozentwert nicht.',
+    'Eine Unterbrechung ist eine Zeit ohne den vollen Schutz der Stimme, auch wenn der Cluster lief. Angekündigte Wartung senkt „Stimme voll wirksam“ nicht.',
   added: 'Die Zeiten aller Cluster sind addiert.',
   measuredSince: (day: string) => `Gemessen wird seit der Einrichtung am ${day}.`,
   timeZone: (zone: string) => `Zeitzone: ${zone}.`,

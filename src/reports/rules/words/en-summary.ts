@@ -135,7 +135,7 @@ export const EN_SUMMARY = {
   provider: (name: string | null) =>
     `${name === null ? 'We provide this vote, and check' : `${name} provides this vote, and checks`} it around the clock.`,
   protection:
-    'An interruption is a time without the vote’s full protection, even if the cluster ran. Announced maintenance does not lower the percentage.',
+    'An interruption is a time without the vote’s full protection, even if the cluster ran. Announced maintenance does not lower “Vote fully in place”.',
   added: 'The times of all clusters are added up.',
   measuredSince: (day: string) => `Measured since ${day}, when the vote was set up.`,
   timeZone: (zone: string) => `Time zone: ${zone}.`,

@@ -142,7 +142,7 @@ export const FR_SUMMARY = {
       ? 'Nous fournissons cette voix et la contrôlons jour et nuit.'
       : `${name} fournit cette voix et la contrôle jour et nuit.`,
   protection:
-    'Une interruption est un temps sans la pleine protection de la voix, même si le cluster a fonctionné. La maintenance annoncée ne réduit pas le pourcentage.',
+    'Une interruption est un temps sans la pleine protection de la voix, même si le cluster a fonctionné. La maintenance annoncée ne réduit pas « Voix bien en place ».',
   added: 'Les durées de tous les clusters sont additionnées.',
   measuredSince: (day: string) => `Mesuré depuis la mise en place de la voix, le ${day}.`,
   timeZone: (zone: string) => `Fuseau horaire : ${zone}.`,

@@ -94,6 +94,12 @@ describe('whether the cluster ran', () => {
       shown: expect.arrayContaining(['Known to have run: 99.8%', 'Vote fully in place: 100%']),
     });
   });
+
+  it.each(['en', 'de', 'fr'] as const)('names the percentage that maintenance does not lower, in %s', (language) => {
+    const { brief } = summaryOf(bakery([lasting('no_quorum', on(14, 20), 72 * MINUTE_MS)], PLANNED), language);
+    const whole = brief?.figures.find(({ text }) => text.startsWith('100'));
+    expect(brief?.paragraphs.at(-1)?.lines.at(-1)).toContain(whole?.label);
+  });
 });
 
 describe('what happened', () => {
