@@ -69,7 +69,7 @@ onEachDatabase('a node with the reboot lock', (start) => {
       ] as const) {
         const report = await readJson(app.admin, { ...asked, kind: 'summary', language });
         expect(report.summary).toMatchObject({ interruptions: 0, shortBreaks: 0 });
-        expect(report.brief?.figures.at(-1)?.text).toBe('0');
+        expect(report.brief).toHaveProperty('figures.4.text', '0');
         expect(report.brief?.paragraphs[0]?.lines).toEqual([expect.stringContaining(sentence)]);
       }
     });
