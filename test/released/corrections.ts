@@ -92,7 +92,7 @@ const CORRECTIONS: readonly Correction[] = [
   {
     releases: 'all',
     difference:
-      /^GET \/v1\/restrictions\/draft: body\.scripts(\[\d+\]\.(sha256|name) was | had 28 entries and has 31$)/,
+      /^GET \/v1\/restrictions\/draft: body\.scripts(\[\d+\]\.(sha256|name) was | had (28|31) entries and has 33$)/,
     reason: 'Each release has its own routine scripts.',
   },
   {
@@ -104,8 +104,14 @@ const CORRECTIONS: readonly Correction[] = [
   },
   {
     releases: ['v1.2.0'],
-    difference: /^GET \/v1\/restrictions: body\.routine\.unsigned had 7 entries and has 9$/,
-    reason: 'Its data was signed for older scripts already, and two more scripts have changed since.',
+    difference: /^GET \/v1\/restrictions: body\.routine\.unsigned had 7 entries and has 11$/,
+    reason: 'Its data was signed for older scripts already, and four more scripts have changed or are new since.',
+  },
+  {
+    releases: ['v1.2.0'],
+    difference: /^GET \/v1\/incidents\S*: body\S*\.guests\[10[12]\] was \{.*"state":"restarted".* and is missing$/,
+    reason:
+      'An incident said that guests run again while their cluster could not be checked. Its event still has them.',
   },
   {
     releases: ['v1.0.0'],

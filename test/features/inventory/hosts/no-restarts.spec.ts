@@ -32,8 +32,8 @@ describe('what the scripts do to daemons', () => {
   };
   const RESTARTS = Object.keys(ENDINGS);
   const textOf = (script: string): string => Object.values(SCRIPTS).find(({ name }) => name === script)?.text ?? '';
-  /** Units that our scripts may start and stop there: the device, and our own agent and tunnel. */
-  const UNITS = ['corosync-qdevice.service', 'umpire-agent.service', 'umpire-tunnel.service'];
+  /** Units that our scripts may start and stop there: the device, our own agent and tunnel, and our own command for a guest. */
+  const UNITS = ['corosync-qdevice.service', 'umpire-agent.service', 'umpire-tunnel.service', 'umpire-guest-$2'];
   /** Restarts sbd and Pacemaker, and only if the request asks for it. */
   const FOR_SBD = 'set-sbd-timeout.sh';
   /** Starts a corosync that has exited by itself. */
