@@ -9,7 +9,10 @@ export const REBOOT_LOCK_TABLES: readonly Table[] = [
     given: file(MARK, 'ended pve2\n'),
     run: change(SCRIPTS.markLock, ['ours', 'pve1', 'ended']),
     does: [MARK],
-    cases: [['another lock has come since the plan', 'lock_unknown', file(MARK, 'other pve2\n')]],
+    cases: [
+      ['another lock has come since the plan', 'lock_unknown', file(MARK, 'other pve2\n')],
+      ['the mark cannot be written', 'run_not_written', fails('mv', `*${MARK}`)],
+    ],
   },
   {
     title: 'mark-lock.sh, to remove the mark',
