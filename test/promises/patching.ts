@@ -13,7 +13,7 @@ export const PATCHING: readonly SafetyPromise[] = [
     ],
     mutations: [
       {
-        what: 'gives a granted lock to whoever asks for its node',
+        what: 'gives a held lock to a second caller',
         file: 'src/patching/take-lock.ts',
         from: '!isOwner(held, caller, wanted.owner) || ',
         to: '',

@@ -74,7 +74,7 @@ export class NodePatch {
       `The node keeps its lock, which is ${state}. ${again}`,
       ...(state === 'granted' ? [`If you finish the node yourself: ${release}`] : []),
       ...(state === 'returning' && reboots ? ['If it has not rebooted, reboot it yourself first.'] : []),
-      ...(reboots ? [`To get its guests back without a reboot, and begin that node anew: ${release} --no-reboot`] : []),
+      ...(reboots ? [`To skip the reboot and bring its guests back: ${release} --no-reboot`] : []),
     ].join('\n');
   }
 

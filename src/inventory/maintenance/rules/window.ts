@@ -12,7 +12,7 @@ export interface MaintenanceWindow {
   readonly haNode?: string | null;
 }
 
-/** Whoever announces the reboot of one node does not expect the cluster or its guests to stop, and wants to hear of that. */
+/** A window for one node's reboot must not hide that the cluster or its guests have stopped. */
 export const excusing = <Window extends MaintenanceWindow>(
   windows: readonly Window[],
   isStop: boolean,
