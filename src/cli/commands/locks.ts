@@ -62,7 +62,7 @@ const release = async (session: Session, name: string, { owner, reboot }: { owne
   const once = after.reboots && after.grantedAt !== null ? 'has rebooted and is back' : 'is ready';
   const lines = [
     `The lock ends once ${lock.nodeName} ${once}. To follow that: umpire locks ${quoted(pathOf(clusterOf(lock)))}`,
-    ...(lock.reboots ? [] : ['"umpire patch --no-reboot" then skips this node, unless you add --again.']),
+    ...(after.reboots ? [] : ['"umpire patch --no-reboot" then skips this node, unless you add --again.']),
   ];
   session.terminal.done(lines.join('\n'), after);
 };

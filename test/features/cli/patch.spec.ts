@@ -153,7 +153,10 @@ describe('umpire patch', () => {
     await first.says(/\| working/);
     await first.stop('SIGKILL');
     app.hosts.printed.set(addressOf(1), { systemState: told('starting\n') });
-    expect(await operator.run('locks', 'release', CLUSTER_NAME, '--no-reboot')).toMatchObject({ exitCode: 0 });
+    expect(await operator.run('locks', 'release', CLUSTER_NAME, '--no-reboot')).toMatchObject({
+      exitCode: 0,
+      out: expect.stringContaining('then skips this node'),
+    });
     const second = operator.start(...PATCH, ...commandOf());
     await second.says(/earlier run/);
     app.hosts.printed.clear();
