@@ -63,7 +63,7 @@ export class EvaluateSubject {
       return { status, decisions: [], next: recheckAt };
     const customerId = status?.customerId ?? null;
     const rules = await this.settings.inForce(session, customerId);
-    const planned = status && hasProblem ? windowSubject(status) : null;
+    const planned = status && windowSubject(status);
     const windows = planned ? await this.calendar.windowsOf(session, planned, now) : [];
     const judged = rules
       .filter(({ name }) => source.rules.includes(name))

@@ -64,12 +64,10 @@ export class KeepAlerts {
     now: Instant,
   ): Promise<void> {
     const { dedupKey, rule, alert, change } = decision;
+    const pending = { dedupKey, rule: rule.name, subjectKind: subject.kind, subjectId: subject.id };
     switch (change.kind) {
-      case 'wait': {
-        const { kind: subjectKind, id: subjectId } = subject;
-        const pending = { dedupKey, rule: rule.name, subjectKind, subjectId, since: change.since };
-        return this.alerts.insertPending(tx, pending);
-      }
+      case 'wait':
+        return this.alerts.insertPending(tx, { ...pending, since: change.since });
       case 'forget':
         return this.alerts.deletePending(tx, dedupKey);
       case 'open': {
@@ -89,6 +87,8 @@ export class KeepAlerts {
         const after = { ...changed, updatedAt: now, version: alert.version + 1 };
         if (!(await this.alerts.update(tx, after, alert.version))) throw new Overtaken(dedupKey);
         if (change.kind === 'resolve' || change.notify) await this.sendNotice.run(tx, change.kind, after, now);
+        if (change.kind === 'resolve' && change.waitsSince)
+          await this.alerts.insertPending(tx, { ...pending, since: change.waitsSince });
       }
     }
   }

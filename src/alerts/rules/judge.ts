@@ -1,7 +1,7 @@
 import { instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { findingsKey } from '../../kernel/finding.ts';
 import { countsFor, coversAt, excusing, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
-import { isDark } from '../../votes/rules/split-brain.ts';
+import { isDark, isWithoutQuorum } from '../../votes/rules/split-brain.ts';
 import { ruleIs, type AlertSeverity } from './rule.ts';
 import type { RuleInForce } from './settings.ts';
 import type { Symptom } from './symptom.ts';
@@ -42,7 +42,12 @@ export type AlertChange =
       readonly rewrite: boolean;
       readonly notify: boolean;
     }
-  | { readonly kind: 'resolve'; readonly because: Resolution };
+  | {
+      readonly kind: 'resolve';
+      readonly because: Resolution;
+      /** When a new problem began that maintenance suppresses. It is pending from then on. */
+      readonly waitsSince?: Instant;
+    };
 
 export type AlertUpdate = Extract<AlertChange, { kind: 'update' }>;
 
@@ -73,7 +78,8 @@ export const essenceOf = ({ summary, findings }: Symptom, severity: AlertSeverit
 
 /**
  * Opens an alert when the problem has lasted long enough without a break, and resolves it when everything has been healthy long
- * enough. An unclear verdict does neither. Idempotent: applied to its own result, it changes nothing.
+ * enough. An unclear verdict does neither, except for a problem that was over before maintenance.
+ * Idempotent: applied to its own result, it changes nothing.
  * @param symptom null when the subject is no longer monitored
  */
 export const judgeAlert = (
@@ -96,12 +102,14 @@ const ended = (record: OnRecord | null, because: Resolution): Judgement => {
 type Pending = Extract<OnRecord, { kind: 'pending' }>;
 type Open = Extract<OnRecord, { kind: 'open' }>;
 
+const startOf = ({ since }: Symptom, now: Instant): Instant => instant(Math.min(since, now));
+
 /** An unclear verdict does not restart the delay, because nothing shows that the problem was over. */
 const judgeWaiting = (symptom: Symptom, pending: Pending | null, circumstances: Circumstances): Judgement => {
   if (symptom.verdict === 'fine' || symptom.restartsDelay) return pending ? just({ kind: 'forget' }) : NOTHING;
   if (symptom.verdict === 'unclear') return NOTHING;
   const { rule, now } = circumstances;
-  const since = pending?.since ?? instant(Math.min(symptom.since, now));
+  const since = pending?.since ?? startOf(symptom, now);
   const { afterSeconds = rule.afterSeconds } = rule.source === 'default' ? symptom : rule;
   const dueAt = plus(since, afterSeconds * SECOND_MS);
   const wait: AlertChange | null = pending ? null : { kind: 'wait', since };
@@ -116,10 +124,22 @@ const judgeOpen = (symptom: Symptom, open: Open, circumstances: Circumstances): 
     case 'fine':
       return ruleIs(symptom.rule, 'endedByPerson') ? NOTHING : whileFine(open, circumstances);
     case 'unclear':
-      return whileUnclear(symptom, open, circumstances);
+      return endedByMaintenance(symptom, open, circumstances) ?? whileUnclear(symptom, open, circumstances);
     case 'bad':
-      return whileBad(symptom, open, circumstances);
+      return endedByMaintenance(symptom, open, circumstances) ?? whileBad(symptom, open, circumstances);
   }
+};
+
+/**
+ * What a window excuses is a new problem, and no return of the one that was over. Beside a lost quorum, nothing ends as healthy.
+ * @returns null if the alert goes on
+ */
+const endedByMaintenance = (symptom: Symptom, { clearedAt }: Open, circumstances: Circumstances): Judgement | null => {
+  const since = startOf(symptom, circumstances.now);
+  const windows = excusing(circumstances.windows, isWithoutQuorum(symptom));
+  if (clearedAt === null || suppressedUntil(symptom, since, { ...circumstances, windows }) === null) return null;
+  const { change, next } = judgeWaiting(symptom, null, circumstances);
+  return { change: { kind: 'resolve', because: 'healthy', ...(change && { waitsSince: since }) }, next };
 };
 
 /** Recipients get no notice: whatever made the verdict unclear has an alert of its own. */

@@ -55,16 +55,22 @@ export const hasOutlasted = ({ key, timers }: Sighting, incident: IncidentState)
   key === incident.key &&
   timers.some((one) => one.since < (incident.clearedAt ?? 0) && incident.notified?.topics.includes(topicOf(one)));
 
-/** An incident that is over stays open for a while, in case its fault returns. It has to end before another fault gets its key. */
-export const awaitsKey = (sighting: Sighting, { alerts }: Watched, { open, now }: Facts): boolean => {
-  const incident = open.get(sighting.key);
-  if (!incident?.clearedAt || incident.clusterId === null || isAboutQuorum(incident) || !isShown(sighting))
-    return false;
+/**
+ * An incident that is over stays open for a while, in case its fault returns. It has to end before another fault gets its key.
+ * What maintenance excuses is always another fault.
+ */
+export const awaitsKey = (sighting: Sighting, { alerts }: Watched, facts: Facts): boolean => {
+  const incident = facts.open.get(sighting.key);
+  if (!incident?.clearedAt || !isShown(sighting)) return false;
   const { id, clearedAt } = incident;
   const hasLastedThrough = alerts.some(
     ({ incidentId, lastingSince }) => incidentId === id && (lastingSince ?? Infinity) <= clearedAt,
   );
-  return !hasLastedThrough && !hasOutlasted(sighting, incident) && isNewFault(sighting.assessment, incident, now);
+  if (hasLastedThrough || hasOutlasted(sighting, incident)) return false;
+  if (sighting.timers.every((timer) => isAnnounced(timer, sighting, facts))) return true;
+  return (
+    incident.clusterId !== null && !isAboutQuorum(incident) && isNewFault(sighting.assessment, incident, facts.now)
+  );
 };
 
 export const mayHaveIncident = (

@@ -2,7 +2,16 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { Reading } from '../../../src/votes/store/vote.entity.ts';
 import { User } from '../../cli/user.ts';
-import { AT_RISK, found, HEALTHY, LOST, startAlertsApp, UNKNOWN, type AlertsApp } from '../alerts/alerts-app.ts';
+import {
+  ABSENT,
+  AT_RISK,
+  found,
+  HEALTHY,
+  LOST,
+  startAlertsApp,
+  UNKNOWN,
+  type AlertsApp,
+} from '../alerts/alerts-app.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { putInstanceState } from '../vote-rows.ts';
 
@@ -117,6 +126,80 @@ describe('a cluster that is not ok in a maintenance window', () => {
     await announce();
     await app.vote({ ...UNKNOWN, findings: found('no_fresh_node_view', 'cluster_absent_at_arbiter') });
     expect(await shown()).toMatchObject({ ...IN_TROUBLE, check: { exitCode: 3 } });
+  });
+
+  describe('that began while the alert of a repaired fault was about to end', () => {
+    const passMinutes = async (count: number): Promise<void> => {
+      for (let step = 0; step < 2 * count; step += 1) await app.pass(30);
+      await putInstanceState(app, { instanceId: app.instanceId, arbiterId: app.arbiterId }, 'ok');
+    };
+    const repairAndAnnounce = async (fault: typeof AT_RISK, stopsCluster = false): Promise<void> => {
+      await app.vote(fault);
+      await passMinutes(12);
+      await app.vote(HEALTHY);
+      await app.pass();
+      expect(await app.alerts('?state=open')).toContainEqual(
+        expect.objectContaining({ clearedAt: expect.any(String) }),
+      );
+      await announce({ clusterId: app.clusterId, stopsCluster });
+    };
+    const eventsOf = (): string[] => app.incidentNotices.map(({ event }) => event);
+
+    it.each([
+      ['the same fault', AT_RISK, AT_RISK, false],
+      ['a missing vote', ABSENT, AT_RISK, false],
+      ['a missing vote, while nothing is known', ABSENT, UNKNOWN, false],
+      ['a lost quorum, if the whole cluster was to stop', LOST, LOST, true],
+    ])('needs no attention after %s', async (_, fault, reboot, stopsCluster) => {
+      await repairAndAnnounce(fault, stopsCluster);
+      await app.vote(reboot);
+      await app.pass();
+      expect(await shown()).toMatchObject(ANNOUNCED);
+      await passMinutes(12);
+      expect(await shown()).toMatchObject(ANNOUNCED);
+      expect(new Set((await app.alerts()).map(({ resolution }) => resolution))).toEqual(new Set(['healthy']));
+      expect(eventsOf()).toEqual(['incident.opened', 'incident.resolved']);
+    });
+
+    it('needs none while its arbiter reboots, which had just been repaired', async () => {
+      const fail = () => app.instance({ state: 'unreachable', findings: found('ssh_connect_timeout') });
+      await dropReading();
+      await fail();
+      for (let minute = 0; minute < 6; minute += 1) await app.pass(60);
+      await app.instance({ state: 'ok' });
+      await app.pass();
+      await announce({ arbiterId: app.arbiterId });
+      await fail();
+      await app.pass();
+      await putInstanceState(app, { instanceId: app.instanceId, arbiterId: app.arbiterId }, 'unreachable');
+      expect(await shown()).toMatchObject({ exitCode: 0, check: { exitCode: 0 } });
+      expect(eventsOf()).toEqual(['incident.opened', 'incident.resolved']);
+    });
+
+    it('gets a new alert and a message if it outlasts the window', async () => {
+      await repairAndAnnounce(AT_RISK);
+      const since = iso(app.clock.now());
+      await app.vote(AT_RISK);
+      await passMinutes(3);
+      app.clock.advance(HOUR_MS);
+      await passMinutes(1);
+      expect(await app.alerts('?state=open')).toMatchObject([{ rule: 'vote_at_risk', since, recurrences: 0 }]);
+      expect(eventsOf()).toEqual(['incident.opened', 'incident.resolved', 'incident.opened']);
+      expect(await shown()).toMatchObject(IN_TROUBLE);
+    });
+
+    it.each([
+      ['a node was away', AT_RISK],
+      ['it had lost it before', LOST],
+    ])('is reported if it loses its quorum after %s', async (_, fault) => {
+      await repairAndAnnounce(fault);
+      await app.vote(LOST);
+      await passMinutes(1);
+      expect(await shown()).toMatchObject(IN_TROUBLE);
+      expect(await app.alerts('?state=resolved')).toEqual([]);
+      const { body } = await app.admin.get('/v1/incidents?state=open').expect(200);
+      expect(body.items).toMatchObject([{ severity: 'critical', notified: true, clearedAt: null }]);
+    });
   });
 
   it('needs attention if it has an alert that no window silences', async () => {

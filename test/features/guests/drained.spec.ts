@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { MaintenanceWindow } from '../../../client/umpire.ts';
 import { incidentText, type IncidentNews } from '../../../src/incidents/rules/notice-text.ts';
+import { HOUR_MS, iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
+import { created } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { SHARED, startGuestsApp, type GuestsApp } from './guests-app.ts';
 
@@ -113,19 +115,29 @@ onEachDatabase('the guests of a node in HA’s maintenance mode', (start) => {
     });
   });
 
-  it('have no message due during the window, although an alert from before is open', async () => {
+  const shutDownForSevenMinutes = async (before?: () => Promise<unknown>): Promise<void> => {
     for (const id of [100, 101]) migrate(id, app.names[1]);
     app.drain();
     await app.pass(1);
+    await before?.();
     app.hosts.cluster.shutDown.add(1);
     app.power(false);
     await minutes(7);
     expect(await app.incidents()).toMatchObject([{ state: 'open', notified: false, notifyAt: expect.any(String) }]);
-    app.power(true);
-    await app.pass(0.25);
-    app.drain(app.names[0]);
-    for (let step = 0; step < 3; step += 1) await app.pass(0.5);
-    app.power(false);
+  };
+  const endWindow = async (): Promise<void> => {
+    await app.admin
+      .delete(`/v1/maintenance-windows/${(await openWindows())[0]?.id}`)
+      .set('If-Match', '*')
+      .expect(204);
+    await minutes(1);
+  };
+
+  it('have no message due during the window, although an alert from before is open', async () => {
+    await shutDownForSevenMinutes(() => {
+      const [from, to] = [8 * MINUTE_MS, HOUR_MS].map((ms) => iso(plus(app.clock.now(), ms)));
+      return created(app.admin, '/v1/maintenance-windows', { clusterId: app.clusterId, from, to, reason: 'Reboot' });
+    });
     await minutes(12);
     expect(await openWindows()).toHaveLength(1);
     expect((await app.incidents())[0]).toMatchObject({
@@ -134,11 +146,22 @@ onEachDatabase('the guests of a node in HA’s maintenance mode', (start) => {
       notified: false,
       notifyAt: null,
     });
-    await app.admin
-      .delete(`/v1/maintenance-windows/${(await openWindows())[0]?.id}`)
-      .set('If-Match', '*')
-      .expect(204);
-    await minutes(1);
+    await endWindow();
+    expect(app.messages).toHaveLength(1);
+  });
+
+  it('have no incident during the window if the alert from before was about to end', async () => {
+    await shutDownForSevenMinutes();
+    app.power(true);
+    await app.pass(0.25);
+    app.drain(app.names[0]);
+    for (let step = 0; step < 3; step += 1) await app.pass(0.5);
+    app.power(false);
+    await minutes(12);
+    expect(await openWindows()).toHaveLength(1);
+    expect(await app.incidents()).toMatchObject([{ state: 'resolved', notified: false }]);
+    expect([app.messages, await app.openAlerts()]).toEqual([[], []]);
+    await endWindow();
     expect(app.messages).toHaveLength(1);
   });
 });

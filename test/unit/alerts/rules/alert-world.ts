@@ -65,7 +65,7 @@ export const after = (record: OnRecord | null, change: AlertChange | null, now: 
     }
     case 'resolve':
       expectKind('open');
-      return null;
+      return change.waitsSince ? { kind: 'pending', since: change.waitsSince } : null;
   }
 };
 

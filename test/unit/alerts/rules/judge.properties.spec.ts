@@ -138,7 +138,7 @@ describe('when the state flaps faster than the delays', () => {
         });
       });
 
-  it('there is one alert with few updates', async () => {
+  it('there is one alert with few updates, which only a return within planned maintenance ends', async () => {
     await fc.assert(
       fc.property(flapping(60), fc.integer({ min: 0, max: 120 }), windows, (phases, afterSeconds, quiet) => {
         const until = phases.at(-1)?.from ?? 0;
@@ -148,10 +148,15 @@ describe('when the state flaps faster than the delays', () => {
           rule: ruleWith({ afterSeconds, resolveAfterSeconds: 60 }),
           windows: quiet,
         });
-        const kinds = noticesIn(written).map((line) => line.split(' ')[1]);
-        expect(kinds.filter((kind) => kind === 'open').length).toBeLessThanOrEqual(1);
-        expect(kinds).not.toContain('resolve');
-        const updates = kinds.filter((kind) => kind === 'update').length;
+        const secondsOf = (kind: string): number[] =>
+          written.filter(({ change }) => change.kind === kind).map(({ second }) => second);
+        const isPlanned = (second: number): boolean =>
+          quiet.some(({ createdAt, from, to }) => Math.max(createdAt, from) <= at(second) && at(second) < to);
+        const excusedReturns = phases.filter((phase) => phase.verdict === 'bad' && isPlanned(phase.from));
+        const [opens, ends] = [secondsOf('open'), secondsOf('resolve')];
+        expect(ends).toEqual(opens.flatMap((opened) => excusedReturns.find(({ from }) => from > opened)?.from ?? []));
+        expect(opens.length).toBeLessThanOrEqual(ends.length + 1);
+        const updates = noticesIn(written).filter((line) => line.endsWith('update')).length;
         expect(updates).toBeLessThanOrEqual((until * SECOND_MS) / UPDATE_EVERY_MS);
       }),
       RUNS,

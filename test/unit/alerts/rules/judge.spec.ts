@@ -164,6 +164,25 @@ describe('maintenance', () => {
     expect(opened([bad(0, 'a_a'), bad(200, 'b_b')], [early])).toEqual(['0 open', '1000 update']);
   });
 
+  describe('that is announced while an alert is about to end', () => {
+    const late = { from: at(105), to: at(1_000), createdAt: at(105) };
+    const repaired = [bad(0), fine(100)];
+
+    it('ends it when the problem returns, and opens a new one if that outlasts the window', () => {
+      expect(opened([...repaired, bad(110)], [late])).toEqual(['0 open', '110 resolve', '1000 open']);
+    });
+
+    it('ends it when nothing is known any more', () => {
+      expect(opened([...repaired, { from: 110, verdict: 'unclear' }], [late])).toEqual(['0 open', '110 resolve']);
+    });
+
+    it('does not end it if the problem has returned before, or the quorum is lost', () => {
+      expect(opened([...repaired, bad(104)], [late])).toEqual(['0 open', '300 update']);
+      const lost: Phase = { from: 110, verdict: 'unclear', codes: ['quorum_lost'] };
+      expect(opened([...repaired, lost], [late])).toEqual(['0 open']);
+    });
+  });
+
   it('is checked every minute, because it can end early', () => {
     const judged = judgeAlert(symptomAt('bad', at(10)), null, { rule, windows: [window], now: at(10) });
     expect(judged).toEqual({ change: { kind: 'wait', since: at(10) }, next: at(10 + SUPPRESSED_CHECK_MS / SECOND_MS) });
