@@ -28,6 +28,9 @@ const textOf = (lock: RebootLock): string =>
     .join('\n')
     .trimEnd();
 
+export const lockLine = (lock: RebootLock): string =>
+  `Reboot lock: ${lock.nodeName} of ${pathOf(clusterOf(lock))} is ${lock.state}, held by ${ownerOf(lock)}. See "umpire locks".`;
+
 const list = async (session: Session, name: string | undefined): Promise<void> => {
   const clusterId = await idOf(session, name, 'cluster');
   const items = await heldLocks(session, { clusterId, ...(await customerFilter(session)) });

@@ -16,6 +16,7 @@ import { findingsText, type Columns } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
 import { approvalLine } from './approvals.ts';
 import { keepShowing } from './keep-showing.ts';
+import { lockLine } from './locks.ts';
 
 type Query = NonNullable<ClustersListData['query']>;
 
@@ -66,7 +67,7 @@ const otherTrouble = ({ summary: { jobs }, freeze, qnetds }: FleetStatus): strin
 
 const status = async ({ umpire, terminal }: Session, hasBriefing: boolean): Promise<ExitCode> => {
   const answer = await umpire.fleet.status({ withClusters: terminal.format === 'text' ? 'false' : 'true' });
-  const { summary, freeze, clusters = [], incidents, invitations, waiting, approvals } = answer;
+  const { summary, freeze, clusters = [], incidents, invitations, waiting, approvals, rebootLocks } = answer;
   const takenOf = ({ vote }: ClusterWithVote): string => {
     const own = incidents.find(({ clearedAt, diagnosis }) => !clearedAt && diagnosis.key === vote?.diagnosis?.key);
     return own ? handlingOf(own) : '';
@@ -85,6 +86,7 @@ const status = async ({ umpire, terminal }: Session, hasBriefing: boolean): Prom
     blocks.join('\n\n'),
     ...summary.guestsDown.map(guestsDownText),
     ...otherTrouble(answer),
+    ...rebootLocks.map(lockLine),
     ...outdated,
     ...[summary.sharedKeys, summary.oldTunnelAddress, summary.endOfLife].flatMap((finding) =>
       finding ? findingsText([finding]) : [],
@@ -97,7 +99,7 @@ const status = async ({ umpire, terminal }: Session, hasBriefing: boolean): Prom
     ...(briefing ? ['', briefingText(briefing)] : []),
   ].join('\n');
   terminal.show({
-    json: { summary, freeze, clusters, incidents, invitations, waiting, approvals, briefing },
+    json: { summary, freeze, clusters, incidents, invitations, waiting, approvals, rebootLocks, briefing },
     rows: clusters,
     columns: { ...COLUMNS, taken: takenOf, why: ({ vote }) => vote?.diagnosis?.what },
     nameOf: pathOf,
