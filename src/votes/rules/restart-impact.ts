@@ -1,10 +1,12 @@
 import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import { lockHeld } from '../../inventory/reboot-locks/rules/owner.ts';
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
-import { evidenceIn } from './evidence.ts';
+import type { NodeId } from '../../kernel/names.ts';
+import { evidenceIn, type Evidence } from './evidence.ts';
 import { predict } from './prediction.ts';
 import { presentSituation } from './present-situation.ts';
 import { withoutPushes } from './pushes.ts';
+import { leavingNodes, possiblyLeavingNodes, unsettledNodes } from './readiness.ts';
 import { isUnknown } from './situation.ts';
 import { verdictOf } from './verdict.ts';
 import type { ClusterViews } from './views.ts';
@@ -38,22 +40,39 @@ export const alreadyLost = (name: string): RestartImpact => ({
   reason: info('quorum_lost_already', name),
 });
 
-/** In an `ok` cluster every node is online, so their own votes are always enough. */
-export const whileOk = (name: string): RestartImpact => ({
-  impact: 'stays-quorate',
-  reason: info('restart_keeps_quorum', name, { allOnline: true }),
-});
+/** A node that is shutting down still has its vote, but not for long. @returns null if all nodes run as usual */
+const whileUnsettled = (evidence: Evidence): RestartImpact | null => {
+  const [reason] = unsettledNodes(evidence);
+  return reason ? { impact: leavingNodes(evidence).length > 0 ? 'would-lose' : 'not-known', reason } : null;
+};
+
+/** In an `ok` cluster every node is online, so their own votes are enough while they stay. */
+export const whileOk = (views: ClusterViews): RestartImpact =>
+  whileUnsettled(evidenceIn(withoutPushes(views))) ??
+  whileUnsettled(evidenceIn(views)) ?? {
+    impact: 'stays-quorate',
+    reason: info('restart_keeps_quorum', views.inventory.clusterName, { allOnline: true }),
+  };
 
 /** Its node may go at any moment, however well the cluster looks now (invariant 55). */
 export const whileLocked = (lock: KnownLock): RestartImpact => ({ impact: 'would-lose', reason: lockHeld(lock) });
+
+/** @param down the nodes that go together with qnetd */
+const predicted = (evidence: Evidence, down: readonly NodeId[]): RestartImpact => {
+  const name = evidence.inventory.clusterName;
+  const prediction = predict(presentSituation(evidence), { isArbiterDown: true, down });
+  if (isUnknown(prediction)) return notKnown(name, prediction.unknown);
+  return byVotes(name, { own: Math.max(...prediction.outcomes.map(({ votes }) => votes)), quorum: prediction.quorum });
+};
 
 const impactIn = (views: ClusterViews): RestartImpact => {
   const evidence = evidenceIn(views);
   const name = evidence.inventory.clusterName;
   if (verdictOf(evidence) === 'lost') return alreadyLost(name);
-  const prediction = predict(presentSituation(evidence), { isArbiterDown: true });
-  if (isUnknown(prediction)) return notKnown(name, prediction.unknown);
-  return byVotes(name, { own: Math.max(...prediction.outcomes.map(({ votes }) => votes)), quorum: prediction.quorum });
+  const counted = predicted(evidence, []);
+  if (counted.impact !== 'stays-quorate') return counted;
+  const needsDoubtful = predicted(evidence, possiblyLeavingNodes(evidence)).impact !== 'stays-quorate';
+  return whileUnsettled(evidence) ?? (needsDoubtful ? notKnown(name, 'a node may be shutting down.') : counted);
 };
 
 const WORST_FIRST: readonly Impact[] = ['would-lose', 'not-known', 'lost', 'stays-quorate'];

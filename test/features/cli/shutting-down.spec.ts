@@ -57,6 +57,20 @@ describe('a node whose vote is fine', () => {
     });
   });
 
+  it.each([
+    ['stopping', 1],
+    ['starting', 3],
+  ])('makes a restart of the arbiter wait while it is %s', async (state, exitCode) => {
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect(await user.run('restart-safe', app.arbiterId)).toMatchObject({ exitCode: 0 });
+    systemdSays(state);
+    expect(await vote('fresh-vote')).toMatchObject({ state: 'ok' });
+    expect(await user.run('restart-safe', app.arbiterId)).toMatchObject({
+      exitCode,
+      out: expect.stringContaining('pve-1 is shutting down or still starting'),
+    });
+  });
+
   it('is not verified before its shutdown is over', async () => {
     systemdSays('stopping');
     expect(await run('verify', '--detach')).toMatchObject({ exitCode: 0 });

@@ -172,12 +172,13 @@ export class ArbiterRisk {
     return { instance, clusters: impacts, findings, safe: isSafe(impacts) && findings.length === 0 };
   }
 
-  /** For a healthy cluster the stored state is enough; any other is evaluated from its newest views. */
+  /** The stored state does not show a shutdown, so a healthy cluster needs its newest views too. */
   private async impactOn({ id, name, vote }: ClusterWithVote): Promise<RestartImpact> {
-    if (stateNow(vote, this.clock.now()) === 'ok') return whileOk(name);
     await this.yielder.yieldIfDue();
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, id);
-    return cluster ? restartImpactFrom((await this.evaluate.run(cluster)).views) : unknownImpact(name);
+    if (!cluster) return unknownImpact(name);
+    const { views } = await this.evaluate.run(cluster);
+    return stateNow(vote, this.clock.now()) === 'ok' ? whileOk(views) : restartImpactFrom(views);
   }
 }
 

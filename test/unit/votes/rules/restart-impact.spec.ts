@@ -13,8 +13,10 @@ import {
   staleArbiter,
   staleNode,
   unreachable,
+  withoutSshd,
   withOwnRow,
   withQuorum,
+  withSystemState,
   world,
   type Condition,
   type Fault,
@@ -36,9 +38,16 @@ describe('a cluster whose qnetd stops', () => {
     expect(impactIn(condition).impact).toBe(impact);
   });
 
+  it('does not count on a node that is shutting down, also while the cluster is not ok', () => {
+    const seen = withSystemState(1, 'stopping')(world({ nodeCount: 4, down: [4] }));
+    expect(restartImpactFrom(seen)).toMatchObject({ impact: 'would-lose', reason: { code: 'host_going_down' } });
+  });
+
   it.each([
     ['the arbiter is not seen: a node reports the votes', { nodeCount: 2 }, staleArbiter, 'stays-quorate'],
     ['one node is not seen: the other counts it as a member', { nodeCount: 2 }, staleNode(2), 'stays-quorate'],
+    ['a node that it needs has stopped its sshd, as in a shutdown', { nodeCount: 2 }, withoutSshd(2), 'not-known'],
+    ['a node that it does not need has done so', { nodeCount: 4 }, withoutSshd(2), 'stays-quorate'],
     ['no node is seen', { nodeCount: 2, down: [2] }, unreachable(1), 'not-known'],
   ] as const)('and %s', (_world, condition, blind, impact) => {
     const seen = blind(world(condition));
