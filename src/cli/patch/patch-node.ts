@@ -14,7 +14,7 @@ import { findingsText } from '../terminal/terminal.ts';
 import { duration } from '../terminal/text.ts';
 import { environmentFor, runCommand } from './operator-command.ts';
 import { usualOwner } from './own-locks.ts';
-import { passingReasons, requestFor, showsPatch, type Run } from './plan-patch.ts';
+import { errorsIn, passingReasons, requestFor, showsPatch, type Run } from './plan-patch.ts';
 
 /** What ssh exits with if it loses its connection, or gets none. */
 const SSH_DISCONNECTED = 255;
@@ -139,6 +139,7 @@ export class NodePatch {
   private async until<Answer>(ask: () => Promise<Answer | undefined>): Promise<Answer> {
     const { interruption: signal, flags } = this.run;
     const deadline = Date.now() + flags.timeout;
+    let hasRebooted = false;
     for (let refusals = 0; ;) {
       signal.throwIfAborted();
       try {
@@ -146,7 +147,10 @@ export class NodePatch {
         if (answer !== undefined) return answer;
       } catch (thrown) {
         const isAway = thrown instanceof Unreachable || (thrown instanceof UmpireError && thrown.status >= 500);
-        const reasons = thrown instanceof UmpireError ? passingReasons(thrown.findings) : [];
+        const findings = thrown instanceof UmpireError ? thrown.findings : [];
+        // The command of a killed run can reboot the node, and a boot fails nearly every check for a moment.
+        hasRebooted ||= findings.some(({ code }) => code === 'node_not_back');
+        const reasons = hasRebooted ? errorsIn(findings) : passingReasons(findings);
         if (!isAway && reasons.length === 0) throw thrown;
         this.progress(isAway ? 'Umpire does not answer. Waiting for it.' : 'Waiting for the lock.', reasons);
         refusals += isAway ? 0 : 1;

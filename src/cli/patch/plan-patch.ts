@@ -38,7 +38,8 @@ const isBusy = ({ code, params }: Finding): boolean =>
 /** These block a plan, but are usual for a while after the first node's reboot. */
 const AFTER_A_REBOOT = ['host_going_down', 'node_not_ready', 'replication_failing'];
 
-const errorsIn = (findings: readonly Finding[]): Finding[] => findings.filter(({ severity }) => severity === 'error');
+export const errorsIn = (findings: readonly Finding[]): Finding[] =>
+  findings.filter(({ severity }) => severity === 'error');
 
 /** @returns the reasons of a refusal that only means "not now", and none for any other */
 export const passingReasons = (findings: readonly Finding[]): Finding[] =>

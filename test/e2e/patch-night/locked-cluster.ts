@@ -91,7 +91,7 @@ export class LockedCluster implements Disposable {
   /** Its command waits for `goOn`, and ends with the tool. */
   startTool(...flags: string[]): void {
     const command = `touch waits; until [ -e go ]; do kill -0 $PPID || exit 1; sleep 0.5; done
-      ${NOTE_REBOOT} >>rebooted; ${this.#ssh} $UMPIRE_NODE_ADDRESS systemctl reboot`;
+      kill -0 $PPID || exit 1; ${NOTE_REBOOT} >>rebooted; ${this.#ssh} $UMPIRE_NODE_ADDRESS systemctl reboot`;
     const words = ['patch', this.state, '--owner', OWNER, '--yes', ...flags];
     this.#tool = this.#operator.start(...words, '--', 'sh', '-c', command);
   }

@@ -164,6 +164,24 @@ describe('umpire patch', () => {
     expect(operator.ran).toEqual(runsOn(app, 1, 1, 2));
   });
 
+  it('waits for its node if the command of a killed run has rebooted it, and then runs the command again', async () => {
+    using operator = new Operator(app);
+    const first = operator.start(...PATCH, ...commandOf(UNTIL_GO));
+    await first.says(/\| working/);
+    await first.stop('SIGKILL');
+    app.hosts.cluster.down.add(1);
+    const second = operator.start(...PATCH, ...commandOf());
+    await second.says(/does not answer/);
+    // A node that has booted lacks the vote for a moment.
+    app.hosts.cluster.arbiterIsDown = true;
+    app.reboot(1);
+    await second.says(/arbiter|qnetd/);
+    expect(operator.ran).toEqual(runsOn(app, 1));
+    app.hosts.cluster.arbiterIsDown = false;
+    expect(await withReboots(app, second)).toMatchObject({ exitCode: 0 });
+    expect(operator.ran).toEqual(runsOn(app, 1, 1, 2));
+  });
+
   it('invariant 55: begins no other node after its lock was broken', async () => {
     using operator = new Operator(app);
     const running = operator.start(...PATCH, ...commandOf(UNTIL_GO));

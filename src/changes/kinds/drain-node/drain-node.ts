@@ -23,7 +23,13 @@ import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind
 import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
 import { moveGuest, stopGuest } from '../../steps/reboot-lock/guest-steps.ts';
 import { forecastFor, ReadNodes } from '../../steps/reboot-lock/read-nodes.ts';
-import { nodesIn, whyNotAtRest, whyNotDrained, type ReadNode } from '../../steps/reboot-lock/rules/evidence.ts';
+import {
+  nodesIn,
+  whyNotAtRest,
+  whyNotDrained,
+  whyRebooting,
+  type ReadNode,
+} from '../../steps/reboot-lock/rules/evidence.ts';
 import { beginMaintenance, grantLock, markLock, noteDrain } from './drain-steps.ts';
 import { decideGuests } from './rules/guests.ts';
 
@@ -63,7 +69,10 @@ export class DrainNode implements JobKind<Options> {
     if (held && (held.state !== 'granted' || held.nodeId !== request.options.node)) return refusal([lockHeld(held)]);
     const reading = await this.read.fully(request, request.options.node);
     const quorum = forecastFor(request);
-    if (held) return { steps: [], findings: [...reading.faults, ...whyNotDrained(reading, held)], quorum };
+    if (held) {
+      const findings = [...whyRebooting(reading, held), ...reading.faults, ...whyNotDrained(reading, held)];
+      return { steps: [], findings, quorum };
+    }
 
     const { node, peers } = reading;
     const obstacles = [...reading.faults, ...nodesIn(reading).flatMap(whyNotAtRest)];

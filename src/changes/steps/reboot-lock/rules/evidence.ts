@@ -96,6 +96,13 @@ export const whyNotDrained = ({ node, peers }: LockReading, { id, drain, granted
   ];
 };
 
+/** For an owner who asks again while the node reboots. Any other reason may then only follow from the reboot. */
+export const whyRebooting = ({ node, faults }: LockReading, { nodeName }: Lock): Finding[] => {
+  if (!node) return [error('node_not_back', nodeName, { reason: 'away' })];
+  const isUnsettled = faults.some(({ code, subject }) => code === 'host_going_down' && subject === nodeName);
+  return isUnsettled ? [error('node_not_back', nodeName, { reason: 'unsettled' })] : [];
+};
+
 /** That a node is online proves no reboot. */
 export const whyNotRebooted = ({ node }: LockReading, { reboots, grantedAt, drain }: Lock): Finding[] =>
   node && reboots && grantedAt !== null && node.bootId === drain?.bootId
