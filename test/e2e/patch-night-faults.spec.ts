@@ -14,6 +14,7 @@ import {
   bootIdOf,
   expectOneAfterTheOther,
   expectRebooted,
+  expectSurvived,
   PATIENCE,
   placementOn,
   startGuests,
@@ -170,26 +171,26 @@ describeWorld('Faults in a patch night', { env }, (world) => {
     await inEach(async (cluster) => {
       const { node, peer } = cluster;
       await cluster.enter();
-      const stayAway = async (): Promise<void> => {
-        await node.powerOff();
-        await cluster.goOn();
-        await expect.poll(() => guestsOn(peer), PATIENCE).toEqual(expect.arrayContaining(['vm:100', 'vm:101']));
-        // No lock can be taken for less than five minutes.
-        const database = new Sqlite(sqliteFileIn(world().service.dataDirectory));
-        database
-          .prepare('UPDATE reboot_locks SET due_at = created_at, version = version + 1 WHERE id = ?')
-          .run(cluster.lockId);
-        database.close();
-        const { what, action } = await whenReported('lock_overdue', cluster.customerId, () =>
-          cluster.expectPeerRefused(),
-        );
-        for (const name of [node.name, 'night-shift']) expect(what).toContain(name);
-        expect(action?.command).toMatch(/^umpire locks /);
-        await cluster.expectPeerRefused();
-        await node.powerOn();
-        await expectRightEnd(cluster, true);
-      };
-      await watched(world(), [cluster.state], stayAway, { nodes: [peer.name] });
+      const sampler = world().lab.sampler([cluster.state]);
+      await sampler.start();
+      await node.powerOff();
+      await cluster.goOn();
+      await expect.poll(() => guestsOn(peer), PATIENCE).toEqual(expect.arrayContaining(['vm:100', 'vm:101']));
+      // No lock can be taken for less than five minutes.
+      const database = new Sqlite(sqliteFileIn(world().service.dataDirectory));
+      database
+        .prepare('UPDATE reboot_locks SET due_at = created_at, version = version + 1 WHERE id = ?')
+        .run(cluster.lockId);
+      database.close();
+      const { what, action } = await whenReported('lock_overdue', cluster.customerId, () =>
+        cluster.expectPeerRefused(),
+      );
+      for (const name of [node.name, 'night-shift']) expect(what).toContain(name);
+      expect(action?.command).toMatch(/^umpire locks /);
+      await cluster.expectPeerRefused();
+      await node.powerOn();
+      await expectRightEnd(cluster, true);
+      expectSurvived(await sampler.stop(), peer);
     });
   });
 

@@ -40,8 +40,26 @@ export const expectRebooted = async (nodes: readonly LabHost[], bootIds: readonl
 };
 
 /** Fails unless the node was watched closely between these times, and had quorum in every sample. */
-const expectQuorate = (record: SampleRecord, { name, cluster = '' }: LabHost, from: number, to: number): void =>
-  new SampleRecord([{ node: name, cluster, samples: record.samples(name) }], from, to).assertNeverInquorate(STRICTNESS);
+const expectQuorate = (
+  record: SampleRecord,
+  node: LabHost,
+  from: number,
+  to: number,
+  strictness = STRICTNESS,
+): void => {
+  const { name, cluster = '' } = node;
+  new SampleRecord([{ node: name, cluster, samples: record.samples(name) }], from, to).assertNeverInquorate(strictness);
+};
+
+/** After a power cut, corosync on the other node answers nobody while it forms its new membership. */
+const NEW_MEMBERSHIP = { withinMs: 20_000, strictness: { maxGapMs: 10_000, minPerSecond: 4 } };
+
+/** @param record begins with the power cut */
+export const expectSurvived = (record: SampleRecord, survivor: LabHost): void => {
+  const formedAt = record.start + NEW_MEMBERSHIP.withinMs;
+  expectQuorate(record, survivor, record.start, formedAt, NEW_MEMBERSHIP.strictness);
+  expectQuorate(record, survivor, formedAt, record.end);
+};
 
 /** For the command of `umpire patch`, just before it reboots a node. */
 export const NOTE_REBOOT = 'echo "$UMPIRE_NODE $(date +%s%3N)"';
