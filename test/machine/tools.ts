@@ -24,6 +24,7 @@ const TOOLS: readonly Tool[] = [
   { name: 'pngquant', programs: ['pngquant'], packages: ['pngquant'] },
   { name: 'postgres', programs: ['pg_ctlcluster'], packages: ['postgresql'] },
   { name: 'prometheus', programs: ['prometheus', 'promtool'], packages: ['prometheus'] },
+  { name: 'ps', programs: ['ps'], packages: ['procps'] },
   { name: 'python', programs: ['python3'], packages: ['python3'] },
   { name: 'redis', programs: ['redis-server'], packages: ['redis-server'] },
   { name: 'rsyslog', programs: ['rsyslogd', 'logger', 'curl'], packages: ['rsyslog', 'bsdutils', 'curl'] },

@@ -96,7 +96,7 @@ const patchCluster = async (run: Run, planned: ClusterPatch): Promise<ClusterPat
 const patch = async (session: Session, words: string[], flags: PatchFlags): Promise<ExitCode> => {
   // Commander does not say which of the words came after "--".
   const command = process.argv.includes('--') ? process.argv.slice(process.argv.indexOf('--') + 1) : [];
-  if (!flags.plan) requireProgram(command);
+  if (!flags.plan) await requireProgram(command);
   const clusters = await clustersOf(session, words.slice(0, words.length - command.length), flags);
   if (flags.mayStop && clusters.length > 1)
     throw wrongUsage('The same id is another guest in each cluster. With --may-stop, patch one cluster at a time.');
@@ -139,7 +139,7 @@ const anHour = (flags: string, meaning: string): Option =>
   new Option(flags, meaning).argParser(milliseconds).default(HOUR_MS, '1h');
 
 const DESCRIPTION = `Runs your command on this machine, once for each node, while that node is drained and has its cluster's reboot lock. The next node follows when it is back. Blocked clusters are left out, and after a failure no further node is begun.
-The command gets UMPIRE_NODE, UMPIRE_NODE_ADDRESS, UMPIRE_NODE_PORT (of SSH), UMPIRE_CLUSTER and UMPIRE_CUSTOMER, but not your token. ${NO_SHELL} It must exit with 0, or with 255, as ssh does when a node reboots. Otherwise the node keeps its lock. If another node fails or loses the arbiter's vote meanwhile, the command is stopped.
+The command gets UMPIRE_NODE, UMPIRE_NODE_ADDRESS, UMPIRE_NODE_PORT (of SSH), UMPIRE_CLUSTER and UMPIRE_CUSTOMER, but not your token. ${NO_SHELL} It must exit with 0, or with 255, as ssh does when a node reboots. Otherwise the node keeps its lock. If another node fails or loses the arbiter's vote meanwhile, the command is stopped, with all that it has started on this machine.
 Run it again to continue. It repeats the command for a node whose lock is still granted, and skips the nodes whose lock you have released in the last ${RECENT_HOURS} hours, after a reboot unless you give --no-reboot.`;
 
 const EXAMPLES = `

@@ -7,23 +7,34 @@ import {
   type Node,
   type RebootLock,
 } from '../../../client/umpire.ts';
-import { SECOND_MS } from '../../kernel/time.ts';
+import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { pathOf, quoted } from '../find.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { duration } from '../terminal/text.ts';
 import { environmentFor, runCommand } from './operator-command.ts';
 import { usualOwner } from './own-locks.ts';
-import { errorsIn, passingReasons, requestFor, showsPatch, type Run } from './plan-patch.ts';
+import { errorsIn, isDrainUndone, passingReasons, requestFor, showsPatch, type Run } from './plan-patch.ts';
 
 /** What ssh exits with if it loses its connection, or gets none. */
 const SSH_DISCONNECTED = 255;
 /** Each request for a lock logs in to all nodes, so the pauses between refusals grow to this. */
 const LONGEST_PAUSE_MS = 30 * SECOND_MS;
+/** Each drain and return passes through these, so they are shown only if it takes longer than usual. */
+const ROUTINE = ['host_in_maintenance', 'node_busy', 'node_not_drained', 'node_not_ready'];
+const USUAL_MS = 2 * MINUTE_MS;
+
+interface Waiting {
+  readonly doing: string;
+  readonly findings: readonly Finding[];
+  /** What was shown of them. */
+  readonly lines: readonly string[];
+}
 
 /** Takes one node through its lock. Whether the node may go, and whether it is back, is for the service to say. */
 export class NodePatch {
-  private waiting: { doing: string; findings: readonly Finding[] } = { doing: '', findings: [] };
+  private waiting: Waiting = { doing: '', findings: [], lines: [] };
+  private wasGivenBack = false;
 
   constructor(
     private readonly run: Run,
@@ -40,13 +51,13 @@ export class NodePatch {
 
   /** @returns the released lock; null if another cluster has failed before this node got one */
   async patch(): Promise<RebootLock | null> {
-    const first = await this.until(async () => (this.run.hasFailed ? null : this.request()));
+    const first = await this.until(async () => (this.run.hasFailed ? null : this.requestOrGiveBack()));
     if (!first) return null;
     if (first.state === 'returning') {
       if (first.findings.some(({ params }) => params['reason'] === 'same-boot')) this.say(this.advice);
       const earlier = await this.awaitEndOf(first, 'Waiting for the end of the lock of an earlier run.');
       if (earlier.isBroken) throw lost(earlier);
-      return showsPatch(this.run, earlier) ? earlier : this.patch();
+      return showsPatch(this.run, earlier) && !this.wasGivenBack ? earlier : this.patch();
     }
     const drained = await this.awaitEndOf(first, 'Draining the node.');
     if (drained.state === 'returning') await this.awaitEndOf(drained, 'Undoing the drain.');
@@ -84,6 +95,18 @@ export class NodePatch {
 
   private async request(): Promise<RebootLock> {
     return (this.lock = (await this.locks.create(requestFor(this.run, this.cluster, this.node))) as RebootLock);
+  }
+
+  /** A grant of an earlier run is of no use once its node is not drained any more. */
+  private async requestOrGiveBack(): Promise<RebootLock> {
+    try {
+      return await this.request();
+    } catch (thrown) {
+      if (!this.lock || !isDrainUndone(findingsOf(thrown))) throw thrown;
+      this.say('The node is no longer drained. Releasing its lock, to take a new one.');
+      this.wasGivenBack = true;
+      return (this.lock = await this.locks.release(this.lock, { owner: this.run.flags.owner, rebooted: false }));
+    }
   }
 
   /** The repeated request makes the service read the hosts again. It would take a new lock if this one had ended. */
@@ -127,10 +150,11 @@ export class NodePatch {
 
   /** Waits while the lock is draining or returning, whichever it is now. */
   private async awaitEndOf({ id, state }: RebootLock, doing: string): Promise<RebootLock> {
+    const usualUntil = Date.now() + USUAL_MS;
     return this.until(async () => {
       const lock = (this.lock = await this.locks.get(id));
       if (lock.state !== state || state === 'granted' || lock.endedAt !== null) return lock;
-      this.progress(doing, lock.findings);
+      this.progress(doing, lock.findings, ({ code }) => !ROUTINE.includes(code) || Date.now() > usualUntil);
       return undefined;
     });
   }
@@ -147,12 +171,14 @@ export class NodePatch {
         if (answer !== undefined) return answer;
       } catch (thrown) {
         const isAway = thrown instanceof Unreachable || (thrown instanceof UmpireError && thrown.status >= 500);
-        const findings = thrown instanceof UmpireError ? thrown.findings : [];
+        const findings = findingsOf(thrown);
         // The command of a killed run can reboot the node, and a boot fails nearly every check for a moment.
-        hasRebooted ||= findings.some(({ code }) => code === 'node_not_back');
+        const rebooting = findings.find(({ code }) => code === 'node_not_back');
+        hasRebooted ||= rebooting !== undefined;
         const reasons = hasRebooted ? errorsIn(findings) : passingReasons(findings);
         if (!isAway && reasons.length === 0) throw thrown;
-        this.progress(isAway ? 'Umpire does not answer. Waiting for it.' : 'Waiting for the lock.', reasons);
+        const doing = isAway ? 'Umpire does not answer. Waiting for it.' : 'Waiting for the lock.';
+        this.progress(doing, reasons, (reason) => reason === (rebooting ?? reason));
         refusals += isAway ? 0 : 1;
       }
       if (Date.now() >= deadline) throw this.gaveUp();
@@ -161,10 +187,10 @@ export class NodePatch {
   }
 
   /** Says what is new. The advice of the findings can wait, because most of them pass. */
-  private progress(doing: string, findings: readonly Finding[]): void {
-    const known = [this.waiting.doing, ...this.waiting.findings.map(({ message }) => message)];
-    for (const line of [doing, ...findings.map(({ message }) => message)]) if (!known.includes(line)) this.say(line);
-    this.waiting = { doing, findings };
+  private progress(doing: string, findings: readonly Finding[], isShown: (finding: Finding) => boolean): void {
+    const lines = [doing, ...findings.filter(isShown).map(({ message }) => message)];
+    for (const line of lines) if (!this.waiting.lines.includes(line)) this.say(line);
+    this.waiting = { doing, findings, lines };
   }
 
   private gaveUp(): Stop {
@@ -173,6 +199,8 @@ export class NodePatch {
     return new Stop(EXIT.unknown, 'timeout', message.trim());
   }
 }
+
+const findingsOf = (thrown: unknown): readonly Finding[] => (thrown instanceof UmpireError ? thrown.findings : []);
 
 const dangerIn = ({ findings }: RebootLock): Finding | undefined => findings.find(({ code }) => code === 'lock_unsafe');
 

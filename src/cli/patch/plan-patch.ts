@@ -45,6 +45,14 @@ export const errorsIn = (findings: readonly Finding[]): Finding[] =>
 export const passingReasons = (findings: readonly Finding[]): Finding[] =>
   errorsIn(findings).every((one) => isBusy(one) || AFTER_A_REBOOT.includes(one.code)) ? errorsIn(findings) : [];
 
+const DRAIN_UNDONE = ['lock_mark_missing', 'node_not_drained'];
+
+/** What the failure of another node leaves behind, once that node is back. */
+export const isDrainUndone = (findings: readonly Finding[]): boolean => {
+  const others = errorsIn(findings).filter(({ code }) => !DRAIN_UNDONE.includes(code));
+  return others.length < errorsIn(findings).length && passingReasons(others).length === others.length;
+};
+
 export const requestFor = ({ flags }: Run, cluster: Cluster, node: Node) => ({
   clusterId: cluster.id,
   node: node.id,
@@ -58,16 +66,24 @@ export const requestFor = ({ flags }: Run, cluster: Cluster, node: Node) => ({
 export const showsPatch = ({ flags }: Run, { state, isBroken, reboots }: RebootLock): boolean =>
   state === 'released' && !isBroken && (reboots || !flags.reboot);
 
+/** A lock for a node that is patched already begins a new round. @param locks oldest first */
+const patchedInLastRound = (run: Run, locks: readonly RebootLock[]): Set<string> => {
+  const patched = new Set<string>();
+  for (const lock of locks) {
+    if (patched.has(lock.nodeId)) patched.clear();
+    if (showsPatch(run, lock)) patched.add(lock.nodeId);
+  }
+  return patched;
+};
+
 /** What the service's list of locks says is left to do. The node whose lock an earlier run has kept comes first. */
 export const workLeft = async (run: Run, cluster: Cluster): Promise<{ nodes: Node[]; held?: RebootLock }> => {
   const from = new Date(Date.now() - RECENT_HOURS * HOUR_MS).toISOString();
   const all = await Array.fromAsync(run.session.umpire.rebootLocks.all({ clusterId: cluster.id, from }));
   const own = all.filter(({ tokenId, owner }) => tokenId === run.tokenId && owner === run.flags.owner);
   const held = own.find(({ endedAt }) => endedAt === null);
-  const isLeft = ({ id }: Node): boolean => {
-    const latest = own.find(({ nodeId }) => nodeId === id);
-    return run.flags.again === true || !latest || !showsPatch(run, latest);
-  };
+  const patched = patchedInLastRound(run, own.toReversed());
+  const isLeft = ({ id }: Node): boolean => run.flags.again === true || !patched.has(id);
   const isHeld = ({ id }: Node): number => Number(id === held?.nodeId);
   return { nodes: cluster.nodes.filter(isLeft).toSorted((a, b) => isHeld(b) - isHeld(a)), held };
 };

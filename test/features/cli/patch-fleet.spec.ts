@@ -1,3 +1,4 @@
+/** @module-tag ps */
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,6 @@
+/** @module-tag ps */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { RebootLock } from '../../../client/umpire.ts';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
@@ -97,15 +100,42 @@ describe('umpire patch', () => {
 
   it('invariant 55: stops the command when the other node fails, and says not to reboot', async () => {
     using operator = new Operator(app);
-    const running = operator.start(...PATCH, ...commandOf(`${UNTIL_GO}; echo rebooting`));
+    const running = operator.start(
+      ...PATCH,
+      ...commandOf(`sh -c 'echo $$ >inner; ${UNTIL_GO}; echo rebooting' && true`),
+    );
     await running.says(/\| working/);
+    const inner = readFileSync(`${operator.home}/inner`, 'utf8').trim();
     await putState(app, app, 'at-risk', { findings: [anyError('node_offline', addressOf(2), '')] });
     await app.tick('continue-locks');
     const { exitCode, out, err } = await running.ended();
     expect([exitCode, out]).toEqual([1, expect.stringMatching(/was stopped[^]*Do not upgrade or reboot/)]);
     expect(out).not.toContain('finish the node yourself');
     expect(err).not.toContain('| rebooting');
+    await expect.poll(() => spawnSync('ps', ['-o', 'stat=', inner], { encoding: 'utf8' }).stdout).toMatch(/^(Z|$)/);
     expect(await statesIn(app)).toEqual(['granted']);
+  });
+
+  it('drains the node anew if the failure of the other has ended its maintenance mode', async () => {
+    using operator = new Operator(app);
+    using pve = await app.becomeProxmox();
+    pve.site.guest(100, SHARED);
+    await operator.run(...PATCH, ...commandOf('false'));
+    pve.site.move(100, app.names[0] ?? '');
+    pve.inMaintenance.clear();
+    app.reboot(2);
+    const { exitCode, out, err } = await withReboots(app, operator.start(...PATCH, ...commandOf()));
+    expect([exitCode, operator.ran], out).toEqual([0, runsOn(app, 1, 1, 2)]);
+    expect(await statesIn(app)).toEqual(['released', 'released', 'released']);
+    expect(err).not.toMatch(/End it first|is not in HA/);
+  });
+
+  it('finishes a round that --again has begun', async () => {
+    using operator = new Operator(app);
+    await withReboots(app, operator.start(...PATCH, ...commandOf()));
+    expect(await operator.run(...PATCH, '--again', ...commandOf('false'))).toMatchObject({ exitCode: 1 });
+    for (let run = 0; run < 2; run += 1) await withReboots(app, operator.start(...PATCH, ...commandOf()));
+    expect(operator.ran).toEqual(runsOn(app, 1, 2, 1, 1, 2));
   });
 
   it('invariant 55: takes the exit code 255 for a reboot only once the node has rebooted', async () => {
