@@ -159,7 +159,7 @@ const chooseCustomerChange = (customer: Customer): void => {
           )}
           {isMsp() && (
             <Action
-              opens={() => askToDelete(name, () => umpire.customers.delete(customer).then(() => go('/customers')))}
+              opens={() => askToDelete(name, '', () => umpire.customers.delete(customer).then(() => go('/customers')))}
             >
               {t('Delete')}
             </Action>

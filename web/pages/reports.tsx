@@ -29,6 +29,7 @@ const reportFields = ({ customerId, kind }: Partial<NewReport> = {}): (Field | f
     name: 'frameworks',
     label: t('Map it to'),
     type: 'several',
+    isOptional: true,
     options: { iso27001: 'ISO 27001', soc2: 'SOC 2', nis2: 'NIS 2' },
   },
 ];
@@ -106,6 +107,7 @@ const scheduleReport = (): void =>
         name: 'deliver',
         label: t('Send it by'),
         type: 'several',
+        isOptional: true,
         options: CHANNELS,
         value: ['mail'],
       },
@@ -167,7 +169,7 @@ export const Reports = ({ customerId }: { customerId?: string }) => (
                   {t('Signature')}
                 </Action>
               )}
-              <Action opens={() => askToDelete(report.fileName, () => umpire.reports.delete(report))}>
+              <Action opens={() => askToDelete(report.fileName, '', () => umpire.reports.delete(report))}>
                 {t('Delete')}
               </Action>
             </>

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { may, type Scope } from '../service/session.ts';
 import { t } from '../words/translate.ts';
-import { useAttempt } from './attempt.ts';
+import { ignoresPresses, press, useAttempt } from './attempt.ts';
 import { show } from './dialog.tsx';
 import { Failure } from './findings.tsx';
 
@@ -29,7 +29,8 @@ export const Action = ({ needs, children, class: kind = '', ...action }: ActionP
       type="button"
       class={kind}
       aria-busy={isBusy}
-      onClick={() => ('run' in action ? run(action.run) : action.opens())}
+      aria-disabled={ignoresPresses}
+      onClick={() => ('run' in action ? run(action.run) : press(action.opens))}
     >
       {children}
     </button>

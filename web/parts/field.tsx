@@ -32,6 +32,10 @@ export interface Field {
   readonly isOptional?: boolean;
   /** The only text that it accepts. */
   readonly mustBe?: string;
+  /** The field of the request, if that has another name. The service's objections to it are shown here. */
+  readonly sends?: string;
+  /** How many of the request's units make one of this field: 1440 if it asks for days, and minutes are sent. */
+  readonly unit?: number;
 }
 
 /** The records that can be chosen by name. */
@@ -96,45 +100,64 @@ const Choice = ({ name, options, value }: Pick<Field, 'name' | 'value'> & { opti
   );
 };
 
+const TypedText = ({ name, mustBe }: { name: string; mustBe: string }) => (
+  <input
+    name={name}
+    required
+    autocomplete="off"
+    onInput={({ currentTarget: input }) =>
+      input.setCustomValidity(input.value.trim() === mustBe ? '' : t('Type exactly “{text}”.', { text: mustBe }))
+    }
+  />
+);
+
+/** The browser can only require one box, so all are required while none is ticked. */
+const Boxes = ({ name, options = {}, value, isOptional }: Field) => {
+  const [ticked, setTicked] = useState<readonly string[]>(Array.isArray(value) ? value : []);
+  return Object.entries(options).map(([key, text]) => (
+    <label class="check">
+      <input
+        type="checkbox"
+        name={name}
+        value={key}
+        checked={ticked.includes(key)}
+        required={!isOptional && ticked.length === 0}
+        onChange={() => setTicked(ticked.includes(key) ? ticked.filter((one) => one !== key) : [...ticked, key])}
+      />{' '}
+      {text}
+    </label>
+  ));
+};
+
 const Input = (field: Field) => {
   const { name, type, options, value, isOptional, mustBe } = field;
   const common = { name, required: !isOptional, defaultValue: String(value ?? '') };
   if (field.suggests ?? (type && type in FINDERS))
     return <Picker {...field} type={field.suggests ?? (type as Findable)} />;
   if (type === 'lines') return <textarea {...common} class="mono" rows={4} spellcheck={false} />;
-  if (!options) {
-    const pattern = mustBe?.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
-    return (
-      <input {...common} type={(type === 'words' ? 'text' : type) as 'text'} pattern={pattern} autocomplete="off" />
-    );
-  }
+  if (mustBe !== undefined) return <TypedText name={name} mustBe={mustBe} />;
+  if (!options) return <input {...common} type={(type === 'words' ? 'text' : type) as 'text'} autocomplete="off" />;
   return <Choice name={name} options={isOptional ? { '': '–', ...options } : options} value={value} />;
 };
 
-export const FieldView = (field: Field) => {
-  const { name, label, type, options = {}, value, hint, isOptional } = field;
+export const FieldView = ({ objection, ...field }: Field & { objection?: string | undefined }) => {
+  const { name, label, type, value, hint, isOptional } = field;
+  const below = objection ? <small role="alert">{objection}</small> : hint && <small>{hint}</small>;
   if (type === 'several')
     return (
       <fieldset>
         <legend>{label}</legend>
-        {Object.entries(options).map(([key, text]) => (
-          <label class="check">
-            <input
-              type="checkbox"
-              name={name}
-              value={key}
-              defaultChecked={Array.isArray(value) && value.includes(key)}
-            />{' '}
-            {text}
-          </label>
-        ))}
-        {hint && <small>{hint}</small>}
+        <Boxes {...field} />
+        {below}
       </fieldset>
     );
   if (type === 'check')
     return (
       <label class="check">
-        <input type="checkbox" name={name} defaultChecked={value === true} /> {label}
+        <input type="checkbox" name={name} defaultChecked={value === true} />
+        <span>
+          {label} {below}
+        </span>
       </label>
     );
   return (
@@ -143,7 +166,7 @@ export const FieldView = (field: Field) => {
         {label} {isOptional && <span class="soft">{t('(optional)')}</span>}
       </strong>
       <Input {...field} />
-      {hint && <small>{hint}</small>}
+      {below}
     </label>
   );
 };

@@ -1,10 +1,17 @@
 import { isValidElement, type ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { isMsp } from '../service/session.ts';
 import { t } from '../words/translate.ts';
-import { useAttempt } from './attempt.ts';
+import { ignoresPresses, useAttempt } from './attempt.ts';
 import { closeDialog, show } from './dialog.tsx';
 import { FieldView, valuesOf, type Field } from './field.tsx';
-import { Failure } from './findings.tsx';
+import { Failure, Findings } from './findings.tsx';
+import { objectionsTo } from './objections.ts';
+
+/** The values that differ from those that the form began with. One that was emptied is null. */
+export type Changed<Values> = {
+  [Name in keyof Values]?: undefined extends Values[Name] ? Values[Name] | null : Values[Name];
+};
 
 export interface FormProps<Values> {
   readonly intro?: ComponentChildren;
@@ -14,9 +21,20 @@ export interface FormProps<Values> {
   /** Says what it does. */
   readonly button?: string;
   /** The service validates the values, and the form shows its objections. */
-  readonly submit: (values: Values) => unknown;
+  readonly submit: (values: Values, changed: Changed<Values>) => unknown;
   readonly children?: ComponentChildren;
 }
+
+type Entered = Readonly<Record<string, unknown>>;
+
+const changesTo = (before: Entered, values: Entered): Entered =>
+  Object.fromEntries(
+    Object.keys({ ...before, ...values })
+      .filter((name) => JSON.stringify(before[name]) !== JSON.stringify(values[name]))
+      .map((name) => [name, values[name] ?? null]),
+  );
+
+const unfold = (element: Element): void => element.closest('details')?.setAttribute('open', '');
 
 export const Form = <Values,>({
   intro,
@@ -28,34 +46,48 @@ export const Form = <Values,>({
 }: FormProps<Values>) => {
   const { isBusy, error, run } = useAttempt();
   const fields = all.filter((field) => field !== false);
+  const form = useRef<HTMLFormElement>(null);
+  const entered = (): Entered => {
+    const { [CONFIRMATION]: _typed, ...values } = form.current ? valuesOf(form.current, [...fields, ...rarely]) : {};
+    return values;
+  };
+  const saved = useRef<Entered>({});
+  useLayoutEffect(() => void (saved.current = entered()), []);
+  const send = async (): Promise<void> => {
+    const values = entered();
+    await submit(values as Values, changesTo(saved.current, values) as Changed<Values>);
+    saved.current = values;
+  };
+
+  const { byField, others } = objectionsTo([...fields, ...rarely], error);
+  useLayoutEffect(() => {
+    const objections = [...(form.current?.querySelectorAll('small[role=alert]') ?? [])];
+    objections.forEach(unfold);
+    objections[0]?.scrollIntoView({ block: 'center' });
+  }, [error]);
+  const view = (field: Field) => <FieldView key={field.name} {...field} objection={byField.get(field.name)} />;
   return (
     <form
+      ref={form}
       class="stack"
+      onInvalidCapture={({ target }) => unfold(target as Element)}
       onSubmit={(event) => {
         event.preventDefault();
-        const values = valuesOf(event.currentTarget, [...fields, ...rarely]);
-        delete values[CONFIRMATION];
-        run(() => submit(values as Values));
+        run(send);
       }}
     >
       {typeof intro === 'string' ? <p>{intro}</p> : intro}
-      {fields.map((field) => (
-        <FieldView key={field.name} {...field} />
-      ))}
+      {fields.map(view)}
       {children}
       {rarely.length > 0 && (
         <details>
           <summary>{t('Options')}</summary>
-          <div class="stack">
-            {rarely.map((field) => (
-              <FieldView key={field.name} {...field} />
-            ))}
-          </div>
+          <div class="stack">{rarely.map(view)}</div>
         </details>
       )}
-      <Failure error={error} />
+      {byField.size === 0 ? <Failure error={error} /> : <Findings of={others} />}
       <div class="acts">
-        <button class="primary" aria-busy={isBusy}>
+        <button class="primary" aria-busy={isBusy} aria-disabled={ignoresPresses}>
           {button}
         </button>
       </div>
@@ -65,8 +97,8 @@ export const Form = <Values,>({
 
 /** Shows a form in the dialog. If `submit` returns something to show, such as a next step, that replaces the form. */
 export const ask = <Values = object,>(title: string, { submit, ...form }: FormProps<Values>): void => {
-  const submitAndClose = async (values: Values): Promise<void> => {
-    const result = await submit(values);
+  const submitAndClose = async (values: Values, changed: Changed<Values>): Promise<void> => {
+    const result = await submit(values, changed);
     if (isValidElement(result)) show(title, result);
     else closeDialog();
   };
@@ -82,8 +114,8 @@ export const typedConfirmation = (text: string): Field => ({
   mustBe: text,
 });
 
-export const askToDelete = (name: string, remove: () => Promise<unknown>): void =>
-  ask(t('Delete {name}?', { name }), { button: t('Delete'), submit: remove });
+export const askToDelete = (name: string, consequence: ComponentChildren, remove: () => Promise<unknown>): void =>
+  ask(t('Delete {name}?', { name }), { intro: consequence, button: t('Delete'), submit: remove });
 
 /** A customer's token has no choice. */
 export const customerField = (): Field | false =>

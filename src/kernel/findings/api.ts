@@ -1,5 +1,5 @@
 import { reportBug, sharing, type Declarations } from './declaration.ts';
-import { detailAsRefusal, refusalByReason, type Detail } from './sentences.ts';
+import { detailAsRefusal, refusalByReason, type Detail, type Mistake } from './sentences.ts';
 
 const NOT_SERVED = {
   'no-dashboard': 'The dashboard has not been built.',
@@ -20,7 +20,7 @@ export const API = {
         }),
       },
       invalid_request: { refusal: detailAsRefusal },
-      invalid_field: { message: (subject: string, { detail }: Detail) => `${subject}: ${detail}` },
+      invalid_field: { message: (subject: string, { detail }: Detail & Mistake) => `${subject}: ${detail}` },
       invalid_json: { refusal: () => 'The body is not a JSON object.' },
     },
   ),

@@ -37,3 +37,6 @@ export const refusalByReason =
   <Reason extends string>(sentences: Readonly<Record<Reason, string>>) =>
   ({ reason }: { reason: Reason }): string =>
     sentences[reason];
+
+/** What is wrong with a field, for a form that says so in its own words. */
+export type Mistake = { minimum?: number; maximum?: number; mistake?: 'short' | 'long' | 'form' };

@@ -10,7 +10,9 @@ import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { Reflector } from '@nestjs/core';
 import type { Response } from 'express';
 import { map, type Observable } from 'rxjs';
+import type { z } from 'zod';
 import { error, type Finding } from '../../kernel/finding.ts';
+import { invalidField } from '../../kernel/invalid-field.ts';
 import { invalid, type Refusal } from '../../kernel/refusal.ts';
 import { ANSWER_SCHEMAS, type AnswerSchemas } from './decorators.ts';
 
@@ -28,7 +30,7 @@ const unknownFields = (issue: StandardSchemaV1.Issue): readonly string[] =>
 
 const findingsOf = (issue: StandardSchemaV1.Issue): Finding[] => {
   const unknown = unknownFields(issue);
-  if (unknown.length === 0) return [error('invalid_field', pathOf(issue), { detail: issue.message })];
+  if (unknown.length === 0) return [invalidField(pathOf(issue), issue as z.core.$ZodIssue)];
   const parent = pathOf(issue) === 'body' ? '' : `${pathOf(issue)}.`;
   return unknown.map((field) => error('unknown_field', `${parent}${field}`));
 };

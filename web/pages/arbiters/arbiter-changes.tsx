@@ -149,7 +149,9 @@ export const chooseArbiterChange = (arbiter: Arbiter): void => {
           </Action>
           <Action opens={() => edit(arbiter)}>{t('Edit')}</Action>
           <Action
-            opens={() => askToDelete(arbiter.name, () => umpire.arbiters.delete(arbiter).then(() => go('/arbiters')))}
+            opens={() =>
+              askToDelete(arbiter.name, '', () => umpire.arbiters.delete(arbiter).then(() => go('/arbiters')))
+            }
           >
             {t('Delete')}
           </Action>

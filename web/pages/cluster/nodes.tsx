@@ -68,7 +68,9 @@ export const Nodes = ({ cluster }: { cluster: Cluster }) => (
               <Action opens={() => editNode(cluster, node)}>{t('Edit')}</Action>
               <Action run={() => changeRoute(cluster, node)}>{t('Route')}</Action>
               <Action
-                opens={() => askToDelete(node.name ?? node.address, () => umpire.clusters.deleteNode(cluster, node.id))}
+                opens={() =>
+                  askToDelete(node.name ?? node.address, '', () => umpire.clusters.deleteNode(cluster, node.id))
+                }
               >
                 {t('Delete')}
               </Action>

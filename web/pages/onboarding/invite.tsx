@@ -150,7 +150,9 @@ const Tunnels = ({ customerId }: { customerId: string }) => {
       {value?.items.map((tunnel) => (
         <p class="row">
           {tunnel.hostname} ({tunnel.address})
-          <Action opens={() => askToDelete(tunnel.hostname, () => umpire.tunnels.delete(tunnel))}>{t('Delete')}</Action>
+          <Action opens={() => askToDelete(tunnel.hostname, '', () => umpire.tunnels.delete(tunnel))}>
+            {t('Delete')}
+          </Action>
         </p>
       ))}
     </Section>

@@ -78,7 +78,7 @@ export const JumpHosts = () => (
           (jumpHost) => (
             <>
               <Action opens={() => editJumpHost(jumpHost)}>{t('Edit')}</Action>
-              <Action opens={() => askToDelete(jumpHost.name, () => umpire.jumpHosts.delete(jumpHost))}>
+              <Action opens={() => askToDelete(jumpHost.name, '', () => umpire.jumpHosts.delete(jumpHost))}>
                 {t('Delete')}
               </Action>
             </>

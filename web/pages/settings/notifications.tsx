@@ -197,7 +197,7 @@ export const Webhooks = () => (
               <Action opens={() => showDeliveries(umpire.webhooks, webhook.id, webhook.name)}>{t('Deliveries')}</Action>
               <Action opens={() => editWebhook(webhook)}>{t('Edit')}</Action>
               <Action opens={() => replaceSecret(webhook)}>{t('New secret')}</Action>
-              <Action opens={() => askToDelete(webhook.name, () => umpire.webhooks.delete(webhook))}>
+              <Action opens={() => askToDelete(webhook.name, '', () => umpire.webhooks.delete(webhook))}>
                 {t('Delete')}
               </Action>
             </>
@@ -225,7 +225,7 @@ export const MailRecipients = () => (
                 {t('Deliveries')}
               </Action>
               <Action opens={() => editRecipient(recipient)}>{t('Edit')}</Action>
-              <Action opens={() => askToDelete(recipient.address, () => umpire.mailRecipients.delete(recipient))}>
+              <Action opens={() => askToDelete(recipient.address, '', () => umpire.mailRecipients.delete(recipient))}>
                 {t('Delete')}
               </Action>
             </>

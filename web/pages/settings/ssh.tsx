@@ -130,7 +130,7 @@ export const Credentials = () => (
                   ) : (
                     <Action opens={() => replaceKey(credential)}>{t('Replace')}</Action>
                   )}
-                  <Action opens={() => askToDelete(credential.name, () => umpire.credentials.delete(credential))}>
+                  <Action opens={() => askToDelete(credential.name, '', () => umpire.credentials.delete(credential))}>
                     {t('Delete')}
                   </Action>
                 </>

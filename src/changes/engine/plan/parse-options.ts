@@ -1,4 +1,5 @@
 import { error } from '../../../kernel/finding.ts';
+import { invalidField } from '../../../kernel/invalid-field.ts';
 import { invalid } from '../../../kernel/refusal.ts';
 import type { JobKind } from '../job-kind.ts';
 import type { NewJob } from '../records/job-requests.schema.ts';
@@ -11,7 +12,7 @@ export const parseOptions = (kind: JobKind, asked: NewJob): unknown => {
     const field = ['options', ...issue.path].join('.');
     return issue.code === 'unrecognized_keys'
       ? error('unknown_field', field, { kind: kind.name, options: issue.keys })
-      : error('invalid_field', field, { detail: issue.message });
+      : invalidField(field, issue);
   });
   throw invalid(findings);
 };
