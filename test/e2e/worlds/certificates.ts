@@ -4,6 +4,7 @@ export const CERTIFICATES: Worlds = {
   rollover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 4 },
   rotation: { clusters: ['duo:2', 'trio:3'], arbiter: 'fresh', minutes: 5 },
   'new-connections': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 4 },
+  'renewal-hours': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
   revocation: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   years: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2, isQuick: true },
   histories: {

@@ -32,5 +32,6 @@ export const VOTES: Worlds = {
     minutes: 3,
   },
   conformance: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
+  'history-rows': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },
   dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh', minutes: 14 },
 };
