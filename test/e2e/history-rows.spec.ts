@@ -1,5 +1,6 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { DAY_MS, instant, iso, plus } from '../../src/kernel/time.ts';
 import { launchBrowser, Visitor } from '../browser/browser.ts';
 import { User } from '../cli/user.ts';
 import { untilVoted } from './arbiter-life.ts';
@@ -12,7 +13,7 @@ const LONG = { timeout: 600_000 };
 
 /* With the default intervals, and a page that is never loaded again. */
 describeWorld('What happens to real hosts, as Umpire shows it', {}, (world) => {
-  let browser: Browser, admin: Visitor, begunAt: string;
+  let browser: Browser, admin: Visitor;
   const nodes = () => world().lab.cluster('duo').nodes;
   const rowOf = async (text: string): Promise<string> =>
     (await admin.page.getByRole('row').filter({ hasText: text }).allInnerTexts()).join('\n');
@@ -25,7 +26,6 @@ describeWorld('What happens to real hosts, as Umpire shows it', {}, (world) => {
 
   beforeAll(async () => {
     const { client, inventory } = world();
-    begunAt = new Date().toISOString();
     await inventory.prepareArbiter();
     const clusterId = await inventory.register('duo');
     expect((await inventory.onboard(clusterId)).state).toBe('done');
@@ -37,8 +37,9 @@ describeWorld('What happens to real hosts, as Umpire shows it', {}, (world) => {
 
   it('has the logins of each job in the access report, with the user that sshd has let in', async () => {
     const { client, lab } = world();
-    using auditor = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN });
-    const period = ['--from', begunAt, '--to', new Date().toISOString()];
+    using auditor = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN, TZ: 'UTC' });
+    const now = instant(Date.now());
+    const period = ['--from', iso(plus(now, -DAY_MS)).slice(0, 10), '--to', iso(now).slice(0, 10)];
     const { exitCode, out, err } = await auditor.run('report', 'access', ...period, '--format', 'json', '-o', '-');
     expect(exitCode, err).toBe(0);
     const sessions: { host: string; user: string; kind: string; commands: number }[] = JSON.parse(out).tables.sessions;
@@ -70,13 +71,13 @@ describeWorld('What happens to real hosts, as Umpire shows it', {}, (world) => {
     await node.powerOff();
     const cutAt = Date.now();
     await admin.heading('duo-2 is down');
-    await expect.poll(() => rowOf('duo-2'), PATIENCE).toMatch(/a message was sent[^]*ongoing/);
+    await expect.poll(() => rowOf('duo-2'), PATIENCE).toMatch(/the message had no receiver[^]*ongoing/);
     const offSeconds = (Date.now() - cutAt) / 1_000;
     await node.powerOn();
     await untilVoted(nodes());
     const awaySeconds = (Date.now() - cutAt) / 1_000;
     const crash = () => rowOf('duo-2 crashed, was reset or lost power. The arbiter’s vote kept the cluster running.');
-    await expect.poll(crash, PATIENCE).toMatch(/a message was sent(?![^]*ongoing)/);
+    await expect.poll(crash, PATIENCE).toMatch(/the message had no receiver(?![^]*ongoing)/);
     // corosync needs some seconds to notice a lost node.
     expect(lengthIn(await crash()), await crash()).toBeGreaterThan(offSeconds - 10);
     expect(lengthIn(await crash()), await crash()).toBeLessThan(awaySeconds + 10);
