@@ -562,7 +562,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Send a test notice. It goes the same way as a real one. Needs the scope `admin`. */
     test: (id: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('POST', '/v1/mail-recipients/{id}/test', { ...options, refs: [id] }),
-    /** Change a mail recipient. Switches its monthly test message on or off. Needs the scope `admin`. */
+    /** Change a mail recipient. Fields that you leave out keep their values. Needs the scope `admin`. */
     update: (id: Ref, body: T.MailRecipientChange = {}, options?: CallOptions) =>
       connection.json<T.MailRecipient>('PATCH', '/v1/mail-recipients/{id}', { ...options, refs: [id], body }),
   },
@@ -724,6 +724,12 @@ export const operationsOn = (connection: Connection) => ({
     /** Make a report. Covers a past period, for one customer or for all. Needs the scope `report`. */
     create: (body: T.NewReport, options?: CallOptions) =>
       connection.json<T.Report>('POST', '/v1/reports', { ...options, body }),
+    /** List the customers for reports. For a token that may only make reports. Needs the scope `report`. */
+    customers: (query?: T.ReportsCustomersData['query'], options?: CallOptions) =>
+      connection.json<T.ReportCustomerPage>('GET', '/v1/reports/customers', { ...options, query }),
+    /** The items of all pages of `customers`. */
+    allCustomers: (query?: T.ReportsCustomersData['query'], options?: CallOptions) =>
+      connection.all<T.ReportCustomerPage['items'][number]>('/v1/reports/customers', { ...options, query }),
     /** Delete a report. Old reports are also deleted automatically. Needs the scope `report`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/reports/{id}', { ...options, refs: [id] }),

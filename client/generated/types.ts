@@ -343,6 +343,10 @@ export type Me = {
     customerName: string | null;
     expiresAt: string | null;
     /**
+     * Whether somebody at the provider could approve your requests. Always true with single sign-on.
+     */
+    hasApprover: boolean;
+    /**
      * The address at which people reach the dashboard, if it is set.
      */
     publicUrl: string | null;
@@ -430,6 +434,14 @@ export type IssuedToken = {
      * It is refused since a restore, until `restore.keep` keeps it.
      */
     suspended: boolean;
+    /**
+     * Only in the list.
+     */
+    expired?: boolean;
+    /**
+     * The code with which revoking it would be refused. Only in the list.
+     */
+    keptBy?: 'token_of_environment' | 'last_admin';
     version: number;
     createdAt: string;
     /**
@@ -472,6 +484,14 @@ export type Token = {
      * It is refused since a restore, until `restore.keep` keeps it.
      */
     suspended: boolean;
+    /**
+     * Only in the list.
+     */
+    expired?: boolean;
+    /**
+     * The code with which revoking it would be refused. Only in the list.
+     */
+    keptBy?: 'token_of_environment' | 'last_admin';
     version: number;
     createdAt: string;
 };
@@ -2414,6 +2434,10 @@ export type Approval = {
      */
     resultId: string | null;
     finding: Finding | null;
+    /**
+     * Why the caller cannot approve it. Only from `approvals.get`, and only while it is awaiting.
+     */
+    obstacle?: Finding;
     version: number;
 };
 
@@ -5534,6 +5558,11 @@ export type MailRecipientPage = {
 
 export type MailRecipientChange = {
     /**
+     * null: the default.
+     */
+    events?: Array<'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.events' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'job.ended' | 'onboarding.done' | 'campaign.ended' | 'certificate.renewed' | 'approval.requested' | 'reboot-lock.changed'> | null;
+    language?: 'en' | 'fr' | 'de';
+    /**
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none. By default on for Teams.
      */
     monthlyTest?: boolean;
@@ -6179,6 +6208,19 @@ export type ReportPage = {
      * Pass it as `cursor` to get the next page; null on the last page.
      */
     nextCursor: string | null;
+};
+
+export type ReportCustomerPage = {
+    items: Array<ReportCustomer>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type ReportCustomer = {
+    id: string;
+    name: string;
 };
 
 export type ReportSignature = {
@@ -9697,6 +9739,22 @@ export type ReportsListData = {
         scheduleId?: string;
     };
     url: '/v1/reports';
+};
+
+export type ReportsCustomersData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+    };
+    url: '/v1/reports/customers';
 };
 
 export type ReportsFileData = {

@@ -1,15 +1,18 @@
 import { Controller, Get, Inject } from '@nestjs/common';
 import { z } from 'zod';
+import { areTwoPeople, type Bearer } from '../kernel/bearer.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { customerOf } from '../kernel/scope.ts';
-import { isoOrNull } from '../kernel/time.ts';
+import { isoOrNull, type Clock } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, OpenToAll, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { resource, time, uuid } from '../platform/http/schemas.ts';
 import { requiredScopes } from '../platform/oidc/dialects.ts';
 import { mayDo } from './rules/permission.ts';
+import { bearerOf } from './token.entity.ts';
 import { TokensStore } from './tokens.store.ts';
 
 const scopes = z.array(z.enum(TOKEN_SCOPES));
@@ -23,6 +26,9 @@ const meSchema = resource('Me', {
   can: scopes.describe('The scopes, together with those that they include.'),
   customerId: uuid.nullable().describe('null if the token covers all customers.'),
   expiresAt: time.nullable(),
+  hasApprover: z
+    .boolean()
+    .describe('Whether somebody at the provider could approve your requests. Always true with single sign-on.'),
   publicUrl: z.string().nullable().describe('The address at which people reach the dashboard, if it is set.'),
   referenceLinks: z
     .record(z.string(), z.string())
@@ -49,6 +55,7 @@ export class MeController {
     private readonly database: Database,
     private readonly tokens: TokensStore,
     @Inject(CONFIG) private readonly config: Config,
+    @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   @Get('me')
@@ -66,6 +73,7 @@ export class MeController {
       can: TOKEN_SCOPES.filter((needed) => mayDo(caller.scopes, needed)),
       customerId: customerOf(scope),
       expiresAt: isoOrNull(expiresAt),
+      hasApprover: await this.hasApprover(caller.bearer),
       publicUrl: this.config.publicUrl,
       referenceLinks: scope.kind === 'all' ? this.config.referenceLinks : {},
     };
@@ -85,5 +93,11 @@ export class MeController {
     const { issuer, audience, clientId = audience, deviceClient, groupsClaim } = oidc;
     const client = { clientId: deviceClient?.id ?? clientId, clientSecret: deviceClient?.secret?.reveal() };
     return { provider: { issuer, ...client, scopes: requiredScopes(groupsClaim) } };
+  }
+
+  private async hasApprover(bearer: Bearer): Promise<boolean> {
+    if (this.config.oidc !== null) return true;
+    const operators = await this.tokens.ableTo(this.database.read, 'operate', this.clock.now());
+    return operators.some((token) => areTwoPeople(bearer, bearerOf(token)));
   }
 }

@@ -1,5 +1,4 @@
 import { Inject, Injectable, Logger, type BeforeApplicationShutdown } from '@nestjs/common';
-import { FIRST_ADMIN_TOKEN } from '../kernel/bearer.ts';
 import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { hashToken, isSameHash } from '../platform/crypto/token-hash.ts';
@@ -9,7 +8,7 @@ import type { Identity } from '../kernel/caller.ts';
 import { forbidden, unauthenticated } from '../kernel/refusal.ts';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { AuthenticateAgent, refusedAgent } from './authenticate-agent.ts';
-import type { Token } from './token.entity.ts';
+import { bearerOf, type Token } from './token.entity.ts';
 import { idInToken } from './token-text.ts';
 import { TokensStore } from './tokens.store.ts';
 
@@ -62,8 +61,8 @@ export class OpaqueTokens implements BeforeApplicationShutdown {
 
   private identityOf(token: Token, hash: string, holder: string | null): Identity {
     this.noteUse(token);
-    const { id, lineage, scopes, customerId, origin, expiresAt } = token;
-    const bearer = { id: origin === 'boot' ? FIRST_ADMIN_TOKEN : id, lineage };
+    const { id, scopes, customerId, origin, expiresAt } = token;
+    const bearer = bearerOf(token);
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
     const isStillValid = async (): Promise<boolean> => (await this.valid(hash)) !== null;
     const person = origin === 'boot' && holder !== null ? { subject: holder } : null;

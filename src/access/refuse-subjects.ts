@@ -15,6 +15,7 @@ import type { RefusedSubject } from './refused-subject.entity.ts';
 import type { NewRefusal } from './refused-subjects.schema.ts';
 import { RefusedSubjectsStore } from './refused-subjects.store.ts';
 import { RevocationHooks } from './revocation-hooks.ts';
+import { TokensStore } from './tokens.store.ts';
 
 /** Blocks single users of the identity provider, and unblocks them. */
 @Injectable()
@@ -22,6 +23,7 @@ export class RefuseSubjects {
   constructor(
     private readonly database: Database,
     private readonly refusedSubjects: RefusedSubjectsStore,
+    private readonly tokens: TokensStore,
     private readonly hooks: RevocationHooks,
     private readonly audit: AuditStore,
     @Inject(CONFIG) private readonly config: Config,
@@ -31,7 +33,7 @@ export class RefuseSubjects {
   /**
    * All their tokens are refused from the next request on, including future ones. For a user who is already blocked nothing changes, and
    * the first reason is kept.
-   * @throws a problem: 409 `oidc_not_configured`
+   * @throws a problem: 409 `oidc_not_configured`; 409 `last_admin` for blocking oneself while there is no admin token
    */
   async refuse(caller: Caller, asked: NewRefusal): Promise<RefusedSubject> {
     return retryIfDuplicate(() => this.attempt(caller, asked));
@@ -58,10 +60,12 @@ export class RefuseSubjects {
     return refused;
   }
 
-  private attempt({ actor }: Caller, { subject, reason }: NewRefusal): Promise<RefusedSubject> {
+  private async attempt({ actor, tokenId: ownId }: Caller, { subject, reason }: NewRefusal): Promise<RefusedSubject> {
     const issuer = this.config.oidc?.issuer;
     if (issuer === undefined) throw conflict('oidc_not_configured');
     const tokenId = idOfPerson({ issuer, subject });
+    if (tokenId === ownId && !(await this.tokens.hasAdmin(this.database.read, this.clock.now())))
+      throw conflict('last_admin');
     const refused = { id: randomUUIDv7(), tokenId, issuer, subject, reason, version: 1, createdAt: this.clock.now() };
     return this.database.write((tx) => this.block(tx, actor, refused));
   }

@@ -1,3 +1,4 @@
+import { FIRST_ADMIN_TOKEN, type Bearer } from '../kernel/bearer.ts';
 import type { TokenScope } from '../kernel/token-scopes.ts';
 import { count, flag, id, instant, json, table, word, type Row } from '../platform/database/table.ts';
 
@@ -25,6 +26,11 @@ export const Token = table('tokens', {
   createdAt: instant(),
 });
 export type Token = Row<typeof Token>;
+
+export const bearerOf = ({ id, origin, lineage }: Token): Bearer => ({
+  id: origin === 'boot' ? FIRST_ADMIN_TOKEN : id,
+  lineage,
+});
 
 /** The name of a token that no longer exists, so that the audit log can still say who did what. */
 export const RevokedToken = table('revoked_tokens', {

@@ -1,7 +1,6 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
-import { mapPage } from '../platform/database/page.ts';
 import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
@@ -44,7 +43,7 @@ export class TokensController {
   @Answers(200, 'The tokens, newest first.', tokenPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: tokenQuery }) query: z.output<typeof tokenQuery>) {
     const page = await this.store.page(this.database.read, caller.scope, query, pageRequest(query));
-    return presentPage(mapPage(page, presentToken));
+    return presentPage(await this.tokens.presentPage(caller, page));
   }
 
   @Get(':id')

@@ -42,6 +42,11 @@ export const tokenSchema = resource('Token', {
   oldSecretUntil: time.nullable().describe('After a rotation, the previous secret stays valid until then.'),
   lastUsedAt: time.nullable().describe('To the minute.'),
   suspended: z.boolean().describe('It is refused since a restore, until `restore.keep` keeps it.'),
+  expired: z.boolean().optional().describe('Only in the list.'),
+  keptBy: z
+    .enum(['token_of_environment', 'last_admin'])
+    .optional()
+    .describe('The code with which revoking it would be refused. Only in the list.'),
   version: z.int(),
   createdAt: time,
 });

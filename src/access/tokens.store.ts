@@ -1,11 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { IsNull, Raw } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
+import type { TokenScope } from '../kernel/token-scopes.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows, insertRows } from '../platform/database/rows.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { IdempotentAnswer } from './idempotency.entity.ts';
+import { mayDo } from './rules/permission.ts';
 import { RevokedToken, Token } from './token.entity.ts';
 import { listPage } from '../platform/database/list.ts';
 import type { ListFilter } from '../kernel/list-filter.ts';
@@ -50,10 +52,14 @@ export class TokensStore {
     return session.manager.findBy(Token, { origin: 'boot' });
   }
 
-  /** Whether there is a valid admin token for all customers. */
-  async hasAdmin(session: Session, now: Instant): Promise<boolean> {
+  /** The valid tokens for all customers that may do this. */
+  async ableTo(session: Session, needed: TokenScope, now: Instant): Promise<Token[]> {
     const tokens = await session.manager.findBy(Token, { customerId: IsNull(), isSuspended: false });
-    return tokens.some(({ scopes, expiresAt }) => scopes.includes('admin') && (expiresAt === null || expiresAt > now));
+    return tokens.filter(({ scopes, expiresAt }) => mayDo(scopes, needed) && (expiresAt === null || expiresAt > now));
+  }
+
+  async hasAdmin(session: Session, now: Instant): Promise<boolean> {
+    return (await this.ableTo(session, 'admin', now)).length > 0;
   }
 
   insert(tx: Transaction, token: Token): Promise<void> {

@@ -11,13 +11,15 @@ import { iso, MINUTE_MS, parseInstant, plus, type Clock, type Instant } from '..
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import type { Secret } from '../platform/crypto/secret.ts';
-import { Database, type Transaction } from '../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../platform/database/database.ts';
+import { mapPage, type Page } from '../platform/database/page.ts';
+import { lockNameIfShared } from '../platform/database/rows.ts';
 import { RevocationHooks } from './revocation-hooks.ts';
 import { cannotGrant } from './rules/permission.ts';
 import { posesAsAnother } from './rules/token-names.ts';
 import { mintToken } from './token-text.ts';
 import type { Token } from './token.entity.ts';
-import { tokenValues, type NewToken, type TokenRotation } from './tokens.schema.ts';
+import { presentToken, tokenValues, type NewToken, type TokenRotation } from './tokens.schema.ts';
 import { TokensStore } from './tokens.store.ts';
 
 export interface IssuedToken {
@@ -69,7 +71,7 @@ export class Tokens {
     await this.database.write(async (tx) => {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
       if (posesAsAnother(token, await this.tokens.ofMspAnd(tx, customerId)))
-        throw conflict('token_name_taken', { name });
+        throw conflict('token_name_taken', { name }).atField('name');
       await this.tokens.insert(tx, token);
       const data = { tokenId: id, name, scopes, expiresAt: asked.expiresAt ?? null };
       await this.audit.record(tx, caller.actor, customerId, {
@@ -92,7 +94,7 @@ export class Tokens {
       const before = await this.find(tx, caller, id);
       if (cannotGrant(caller.scopes, before.scopes).length > 0)
         throw forbidden('scope_not_yours', { reason: 'rotate' });
-      this.requireNotOfEnvironment(before);
+      if (this.isOfEnvironment(before)) throw conflict('token_of_environment');
       const oldSecretUntil = plus(this.clock.now(), overlapMinutes * MINUTE_MS);
       const after: Token = {
         ...before,
@@ -108,14 +110,26 @@ export class Tokens {
     return { token, text };
   }
 
-  /** Ends a token at once: the next request with it is refused. @throws a problem: 404; 412; 409 `token_of_environment` */
+  /** Ends a token at once: the next request with it is refused. @throws a problem: 404; 412; 409 `token_of_environment` or `last_admin` */
   async revoke(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
+      // Or two admins could revoke each other at the same moment.
+      await lockNameIfShared(tx, 'admins');
       const token = await this.find(tx, caller, id);
       requireMatch(ifMatch, token.version);
-      this.requireNotOfEnvironment(token);
+      const keptBy = this.keptBy(token, await this.lastAdminId(tx, caller));
+      if (keptBy) throw conflict(keptBy);
       await this.end(tx, caller.actor, token);
     });
+  }
+
+  async presentPage(caller: Caller, page: Page<Token>) {
+    const lastAdminId = await this.lastAdminId(this.database.read, caller);
+    return mapPage(page, (token) => ({
+      ...presentToken(token),
+      expired: token.expiresAt !== null && token.expiresAt <= this.clock.now(),
+      keptBy: this.keptBy(token, lastAdminId),
+    }));
   }
 
   /** The writing part of a rotation. */
@@ -142,8 +156,20 @@ export class Tokens {
   }
 
   /** The next start would undo any change to the token from the environment. */
-  private requireNotOfEnvironment({ origin }: Token): void {
-    if (origin === 'boot' && this.config.adminToken !== null) throw conflict('token_of_environment');
+  private isOfEnvironment({ origin }: Token): boolean {
+    return origin === 'boot' && this.config.adminToken !== null;
+  }
+
+  private keptBy(token: Token, lastAdminId: string | undefined): 'token_of_environment' | 'last_admin' | undefined {
+    if (this.isOfEnvironment(token)) return 'token_of_environment';
+    return token.id === lastAdminId ? 'last_admin' : undefined;
+  }
+
+  /** An admin who comes from the identity provider needs no token. */
+  private async lastAdminId(session: Session, { actor }: Caller): Promise<string | undefined> {
+    if (actor.kind === 'token' && actor.issuer !== undefined) return undefined;
+    const [first, second] = await this.tokens.ableTo(session, 'admin', this.clock.now());
+    return second ? undefined : first?.id;
   }
 }
 

@@ -52,15 +52,17 @@ export class CheckReceiver {
     const kept = this.secrets.credentialOf(before);
     const isSame = isSameReceiver(before, after) && isDeepStrictEqual(before.options.template, after.options.template);
     if (kept.ok && (kept.value === null || isSame)) return kept.value?.reveal() ?? null;
-    throw invalid('invalid_webhook_format', { detail: 'Send the credential again, or null to remove it.' });
+    throw invalid('invalid_webhook_format', {
+      detail: 'Enter the key or token again. The stored one is not used with another host, format or template.',
+    }).atField('credential');
   }
 
   /** Reports at once what would fail at the first delivery. Each delivery checks again, because DNS answers change. */
   private async checkUrl(text: string, mayBeInside: boolean): Promise<string> {
     const read = webhookUrl(text);
-    if (!read.ok) throw invalid(read.findings);
+    if (!read.ok) throw invalid(read.findings).atField();
     const found = await this.targets.find(read.value, mayBeInside);
-    if (!found.ok) throw invalid(found.findings);
+    if (!found.ok) throw invalid(found.findings).atField();
     return read.value.href;
   }
 }

@@ -76,7 +76,7 @@ export class MailRecipientsController {
   }
 
   @Patch(':id')
-  @Operation('mailRecipients.update', 'Change a mail recipient', 'Switches its monthly test message on or off.')
+  @Operation('mailRecipients.update', 'Change a mail recipient', 'Fields that you leave out keep their values.')
   @Answers(200, 'The changed recipient.', mailRecipientSchema)
   async change(
     @TheCaller() caller: Caller,

@@ -29,7 +29,12 @@ export const newMailRecipient = z
 export type NewMailRecipient = z.output<typeof newMailRecipient>;
 
 export const mailRecipientChange = z
-  .strictObject({ monthlyTest: monthlyTest.optional() })
+  .strictObject({
+    events: mailedEvents.nullable().describe('null: the default.'),
+    language: z.enum(LANGUAGES),
+    monthlyTest,
+  })
+  .partial()
   .meta({ id: 'MailRecipientChange' });
 export type MailRecipientChange = z.output<typeof mailRecipientChange>;
 

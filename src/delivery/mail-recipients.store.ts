@@ -15,12 +15,10 @@ export class MailRecipientsStore extends SubscribersStore<MailRecipient> {
   /** @returns false when the row no longer has the expected version */
   async update(
     tx: Transaction,
-    { id, monthlyTest, version }: MailRecipient,
+    { id, events, language, monthlyTest, version }: MailRecipient,
     expectedVersion: number,
   ): Promise<boolean> {
-    return (
-      (await tx.manager.update(MailRecipient, { id, version: expectedVersion }, { monthlyTest, version })).affected ===
-      1
-    );
+    const change = { events, language, monthlyTest, version };
+    return (await tx.manager.update(MailRecipient, { id, version: expectedVersion }, change)).affected === 1;
   }
 }

@@ -50,6 +50,21 @@ export class Refusal extends Error {
     return new Refusal(this.reason, this.code, this.detail, findings, this.retryAfter);
   }
 
+  /**
+   * Says which field of the request is wrong, so that a form can show the refusal there, with any limits in its own unit.
+   * @param field by default the subject of each finding
+   */
+  atField(field?: string): Refusal {
+    const findings = this.findings.length > 0 ? this.findings : [this.asFinding(field ?? 'body')];
+    return this.withFindings(
+      findings.map((finding) => {
+        const { min: minimum, max: maximum } = finding.params;
+        const limits = minimum !== undefined && maximum !== undefined && { minimum, maximum };
+        return { ...finding, params: { ...finding.params, ...limits, field: field ?? finding.subject } };
+      }),
+    );
+  }
+
   /** Its code and its sentence, for a place that stores findings. */
   asFinding(subject: string): Finding {
     return { code: this.code, severity: 'error', subject, message: this.detail, params: {} };

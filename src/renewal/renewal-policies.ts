@@ -38,7 +38,9 @@ const requireSettable = ({ kind, customerId }: PolicyKey): void => {
 export const checkPolicy = (key: PolicyKey, settings: RenewalSettings): void => {
   requireSettable(key);
   const made = renewalPolicy(key.kind, settings);
-  if (!made.ok) throw invalid(made.findings);
+  if (made.ok) return;
+  const refusal = invalid(made.findings);
+  throw refusal.atField(refusal.code === 'invalid_validity' ? 'validityMinutes' : 'renewBeforeMinutes');
 };
 
 /** How long certificates live and when they are renewed. A change takes effect within a minute. */

@@ -127,7 +127,7 @@ export class RotationSchedules {
   requireOpening(asked: NewSchedule): void {
     const read = readSchedule(asked);
     const opens = read.ok ? opensWithinAYear(read.value, this.clock.now()) : read;
-    if (!opens.ok) throw invalid(opens.findings);
+    if (!opens.ok) throw invalid(opens.findings).atField();
   }
 }
 

@@ -91,11 +91,12 @@ export class ReportSchedules {
     const customerId = ownerFor(caller, asked);
     if (options.forEachCustomer && customerId !== null)
       throw invalid('invalid_request', {
-        detail: 'forEachCustomer needs a token for all customers, and no customerId.',
-      });
+        detail: 'Choose either one customer, or a report for each customer.',
+      }).atField('forEachCustomer');
     if (options.provider !== undefined && caller.scope.kind !== 'all')
       throw invalid('invalid_request', { detail: 'provider needs a token for all customers.' });
-    if (caller.scope.kind !== 'all' && !isAtMostDaily(options.cron)) throw invalid('report_schedule_too_frequent');
+    if (caller.scope.kind !== 'all' && !isAtMostDaily(options.cron))
+      throw invalid('report_schedule_too_frequent').atField('cron');
     return { recurrence, format, customerId };
   }
 
@@ -176,7 +177,7 @@ export class ReportSchedules {
 
 const requireRecurrence = (read: Result<Recurrence>): Recurrence => {
   if (read.ok) return read.value;
-  throw invalid(read.findings);
+  throw invalid(read.findings).atField();
 };
 
 const auditedSchedule = ({

@@ -1,17 +1,19 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res, StreamableFile } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
+import { CustomersStore } from '../customers/customers.store.ts';
 import { MEDIA_TYPES } from './rules/report-kind.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, AnswersWithFile, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   fileQuery,
   newReport,
   presentReport,
   presentSignature,
+  reportCustomerPageSchema,
   reportPageSchema,
   reportQuery,
   reportSchema,
@@ -28,6 +30,7 @@ export class ReportsController {
   constructor(
     private readonly database: Database,
     private readonly store: ReportsStore,
+    private readonly customerStore: CustomersStore,
     private readonly reports: Reports,
     private readonly work: WorkReports,
   ) {}
@@ -50,6 +53,14 @@ export class ReportsController {
   async list(@TheCaller() { scope }: Caller, @Query({ schema: reportQuery }) query: z.output<typeof reportQuery>) {
     const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
     return presentPage(mapPage(page, presentReport));
+  }
+
+  @Get('customers')
+  @Operation('reports.customers', 'List the customers for reports', 'For a token that may only make reports.')
+  @Requires('report')
+  @Answers(200, 'Their ids and names, newest first.', reportCustomerPageSchema)
+  async customers(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
+    return presentPage(await this.customerStore.page(this.database.read, scope, {}, pageRequest(query)));
   }
 
   @Get(':id')

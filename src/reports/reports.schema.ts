@@ -74,6 +74,7 @@ export const reportSchema = resource('Report', {
   createdAt: time,
   endedAt: time.nullable(),
 });
+export const reportCustomerPageSchema = pageOf(resource('ReportCustomer', { id: uuid, name: z.string() }));
 export const reportPageSchema = pageOf(reportSchema);
 
 const checkpoint = z.object({

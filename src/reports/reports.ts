@@ -149,14 +149,14 @@ const requirePeriod = (asked: Pick<NewReport, 'period' | 'from' | 'to'>, now: In
   if (from === undefined || to === undefined || isTwice)
     throw invalid('period_invalid', { reason: 'no-report-period' });
   const period = reportPeriod(from, to, now);
-  if (!period.ok) throw invalid(period.findings);
+  if (!period.ok) throw invalid(period.findings).atField(asked.period === undefined ? 'to' : 'period');
   return period.value;
 };
 
 /** A period that is not over ends now. */
 const timesOf = (name: string, now: Instant): { from: string; to: string } => {
   const period = periodCalled(name);
-  if (!period) throw invalid('period_invalid', { reason: 'bad-name' });
+  if (!period) throw invalid('period_invalid', { reason: 'bad-name' }).atField('period');
   return { from: iso(period.from), to: iso(period.from < now && now < period.to ? now : period.to) };
 };
 

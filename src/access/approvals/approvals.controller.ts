@@ -35,10 +35,12 @@ export class ApprovalsController {
   @Operation('approvals.get', 'Get an approval', 'Shows who asked for what, and the plan that would run.')
   @Requires('read')
   @Answers(200, 'The approval with its plan.', approvalSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    const approval = await this.approvals.find(this.database.read, scope, id);
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    const approval = await this.approvals.find(this.database.read, caller.scope, id);
     if (!approval) throw notFound('approval');
-    return presentApproval(scope, approval, this.clock.now());
+    const shown = presentApproval(caller.scope, approval, this.clock.now());
+    if (shown.state !== 'awaiting') return shown;
+    return { ...shown, obstacle: (await this.decideApproval.obstacleFor(caller, approval))?.asFinding('approval') };
   }
 
   @Post(':id/approve')

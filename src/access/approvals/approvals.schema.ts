@@ -55,6 +55,9 @@ export const approvalSchema = resource('Approval', {
     .nullable()
     .describe('The job or campaign that it started; the approval’s own id if it started neither.'),
   finding: findingSchema.nullable(),
+  obstacle: findingSchema
+    .optional()
+    .describe('Why the caller cannot approve it. Only from `approvals.get`, and only while it is awaiting.'),
   version: z.int(),
 });
 export const approvalPageSchema = pageOf(approvalSchema);

@@ -39,6 +39,10 @@ export class ApprovalsStore {
     });
   }
 
+  awaiting(session: Session, kind: Approval['kind'], now: Instant): Promise<Approval[]> {
+    return session.manager.findBy(Approval, { kind, ...inState('awaiting', now) });
+  }
+
   async insert(tx: Transaction, approval: Approval): Promise<void> {
     await insertRows(tx, Approval, approval);
   }

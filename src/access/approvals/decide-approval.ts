@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { RefusedSubjectsStore } from '../refused-subjects.store.ts';
+import { mayDo } from '../rules/permission.ts';
 import { TokensStore } from '../tokens.store.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { areTwoPeople } from '../../kernel/bearer.ts';
@@ -46,6 +47,13 @@ export class DecideApproval {
     return this.begin(caller, approved);
   }
 
+  /** What `approve` would answer this caller, as far as that is known without planning again. */
+  async obstacleFor({ bearer, scopes }: Caller, { askedBy }: Approval): Promise<Refusal | null> {
+    if (!mayDo(scopes, 'operate')) return forbidden('missing_scope', { scope: 'operate' });
+    if (!areTwoPeople(askedBy.bearer, bearer)) return forbidden('same_person');
+    return (await this.hasAccess(askedBy)) ? null : conflict('asker_gone');
+  }
+
   /** The person who requested the change can reject it as well. @throws a problem: 404; 409 if it was decided or has expired */
   async reject(caller: Caller, id: string, reason: string): Promise<Approval> {
     const asked = await this.require(caller, id);
@@ -89,15 +97,12 @@ export class DecideApproval {
   }
 
   /** A request is void once its requester's token has ended or the requester is blocked. */
-  async requireRequester({ actor: { tokenId, issuer } }: Party): Promise<void> {
-    const hasAccess =
-      issuer === undefined
-        ? await this.isValid(tokenId)
-        : !(await this.refusedSubjects.has(this.database.read, tokenId));
-    if (!hasAccess) throw conflict('asker_gone');
+  async requireRequester(requester: Party): Promise<void> {
+    if (!(await this.hasAccess(requester))) throw conflict('asker_gone');
   }
 
-  private async isValid(tokenId: string): Promise<boolean> {
+  private async hasAccess({ actor: { tokenId, issuer } }: Party): Promise<boolean> {
+    if (issuer !== undefined) return !(await this.refusedSubjects.has(this.database.read, tokenId));
     const token = await this.tokens.find(this.database.read, EVERYTHING, tokenId);
     return token !== null && (token.expiresAt === null || token.expiresAt > this.clock.now());
   }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { TOPIC_OF, type OptionalKind } from '../../kernel/approval.ts';
@@ -6,6 +7,7 @@ import { CustomersStore } from '../../customers/customers.store.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import { lockCreation } from '../../platform/database/create-once.ts';
 import { Database } from '../../platform/database/database.ts';
 import { customerOf, EVERYTHING } from '../../kernel/scope.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
@@ -50,6 +52,7 @@ export class RequestApproval {
     return findFromEarlierAttempt(caller, (scope, id) => this.approvals.find(this.database.read, scope, id));
   }
 
+  /** While the same request of the same token is waiting, this returns that one. */
   async ask(caller: Caller, proposal: Proposal): Promise<Approval> {
     const now = this.clock.now();
     const approval: Approval = {
@@ -65,15 +68,23 @@ export class RequestApproval {
       finding: null,
       version: 1,
     };
-    await this.database.write(async (tx) => {
+    return this.database.write(async (tx) => {
+      await lockCreation(tx, 'approval');
+      const twin = (await this.approvals.awaiting(tx, approval.kind, now)).find((one) => isRepeatOf(one, approval));
+      if (twin) return twin;
       await this.approvals.insert(tx, approval);
       const { id: approvalId, kind: approvalKind, subject, digest, customerId } = approval;
       const data = { approvalId, approvalKind, subject, digest };
       await this.audit.record(tx, caller.actor, customerId, { kind: 'approval.asked', data });
+      return approval;
     });
-    return approval;
   }
 }
+
+/** Not by the digest, which includes the id of a job. Storing a request drops what is undefined. */
+const isRepeatOf = (stored: Approval, { askedBy, request }: Approval): boolean =>
+  stored.askedBy.actor.tokenId === askedBy.actor.tokenId &&
+  isDeepStrictEqual(stored.request, JSON.parse(JSON.stringify(request)));
 
 /** @throws a problem: 403 for the service itself, which is not a person */
 export const partyOf = ({ actor, bearer, scopes, scope }: Caller): Party => {

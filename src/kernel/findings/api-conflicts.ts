@@ -79,6 +79,10 @@ export const API_CONFLICTS = {
     refusal: () => 'No identity provider is configured.',
     remedy: 'No identity provider is configured, so there is no person to lock out. Revoke the token instead.',
   },
+  last_admin: {
+    refusal: () => 'Nobody could administer Umpire afterwards. Add another admin token first.',
+    remedy: 'Add an admin token for all customers first. If a secret has leaked, give its token a new one.',
+  },
   token_of_environment: {
     refusal: () => 'This token is UMPIRE_ADMIN_TOKEN. Change that variable and restart.',
     remedy:

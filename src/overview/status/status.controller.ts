@@ -3,13 +3,14 @@ import { ApiExcludeEndpoint } from '@nestjs/swagger';
 import type { Request, Response } from 'express';
 import { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
+import { Refusal } from '../../kernel/refusal.ts';
 import { isoOrNull } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { sha256Base64 } from '../../platform/crypto/digest.ts';
 import { Answers, OpenToAll, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { idParam, time } from '../../platform/http/schemas.ts';
 import { REPORT_LANGUAGES } from '../../reports/rules/report-kind.ts';
-import { badgeOf, pageOf, REFRESH_SECONDS, STYLE } from './rules/draw-status.ts';
+import { badgeOf, gonePageOf, pageOf, REFRESH_SECONDS, STYLE } from './rules/draw-status.ts';
 import { StatusPages } from './status-pages.ts';
 
 const OF_CUSTOMER = 'v1/customers/:id/status-page';
@@ -98,8 +99,15 @@ export class StatusController {
     @Req() request: Request,
     @Res() response: Response,
   ): Promise<void> {
-    const html = pageOf(await this.pages.read(query.key), languageOf(request, query), this.config.reportsIssuer);
-    embeddable(response).set('Refresh', String(REFRESH_SECONDS)).type('html').send(html);
+    const language = languageOf(request, query);
+    try {
+      const html = pageOf(await this.pages.read(query.key), language, this.config.reportsIssuer);
+      embeddable(response).set('Refresh', String(REFRESH_SECONDS)).type('html').send(html);
+    } catch (thrown) {
+      const isGone = thrown instanceof Refusal && thrown.reason === 'not-found';
+      if (!isGone || request.accepts('json', 'html') !== 'html') throw thrown;
+      embeddable(response).status(404).type('html').send(gonePageOf(language));
+    }
   }
 
   @Get('status/badge.svg')

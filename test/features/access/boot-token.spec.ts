@@ -87,6 +87,24 @@ describe('the first admin token', () => {
     });
   });
 
+  it('cannot be revoked while no other valid token can administer all customers', async () => {
+    const clock = new TestClock();
+    await during(
+      null,
+      async (app) => {
+        await app.tokenFor({ scopes: ['operate'] });
+        await app.tokenFor({ scopes: ['admin'], customerId: await app.customer('A customer') });
+        await app.tokenFor({ scopes: ['admin'], expiresAt: '2026-11-23T10:00:00.000Z' });
+        clock.advance(DAY_MS);
+        const { items } = (await app.admin.get('/v1/tokens')).body;
+        expect(items).toMatchObject([{ expired: true }, { expired: false }, {}, { keptBy: 'last_admin' }]);
+        const refused = await app.admin.delete(`/v1/tokens/${items[3].id}`).set('If-Match', '*').expect(409);
+        expect(refused.body).toMatchObject({ code: 'last_admin' });
+      },
+      clock,
+    );
+  });
+
   it('is not generated again after revocation while the MSP has another admin token', async () => {
     await during(null, async (app) => {
       await app.tokenFor({ scopes: ['admin'], expiresAt: '2026-11-23T10:00:00.000Z' });

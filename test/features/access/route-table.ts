@@ -378,6 +378,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
     naming: (_, { customerId }) => [{ ...PERIOD, customerId }],
   }),
   'get /v1/reports': report('/v1/reports'),
+  'get /v1/reports/customers': report('/v1/reports/customers'),
   'get /v1/reports/{id}': report(({ reportId }) => `/v1/reports/${reportId}`),
   'get /v1/reports/{id}/file': report(({ reportId }) => `/v1/reports/${reportId}/file`),
   'get /v1/reports/{id}/signature': report(({ reportId }) => `/v1/reports/${reportId}/signature`),

@@ -159,7 +159,10 @@ describe('a credential', () => {
     const change = (body: object) => app.admin.patch(`/v1/webhooks/${id}`).set('If-Match', '*').send(body);
     expect((await change({ url: `http://127.0.0.1:${web.port}/other` }).expect(200)).body.hasCredential).toBe(true);
     const url = `http://127.0.0.1:${(await serve()).port}/`;
-    expect((await change({ url }).expect(400)).body.detail).toContain('Send the credential again');
+    expect((await change({ url }).expect(400)).body).toMatchObject({
+      detail: expect.stringContaining('Enter the key or token again'),
+      findings: [{ params: { field: 'credential' } }],
+    });
     await change({ format: 'template', options: { template: {} } }).expect(400);
     await change({ url, credential: 'another', format: 'template', options: { template: {} } }).expect(200);
     await change({ options: { template: { text: '{{credential}}' } } }).expect(400);

@@ -21,6 +21,19 @@ ${Object.entries(COLORS)
   .join('\n')}
 `;
 
+const documentOf = (language: ReportLanguage, title: string, content: string): string => `<!doctype html>
+<html lang="${language}">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title}</title>
+<style>${STYLE}</style>
+${content}
+</html>
+`;
+
+export const gonePageOf = (language: ReportLanguage): string =>
+  documentOf(language, STATUS_WORDS[language].gone, `<p>${STATUS_WORDS[language].gone}</p>`);
+
 export const pageOf = (status: Status, language: ReportLanguage, issuer: string | null): string => {
   const { customer, clusters, at } = status;
   const overall = worstOf(clusters.map(shownStateOf));
@@ -29,20 +42,13 @@ export const pageOf = (status: Status, language: ReportLanguage, issuer: string 
     const state = shownStateOf(cluster);
     return `<li>${asText(cluster.name)} <b class="${state}">${words.states[state]}</b></li>`;
   });
-  return `<!doctype html>
-<html lang="${language}">
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${asText(customer)}: ${words.states[overall]}</title>
-<style>${STYLE}</style>
-<main>
+  const content = `<main>
 <p>${asText(customer)}</p>
 <h1 class="${overall}">${clusters.length === 0 ? words.none : words.headlines[overall]}</h1>
 <ul>${rows.join('\n')}</ul>
 <p><small>${words.asOf} ${writtenTime(at, language)} UTC${issuer === null ? '' : ` · ${asText(issuer)}`}</small></p>
-</main>
-</html>
-`;
+</main>`;
+  return documentOf(language, `${asText(customer)}: ${words.states[overall]}`, content);
 };
 
 /** It is labelled as the quorum, and says nothing about guests. */

@@ -47,6 +47,7 @@ interface StatusWords {
   readonly states: Readonly<Record<ShownState, string>>;
   readonly headlines: Readonly<Record<ShownState, string>>;
   readonly none: string;
+  readonly gone: string;
   readonly asOf: string;
 }
 
@@ -73,6 +74,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       updating: 'Servers are being updated, one at a time',
     },
     none: 'No cluster is protected yet',
+    gone: 'This link is no longer valid. Ask your provider for a new one.',
     asOf: 'As of',
   },
   fr: {
@@ -97,6 +99,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       updating: 'Des serveurs sont mis à jour, l’un après l’autre',
     },
     none: 'Aucun cluster n’est encore protégé',
+    gone: 'Ce lien n’est plus valable. Demandez-en un nouveau à votre prestataire.',
     asOf: 'État au',
   },
   de: {
@@ -121,6 +124,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       updating: 'Server werden nacheinander aktualisiert',
     },
     none: 'Noch ist kein Cluster geschützt',
+    gone: 'Dieser Link gilt nicht mehr. Bitten Sie Ihren Dienstleister um einen neuen.',
     asOf: 'Stand:',
   },
 };

@@ -73,6 +73,12 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     ]);
   });
 
+  it('is stored once for a repeat, and again for another person', async () => {
+    const { id } = await asked();
+    expect((await asked()).id).toBe(id);
+    expect((await offboard(second.agent).expect(201)).body.id).not.toBe(id);
+  });
+
   it('starts on approval, on behalf of the requester, as a job with the approval’s id', async () => {
     const { id, digest } = await asked();
     const approved = (await approve(id).expect(200)).body as ShownApproval;

@@ -37,6 +37,32 @@ onEachDatabase('a customer that requires approvals', (start) => {
     await change({ name: 'Careful', requiresApproval: true }).expect(200);
   });
 
+  it('has one request waiting, however often it is asked for', async () => {
+    const id = await waive();
+    expect(await waive()).toBe(id);
+    expect((await app.admin.get('/v1/approvals?state=awaiting')).body.items).toMatchObject([{ id }]);
+  });
+
+  it('tells each caller beforehand why it could not approve', async () => {
+    const id = await waive();
+    const made = await admin.agent
+      .post('/v1/tokens')
+      .send({ name: 'made', scopes: ['operate'] })
+      .expect(201);
+    const reader = await app.tokenFor({ scopes: ['read'] });
+    const obstacleFor = async (agent: Agent) => (await agent.get(`/v1/approvals/${id}`).expect(200)).body.obstacle;
+    const samePerson = { code: 'same_person', remedy: expect.stringContaining('Ask a colleague') };
+    for (const agent of [admin.agent, app.as(made.body.token)])
+      expect(await obstacleFor(agent)).toMatchObject(samePerson);
+    expect(await obstacleFor(reader.agent)).toMatchObject({ code: 'missing_scope' });
+    expect(await obstacleFor(second.agent)).toBeUndefined();
+  });
+
+  it('tells each caller whether anybody could approve its requests', async () => {
+    const hasApprover = async (agent: Agent) => (await agent.get('/v1/me').expect(200)).body.hasApprover;
+    expect([await hasApprover(admin.agent), await hasApprover(app.admin)]).toEqual([true, false]);
+  });
+
   it('has them waived on behalf of the requester once a second person approves', async () => {
     const id = await waive();
     expect((await approve(id).expect(200)).body).toMatchObject({ state: 'approved', resultId: id });
