@@ -47,9 +47,9 @@ export const changeSettings = async (admin: Visitor, clusterPage: string, webhoo
   await change('Maintenance', 'End it');
   await admin.open('/settings/renewal');
   await change('Lifetime of certificates', 'Edit', { Lifetime: '400' });
-  await change('Lifetime of certificates', 'Reset');
+  await change('Lifetime of certificates', 'Reset', {});
   await change('Hours for renewals', 'Add', { 'or an arbiter': 'arbiter', Reason: 'at night' });
-  await change('Hours for renewals', 'Delete');
+  await change('Hours for renewals', 'Delete', {});
   await admin.open('/settings/ssh');
   await change('Umpire’s SSH keys', 'Add', { Name: 'spare' }, false);
   await admin.sees('spare');
@@ -57,7 +57,7 @@ export const changeSettings = async (admin: Visitor, clusterPage: string, webhoo
   await change('Umpire’s SSH keys', 'Delete', {});
   await admin.open('/reports');
   await change('Regular reports', 'Add', {});
-  await change('Regular reports', 'Delete');
+  await change('Regular reports', 'Delete', {});
   await admin.open(clusterPage);
   await change('Do now', 'Ticket', { 'Ticket \\(': 'T-2042' });
   await change('Do now', 'Mute', {});

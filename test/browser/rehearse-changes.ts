@@ -37,7 +37,7 @@ export const rehearseChanges = async (
   await admin.fill('Name', 'Gone Ltd');
   await admin.click('Save');
   await admin.heading('Gone Ltd');
-  for (const name of ['Plan a job…', 'Erase']) await admin.click(name);
+  await admin.click('Erase');
   await admin.fill('to confirm', 'Gone Ltd');
   await admin.click('Erase');
   await admin.heading('Customers');

@@ -134,6 +134,7 @@ it('tells the holder of a suspended token what to do, and lets the first admin t
   ]) {
     const row = tab.page.locator('p.row', { hasText: name });
     await row.getByRole('button', { name: action }).click();
+    if (action === 'Delete') await tab.page.getByRole('dialog').getByRole('button', { name: action }).click();
     await row.waitFor({ state: 'detached' });
   }
   await anna.agent.get('/v1/me').expect(200);

@@ -29,7 +29,6 @@ const FleetEntries = () => {
     on: ['approval'],
     everyMs: 60_000,
   });
-  const awaiting = approvals.value?.items.length ?? 0;
   return (
     <>
       <Entry to="/" name={t('Now')} count={incidents?.filter(isOpen).length} />
@@ -39,7 +38,7 @@ const FleetEntries = () => {
       <hr />
       <Entry to="/incidents" name={t('Incidents')} />
       <Entry to="/jobs" name={t('Jobs')} count={fleet && sum(fleet.jobs)} />
-      {awaiting > 0 && <Entry to="/approvals" name={t('Approvals')} count={awaiting} />}
+      <Entry to="/approvals" name={t('Approvals')} count={approvals.value?.items.length} />
       <Entry to="/certificates" name={t('Certificates')} />
       <hr />
     </>

@@ -50,13 +50,14 @@ const Decision = ({ approval }: { approval: Approval }) => {
       button: t('Reject'),
       submit: (body) => umpire.approvals.reject(approval, body),
     });
-  const isMine = approval.askedBy.tokenId === me.value?.id;
+  const { obstacle } = approval;
+  const isForOthers = approval.askedBy.tokenId === me.value?.id || obstacle?.code === 'missing_scope';
   return (
     <div class="acts">
-      {isMine ? (
-        <p>{t('Somebody else has to approve this. Send them the address of this page.')}</p>
-      ) : (
-        <Action needs="operate" class="primary" run={() => umpire.approvals.approve(approval)}>
+      {isForOthers && <p>{t('Somebody else has to approve this. Send them the address of this page.')}</p>}
+      {!isForOthers && obstacle && <Findings of={[{ ...obstacle, severity: 'warning' }]} />}
+      {!obstacle && (
+        <Action class="primary" run={() => umpire.approvals.approve(approval)}>
           {t('Approve and start')}
         </Action>
       )}

@@ -7,6 +7,7 @@ import { dayAndTime, fullNameOf, tokenLabel } from '../words/format.ts';
 import { EVENT_WORDS } from '../words/service/events.ts';
 import { say } from '../words/service/say.ts';
 import { locale, t } from '../words/translate.ts';
+import { localTime } from './settings/schedules.tsx';
 
 export type AuditFilter = Pick<NonNullable<AuditListData['query']>, 'kind' | 'customerId' | 'tokenId' | 'from' | 'to'>;
 
@@ -35,14 +36,11 @@ const readPeople = async ({ customerId, tokenId }: AuditFilter): Promise<Record<
 const readCustomerName = async ({ customerId: id }: AuditFilter): Promise<string | undefined> =>
   id && (await umpire.customers.get(id).catch(() => ({ name: id }))).name;
 
-/** As an input for a date and time takes it. */
-const localTime = (time: string | undefined): string | undefined =>
-  time && new Date(Date.parse(time) - new Date(time).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-
 export const changeFilter = async (): Promise<void> => {
   const filter = auditFilter();
   const [people, customerName] = await Promise.all([readPeople(filter), readCustomerName(filter)]);
   const kinds = byName(Object.entries(EVENT_WORDS).map(([kind, words]) => [kind, say(words, kind)]));
+  const [from, to] = [filter.from, filter.to].map((time) => time && localTime(Date.parse(time)));
   const customer = customerField();
   ask<Query>(t('Filter'), {
     fields: [
@@ -52,8 +50,8 @@ export const changeFilter = async (): Promise<void> => {
         ...customer,
         chosen: filter.customerId ? { id: filter.customerId, name: customerName ?? '' } : undefined,
       },
-      { name: 'from', label: t('From'), value: localTime(filter.from), type: 'datetime-local', isOptional: true },
-      { name: 'to', label: t('Until'), value: localTime(filter.to), type: 'datetime-local', isOptional: true },
+      { name: 'from', label: t('From'), value: from, type: 'datetime-local', isOptional: true },
+      { name: 'to', label: t('Until'), value: to, type: 'datetime-local', isOptional: true },
     ],
     button: t('Filter'),
     submit: (values) => go(link('/audit', { ...values, by: query()['by'] })),

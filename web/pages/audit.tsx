@@ -56,12 +56,15 @@ const Summary = ({ event: { kind, data, details } }: { event: AuditEvent }) => (
   </summary>
 );
 
-const Proof = ({ event: { id, data } }: { event: AuditEvent }) => (
+/** An event whose words are withheld from a customer has no request id, and no proof. */
+const Proof = ({ event: { id, data, actor } }: { event: AuditEvent }) => (
   <>
     <pre>{JSON.stringify(data, null, 2)}</pre>
-    <Action run={async () => save(`proof-${id}.json`, await umpire.audit.proveInclusion({ eventId: id }))}>
-      {t('Download the proof')}
-    </Action>
+    {(actor.kind !== 'token' || actor.requestId !== '') && (
+      <Action run={async () => save(`proof-${id}.json`, await umpire.audit.proveInclusion({ eventId: id }))}>
+        {t('Download the proof')}
+      </Action>
+    )}
   </>
 );
 
@@ -97,8 +100,10 @@ const ActivityDetails = ({ event }: { event: Activity }) => {
 };
 
 /** What belongs to no cluster, arbiter or customer is about Umpire itself. */
-const Where = ({ event }: { event: Activity }) =>
-  (event.clusterId ?? event.arbiterId ?? event.customerId) ? <SubjectLink of={event} /> : <>Umpire</>;
+const Where = ({ event }: { event: Activity }) => {
+  if (event.clusterName ?? event.arbiterName ?? event.customerName) return <SubjectLink of={event} />;
+  return <>{(event.clusterId ?? event.arbiterId ?? event.customerId) ? t('deleted') : 'Umpire'}</>;
+};
 
 const People = ({ filter }: { filter: AuditFilter }) => (
   <List
@@ -120,7 +125,7 @@ const Everything = ({ filter }: { filter: AuditFilter }) => (
     keys={[filter]}
     empty={t('No event matches.')}
     columns={[
-      [t('Customer'), (event) => <CustomerLink of={event} />],
+      [t('Customer'), (event) => (event.customerName ? <CustomerLink of={event} /> : event.customerId && t('deleted'))],
       [t('Event'), (event) => <EventDetails event={event} />],
       [t('Who'), ({ actor }) => fullNameOf(actor)],
       [t('When'), ({ at }) => <When at={at} />],
@@ -145,7 +150,7 @@ export const AuditPage = () => {
         <Action run={async () => saveSignedExport(await exported('ndjson'))}>NDJSON</Action>
       </Heading>
       <LastCheck />
-      <div class="sheet section audit">
+      <div class="sheet section audit stacked">
         <Chips name="by" options={{ '': t('People'), all: t('Everything') }} />
         <ActiveFilter filter={filter} />
         {by === 'all' ? <Everything filter={filter} /> : <People filter={filter} />}

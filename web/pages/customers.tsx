@@ -3,18 +3,19 @@ import { showSearch } from '../frame/search.tsx';
 import { Notes } from '../parts/about-customer.tsx';
 import { Action } from '../parts/action.tsx';
 import { Terminal } from '../parts/command.tsx';
-import { closeDialog, show } from '../parts/dialog.tsx';
+import { Delete } from '../parts/delete.tsx';
+import { show } from '../parts/dialog.tsx';
 import type { Field } from '../parts/field.tsx';
 import { Findings, Waiting } from '../parts/findings.tsx';
-import { ask, askToDelete, typedConfirmation } from '../parts/form.tsx';
+import { ask, typedConfirmation } from '../parts/form.tsx';
 import { Heading } from '../parts/heading.tsx';
-import { When } from '../parts/section.tsx';
+import { Section, When } from '../parts/section.tsx';
 import { State } from '../parts/state.tsx';
 import { List } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
 import { isMsp, may } from '../service/session.ts';
 import { staleCounts } from '../service/stale.ts';
-import { umpire, type ClusterCounts, type Customer, type NewCustomer, type ReadPage } from '../service/umpire.ts';
+import { umpire, type ClusterCounts, type Customer, type ReadPage } from '../service/umpire.ts';
 import { day, number } from '../words/format.ts';
 import { CHANGE_KINDS, STATES } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
@@ -28,18 +29,19 @@ import { StatusPage } from './status-page.tsx';
 
 interface CustomerValues {
   readonly name: string;
-  readonly references?: readonly string[];
+  readonly references?: string;
   readonly notes?: string;
 }
 
-const referencesOf = ({ externalRefs }: Customer): string[] => externalRefs.map(({ system, id }) => `${system}:${id}`);
+const referencesOf = ({ externalRefs }: Customer): string =>
+  externalRefs.map(({ system, id }) => `${system}:${id}`).join(', ');
 
 const fieldsOf = (customer?: Customer): (Field | false)[] => [
   { name: 'name', label: t('Name'), value: customer?.name },
   isMsp() && {
     name: 'references',
     label: t('References in other systems'),
-    type: 'words',
+    sends: 'externalRefs',
     value: customer && referencesOf(customer),
     hint: 'psa:4711, crm:A-17',
     isOptional: true,
@@ -54,13 +56,14 @@ const fieldsOf = (customer?: Customer): (Field | false)[] => [
   },
 ];
 
-const recordOf = ({ name, references = [], notes }: CustomerValues): NewCustomer => ({
-  name,
-  notes: notes ?? null,
-  externalRefs: references.map((text) => {
-    const [, system = 'psa', id = text] = /^([^:]+):(.+)$/.exec(text) ?? [];
-    return { system: system.toLowerCase(), id };
-  }),
+const referenceIn = (text: string): Customer['externalRefs'][number] => {
+  const [, system = 'psa', id = text] = /^([^:]+):(.+)$/.exec(text) ?? [];
+  return { system: system.trim().toLowerCase(), id: id.trim() };
+};
+
+const recordOf = <Values extends { references?: string | null }>({ references, ...customer }: Values) => ({
+  ...customer,
+  externalRefs: references === null ? [] : references?.match(/[^,\s][^,]*/g)?.map(referenceIn),
 });
 
 const addCustomer = (): void =>
@@ -112,7 +115,7 @@ export const CustomersPage = () => (
         columns={[
           [t('Name'), ({ id, name }) => <a href={`/customers/${id}`}>{name}</a>],
           [t('Clusters'), (customer) => <Counts of={customer} />],
-          [t('References in other systems'), (customer) => referencesOf(customer).join(', '), 'wide'],
+          [t('References in other systems'), referencesOf, 'wide'],
           [t('Since'), ({ createdAt }) => <When at={createdAt} as={day} />, 'wide'],
         ]}
       />
@@ -134,8 +137,33 @@ const erase = (customer: Customer): void =>
 const edit = (customer: Customer): void =>
   ask<CustomerValues>(customer.name, {
     fields: fieldsOf(customer),
-    submit: (values) => umpire.customers.update(customer, isMsp() ? recordOf(values) : { name: values.name }),
+    submit: (_, changed) => umpire.customers.update(customer, recordOf(changed)),
   });
+
+const HISTORY_STAYS = t('This works only once nothing belongs to the customer any more. Its history stays.');
+
+const requireApprovals = async (customer: Customer): Promise<void> => {
+  const { hasApprover } = await umpire.me.get();
+  ask(`${customer.name}: ${t('Approvals')}`, {
+    intro: hasApprover
+      ? t('Switching this off again needs a second person too.')
+      : t(
+          'No colleague could approve your requests, not even the one to switch this off. First give everybody, including yourself, a token with “sudo umpire colleagues add”.',
+        ),
+    button: t('Require a second person for dangerous jobs'),
+    submit: () => umpire.customers.update(customer, { requiresApproval: true }),
+  });
+};
+
+const waiveApprovals = async (customer: Customer): Promise<void> =>
+  go(`/approvals/${(await umpire.customers.waiveApprovals(customer)).id}`);
+
+const Approvals = ({ of: customer }: { of: Customer }) => {
+  const [change, label] = customer.requiresApproval
+    ? [waiveApprovals, CHANGE_KINDS['waive-approvals']]
+    : [requireApprovals, t('Require a second person for dangerous jobs')];
+  return <Section title={t('Approvals')} actions={<Action run={() => change(customer)}>{label}</Action>} />;
+};
 
 const chooseCustomerChange = (customer: Customer): void => {
   const { id: customerId, name } = customer;
@@ -146,27 +174,6 @@ const chooseCustomerChange = (customer: Customer): void => {
       <Action opens={() => planCampaign('rotation', { selector: { customerId } })}>
         {t('Replace the certificates of all its clusters')}
       </Action>
-      {may('admin') && (
-        <>
-          {customer.requiresApproval ? (
-            <Action run={async () => go(`/approvals/${(await umpire.customers.waiveApprovals(customer)).id}`)}>
-              {CHANGE_KINDS['waive-approvals']}
-            </Action>
-          ) : (
-            <Action run={() => umpire.customers.update(customer, { requiresApproval: true }).then(closeDialog)}>
-              {t('Require a second person for dangerous jobs')}
-            </Action>
-          )}
-          {isMsp() && (
-            <Action
-              opens={() => askToDelete(name, '', () => umpire.customers.delete(customer).then(() => go('/customers')))}
-            >
-              {t('Delete')}
-            </Action>
-          )}
-          {isMsp() && <Action opens={() => erase(customer)}>{t('Erase')}</Action>}
-        </>
-      )}
     </div>,
   );
 };
@@ -176,6 +183,7 @@ export const CustomerPage = ({ id: customerId }: { id: string }) => {
     on: ['customer'],
   });
   if (!customer) return <Waiting error={error} />;
+  const remove = () => umpire.customers.delete(customer).then(() => go('/customers'));
   const lead = customer.requiresApproval && t('Dangerous jobs need a second person.');
   return (
     <>
@@ -193,12 +201,19 @@ export const CustomerPage = ({ id: customerId }: { id: string }) => {
         <Action needs="operate" opens={() => chooseCustomerChange(customer)}>
           {t('Plan a job…')}
         </Action>
+        {may('admin') && isMsp() && !customer.requiresApproval && (
+          <>
+            <Delete name={customer.name} means={HISTORY_STAYS} run={remove} />
+            <Action opens={() => erase(customer)}>{t('Erase')}</Action>
+          </>
+        )}
       </Heading>
       <Findings of={customer.findings} />
       <Notes of={customer} title={t('Notes')} />
       <ClusterList only={{ customerId }} />
       {may('report') && <Reports customerId={customerId} />}
-      <StatusPage customerId={customerId} />
+      <StatusPage of={customer} />
+      {may('admin') && (isMsp() || !customer.requiresApproval) && <Approvals of={customer} />}
       {may('admin') && <Tokens customerId={customerId} />}
       <AlertRules customerId={customerId} isFolded />
       <RenewalPolicies customerId={customerId} />

@@ -1,7 +1,8 @@
 import { go } from '../frame/address.ts';
 import { Action } from '../parts/action.tsx';
+import { Delete } from '../parts/delete.tsx';
 import type { Field } from '../parts/field.tsx';
-import { ask, askToDelete, customerField } from '../parts/form.tsx';
+import { ask, customerField } from '../parts/form.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { save } from '../parts/save.ts';
 import { Section, When } from '../parts/section.tsx';
@@ -9,15 +10,20 @@ import { State } from '../parts/state.tsx';
 import { List } from '../parts/table.tsx';
 import { isMsp, may } from '../service/session.ts';
 import { serviceNow } from '../service/time.ts';
-import { umpire, type NewReport, type NewReportSchedule, type ReportSchedule } from '../service/umpire.ts';
-import { dayIn } from '../words/format.ts';
+import { umpire, type NewReport, type NewReportSchedule, type Report, type ReportSchedule } from '../service/umpire.ts';
+import { dayIn, iso } from '../words/format.ts';
 import { REPORT_KINDS } from '../words/terms.ts';
 import { language, LANGUAGES, locale, t } from '../words/translate.ts';
 import { cronFields } from './settings/schedules.tsx';
 
+/** The archive for an auditor has the audit log. */
+const mayHave = (kind: string): boolean => kind !== 'audit' || may('read');
+
+const kinds = () => Object.fromEntries(Object.entries(REPORT_KINDS).filter(([kind]) => mayHave(kind)));
+
 const reportFields = ({ customerId, kind }: Partial<NewReport> = {}): (Field | false)[] => [
-  { name: 'kind', label: t('Report'), options: REPORT_KINDS, value: kind },
-  !customerId && customerField(),
+  { name: 'kind', label: t('Report'), options: kinds(), value: kind },
+  !customerId && customerField(may('read') ? 'customer' : 'reportCustomer'),
   {
     name: 'format',
     label: t('Format'),
@@ -62,12 +68,12 @@ const createReport = (given: Partial<NewReport>, next?: string): void =>
     fields: [...reportFields(given), { name: 'period', label: t('Period'), options: recentPeriods(), hint: 'UTC' }],
     rarely: [
       { name: 'from', label: t('First day'), type: 'date', isOptional: true, hint: t('Instead of the period above.') },
-      { name: 'to', label: t('Last day'), type: 'date', isOptional: true },
+      { name: 'to', label: t('Last day'), type: 'date', sends: 'period', isOptional: true },
     ],
     button: t('Create a report'),
-    submit: ({ from, to, period, ...report }) =>
+    submit: ({ from, to = from && iso(serviceNow()).slice(0, 10), period, ...report }) =>
       umpire.reports
-        .create({ ...given, ...report, format: formatOf(report), period: (from ?? to) ? `${from}..${to}` : period })
+        .create({ ...given, ...report, format: formatOf(report), period: to ? `${from ?? to}..${to}` : period })
         .then(() => next && go(next)),
   });
 
@@ -125,9 +131,40 @@ const scheduleReport = (): void =>
     submit: (schedule) => umpire.reportSchedules.create({ ...schedule, format: formatOf(schedule) }),
   });
 
+const whoseIs = ({ customerName, forEachCustomer }: ReportSchedule): string =>
+  customerName ?? (forEachCustomer ? t('each customer') : t('all customers'));
+
+const DeleteSchedule = ({ of: schedule }: { of: ReportSchedule }) => (
+  <Delete
+    name={`${REPORT_KINDS[schedule.kind]} (${whoseIs(schedule)})`}
+    means={t('No more of these reports are made. The existing ones stay.')}
+    run={() => umpire.reportSchedules.delete(schedule)}
+  />
+);
+
+const downloadsOf = (report: Report) => [
+  report.format === 'pdf' && (
+    <a class="button" href={`/v1/reports/${report.id}/file?disposition=inline`} target="_blank">
+      {t('Preview')}
+    </a>
+  ),
+  <Action run={async () => save(report.fileName, await umpire.reports.file(report))}>{t('Download')}</Action>,
+  <Action run={async () => save(`${report.fileName}.signature.json`, await umpire.reports.signature(report))}>
+    {t('Signature')}
+  </Action>,
+];
+
+const ReportActions = ({ of: one }: { of: Report }) => (
+  <>
+    {one.state === 'done' && mayHave(one.kind) && downloadsOf(one)}
+    <Delete name={one.fileName} means={t('It cannot be downloaded any more.')} run={() => umpire.reports.delete(one)} />
+  </>
+);
+
 export const Reports = ({ customerId }: { customerId?: string }) => (
   <Section
     title={t('Reports')}
+    class="stacked"
     actions={<Action opens={() => createReport({ customerId })}>{t('Create a report')}</Action>}
   >
     <List
@@ -148,34 +185,7 @@ export const Reports = ({ customerId }: { customerId?: string }) => (
           ),
         ],
         [t('Period'), ({ from, to, timeZone }) => [from, Date.parse(to) - 1].map(dayIn(timeZone)).join(' – '), 'wide'],
-        [
-          t('Actions'),
-          (report) => (
-            <>
-              {report.state === 'done' && report.format === 'pdf' && (
-                <a class="button" href={`/v1/reports/${report.id}/file?disposition=inline`} target="_blank">
-                  {t('Preview')}
-                </a>
-              )}
-              {report.state === 'done' && (
-                <Action run={async () => save(report.fileName, await umpire.reports.file(report))}>
-                  {t('Download')}
-                </Action>
-              )}
-              {report.state === 'done' && (
-                <Action
-                  run={async () => save(`${report.fileName}.signature.json`, await umpire.reports.signature(report))}
-                >
-                  {t('Signature')}
-                </Action>
-              )}
-              <Action opens={() => askToDelete(report.fileName, '', () => umpire.reports.delete(report))}>
-                {t('Delete')}
-              </Action>
-            </>
-          ),
-          'actions',
-        ],
+        [t('Actions'), (report) => <ReportActions of={report} />, 'actions'],
       ]}
     />
   </Section>
@@ -188,15 +198,16 @@ export const ReportsPage = () =>
     <>
       <Heading title={t('Proof for customers and auditors')} lead={t('Every report is signed.')} />
       <Reports />
-      <Section title={t('Regular reports')} actions={<Action opens={scheduleReport}>{t('Add')}</Action>}>
+      <Section
+        title={t('Regular reports')}
+        class="stacked"
+        actions={<Action opens={scheduleReport}>{t('Add')}</Action>}
+      >
         <List
           read={umpire.reportSchedules.list}
           empty={t('Add one to have a report made and sent regularly.')}
           columns={[
-            [
-              t('Customer'),
-              (one) => one.customerName ?? (one.forEachCustomer ? t('each customer') : t('all customers')),
-            ],
+            [t('Customer'), whoseIs],
             [
               t('Report'),
               (one) => (
@@ -208,11 +219,7 @@ export const ReportsPage = () =>
             ],
             [t('Send it by'), ({ deliver }) => deliver.map((channel) => CHANNELS[channel]).join(', '), 'wide'],
             [t('Next'), ({ nextAt }) => <When at={nextAt} />, 'wide'],
-            [
-              t('Actions'),
-              (schedule) => <Action run={() => umpire.reportSchedules.delete(schedule)}>{t('Delete')}</Action>,
-              'actions',
-            ],
+            [t('Actions'), (schedule) => <DeleteSchedule of={schedule} />, 'actions'],
           ]}
         />
       </Section>

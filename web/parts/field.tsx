@@ -1,6 +1,6 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useLive } from '../service/live.ts';
-import { umpire } from '../service/umpire.ts';
+import { firstOf, umpire } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
 import { pathOf } from './command.tsx';
 
@@ -42,6 +42,7 @@ export interface Field {
 const FINDERS = {
   customer: async (q: string): Promise<Named[]> =>
     (await (q ? umpire.search.find({ q, type: 'customer' }) : umpire.customers.list())).items,
+  reportCustomer: async (): Promise<Named[]> => (await firstOf(Infinity, umpire.reports.customers)).items,
   arbiter: async (q: string): Promise<Named[]> =>
     (await (q ? umpire.search.find({ q, type: 'arbiter' }) : umpire.arbiters.list())).items,
   cluster: async (q: string): Promise<Named[]> =>

@@ -118,8 +118,8 @@ export const askToDelete = (name: string, consequence: ComponentChildren, remove
   ask(t('Delete {name}?', { name }), { intro: consequence, button: t('Delete'), submit: remove });
 
 /** A customer's token has no choice. */
-export const customerField = (): Field | false =>
-  isMsp() && { name: 'customerId', label: t('Only for this customer'), type: 'customer', isOptional: true };
+export const customerField = (type: Field['type'] = 'customer'): Field | false =>
+  isMsp() && { name: 'customerId', label: t('Only for this customer'), type, isOptional: true };
 
 export const REASON: Field = { name: 'reason', label: t('Reason') };
 

@@ -3,7 +3,9 @@ import type { Field } from '../../parts/field.tsx';
 import { ask, customerField, REASON } from '../../parts/form.tsx';
 import { ShownOnce } from '../../parts/secret.tsx';
 import { Section, When } from '../../parts/section.tsx';
+import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
+import { useLive } from '../../service/live.ts';
 import { isMsp, me } from '../../service/session.ts';
 import { umpire, type NewRefusedSubject, type NewToken, type Token, type TokenRotation } from '../../service/umpire.ts';
 import { day, listed } from '../../words/format.ts';
@@ -12,6 +14,9 @@ import { t } from '../../words/translate.ts';
 
 const addToken = (customerId: string | undefined): void =>
   ask<NewToken>(t('Token'), {
+    intro: t(
+      'For approvals, a token counts as the person who created it. Only the first admin token can add separate people.',
+    ),
     fields: [
       { name: 'name', label: t('Name') },
       { name: 'scopes', label: t('May'), type: 'several', options: SCOPES, value: ['read'] },
@@ -22,7 +27,7 @@ const addToken = (customerId: string | undefined): void =>
   });
 
 const rotateToken = (token: Token): void =>
-  ask<TokenRotation>(t('New secret'), {
+  ask<TokenRotation>(`${token.name}: ${t('New secret')}`, {
     fields: [
       { name: 'overlapMinutes', label: t('Minutes for which the old one stays valid'), type: 'number', value: 60 },
     ],
@@ -46,8 +51,11 @@ const revokeSeenBy = async (seenBy: string): Promise<void> => {
     if (token.id !== me.value?.id) await umpire.tokens.delete(token);
 };
 
+export const NO_ACCESS = t('Whoever uses it needs a new token.');
+
 const deleteToken = (token: Token): void =>
   ask<Offer>(t('Delete {name}?', { name: token.name }), {
+    intro: token.id === me.value?.id ? t('This is your own token. You are signed out at once.') : NO_ACCESS,
     fields: [token.origin !== 'boot' && offerToRevoke(token.origin === 'colleague')],
     button: t('Delete'),
     submit: async ({ revokesSeen }) => {
@@ -56,23 +64,32 @@ const deleteToken = (token: Token): void =>
     },
   });
 
+const TokenName = ({ of: token }: { of: Token }) => (
+  <>
+    {token.name} {token.suspended && `(${t('Suspended since a restore')})`} {token.expired && <State is="expired" />}
+    {token.keptBy && <small>{token.keptBy === 'last_admin' ? t('the last admin token') : 'UMPIRE_ADMIN_TOKEN'}</small>}
+  </>
+);
+
 export const Tokens = ({ customerId }: { customerId?: string }) => (
-  <Section title={t('Tokens')} actions={<Action opens={() => addToken(customerId)}>{t('Add')}</Action>}>
+  <Section title={t('Tokens')} class="stacked" actions={<Action opens={() => addToken(customerId)}>{t('Add')}</Action>}>
     <List
       read={(page) => umpire.tokens.list({ customerId, ...page })}
       empty={t('Add a token for each person or program that needs access.')}
       columns={[
-        [t('Name'), ({ name, suspended }) => (suspended ? `${name} (${t('Suspended since a restore')})` : name)],
+        [t('Name'), (token) => <TokenName of={token} />],
         [t('May'), ({ scopes }) => listed(scopes.map((scope) => SCOPES[scope]))],
-        !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
+        !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers')],
         [t('Last used'), ({ lastUsedAt }) => <When at={lastUsedAt} />, 'wide'],
         [t('Expires'), ({ expiresAt }) => <When at={expiresAt} as={day} />, 'wide'],
         [
           t('Actions'),
           (token) => (
             <>
-              <Action opens={() => rotateToken(token)}>{t('New secret')}</Action>
-              <Action opens={() => deleteToken(token)}>{t('Delete')}</Action>
+              {token.keptBy !== 'token_of_environment' && !token.expired && (
+                <Action opens={() => rotateToken(token)}>{t('New secret')}</Action>
+              )}
+              {!token.keptBy && <Action opens={() => deleteToken(token)}>{t('Delete')}</Action>}
             </>
           ),
           'actions',
@@ -92,7 +109,7 @@ const blockUser = (): void =>
   });
 
 export const BlockedUsers = () =>
-  isMsp() ? (
+  useLive(() => umpire.me.signIn(), []).value?.provider && isMsp() ? (
     <Section title={t('Blocked users')} actions={<Action opens={blockUser}>{t('Add')}</Action>}>
       <List
         read={umpire.refusedSubjects.list}

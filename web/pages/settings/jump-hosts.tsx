@@ -1,8 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { Action } from '../../parts/action.tsx';
 import { Copyable } from '../../parts/command.tsx';
+import { Delete } from '../../parts/delete.tsx';
 import type { Field } from '../../parts/field.tsx';
-import { ask, askToDelete } from '../../parts/form.tsx';
+import { ask } from '../../parts/form.tsx';
 import { hostFields } from '../../parts/host-forms.tsx';
 import { Section } from '../../parts/section.tsx';
 import { List } from '../../parts/table.tsx';
@@ -11,6 +12,8 @@ import { umpire, type Credential, type JumpHost, type JumpHostChange, type NewJu
 import { hostLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { arbiterCredential, commandToAdd } from '../onboarding/host-keys.tsx';
+
+export const UNUSED = t('This works only if no host uses it.');
 
 const fieldsOf = (jumpHost?: JumpHost): Field[] => [
   { name: 'name', label: t('Name'), value: jumpHost?.name },
@@ -52,9 +55,9 @@ const addJumpHost = (): void =>
   });
 
 const editJumpHost = (jumpHost: JumpHost): void =>
-  ask<JumpHostChange>(jumpHost.name, {
+  ask<Required<JumpHostChange>>(jumpHost.name, {
     fields: fieldsOf(jumpHost),
-    submit: (change) => umpire.jumpHosts.update(jumpHost, change),
+    submit: (_, change) => umpire.jumpHosts.update(jumpHost, change),
   });
 
 export const JumpHosts = () => (
@@ -78,9 +81,7 @@ export const JumpHosts = () => (
           (jumpHost) => (
             <>
               <Action opens={() => editJumpHost(jumpHost)}>{t('Edit')}</Action>
-              <Action opens={() => askToDelete(jumpHost.name, '', () => umpire.jumpHosts.delete(jumpHost))}>
-                {t('Delete')}
-              </Action>
+              <Delete name={jumpHost.name} means={UNUSED} run={() => umpire.jumpHosts.delete(jumpHost)} />
             </>
           ),
           'actions',

@@ -1,7 +1,8 @@
 import { Action } from '../../parts/action.tsx';
+import { Delete } from '../../parts/delete.tsx';
 import { show } from '../../parts/dialog.tsx';
 import type { Field } from '../../parts/field.tsx';
-import { ask, askToDelete, customerField } from '../../parts/form.tsx';
+import { ask, customerField } from '../../parts/form.tsx';
 import { ShownOnce } from '../../parts/secret.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
@@ -17,7 +18,7 @@ import {
 } from '../../service/umpire.ts';
 import { language, LANGUAGES, t } from '../../words/translate.ts';
 import { sendTest, type Receivers } from './receiver-test.tsx';
-import { receiverFields, RECEIVERS, requestOf, type ReceiverValues } from './receivers.ts';
+import { changeOf, receiverFields, RECEIVERS, requestOf, type ReceiverValues } from './receivers.ts';
 
 const ALERT_EVENTS = {
   'alert.opened': t('An alert opens'),
@@ -32,6 +33,7 @@ const eventsField = (format: Webhook['format'] | 'mail', value?: readonly string
     name: 'events',
     label: t('Events'),
     type: 'several',
+    isOptional: true,
     options: {
       'incident.opened': t('An incident opens'),
       'incident.updated': t('An incident changes'),
@@ -62,6 +64,10 @@ const monthlyTestField = (value: boolean): Field => ({
   value,
 });
 
+const languageField = (value: string): Field => ({ name: 'language', label: t('Language'), options: LANGUAGES, value });
+
+const NO_MESSAGES = t('It gets no more messages, not even those that are waiting.');
+
 const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
   show(
     name,
@@ -74,7 +80,10 @@ const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
         step={10}
         everyMs={2_000}
         columns={[
-          [t('State'), ({ state }) => <State is={state} />],
+          [
+            t('State'),
+            ({ state, log }) => <State is={state === 'pending' && log.at(-1)?.finding ? 'failed' : state} />,
+          ],
           [
             t('Event'),
             ({ event, createdAt, log }) => (
@@ -96,11 +105,8 @@ const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
     </>,
   );
 
-const NameAndProblem = ({ webhook: { name, format, disabledBy, lastFailure } }: { webhook: Webhook }) => (
-  <>
-    {name} <span class="soft">{RECEIVERS[format].name}</span>{' '}
-    <small lang="en">{(disabledBy ?? lastFailure)?.message}</small>
-  </>
+const problemOf = ({ disabledBy, lastFailure }: Partial<Pick<Webhook, 'disabledBy' | 'lastFailure'>>) => (
+  <small lang="en">{(disabledBy ?? lastFailure)?.message}</small>
 );
 
 const addWebhook = (format: Webhook['format']): void =>
@@ -122,11 +128,7 @@ const addWebhook = (format: Webhook['format']): void =>
 
 const addRecipient = (): void =>
   ask<NewMailRecipient>(t('E-mail'), {
-    fields: [
-      { name: 'address', label: t('E-mail address') },
-      { name: 'language', label: t('Language'), options: LANGUAGES, value: language },
-      customerField(),
-    ],
+    fields: [{ name: 'address', label: t('E-mail address') }, languageField(language), customerField()],
     rarely: [eventsField('mail'), monthlyTestField(false)],
     button: t('Save and send a test'),
     submit: async (recipient) => sendTest(umpire.mailRecipients, (await umpire.mailRecipients.create(recipient)).id),
@@ -166,72 +168,63 @@ const editWebhook = (webhook: Webhook): void =>
       monthlyTestField(webhook.monthlyTest),
       { name: 'state', label: t('State'), options: { active: t('on'), disabled: t('off') }, value: webhook.state },
     ],
-    submit: (values) => umpire.webhooks.update(webhook, { events: null, ...requestOf(values) }),
+    submit: (values, changed) => umpire.webhooks.update(webhook, changeOf(values, changed)),
   });
 
-const editRecipient = (recipient: MailRecipient): void =>
-  ask<MailRecipientChange>(recipient.address, {
-    fields: [monthlyTestField(recipient.monthlyTest)],
-    submit: (change) => umpire.mailRecipients.update(recipient, change),
+const editRecipient = (one: MailRecipient): void =>
+  ask<Required<MailRecipientChange>>(one.address, {
+    fields: [languageField(one.language), eventsField('mail', one.events), monthlyTestField(one.monthlyTest)],
+    submit: (_, change) => umpire.mailRecipients.update(one, change),
   });
 
 const replaceSecret = (webhook: Webhook): void =>
-  ask<SecretRotation>(t('New secret'), {
+  ask<SecretRotation>(`${webhook.name}: ${t('New secret')}`, {
     fields: [{ name: 'overlapHours', label: t('Hours for which the old one stays valid'), type: 'number', value: 24 }],
     submit: async (body) => <ShownOnce secret={(await umpire.webhooks.rotateSecret(webhook, body)).secret} />,
   });
 
+const WebhookActions = ({ of: webhook }: { of: Webhook }) => (
+  <>
+    <Action opens={() => showDeliveries(umpire.webhooks, webhook.id, webhook.name)}>{t('Deliveries')}</Action>
+    <Action opens={() => editWebhook(webhook)}>{t('Edit')}</Action>
+    <Action opens={() => replaceSecret(webhook)}>{t('New secret')}</Action>
+    <Delete name={webhook.name} means={NO_MESSAGES} run={() => umpire.webhooks.delete(webhook)} />
+  </>
+);
+
 export const Webhooks = () => (
-  <Section title={t('Webhooks')} actions={<Action opens={addReceiver}>{t('Add')}</Action>}>
+  <Section title={t('Webhooks')} class="stacked" actions={<Action opens={addReceiver}>{t('Add')}</Action>}>
     <List
       read={umpire.webhooks.list}
       everyMs={10_000}
       columns={[
         [t('State'), ({ state, lastFailure }) => <State is={state === 'active' && lastFailure ? 'failed' : state} />],
-        [t('Name'), (webhook) => <NameAndProblem webhook={webhook} />],
-        [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
-        [
-          t('Actions'),
-          (webhook) => (
-            <>
-              <Action opens={() => showDeliveries(umpire.webhooks, webhook.id, webhook.name)}>{t('Deliveries')}</Action>
-              <Action opens={() => editWebhook(webhook)}>{t('Edit')}</Action>
-              <Action opens={() => replaceSecret(webhook)}>{t('New secret')}</Action>
-              <Action opens={() => askToDelete(webhook.name, '', () => umpire.webhooks.delete(webhook))}>
-                {t('Delete')}
-              </Action>
-            </>
-          ),
-          'actions',
-        ],
+        [t('Name'), (one) => [one.name, ' ', <span class="soft">{RECEIVERS[one.format].name}</span>, problemOf(one)]],
+        [t('Customer'), ({ customerName }) => customerName ?? t('all customers')],
+        [t('Actions'), (webhook) => <WebhookActions of={webhook} />, 'actions'],
       ]}
     />
   </Section>
 );
 
+const RecipientActions = ({ of: one }: { of: MailRecipient }) => (
+  <>
+    <Action opens={() => showDeliveries(umpire.mailRecipients, one.id, one.address)}>{t('Deliveries')}</Action>
+    <Action opens={() => editRecipient(one)}>{t('Edit')}</Action>
+    <Delete name={one.address} means={NO_MESSAGES} run={() => umpire.mailRecipients.delete(one)} />
+  </>
+);
+
 export const MailRecipients = () => (
-  <Section title={t('E-mail')} actions={<AddRecipient label={t('Add')} />}>
+  <Section title={t('E-mail')} class="stacked" actions={<AddRecipient label={t('Add')} />}>
     <List
       read={umpire.mailRecipients.list}
       columns={[
-        [t('E-mail address'), (recipient) => recipient.address],
+        [t('State'), ({ lastFailure }) => <State is={lastFailure ? 'failed' : 'active'} />],
+        [t('E-mail address'), (recipient) => [recipient.address, problemOf(recipient)]],
         [t('Language'), (recipient) => LANGUAGES[recipient.language], 'wide'],
-        [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
-        [
-          t('Actions'),
-          (recipient) => (
-            <>
-              <Action opens={() => showDeliveries(umpire.mailRecipients, recipient.id, recipient.address)}>
-                {t('Deliveries')}
-              </Action>
-              <Action opens={() => editRecipient(recipient)}>{t('Edit')}</Action>
-              <Action opens={() => askToDelete(recipient.address, '', () => umpire.mailRecipients.delete(recipient))}>
-                {t('Delete')}
-              </Action>
-            </>
-          ),
-          'actions',
-        ],
+        [t('Customer'), ({ customerName }) => customerName ?? t('all customers')],
+        [t('Actions'), (recipient) => <RecipientActions of={recipient} />, 'actions'],
       ]}
     />
   </Section>

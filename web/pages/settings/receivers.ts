@@ -1,5 +1,6 @@
 import type { Field } from '../../parts/field.tsx';
-import type { NewWebhook, Webhook } from '../../service/umpire.ts';
+import type { Changed } from '../../parts/form.tsx';
+import type { NewWebhook, Webhook, WebhookChange } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 
 interface Receiver {
@@ -61,7 +62,9 @@ export const receiverFields = (format: Webhook['format'], webhook?: Webhook): (F
       label: t('Key or token'),
       type: 'password',
       isOptional: credential === 'optional' || webhook !== undefined,
-      hint: webhook?.hasCredential ? t('Leave it empty to keep the current one.') : undefined,
+      hint: webhook?.hasCredential
+        ? t('Leave it empty to keep the current one, unless you change the host or the JSON.')
+        : undefined,
     },
     ...optionFields(format, webhook?.options),
   ];
@@ -71,3 +74,10 @@ export const requestOf = ({ template, header, group, requester, ...webhook }: Re
   ...webhook,
   options: { template: template && (JSON.parse(template) as unknown), header, group, requester },
 });
+
+/** The service replaces all options together. */
+export const changeOf = (values: ReceiverValues, changed: Changed<ReceiverValues>): WebhookChange => {
+  const { template, header, group, requester, ...change } = changed;
+  const hasNewOptions = [template, header, group, requester].some((option) => option !== undefined);
+  return { ...change, options: hasNewOptions ? requestOf(values).options : undefined } as WebhookChange;
+};

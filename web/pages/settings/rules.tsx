@@ -24,7 +24,15 @@ const ifUnchanged = ({ version }: { version: number }) => ({ ifMatch: `"${versio
 const isOwn = ({ source }: { source: string }, customerId: string | undefined): boolean =>
   source === ((customerId ?? !isMsp()) ? 'customer' : 'everybody');
 
+const Reset = ({ name, submit }: { name: string; submit: () => unknown }) => (
+  <Action opens={() => ask(name, { intro: t('The general values replace yours.'), button: t('Reset'), submit })}>
+    {t('Reset')}
+  </Action>
+);
+
 export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: boolean }) => {
+  const mayEdit = may('admin') && isMsp();
+  const reset = (rule: AlertRule) => umpire.alertRules.reset(rule.rule, { customerId }, ifUnchanged(rule));
   const edit = (rule: AlertRule): void =>
     ask<AlertRuleSettings>(ALERT_TITLES[rule.rule], {
       intro: (
@@ -60,15 +68,11 @@ export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: b
           [t('Alert'), ({ rule }) => ALERT_TITLES[rule]],
           [t('Severity'), ({ enabled, severity }) => <State is={enabled ? severity : 'disabled'} />],
           [t('Opens after'), ({ afterSeconds }) => duration(1_000 * afterSeconds), 'wide'],
-          may('admin') && [
+          mayEdit && [
             t('Actions'),
             (rule) => (
               <>
-                {isOwn(rule, customerId) && (
-                  <Action run={() => umpire.alertRules.reset(rule.rule, { customerId }, ifUnchanged(rule))}>
-                    {t('Reset')}
-                  </Action>
-                )}
+                {isOwn(rule, customerId) && <Reset name={ALERT_TITLES[rule.rule]} submit={() => reset(rule)} />}
                 <Action opens={() => edit(rule)}>{t('Edit')}</Action>
               </>
             ),
@@ -83,27 +87,25 @@ export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: b
 const HOLDERS = { client: t('Nodes'), server: t('Arbiters') };
 const MINUTES_A_DAY = 1_440;
 
+const inDays = (minutes: number | null) => minutes && Math.ceil(minutes / MINUTES_A_DAY);
+
+const inMinutes = (days: Readonly<Record<string, number | null>>) =>
+  Object.fromEntries(Object.entries(days).map(([name, count]) => [name, count && count * MINUTES_A_DAY]));
+
+const daysField = (name: keyof RenewalPolicy['default'], label: string, policy: RenewalPolicy) =>
+  ({ name, label, type: 'number', unit: MINUTES_A_DAY, value: inDays(policy[name]) }) as const;
+
 export const RenewalPolicies = ({ customerId }: OfCustomer) => {
-  const inDays = (minutes: number | null) => minutes && Math.ceil(minutes / MINUTES_A_DAY);
+  const reset = (one: RenewalPolicy) =>
+    umpire.renewalPolicies.reset(one.certificates, { customerId }, ifUnchanged(one));
   const edit = (policy: RenewalPolicy): void =>
-    ask<{ lifetime: number; before?: number }>(HOLDERS[policy.certificates], {
+    ask<{ validityMinutes: number; renewBeforeMinutes?: number }>(HOLDERS[policy.certificates], {
       fields: [
-        { name: 'lifetime', label: t('Lifetime in days'), type: 'number', value: inDays(policy.validityMinutes) },
-        {
-          name: 'before',
-          label: t('Days before the end to renew'),
-          type: 'number',
-          value: inDays(policy.renewBeforeMinutes),
-          isOptional: true,
-        },
+        daysField('validityMinutes', t('Lifetime in days'), policy),
+        { ...daysField('renewBeforeMinutes', t('Days before the end to renew'), policy), isOptional: true },
       ],
-      submit: ({ lifetime, before }) =>
-        umpire.renewalPolicies.set(
-          policy.certificates,
-          { validityMinutes: lifetime * MINUTES_A_DAY, renewBeforeMinutes: before ? before * MINUTES_A_DAY : null },
-          { customerId },
-          ifUnchanged(policy),
-        ),
+      submit: (_, days) =>
+        umpire.renewalPolicies.update(policy.certificates, inMinutes(days), { customerId }, ifUnchanged(policy)),
     });
   return (
     <Section title={t('Lifetime of certificates')}>
@@ -115,18 +117,15 @@ export const RenewalPolicies = ({ customerId }: OfCustomer) => {
           [t('Days before the end to renew'), ({ windowMinutes }) => inDays(windowMinutes), 'wide'],
           may('admin') && [
             t('Actions'),
-            (policy) => (
-              <>
-                {isOwn(policy, customerId) && (
-                  <Action
-                    run={() => umpire.renewalPolicies.reset(policy.certificates, { customerId }, ifUnchanged(policy))}
-                  >
-                    {t('Reset')}
-                  </Action>
-                )}
-                <Action opens={() => edit(policy)}>{t('Edit')}</Action>
-              </>
-            ),
+            (policy) =>
+              (policy.certificates === 'client' || (isMsp() && !customerId)) && (
+                <>
+                  {isOwn(policy, customerId) && (
+                    <Reset name={HOLDERS[policy.certificates]} submit={() => reset(policy)} />
+                  )}
+                  <Action opens={() => edit(policy)}>{t('Edit')}</Action>
+                </>
+              ),
             'actions',
           ],
         ]}

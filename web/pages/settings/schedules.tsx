@@ -1,4 +1,5 @@
 import { Action } from '../../parts/action.tsx';
+import { Delete } from '../../parts/delete.tsx';
 import type { Field } from '../../parts/field.tsx';
 import { ask, REASON } from '../../parts/form.tsx';
 import { SubjectLink } from '../../parts/links.tsx';
@@ -22,7 +23,7 @@ const subjectFields = (): (Field | false)[] => [
 ];
 
 /** As `<input type="datetime-local">` takes it. */
-const localTime = (time: number): string => iso(time - new Date(time).getTimezoneOffset() * 60_000).slice(0, 16);
+export const localTime = (time: number): string => iso(time - new Date(time).getTimezoneOffset() * 60_000).slice(0, 16);
 
 export const planMaintenance = (about?: Pick<NewMaintenanceWindow, 'clusterId' | 'customerId' | 'arbiterId'>): void =>
   ask<NewMaintenanceWindow>(t('Plan maintenance'), {
@@ -79,6 +80,8 @@ const addRotationSchedule = (): void =>
     submit: (schedule) => umpire.rotationSchedules.create(schedule),
   });
 
+const ANY_TIME = t('Without other hours, certificates are renewed at any time of day.');
+
 export const RotationSchedules = () => (
   <Section
     title={t('Hours for renewals')}
@@ -92,13 +95,13 @@ export const RotationSchedules = () => (
       read={umpire.rotationSchedules.list}
       empty={t('Certificates are renewed at any time of day.')}
       columns={[
-        [t('Where'), (schedule) => <SubjectLink of={schedule} />],
+        [t('Where'), (one) => ((one.customerId ?? one.arbiterId) ? <SubjectLink of={one} /> : t('all customers'))],
         [t('Next'), ({ nextAt }) => <When at={nextAt} />],
         [t('Duration'), ({ durationMinutes }) => duration(60_000 * durationMinutes), 'wide'],
         [t('Reason'), reasonOf, 'wide'],
         may('operate') && [
           t('Actions'),
-          (schedule) => <Action run={() => umpire.rotationSchedules.delete(schedule)}>{t('Delete')}</Action>,
+          (one) => <Delete name={reasonOf(one)} means={ANY_TIME} run={() => umpire.rotationSchedules.delete(one)} />,
           'actions',
         ],
       ]}

@@ -1,5 +1,6 @@
 import { Action } from '../../parts/action.tsx';
 import { LastBackup } from '../../parts/backup.tsx';
+import { Delete } from '../../parts/delete.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
 import { ask, Form, REASON } from '../../parts/form.tsx';
 import { Section, When } from '../../parts/section.tsx';
@@ -10,6 +11,7 @@ import { umpire, type NewFreeze } from '../../service/umpire.ts';
 import { duration, HOUR_MS, listed, number } from '../../words/format.ts';
 import { SCOPES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
+import { NO_ACCESS } from './access.tsx';
 
 export const Backups = () => {
   const { value: backups, error } = useLive(() => umpire.backups.get(), []);
@@ -74,6 +76,8 @@ const compareHosts = (): void =>
     submit: () => umpire.restore.compare(),
   });
 
+const dropToken = async (id: string) => umpire.tokens.delete(await umpire.tokens.get(id));
+
 export const Restores = () => {
   const { value: restore } = useLive(() => umpire.restore.get(), [], { on: ['freeze'] });
   return (
@@ -94,9 +98,7 @@ export const Restores = () => {
               <span class="soft">{clusterName ?? listed(scopes.map((scope) => SCOPES[scope]))}</span>
               <span>{t('Suspended since a restore')}</span>
               <Action run={() => umpire.restore.keep({ ids: [id] })}>{t('Keep')}</Action>
-              {scopes.length > 0 && (
-                <Action run={async () => umpire.tokens.delete(await umpire.tokens.get(id))}>{t('Delete')}</Action>
-              )}
+              {scopes.length > 0 && <Delete name={name} means={NO_ACCESS} run={() => dropToken(id)} />}
             </p>
           ))}
           {restore.suspended.map(({ id, customerName, hostname, outsideAddress }) => (

@@ -1,10 +1,11 @@
 import { query } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
 import { Copyable } from '../../parts/command.tsx';
+import { Delete } from '../../parts/delete.tsx';
 import { show } from '../../parts/dialog.tsx';
 import type { Field } from '../../parts/field.tsx';
 import { Findings } from '../../parts/findings.tsx';
-import { ask, askToDelete, customerField } from '../../parts/form.tsx';
+import { ask, customerField } from '../../parts/form.tsx';
 import { Chips, Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
@@ -21,6 +22,7 @@ import { hostLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { printedKeysIn, verdictOn } from '../onboarding/fingerprints.ts';
 import { ComparedHosts, PRINT_FINGERPRINTS } from '../onboarding/host-keys.tsx';
+import { UNUSED } from './jump-hosts.tsx';
 
 const credentialFields = (credential?: Credential): Field[] => [
   { name: 'name', label: t('Name'), value: credential?.name },
@@ -55,9 +57,9 @@ const addCredential = (): void =>
   });
 
 const editCredential = (credential: Credential): void =>
-  ask<CredentialChange>(credential.name, {
+  ask<Required<CredentialChange>>(credential.name, {
     fields: credentialFields(credential),
-    submit: (change) => umpire.credentials.update(credential, change),
+    submit: (_, change) => umpire.credentials.update(credential, change),
   });
 
 const replaceKey = (credential: Credential): void =>
@@ -79,7 +81,7 @@ const separateKeys = (): void =>
 
 const SharedKeys = () => {
   const finding = useFleet().value?.sharedKeys;
-  if (!finding) return null;
+  if (!finding || !isMsp()) return null;
   return (
     <>
       <Findings of={[finding]} />
@@ -130,9 +132,7 @@ export const Credentials = () => (
                   ) : (
                     <Action opens={() => replaceKey(credential)}>{t('Replace')}</Action>
                   )}
-                  <Action opens={() => askToDelete(credential.name, '', () => umpire.credentials.delete(credential))}>
-                    {t('Delete')}
-                  </Action>
+                  <Delete name={credential.name} means={UNUSED} run={() => umpire.credentials.delete(credential)} />
                 </>
               )}
             </>
