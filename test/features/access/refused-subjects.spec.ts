@@ -27,6 +27,18 @@ describe('a blocked user of the identity provider', () => {
   const refuse = (subject: string) =>
     app.admin.post('/v1/refused-subjects').send({ subject, reason: 'has left' }).expect(201);
 
+  it('cannot be the admin who asks, once no admin token is left', async () => {
+    const anna = await signedIn('anna', 'admins');
+    await app.database.write((tx) => tx.manager.query('DELETE FROM tokens'));
+    const { body: token } = await anna
+      .post('/v1/tokens')
+      .send({ name: 'only', scopes: ['admin'] })
+      .expect(201);
+    await anna.delete(`/v1/tokens/${token.id}`).set('If-Match', '*').expect(204);
+    const refused = await anna.post('/v1/refused-subjects').send({ subject: 'anna', reason: 'a slip' }).expect(409);
+    expect(refused.body).toMatchObject({ code: 'last_admin' });
+  });
+
   it('is refused with any token from the next request on, until unblocked', async () => {
     const anna = await signedIn('anna');
     const bert = await signedIn('bert');

@@ -276,7 +276,7 @@ describe('a campaign that waits for a second person', () => {
     const campaign = { kind: 'rotation', reason: 'new keys', selector: { customerId } };
     const ask = async (body: object = campaign) =>
       ((await asker.agent.post('/v1/campaigns').send(body).expect(201)).body as ShownApproval).id;
-    const changed = await ask();
+    const changed = await ask({ ...campaign, reason: 'other keys' });
     const same = await ask();
     expect(app.asked).toEqual([]);
     await second.agent.post(`/v1/approvals/${same}/approve`).expect(200);
