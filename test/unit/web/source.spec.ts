@@ -37,7 +37,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'clusters.discover',
     'jobs.create',
     'jobs.events',
-    'renewalPolicies.update',
+    'renewalPolicies.set',
     'certificates.ofCluster',
     'customers.getByRef',
     'alerts.update',
