@@ -9753,6 +9753,10 @@ export type ReportsCustomersData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
+        /**
+         * Only those with this whole name, in any letter case.
+         */
+        name?: string;
     };
     url: '/v1/reports/customers';
 };

@@ -1,13 +1,14 @@
 import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res, StreamableFile } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
+import { customerQuery } from '../customers/customers.schema.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { MEDIA_TYPES } from './rules/report-kind.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, AnswersWithFile, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   fileQuery,
   newReport,
@@ -59,8 +60,11 @@ export class ReportsController {
   @Operation('reports.customers', 'List the customers for reports', 'For a token that may only make reports.')
   @Requires('report')
   @Answers(200, 'Their ids and names, newest first.', reportCustomerPageSchema)
-  async customers(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    return presentPage(await this.customerStore.page(this.database.read, scope, {}, pageRequest(query)));
+  async customers(
+    @TheCaller() { scope }: Caller,
+    @Query({ schema: customerQuery }) query: z.output<typeof customerQuery>,
+  ) {
+    return presentPage(await this.customerStore.page(this.database.read, scope, query, pageRequest(query)));
   }
 
   @Get(':id')
