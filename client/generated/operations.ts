@@ -64,7 +64,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Register an arbiter. Afterwards, a `prepare-arbiter` job starts a qnetd on it. An onboarding starts that job by itself. Needs the scope `admin`. */
     create: (body: T.NewArbiter, options?: CallOptions) =>
       connection.json<T.Arbiter>('POST', '/v1/arbiters', { ...options, body }),
-    /** Delete an arbiter. Refused while it has clusters or a running qnetd. For a host that is gone, use `arbiters.forget`. Needs the scope `admin`. */
+    /** Delete an arbiter. Refused while it has clusters, a running qnetd, a standby or invitations. For a host that is gone, use `arbiters.forget`. Needs the scope `admin`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/arbiters/{id}', { ...options, refs: [id] }),
     /** Get the diagnosis of an arbiter. It covers all qnetds of the arbiter. Needs the scope `read`. */
@@ -186,7 +186,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Pause a campaign. No further job begins until you resume it. Needs the scope `operate`. */
     pause: (id: Ref, options?: CallOptions) =>
       connection.json<T.Campaign>('POST', '/v1/campaigns/{id}/pause', { ...options, refs: [id] }),
-    /** Resume a campaign. For one that was paused, or has stopped after a failure. Needs the scope `operate`. */
+    /** Resume a campaign. For one that was paused, has stopped, or has `leftToDo`. Needs the scope `operate`. */
     resume: (id: Ref, options?: CallOptions) =>
       connection.json<T.Campaign>('POST', '/v1/campaigns/{id}/resume', { ...options, refs: [id] }),
   },

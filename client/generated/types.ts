@@ -347,6 +347,10 @@ export type Me = {
      */
     publicUrl: string | null;
     /**
+     * Why no node can be invited; null if they can.
+     */
+    tunnelsOff: Finding | null;
+    /**
      * The page of a customer in each other system, with `{id}` for its reference. Empty for a customer’s token.
      */
     referenceLinks: {
@@ -3441,6 +3445,11 @@ export type Onboarding = {
      * Whether its nodes connect through tunnels.
      */
     invited: boolean;
+    invitationIds: Array<string>;
+    /**
+     * Of its latest commands; null once the cluster is registered.
+     */
+    invitationState: 'open' | 'used' | 'expired' | 'revoked' | null;
     /**
      * A `restrict` job follows by itself once the cluster has its vote. The plan is refused if that job would be.
      */
@@ -4062,6 +4071,10 @@ export type Campaign = {
     state: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
     stoppedBecause: Finding | null;
     /**
+     * Only if it is `done`, but has skipped targets.
+     */
+    leftToDo: Finding | null;
+    /**
      * The access window or signature that a running campaign waits for. It then continues by itself.
      */
     waitsFor: Finding | null;
@@ -4151,6 +4164,10 @@ export type CampaignSummary = {
      */
     state: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
     stoppedBecause: Finding | null;
+    /**
+     * Only if it is `done`, but has skipped targets.
+     */
+    leftToDo: Finding | null;
     pace: {
         canaries: number;
         growth: number;
@@ -9345,6 +9362,10 @@ export type RenewalsListData = {
          * Only those that are due, and whose last rotation was refused or undone.
          */
         failing?: 'true';
+        /**
+         * Those that are `failing`, and those whose certificate qnetd refuses.
+         */
+        needsAttention?: 'true';
         /**
          * Only those that are due in the seven days from this day (UTC).
          */

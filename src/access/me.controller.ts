@@ -1,13 +1,14 @@
 import { Controller, Get, Inject } from '@nestjs/common';
 import { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
+import { error } from '../kernel/finding.ts';
 import { customerOf } from '../kernel/scope.ts';
 import { isoOrNull } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, OpenToAll, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { resource, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid } from '../platform/http/schemas.ts';
 import { requiredScopes } from '../platform/oidc/dialects.ts';
 import { mayDo } from './rules/permission.ts';
 import { TokensStore } from './tokens.store.ts';
@@ -24,6 +25,7 @@ const meSchema = resource('Me', {
   customerId: uuid.nullable().describe('null if the token covers all customers.'),
   expiresAt: time.nullable(),
   publicUrl: z.string().nullable().describe('The address at which people reach the dashboard, if it is set.'),
+  tunnelsOff: findingSchema.nullable().describe('Why no node can be invited; null if they can.'),
   referenceLinks: z
     .record(z.string(), z.string())
     .describe(
@@ -67,6 +69,7 @@ export class MeController {
       customerId: customerOf(scope),
       expiresAt: isoOrNull(expiresAt),
       publicUrl: this.config.publicUrl,
+      tunnelsOff: this.config.tunnels ? null : error('tunnels_off', 'Umpire'),
       referenceLinks: scope.kind === 'all' ? this.config.referenceLinks : {},
     };
   }

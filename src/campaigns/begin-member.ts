@@ -167,5 +167,9 @@ const afterRefusal = (member: CampaignMember, refusal: Refusal, now: Instant, is
   return { ...over, state: isPassable ? 'refused' : 'failed', finding };
 };
 
-const findingOf = ({ clusterId, arbiterId }: CampaignMember, refusal: Refusal): Finding =>
-  refusal.findings.find(({ severity }) => severity === 'error') ?? refusal.asFinding(clusterId ?? arbiterId);
+/** The first error, with the sentences of the other kinds: a timeout alone does not say that a node is offline. */
+const findingOf = ({ clusterId, arbiterId }: CampaignMember, refusal: Refusal): Finding => {
+  const errors = refusal.findings.filter(({ severity }) => severity === 'error');
+  const message = [...Map.groupBy(errors, ({ code }) => code).values()].map(([first]) => first?.message).join(' ');
+  return errors[0] ? { ...errors[0], message } : refusal.asFinding(clusterId ?? arbiterId);
+};

@@ -73,7 +73,11 @@ export class CampaignsController {
   @Answers(200, 'The campaigns, newest first.', campaignPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: campaignQuery }) query: z.output<typeof campaignQuery>) {
     const page = await this.campaigns.page(this.database.read, scope, query, pageRequest(query));
-    return presentPage(mapPage(page, presentListed));
+    const skipped = await this.campaigns.skipped(
+      this.database.read,
+      page.items.map(({ id }) => id),
+    );
+    return presentPage(mapPage(page, (campaign) => presentListed(campaign, skipped.get(campaign.id))));
   }
 
   @Get(':id')
@@ -107,7 +111,7 @@ export class CampaignsController {
   }
 
   @Post(':id/resume')
-  @Operation('campaigns.resume', 'Resume a campaign', 'For one that was paused, or has stopped after a failure.')
+  @Operation('campaigns.resume', 'Resume a campaign', 'For one that was paused, has stopped, or has `leftToDo`.')
   @Requires('operate')
   @Answers(200, 'The campaign continues. Targets that failed or were refused are tried again.', campaignSchema)
   resume(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {

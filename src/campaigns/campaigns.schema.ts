@@ -152,6 +152,7 @@ export const campaignSchema = resource('Campaign', {
   reason: z.string(),
   state: state.describe('`stopped`: something went wrong, and a user must decide. `paused`: a user paused it.'),
   stoppedBecause: findingSchema.nullable(),
+  leftToDo: findingSchema.nullable().describe('Only if it is `done`, but has skipped targets.'),
   waitsFor: findingSchema
     .nullable()
     .describe('The access window or signature that a running campaign waits for. It then continues by itself.'),

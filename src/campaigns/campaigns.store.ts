@@ -77,6 +77,21 @@ export class CampaignsStore {
     return entityRows(session, CampaignMember, 'WHERE campaign_id = ? ORDER BY wave, id', [campaignId]);
   }
 
+  /** How many members were refused, by the id of their campaign. */
+  async skipped(session: Session, ids: readonly string[]): Promise<Map<string, number>> {
+    const where = { campaignId: In([...ids]), state: 'refused' as const };
+    const refused = await session.manager.find(CampaignMember, { select: { id: true, campaignId: true }, where });
+    return new Map([...Map.groupBy(refused, ({ campaignId }) => campaignId)].map(([id, own]) => [id, own.length]));
+  }
+
+  /** Those of the clusters whose vote is not ok, as `customer/cluster`. */
+  async troubled(session: Session, clusterIds: ReadonlySet<string>): Promise<string[]> {
+    const sql = `SELECT c.id, c.name, u.name AS customer FROM vote_states v JOIN clusters c ON c.id = v.cluster_id
+      JOIN customers u ON u.id = c.customer_id WHERE v.state <> 'ok' ORDER BY c.id`;
+    const rows = await plainRows<{ id: string; name: string; customer: string }>(session, sql, []);
+    return rows.filter(({ id }) => clusterIds.has(id)).map(({ name, customer }) => `${customer}/${name}`);
+  }
+
   /** The customer of the qnetd of each cluster in a campaign, by the id of the cluster; null for a shared qnetd. */
   async qnetdOwners(session: Session, campaignId: string): Promise<Map<string, string | null>> {
     const sql = `SELECT c.id, i.customer_id FROM campaign_members m JOIN clusters c ON c.id = m.cluster_id

@@ -12,6 +12,7 @@ import type { Campaign } from './campaign.entity.ts';
 import { DriveCampaigns } from './drive-campaigns.ts';
 import { CampaignsStore } from './campaigns.store.ts';
 import { RolloversStore } from './rollovers.store.ts';
+import { leftToDo } from './rules/left-to-do.ts';
 
 export type CampaignOrder = 'pause' | 'resume' | 'abort';
 
@@ -35,7 +36,7 @@ export class ChangeCampaign {
   ) {}
 
   /**
-   * Changes under way are always completed: no job is interrupted. Resuming tries refused members again. If the campaign had stopped,
+   * Changes under way are always completed: no job is interrupted. Resuming tries refused members again. If it had stopped or ended,
    * the user has seen what went wrong, so failed members are tried again too and earlier losses are ignored. What went wrong while it was
    * merely paused stops it after it is resumed (invariant 20).
    * @throws a problem: 404, or 409 `campaign_over` or `campaign_not_running` for an order that does not fit the state
@@ -46,13 +47,16 @@ export class ChangeCampaign {
       const campaign = await this.campaigns.find(tx, caller.scope, id);
       if (!campaign) throw notFound('campaign');
       if (campaign.state === to) return;
-      if (!(from as readonly CampaignState[]).includes(campaign.state)) throw notPossible(order, campaign);
+      const left = leftToDo(campaign, (await this.campaigns.skipped(tx, [id])).get(id) ?? 0);
+      const isOpenAgain = left !== null && (order === 'abort' || (order === 'resume' && left.params['canResume']));
+      if (!isOpenAgain && !(from as readonly CampaignState[]).includes(campaign.state))
+        throw notPossible(order, campaign);
       const now = this.clock.now();
-      const isReviewed = order === 'resume' && campaign.state === 'stopped';
+      const isReviewed = order === 'resume' && campaign.state !== 'paused';
       const change = {
         state: to,
         ...(isReviewed ? { stoppedBecause: null, lossesSince: now } : {}),
-        ...(order === 'abort' ? { endedAt: now } : {}),
+        endedAt: order === 'abort' ? (campaign.endedAt ?? now) : null,
       };
       if (!(await this.campaigns.update(tx, campaign, change)))
         throw conflict('changed_meanwhile', { reason: 'campaign-changed' });

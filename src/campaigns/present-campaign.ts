@@ -5,14 +5,17 @@ import type { Campaign, CampaignMember, Rollover } from './campaign.entity.ts';
 import type { Turn } from './members.ts';
 import { outlineOfWaves } from './outline-of-waves.ts';
 import { ROLLOVER_PHASES, type MemberPhase } from './rules/campaign.ts';
+import { leftToDo } from './rules/left-to-do.ts';
 import { progressOf } from './rules/progress.ts';
 import { waitsForPermit } from './rules/window.ts';
 
-export const presentListed = ({ lossesSince: _, askedBy: __, ...campaign }: Campaign) =>
-  withIsoTimes(campaign, 'createdAt', 'endedAt');
+export const presentListed = ({ lossesSince: _, askedBy: __, ...campaign }: Campaign, skipped = 0) => ({
+  ...withIsoTimes(campaign, 'createdAt', 'endedAt'),
+  leftToDo: leftToDo(campaign, skipped),
+});
 
 export const presentCampaign = (campaign: Campaign, members: readonly CampaignMember[], rollover: Rollover | null) => ({
-  ...presentListed(campaign),
+  ...presentListed(campaign, members.filter(({ state }) => state === 'refused').length),
   waitsFor: campaign.state === 'running' ? waitsForPermit(members) : null,
   rollover: rollover && presentRollover(campaign, members, rollover),
   progress: progressOf(rollover ? ofPhase(members, rollover.phase) : members, campaign.pace),

@@ -11,7 +11,7 @@ import { Database } from '../platform/database/database.ts';
 import { customerOf, EVERYTHING } from '../kernel/scope.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { requireConfirmed } from '../kernel/outline.ts';
-import { hasError, type Finding } from '../kernel/finding.ts';
+import { hasError, warning, type Finding } from '../kernel/finding.ts';
 import { conflict, refused } from '../kernel/refusal.ts';
 import type { Campaign } from './campaign.entity.ts';
 import { newCampaign, type NewCampaign } from './campaigns.schema.ts';
@@ -54,7 +54,7 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
     if (asked.dryRun) {
       const turns = await this.turnsOf(caller, asked);
       const findings = [...(await this.warningsOf(asked, turns)), ...(await this.missingPermits(asked, turns))];
-      return { kind: 'waves', turns, findings };
+      return { kind: 'waves', turns, findings: [...findings, ...(await this.likelySkips(asked, turns))] };
     }
     const before = await this.approvals.askedBefore(caller);
     if (before) return { kind: 'approval', approval: before };
@@ -110,6 +110,11 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
   private async warningsOf(asked: NewCampaign, turns: readonly Turn[]): Promise<Finding[]> {
     const clusters = turns.map(({ target }) => target);
     return asked.kind === 'move' ? this.moves.warnings(this.database.read, asked, clusters) : [];
+  }
+
+  private async likelySkips({ kind }: NewCampaign, turns: readonly Turn[]): Promise<Finding[]> {
+    const clusters = await this.campaigns.troubled(this.database.read, new Set(turns.map(({ target }) => target.id)));
+    return clusters.length > 0 ? [warning('campaign_may_skip', kind, { clusters })] : [];
   }
 
   /** One that was approved starts without this check, and waits for the signature. */

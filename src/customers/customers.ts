@@ -71,7 +71,8 @@ export class Customers {
       const [named, namesake] = await this.customers.called(tx, caller.scope, name);
       if (namesake) throw invalid(error('onboarding_unclear', 'customer', { reason: 'namesakes' }));
       if (named) return named.id;
-      if (!caller.scopes.includes('admin')) throw forbidden('missing_scope', { scope: 'admin' });
+      if (!caller.scopes.includes('admin'))
+        throw forbidden(error('missing_scope', 'customer', { scope: 'admin', field: 'customer' }));
       requireProvider(caller);
       // That id is for what the request is about, such as an invitation.
       const adding = { ...caller, newResourceId: null };

@@ -4,6 +4,7 @@ import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import { CampaignsStore } from '../campaigns/campaigns.store.ts';
+import { leftToDo } from '../campaigns/rules/left-to-do.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
@@ -60,7 +61,8 @@ export class SendWorkNotices implements OnModuleInit {
     }
     if (kind === 'campaign.done' || kind === 'campaign.stopped' || kind === 'campaign.aborted') {
       const campaign = await this.campaigns.find(tx, EVERYTHING, data.campaignId);
-      return campaign ? [campaignEnded(campaign)] : [];
+      const skipped = (await this.campaigns.skipped(tx, [data.campaignId])).get(data.campaignId) ?? 0;
+      return campaign ? [campaignEnded(campaign, leftToDo(campaign, skipped))] : [];
     }
     if ('lockId' in data) {
       const lock = await this.locks.find(tx, EVERYTHING, data.lockId);

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { InvitationsStore } from '../inventory/tunnels/invitations.store.ts';
 import { Invitations, type NewInvitation } from '../inventory/tunnels/invitations.ts';
 import { RevokeInvitations } from '../inventory/tunnels/revoke-invitations.ts';
-import { countUnused } from '../inventory/tunnels/rules/invitation-state.ts';
+import { countUnused, stateOfInvitation, type InvitationState } from '../inventory/tunnels/rules/invitation-state.ts';
 import { TunnelsStore } from '../inventory/tunnels/tunnels.store.ts';
 import { Tunnels } from '../inventory/tunnels/tunnels.ts';
 import type { Actor } from '../kernel/actor.ts';
@@ -59,14 +59,19 @@ export class InvitedNodes {
     for (const invitationId of invitationIds) await this.revocation.run(tx, actor, { invitationId }, reason);
   }
 
-  async of(invitationIds: readonly string[]): Promise<{ enrolled: InvitedNode[]; unusedLines: number }> {
+  async of(
+    invitationIds: readonly string[],
+  ): Promise<{ enrolled: InvitedNode[]; unusedLines: number; invitationState: InvitationState | null }> {
     const { read } = this.database;
     const tunnels = await Promise.all(invitationIds.map((invitationId) => this.store.matching(read, { invitationId })));
     const lines = await Promise.all(invitationIds.map((id) => this.lines.linesOf(read, EVERYTHING, id)));
     // A suspended host counts as missing, so that it gets a new command.
     const all = tunnels.flat().filter(({ isSuspended }) => !isSuspended);
     const withStates = all.length > 0 ? await this.tunnels.withStates(all) : [];
+    // Lines are deleted some days after they have expired.
+    const states = lines.map((own) => (own.length > 0 ? stateOfInvitation(own, this.clock.now()) : 'expired'));
     return {
+      invitationState: states.includes('open') ? 'open' : (states.at(-1) ?? null),
       enrolled: withStates.map(({ id: via, hostname, address, sshPort, fingerprint, credentialId, state }) => ({
         hostname,
         address,

@@ -3,6 +3,7 @@ import { jobSchema, planSchema } from '../changes/engine/records/jobs.schema.ts'
 import { newNode } from '../inventory/clusters/clusters.schema.ts';
 import { MAX_NODES } from '../inventory/clusters/rules/discovery.ts';
 import { fingerprintField, newCredential } from '../inventory/hosts/hosts.schema.ts';
+import { INVITATION_STATES } from '../inventory/tunnels/rules/invitation-state.ts';
 import { lineOptions } from '../inventory/tunnels/tunnels.schema.ts';
 import { iso } from '../kernel/time.ts';
 import { confirmed, findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
@@ -138,6 +139,11 @@ export const onboardingSchema = resource('Onboarding', {
   clusterId: uuid.nullable().describe('null until the cluster is registered.'),
   stage,
   invited: z.boolean().describe('Whether its nodes connect through tunnels.'),
+  invitationIds: z.array(uuid),
+  invitationState: z
+    .enum(INVITATION_STATES)
+    .nullable()
+    .describe('Of its latest commands; null once the cluster is registered.'),
   restricted,
   name: z.string().nullable().describe('The name of the cluster; null until a node has been asked.'),
   nodes: z.array(
@@ -188,6 +194,8 @@ export const presentOnboarding = (state: OnboardingState, lines: readonly string
     clusterId,
     stage: state.stage,
     invited: given.invitationIds.length > 0,
+    invitationIds: given.invitationIds,
+    invitationState: state.invitationState,
     restricted: given.restricted,
     name: cluster?.name ?? progress.found?.name ?? null,
     nodes: shown.map((node) => ({ fingerprint: null, confirmed: false, ...node })),

@@ -4,6 +4,7 @@ import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { HostsStore } from '../inventory/hosts/hosts.store.ts';
 import type { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
+import type { InvitationState } from '../inventory/tunnels/rules/invitation-state.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import { InvitedNodes, type InvitedNode } from './invited-nodes.ts';
@@ -22,6 +23,7 @@ export interface OnboardingState {
   readonly calledIn: readonly InvitedNode[];
   readonly missingNodes: number;
   readonly unusedLines: number;
+  readonly invitationState: InvitationState | null;
 }
 
 /** The stage of each takes several queries, and there are thousands after an import. */
@@ -80,7 +82,7 @@ export class ReadOnboarding {
       ? await this.hosts.findCredential(read, EVERYTHING, given.credentialId)
       : null;
     const isInviting = clusterId === null && given.invitationIds.length > 0;
-    const { enrolled, unusedLines } = await this.invited.of(isInviting ? given.invitationIds : []);
+    const { enrolled, ...invitations } = await this.invited.of(isInviting ? given.invitationIds : []);
     const calledIn = enrolled.filter(({ isConnected }) => isConnected);
     const expected = isInviting ? (progress.found?.nodes.length ?? given.invitedNodes) : 0;
     const stage = stageOf({
@@ -89,6 +91,6 @@ export class ReadOnboarding {
       hasNewCalls: calledIn.map(({ via }) => via).join() !== (progress.tunnelIds ?? []).join(),
     });
     const missingNodes = Math.max(0, expected - enrolled.length);
-    return { onboarding, stage, cluster, job, credential, calledIn, missingNodes, unusedLines };
+    return { onboarding, stage, cluster, job, credential, calledIn, missingNodes, ...invitations };
   }
 }

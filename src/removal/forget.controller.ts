@@ -86,7 +86,7 @@ export class ForgetController {
   @Operation(
     'arbiters.delete',
     'Delete an arbiter',
-    'Refused while it has clusters or a running qnetd. For a host that is gone, use `arbiters.forget`.',
+    'Refused while it has clusters, a running qnetd, a standby or invitations. For a host that is gone, use `arbiters.forget`.',
   )
   @Requires('admin')
   @Answers(204, 'The arbiter was deleted here. The host was not changed.')

@@ -1,10 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { In, MoreThan } from 'typeorm';
+import { In, IsNull, MoreThan } from 'typeorm';
 import { Certificate, type CertificateState } from '../certificates/certificate.entity.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
 import { ConformanceRow } from '../conformance/conformance.store.ts';
 import { MaintenanceWindowRow } from '../inventory/maintenance/maintenance-window.entity.ts';
+import { InvitationLine } from '../inventory/tunnels/tunnel.entity.ts';
 import type { Instant } from '../kernel/time.ts';
+import { Onboarding } from '../onboardings/onboarding.entity.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/rows.ts';
 import { indexed } from '../platform/database/index-choice.ts';
@@ -46,6 +48,13 @@ export class ForgetStore {
   /** Whether one of these qnetds had clients when it was last read. */
   hasClients(session: Session, instanceIds: readonly string[]): Promise<boolean> {
     return session.manager.existsBy(InstanceStateRow, { instanceId: In(instanceIds), clients: MoreThan(0) });
+  }
+
+  /** How many invitations would bring a cluster to this arbiter. */
+  async invitations({ manager }: Session, arbiterId: string, now: Instant): Promise<number> {
+    const unfinished = await manager.findBy(Onboarding, { arbiterId, clusterId: IsNull() });
+    const reusable = await manager.countBy(InvitationLine, { arbiterId, isRevoked: false, expiresAt: MoreThan(now) });
+    return unfinished.filter(({ given }) => given.invitationIds.length > 0).length + reusable;
   }
 
   vote(session: Session, clusterId: string): Promise<VoteStateRow | null> {

@@ -83,6 +83,7 @@ export class Forget implements ApprovableChange, OnModuleInit {
     if (rows.clusters.length + rows.jobs.length > 0 || rows.instances.some(({ state }) => state === 'prepared'))
       throw conflict('arbiter_not_empty', { id });
     if (rows.needs.length > 0) throw refused(hostInUse(rows.name, rows.needs));
+    if (rows.dependants.length > 0) throw refused(rows.dependants);
     await this.remove(caller, target, rows);
   }
 

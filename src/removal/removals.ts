@@ -15,7 +15,7 @@ import type { Session, Transaction } from '../platform/database/database.ts';
 import { ConnectedNodes } from '../renewal/connected-nodes.ts';
 import { isCurrent } from '../votes/rules/state-now.ts';
 import { ForgetStore } from './forget.store.ts';
-import type { Removal } from './rules/consequences.ts';
+import { dependantsOf, type Removal } from './rules/consequences.ts';
 
 export interface RemovalTarget {
   readonly about: 'cluster' | 'arbiter';
@@ -68,6 +68,7 @@ export class Removals {
       certificates: await this.store.certificates(session, { clusterId: id }),
       isVoting: [...connected.values()].includes(true) || (await this.anyHasVote(session, [cluster])),
       needs: [],
+      dependants: [],
       leavesInstance: instance?.state === 'prepared' && instance.customerId !== null && served.length === 1,
       commands: await this.commandsFor([cluster]),
     };
@@ -82,6 +83,7 @@ export class Removals {
       await Promise.all(instanceIds.map((one) => this.clusters.ofInstance(session, scope, one)))
     ).flat();
     const needs = await this.dependencies.needsAt(session, arbiter);
+    const standby = await this.arbiters.standbyOf(session, id);
     // A retired qnetd is not read any more, so its last reading may show clients for ever.
     const preparedIds = instances.filter(({ state }) => state === 'prepared').map((instance) => instance.id);
     return {
@@ -93,6 +95,7 @@ export class Removals {
       certificates: await this.store.certificates(session, { arbiterId: id }),
       isVoting: (await this.store.hasClients(session, preparedIds)) || (await this.anyHasVote(session, clusters)),
       needs: needs.filter(({ cluster }) => cluster.arbiterId !== id),
+      dependants: dependantsOf(arbiter.name, standby, await this.store.invitations(session, id, this.clock.now())),
       leavesInstance: false,
       commands: await this.commandsFor(clusters),
     };

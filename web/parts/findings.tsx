@@ -47,12 +47,17 @@ export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
   if (findings.length === 0) return null;
   return (
     <ul class="findings">
-      {findings.map(({ code, severity, subjectName, message, remedy, action }, at) => (
+      {findings.map(({ code, severity, subjectName, message, remedy, action, params }, at) => (
         <li>
           <State is={severity} />
           <p>
             {subjectName && !message.includes(subjectName) && <strong>{subjectName}: </strong>}
             <Message code={code} message={message} />
+            {code === 'change_in_progress' && typeof params['jobId'] === 'string' && (
+              <a class="button" href={`/jobs/${params['jobId']}`}>
+                {t('Open the job')}
+              </a>
+            )}
             {remedy && severity !== 'info' && (
               <small>
                 <Said text={remedy} code={`remedy:${code}`} />

@@ -40,8 +40,11 @@ const EXITS: Readonly<Record<Campaign['state'], ExitCode>> = {
   stopped: EXIT.person,
 };
 
-const progressOf = ({ kind, state, progress: { members } }: Campaign, name = `${kind} campaign`): string =>
-  `The ${name} is ${state}: ${Object.entries(members)
+const stateOf = ({ state, leftToDo }: CampaignSummary): string => (leftToDo ? 'incomplete' : state);
+
+const progressOf = (campaign: Campaign, name = `${campaign.kind} campaign`): string =>
+  `The ${name} is ${stateOf(campaign)}: ${Object.entries(campaign.progress.members)
+    .map(([word, count]) => [campaign.state === 'aborted' && word === 'waiting' ? 'left out' : word, count] as const)
     .flatMap(([word, count]) => (count > 0 ? [`${count} ${word.replace('-', ' ')}`] : []))
     .join(', ')}.`;
 
@@ -70,11 +73,11 @@ export const followCampaign = async (
     await pause(SECOND_MS);
     campaign = await umpire.campaigns.get(campaign);
   }
-  const { state, stoppedBecause } = campaign;
+  const because = campaign.stoppedBecause ?? campaign.leftToDo;
   const unchanged = await unchangedOf(session, campaign);
-  const reasons = [...unchanged.map(unchangedText), ...(stoppedBecause ? [findingsText([stoppedBecause])] : [])];
+  const reasons = [...unchanged.map(unchangedText), ...(because ? [findingsText([because])] : [])];
   terminal.done([progressOf(campaign, name), ...reasons].join('\n'), campaign);
-  return state === 'done' && unchanged.length > 0 ? EXIT.no : EXITS[state];
+  return campaign.state === 'done' && unchanged.length > 0 ? EXIT.no : EXITS[campaign.state];
 };
 
 export const selectorOf = async (
@@ -145,16 +148,17 @@ const start = async (
   name?: string,
 ): Promise<ExitCode> => runCampaign(session, await requestOf(session, kind, clusters, flags), flags, name);
 
-/** The one campaign that is not over, or the one whose kind, reason or id is given. */
+/** The one campaign that is not over, or the one whose kind, reason or id is given. Failing that, a recent one that has skipped targets. */
 const current = async ({ umpire }: Session, text = ''): Promise<CampaignSummary> => {
   const open = (
     await Promise.all(
       (['running', 'paused', 'stopped'] as const).map((state) => Array.fromAsync(umpire.campaigns.all({ state }))),
     )
   ).flat();
-  const fitting = open.filter(
-    ({ id, kind, reason }) => id === text || `${kind} ${reason}`.toLowerCase().includes(text.toLowerCase()),
-  );
+  const fits = ({ id, kind, reason }: CampaignSummary): boolean =>
+    id === text || `${kind} ${reason}`.toLowerCase().includes(text.toLowerCase());
+  const incomplete = async () => (await umpire.campaigns.list({ state: 'done' })).items.filter((one) => one.leftToDo);
+  const fitting = (open.some(fits) ? open : await incomplete()).filter(fits);
   if (fitting.length === 1 && fitting[0]) return fitting[0];
   if (fitting.length === 0) throw new Stop(EXIT.usage, 'not_found', 'No such campaign is under way.');
   throw new Stop(
@@ -170,7 +174,7 @@ const list = async (session: Session): Promise<void> => {
     json: page,
     rows: page.items,
     columns: {
-      state: ({ state }) => state,
+      state: stateOf,
       kind: ({ kind }) => kind,
       age: ({ createdAt }) => age(createdAt),
       reason: ({ reason }) => reason,

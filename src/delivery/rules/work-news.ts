@@ -72,15 +72,18 @@ export const certificateRenewed = (certificate: Certificate): WorkNews => {
   };
 };
 
-export const campaignEnded = ({ id, kind, state, customerId, stoppedBecause }: Campaign): WorkNews => ({
+export const campaignEnded = (
+  { id, kind, state, customerId, stoppedBecause }: Campaign,
+  left: Finding | null = null,
+): WorkNews => ({
   customerId,
   clusterId: null,
   arbiterId: null,
   event: 'campaign.ended',
-  data: { campaignId: id, kind, state, findingCode: stoppedBecause?.code ?? null },
+  data: { campaignId: id, kind, state, findingCode: (stoppedBecause ?? left)?.code ?? null },
   links: { campaign: `/v1/campaigns/${id}` },
   page: `/campaigns/${id}`,
-  sentence: `The ${kind} campaign is ${state}.`,
+  sentence: `The ${kind} campaign is ${state}.${left ? ` ${left.message}` : ''}`,
 });
 
 const idOrNull = (value: unknown): string | null => (typeof value === 'string' ? value : null);

@@ -105,6 +105,7 @@ export class Arbiters {
   private async insert(tx: Transaction, actor: Actor, arbiter: Arbiter, hostKey: HostKey): Promise<ArbiterWithKey> {
     const { id, name, address, credentialId, standbyFor } = arbiter;
     if (standbyFor !== null) await this.requirePlaceBeside(tx, standbyFor, hostKey);
+    await this.requireFreeAddress(tx, arbiter);
     await this.hostKeys.insert(tx, actor, hostKey);
     await this.voteAddresses.requireFree(tx, arbiter);
     await this.arbiters.insert(tx, arbiter);
@@ -132,6 +133,9 @@ export class Arbiters {
     const { arbiter, save } = await this.draftChange(caller, before, change);
     const changing = this.database.write(async (tx) => {
       const old = await this.dependencies.machineOf(tx, before);
+      if (!isSameEndpoint(arbiter, before)) await this.requireFreeAddress(tx, arbiter);
+      if (nameKey(arbiter.name) !== nameKey(before.name) && (await this.entriesCalled(tx, arbiter.name)).length > 0)
+        throw conflict('name_taken', { name: arbiter.name });
       await save(tx);
       const newAddress = voteAddressOf(arbiter);
       if (arbiter.address === before.address && newAddress === old.address) return [];
@@ -195,6 +199,12 @@ export class Arbiters {
     const present = await this.arbiters.standbyOf(tx, id);
     if (present) throw conflict('standby_exists', { name: present.name });
     const other = await this.onSameHost(tx, hostKey);
+    if (other) throw hostTaken(other);
+  }
+
+  /** The host key is not compared, because machines that were cloned from one image have the same. */
+  private async requireFreeAddress(tx: Transaction, arbiter: Arbiter): Promise<void> {
+    const other = await this.onSameHost(tx, { ...arbiter, port: arbiter.sshPort, fingerprint: null }, [arbiter.id]);
     if (other) throw hostTaken(other);
   }
 

@@ -79,6 +79,8 @@ export const API_ACCESS = {
     {
       forbidden: { refusal: detailAsRefusal },
       missing_scope: {
+        message: (_subject: string, _params: { scope: string; field: string }) =>
+          'No customer has this name. Check its spelling. To add a customer, you need the scope "admin".',
         refusal: ({ scope }: { scope: string }) => `This request needs a token with the scope "${scope}".`,
       },
     },

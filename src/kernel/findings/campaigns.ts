@@ -1,3 +1,4 @@
+import { listOfNames } from '../in-order.ts';
 import { command } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 
@@ -16,6 +17,19 @@ export const CAMPAIGNS = {
         : 'Changing one of the targets failed. See its job.',
     remedy:
       'The job of one cluster did not succeed. `umpire log` says why. Then run `umpire campaign resume` or `umpire campaign abort`.',
+    see: ['how-to/certificates.md#campaigns'],
+  },
+  campaign_may_skip: {
+    message: (_subject: string, { clusters }: { clusters: readonly string[] }) =>
+      `The vote is not ok for ${listOfNames(clusters)}. If a node is offline or cannot be reached, the campaign cannot change its cluster.`,
+    remedy: 'Bring all nodes online first, or resume the campaign when they are back.',
+    see: ['how-to/certificates.md#campaigns'],
+  },
+  campaign_incomplete: {
+    message: (_subject: string, { skipped, canResume }: { skipped: number; canResume: boolean }) =>
+      `The campaign skipped ${skipped} ${skipped === 1 ? 'target' : 'targets'}. Fix the cause, then ${canResume ? 'resume the campaign' : 'reconcile each skipped cluster'}.`,
+    remedy:
+      '`umpire campaign watch` says why. `umpire campaign resume` tries again, and `umpire campaign abort` gives up.',
     see: ['how-to/certificates.md#campaigns'],
   },
   failover_incomplete: {

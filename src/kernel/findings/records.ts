@@ -161,6 +161,16 @@ export const RECORDS = {
       },
     },
   ),
+  arbiter_has_standby: {
+    message: (subject: string, { standby }: { standby: string }) =>
+      `"${standby}" is the standby of "${subject}", and would become an ordinary arbiter.`,
+    remedy: 'Delete the standby first. To keep it as an ordinary arbiter, use `umpire forget` instead.',
+  },
+  arbiter_has_invitations: {
+    message: (subject: string, { invitations }: { invitations: number }) =>
+      `${invitations === 1 ? 'An unfinished invitation leads' : `${invitations} unfinished invitations lead`} to "${subject}". Without it, the invited nodes would get no vote.`,
+    remedy: 'Give them up first, under Invite a cluster or with `umpire invite --cancel`. Revoke a reusable one.',
+  },
   still_voting: {
     message: (subject: string, { force }: { force: boolean }) =>
       force

@@ -13,8 +13,8 @@ const NO_QUORUM_TO_LOSE =
 
 export const RESTARTS = {
   restart_loses_quorum: {
-    message: (_subject: string, { votesWithoutDevice, quorum }: OwnVotes) =>
-      `Its nodes have only ${votesWithoutDevice} of the ${quorum} votes needed for quorum, so it depends on the arbiter's vote. Bring its nodes back first.`,
+    message: (subject: string, { votesWithoutDevice, quorum }: OwnVotes) =>
+      `The nodes of ${subject} have only ${votesWithoutDevice} of the ${quorum} votes needed for quorum, so it depends on the arbiter's vote. Bring its nodes back first.`,
     remedy:
       "The cluster needs the arbiter's vote. Bring its nodes back before you stop qnetd. A rotation of the arbiter waits for that.",
     see: ['how-to/arbiters.md#restart-it'],

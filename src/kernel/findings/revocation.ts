@@ -43,6 +43,13 @@ export const REVOCATION = {
       `No node of "${subject}" uses this certificate, so there is no connection to end. Try again without "now".`,
     remedy: 'Nobody is connected with this certificate. Revoke it without `--now`.',
   },
+  certificate_in_use: {
+    message: (subject: string, _params: { serial: string }) =>
+      `${subject} uses this certificate. From its next connection until it has a new one, it does not get the arbiter's vote.`,
+    remedy:
+      'Umpire then tries to replace the certificates by itself. If the key was not stolen, `umpire rotate` is enough.',
+    see: ['how-to/certificates.md#revoke-one'],
+  },
   refusal_cannot_be_tried: {
     message: (subject: string) =>
       `The arbiter will refuse this certificate, but that cannot be tested: no reachable node uses it (${subject}).`,

@@ -5,9 +5,12 @@ import { quoteScript } from './sentences.ts';
 /** `names` are clusters, and nodes that are in none yet. */
 type OldAddresses = { readonly addresses: readonly string[]; readonly names: readonly string[]; readonly more: number };
 
+const tunnelsOff = (): string => 'Nodes cannot connect, because the tunnel server is off.';
+
 export const TUNNELS = {
   tunnels_off: {
-    refusal: () => 'Nodes cannot connect, because the tunnel server is off.',
+    message: tunnelsOff,
+    refusal: tunnelsOff,
     remedy:
       'Set `UMPIRE_TUNNEL_ADDRESS` to the name at which nodes reach Umpire: with `sudo umpire set` on its server, or in the environment of its container.',
     see: ['how-to/routers.md#connect-through-a-tunnel'],

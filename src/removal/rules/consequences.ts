@@ -27,6 +27,8 @@ export interface Removal {
   readonly isVoting: boolean;
   /** For an arbiter: other clusters that may still ask its host for their vote. */
   readonly needs: readonly NamedNeed[];
+  /** For an arbiter: from `dependantsOf`. */
+  readonly dependants: readonly Finding[];
   /** Whether the customer's own qnetd keeps running without any cluster. */
   readonly leavesInstance: boolean;
   /** By the id of each node: the command that ends the service's access to it. */
@@ -35,7 +37,7 @@ export interface Removal {
 
 /** Errors say why the removal is refused. The other findings say what it leaves behind. */
 export const consequencesOf = (
-  { name, arbiter, instances, clusters, jobs, isVoting, needs, leavesInstance, commands }: Removal,
+  { name, arbiter, instances, clusters, jobs, isVoting, needs, dependants, leavesInstance, commands }: Removal,
   { force = false, withClusters = false },
 ): Finding[] => {
   const ports = instances.filter(({ state }) => state === 'prepared').map(({ port }) => port);
@@ -43,6 +45,7 @@ export const consequencesOf = (
     ...(isVoting ? [stillVoting(name, force)] : []),
     ...hostInUse(name, needs).map((finding): Finding => (force ? { ...finding, severity: 'warning' } : finding)),
     ...(arbiter && clusters.length > 0 && !withClusters ? [hasClusters(name, clusters)] : []),
+    ...dependants.map((finding): Finding => ({ ...finding, severity: 'warning' })),
     ...jobs.map(({ id, state }) => (state === 'frozen' ? abandoned(name, id) : underWay(name, id))),
     ...clusters.flatMap((cluster) => cluster.nodes.map((node) => leftOnNode(cluster, node, commands.get(node.id)))),
     ...(arbiter
@@ -59,6 +62,16 @@ export const consequencesOf = (
 
 export const hostInUse = (name: string, needs: readonly NamedNeed[]): Finding[] =>
   stillNeeded('instance_in_use', name, 'arbiter', needs);
+
+/** What would lose its purpose without this arbiter. */
+export const dependantsOf = (
+  name: string,
+  standby: { readonly name: string } | null,
+  invitations: number,
+): Finding[] => [
+  ...(standby ? [error('arbiter_has_standby', name, { standby: standby.name })] : []),
+  ...(invitations > 0 ? [error('arbiter_has_invitations', name, { invitations })] : []),
+];
 
 export const leftOnNode = (
   { state, jobId }: GoneCluster,

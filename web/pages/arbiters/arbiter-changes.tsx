@@ -4,7 +4,7 @@ import { JobChoices } from '../../parts/choices.tsx';
 import { show } from '../../parts/dialog.tsx';
 import type { Field } from '../../parts/field.tsx';
 import { Findings } from '../../parts/findings.tsx';
-import { ask, askToDelete, customerField } from '../../parts/form.tsx';
+import { ask, askToDelete } from '../../parts/form.tsx';
 import { askToForget, hostFields, Rehearsed } from '../../parts/host-forms.tsx';
 import { may } from '../../service/session.ts';
 import {
@@ -97,17 +97,23 @@ const promote = (arbiter: Arbiter): void =>
       umpire.arbiters.promoteStandby(arbiter, { ...request, takesVoteAddress: leadsTo && leadsTo === 'standby' }),
   );
 
-const edit = (arbiter: Arbiter): void =>
+export const editArbiter = (arbiter: Arbiter): void =>
   ask<ArbiterChange>(arbiter.name, {
     fields: [{ name: 'name', label: t('Name'), value: arbiter.name }, ...arbiterFields(arbiter)],
-    submit: async (change) => {
-      const { findings } = await umpire.arbiters.update(arbiter, {
-        ...change,
-        voteAddress: change.voteAddress ?? null,
-      });
+    submit: async (_, changed) => {
+      const { findings } = await umpire.arbiters.update(arbiter, changed as ArbiterChange);
       return findings.length > 0 && <Findings of={findings} />;
     },
   });
+
+export const askToDeleteArbiter = (arbiter: Arbiter): void =>
+  askToDelete(
+    arbiter.name,
+    arbiter.standbyForName
+      ? t('{name} then has no standby. Nothing changes on the host.', { name: arbiter.standbyForName })
+      : t('Umpire deletes its record, unless something depends on it. Nothing changes on the host.'),
+    () => umpire.arbiters.delete(arbiter).then(() => go('/arbiters')),
+  );
 
 const forget = (arbiter: Arbiter): void =>
   askToForget(
@@ -117,9 +123,9 @@ const forget = (arbiter: Arbiter): void =>
     '/arbiters',
   );
 
-const startQnetd = ({ id }: Arbiter): void =>
+const startQnetd = ({ id, isolation }: Arbiter): void =>
   ask<Query>(JOB_KINDS['prepare-arbiter'], {
-    fields: [customerField()],
+    fields: [{ name: 'customerId', label: t('Customer'), type: 'customer', isOptional: isolation === 'shared' }],
     button: t('Show the plan'),
     submit: (values) => go(link(`/arbiters/${id}/plan/prepare-arbiter`, values)),
   });
@@ -130,7 +136,7 @@ export const chooseArbiterChange = (arbiter: Arbiter): void => {
     arbiter.name,
     <div class="choices">
       <Action opens={() => planMaintenance(selector)}>{t('Plan maintenance')}</Action>
-      <Action opens={() => startQnetd(arbiter)}>{JOB_KINDS['prepare-arbiter']}</Action>
+      {!arbiter.standbyFor && <Action opens={() => startQnetd(arbiter)}>{JOB_KINDS['prepare-arbiter']}</Action>}
       <Action opens={() => planCampaign('rotation', { selector })}>
         {t('Replace the certificates of all its clusters')}
       </Action>
@@ -146,14 +152,6 @@ export const chooseArbiterChange = (arbiter: Arbiter): void => {
             }
           >
             {CHANGE_KINDS.rebuild}
-          </Action>
-          <Action opens={() => edit(arbiter)}>{t('Edit')}</Action>
-          <Action
-            opens={() =>
-              askToDelete(arbiter.name, '', () => umpire.arbiters.delete(arbiter).then(() => go('/arbiters')))
-            }
-          >
-            {t('Delete')}
           </Action>
           <Action opens={() => forget(arbiter)}>{t('Forget')}</Action>
         </>

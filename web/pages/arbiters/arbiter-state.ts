@@ -9,7 +9,7 @@ export const useInstanceStates = () => {
   const { value, isStale } = useFleet();
   return (instances: readonly Instance[]): { state: StateName; findings: Finding[] } => {
     const running = instances.filter(({ state }) => state === 'prepared');
-    if (running.length === 0) return { state: 'disabled', findings: [] };
+    if (running.length === 0) return { state: 'unprepared', findings: [] };
     if (isStale || !value?.arbiters) return { state: 'unknown', findings: [] };
     const troubled = value.arbiters.notOk.filter(({ instanceId }) => running.some(({ id }) => id === instanceId));
     const state = WORST_FIRST.find((bad) => troubled.some((one) => one.state === bad)) ?? 'ok';

@@ -19,7 +19,7 @@ import { t } from '../../words/translate.ts';
 import { DoNow } from '../incidents/do-now.tsx';
 import { useIncidentOf } from '../incidents/incident-state.ts';
 import { JobList } from '../jobs/job-list.tsx';
-import { chooseArbiterChange, chooseInstanceChange } from './arbiter-changes.tsx';
+import { askToDeleteArbiter, chooseArbiterChange, chooseInstanceChange, editArbiter } from './arbiter-changes.tsx';
 import { useInstanceStates } from './arbiter-state.ts';
 import { Tests } from './arbiter-tests.tsx';
 
@@ -38,9 +38,11 @@ const Restart = ({ id, isAnnounced }: { id: string; isAnnounced: boolean }) => {
       : impact.safe
         ? ([
             'ok',
-            t('Yes. {n} cluster would keep running without it.|Yes. {n} clusters would keep running without it.', {
-              n,
-            }),
+            n === 0
+              ? t('Yes. No cluster depends on it.')
+              : t('Yes. {n} cluster would keep running without it.|Yes. {n} clusters would keep running without it.', {
+                  n,
+                }),
           ] as const)
         : (['lost', t('No. This page changes as soon as it is safe.')] as const);
   return (
@@ -121,6 +123,12 @@ export const ArbiterPage = ({ id }: { id: string }) => {
         <Action to={link('/clusters', { arbiterId: id })}>{t('Clusters')}</Action>
         <Action needs="operate" opens={() => chooseArbiterChange(arbiter)}>
           {t('Plan a job…')}
+        </Action>
+        <Action needs="admin" opens={() => editArbiter(arbiter)}>
+          {t('Edit')}
+        </Action>
+        <Action needs="admin" opens={() => askToDeleteArbiter(arbiter)}>
+          {t('Delete')}
         </Action>
       </Heading>
       <OpenWindows of={windows} subjectId={id} />

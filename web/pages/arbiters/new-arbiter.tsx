@@ -27,6 +27,7 @@ export const NewArbiterForm = ({ title, onAdded }: { title: string; onAdded: (ar
   if (!may('admin') || !isMsp()) return <Heading title={t('An administrator has to add an arbiter first')} />;
 
   const add = async ({ sshPort, ...values }: ArbiterValues): Promise<void> => {
+    setRefused(null);
     const host = hostIn(values.address);
     const { fingerprint } = await umpire.hostKeys.scan({ address: host, sshPort });
     const verdict = verdictOn(fingerprint ?? '', null, printedKeysIn(text));

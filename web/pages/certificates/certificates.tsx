@@ -5,7 +5,7 @@ import { Findings, Waiting } from '../../parts/findings.tsx';
 import { ask } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Rehearsed } from '../../parts/host-forms.tsx';
-import { SubjectLink } from '../../parts/links.tsx';
+import { SubjectLink, withCustomer } from '../../parts/links.tsx';
 import { Chips, Section, When } from '../../parts/section.tsx';
 import { List, Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
@@ -44,7 +44,15 @@ const Stuck = ({ renewals }: { renewals: readonly Renewal[] }) => (
       columns={[
         [t('Where'), (renewal) => <SubjectLink of={renewal} />],
         [t('Expires'), ({ endsAt }) => <When at={endsAt} as={day} />],
-        [t('Reason'), ({ finding, message }) => (finding ? <Findings of={[finding]} /> : message)],
+        [
+          t('Reason'),
+          ({ finding, message }) => (
+            <>
+              {message}
+              <Findings of={[finding]} />
+            </>
+          ),
+        ],
         [
           t('Actions'),
           ({ clusterId, arbiterId, customerId }) => (
@@ -66,32 +74,38 @@ const Stuck = ({ renewals }: { renewals: readonly Renewal[] }) => (
   </Section>
 );
 
-const revoke = (certificate: Certificate): void =>
-  ask<NewRevocation>(JOB_KINDS.revoke, {
-    fields: REVOCATION,
-    button: t('Show the plan'),
-    submit: async (request) => {
-      const plan = (await umpire.certificates.revoke(certificate, { ...request, dryRun: true })) as Plan;
-      const start = async (): Promise<void> => {
-        const job = (await umpire.certificates.revoke(certificate, { ...request, confirmed: plan.outline })) as Job;
-        go(`/jobs/${job.id}`);
-      };
-      return (
-        <>
-          <Steps steps={plan.steps} />
-          <Rehearsed
-            result={plan}
-            name={certificate.clusterName ?? certificate.serial}
-            button={JOB_KINDS.revoke}
-            submit={start}
-          />
-        </>
-      );
+type OfNode = Certificate & { nodeName?: string };
+
+const revoke = (certificate: OfNode): void =>
+  ask<NewRevocation>(
+    `${JOB_KINDS.revoke}: ${withCustomer(certificate, certificate.clusterName)} / ${certificate.nodeName ?? certificate.subject}`,
+    {
+      intro: `${t('Serial number')} ${certificate.serial}: ${USES[certificate.state]}`,
+      fields: REVOCATION,
+      button: t('Show the plan'),
+      submit: async (request) => {
+        const plan = (await umpire.certificates.revoke(certificate, { ...request, dryRun: true })) as Plan;
+        const start = async (): Promise<void> => {
+          const job = (await umpire.certificates.revoke(certificate, { ...request, confirmed: plan.outline })) as Job;
+          go(`/jobs/${job.id}`);
+        };
+        return (
+          <>
+            <Steps steps={plan.steps} />
+            <Rehearsed
+              result={plan}
+              name={certificate.clusterName ?? certificate.serial}
+              button={JOB_KINDS.revoke}
+              submit={start}
+            />
+          </>
+        );
+      },
     },
-  });
+  );
 
 /** The certificates of one cluster differ only in their node. */
-const withNodeNames = async (page: Page<Certificate>): Promise<Page<Certificate & { nodeName?: string }>> => {
+const withNodeNames = async (page: Page<Certificate>): Promise<Page<OfNode>> => {
   const clusterIds = new Set(
     page.items.flatMap(({ clusterId, clusterName }) => (clusterId && clusterName ? [clusterId] : [])),
   );
@@ -132,7 +146,7 @@ const Inventory = ({ clusterId }: { clusterId: string | undefined }) => {
 export const CertificatesPage = () => {
   const { clusterId } = query();
   const { value: stuck, error } = useLive(
-    () => umpire.renewals.list({ clusterId, failing: 'true', limit: MOST_STUCK }),
+    () => umpire.renewals.list({ clusterId, needsAttention: 'true', limit: MOST_STUCK }),
     [clusterId],
   );
   const cluster = useLive(async () => (clusterId ? umpire.clusters.get(clusterId) : undefined), [clusterId]).value;

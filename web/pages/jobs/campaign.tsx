@@ -4,12 +4,11 @@ import type { Field } from '../../parts/field.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
 import { ask, Form, REASON } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { SubjectLink } from '../../parts/links.tsx';
+import { SubjectLink, withCustomer } from '../../parts/links.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
-import { may } from '../../service/session.ts';
 import { umpire, type Approval, type Campaign, type NewCampaign, type Waves } from '../../service/umpire.ts';
 import { CHANGE_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
@@ -53,7 +52,7 @@ const WavesPlan = ({ request, plan: { waves, findings = [], outline } }: { reque
           <li>
             {clusters.length > 8
               ? t('{n} cluster|{n} clusters', { n: clusters.length })
-              : clusters.map(({ name }) => name).join(', ')}
+              : clusters.map((one) => withCustomer(one, one.name)).join(', ')}
           </li>
         ))}
       </ol>
@@ -91,7 +90,7 @@ export const Campaigns = () => (
       on={['job']}
       step={10}
       columns={[
-        [t('State'), ({ state }) => <State is={state} />],
+        [t('State'), ({ state, leftToDo }) => <State is={leftToDo ? 'incomplete' : state} />],
         [t('Job'), ({ id, kind }) => <a href={`/campaigns/${id}`}>{CHANGE_KINDS[kind]}</a>],
         [t('Reason'), ({ reason }) => reason],
         [t('When'), ({ createdAt }) => <When at={createdAt} />, 'wide'],
@@ -103,34 +102,40 @@ export const Campaigns = () => (
 export const CampaignPage = ({ id }: { id: string }) => {
   const { value: campaign, error } = useLive((options) => umpire.campaigns.get(id, options), [], { on: ['job'] });
   if (!campaign) return <Waiting error={error} />;
-  const { state, kind, reason, progress, stoppedBecause, waitsFor, rollover } = campaign;
+  const { state, kind, reason, progress, stoppedBecause, leftToDo, waitsFor, rollover } = campaign;
   const n = Object.values(progress.members).reduce((sum, count) => sum + count, 0);
   const isHalted = state === 'paused' || state === 'stopped';
+  const askToAbort = (): void =>
+    ask(`${CHANGE_KINDS[kind]}: ${reason}`, {
+      intro: t('What is done stays done. The rest is left out.'),
+      button: t('Abort'),
+      submit: () => umpire.campaigns.abort(id),
+    });
   return (
     <>
       <Heading
         name={CHANGE_KINDS[kind]}
-        state={state}
+        state={leftToDo ? 'incomplete' : state}
         title={t('{done} of {n} finished', { done: progress.members['done'] ?? 0, n })}
         lead={reason}
       >
-        {may('operate') && state === 'running' && <Action run={() => umpire.campaigns.pause(id)}>{t('Pause')}</Action>}
-        {may('operate') && isHalted && <Action run={() => umpire.campaigns.resume(id)}>{t('Continue')}</Action>}
-        {may('operate') && (isHalted || state === 'running') && (
-          <Action
-            opens={() =>
-              ask(t('Abort'), {
-                intro: t('What is done stays done. The rest is left out.'),
-                button: t('Abort'),
-                submit: () => umpire.campaigns.abort(id),
-              })
-            }
-          >
+        {state === 'running' && (
+          <Action needs="operate" run={() => umpire.campaigns.pause(id)}>
+            {t('Pause')}
+          </Action>
+        )}
+        {(isHalted || leftToDo?.params['canResume'] === true) && (
+          <Action needs="operate" run={() => umpire.campaigns.resume(id)}>
+            {leftToDo ? t('Retry the skipped clusters') : t('Continue')}
+          </Action>
+        )}
+        {(isHalted || leftToDo || state === 'running') && (
+          <Action needs="operate" opens={askToAbort}>
             {t('Abort')}
           </Action>
         )}
       </Heading>
-      <Findings of={[stoppedBecause, waitsFor, ...(waitsFor ? [] : (rollover?.waitsFor ?? []))]} />
+      <Findings of={[stoppedBecause, leftToDo, waitsFor, ...(waitsFor ? [] : (rollover?.waitsFor ?? []))]} />
       <Section title={t('Clusters')}>
         <List
           read={(page) => umpire.campaigns.members(id, page)}
@@ -146,11 +151,11 @@ export const CampaignPage = ({ id }: { id: string }) => {
                     <State is={member.state} />
                   </a>
                 ) : (
-                  <State is={member.state} />
+                  <State is={state === 'aborted' && member.state === 'waiting' ? 'dropped' : member.state} />
                 ),
             ],
-            [t('Wave'), ({ wave, phase }) => `${wave + 1} (${phase})`],
-            [t('Details'), ({ finding }) => finding?.message, 'wide'],
+            [t('Wave'), ({ wave, phase }) => `${wave + 1} (${phase})`, 'wide'],
+            [t('Details'), ({ finding }) => <Findings of={[finding]} />],
           ]}
         />
       </Section>

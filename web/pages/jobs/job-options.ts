@@ -1,6 +1,6 @@
 import type { Field } from '../../parts/field.tsx';
-import { optionsOf } from '../../parts/form.tsx';
-import type { JobSummary } from '../../service/umpire.ts';
+import { isMsp } from '../../service/session.ts';
+import type { Cluster, JobSummary } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 
 const check = (name: string, label: string): Field => ({ name, label, type: 'check' });
@@ -22,19 +22,19 @@ const CA = optional('caId', t('Id of the CA'));
 
 export const REVOCATION: readonly Field[] = [
   optional('reason', t('Reason'), {
-    options: optionsOf(
-      'keyCompromise',
-      'affiliationChanged',
-      'superseded',
-      'cessationOfOperation',
-      'privilegeWithdrawn',
-    ),
+    options: {
+      keyCompromise: t('its key may have been stolen'),
+      affiliationChanged: t('the node has another owner'),
+      superseded: t('replaced'),
+      cessationOfOperation: t('the node is out of service'),
+      privilegeWithdrawn: t('the node may no longer connect'),
+    },
   }),
   check('now', t('End its connections at once')),
 ];
 
 /** The options of each kind of job, except those that the page supplies: the customer, and accepting the risks of an odd cluster. */
-export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>> = {
+const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>> = {
   onboard: [ADJUST_SBD, DISARM_HA, RESTORE],
   reconcile: [
     optional('deadNodes', t('Addresses of nodes that are gone for good'), { type: 'words' }),
@@ -62,7 +62,7 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
       options: { handshake: t('a TLS handshake'), restart: t('a restart') },
     }),
   ],
-  revoke: [optional('nodeId', t('Only this node id'), { type: 'number' }), ...REVOCATION],
+  revoke: REVOCATION,
   'install-agent': [{ name: 'reportTo', label: t('Address at which the nodes reach Umpire'), value: location.origin }],
   firewall: [
     { ...check('on', t('Admit only the nodes')), value: true },
@@ -85,4 +85,11 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
   'prepare-arbiter': [],
   'prove-arbiter': [],
   'sync-standby': [],
+};
+
+/** A customer's token sees no arbiters. */
+export const optionsOfJob = (kind: JobSummary['kind'], nodes: Cluster['nodes'] = []): readonly Field[] => {
+  const options = Object.fromEntries(nodes.map(({ id, name, address }) => [id, name ?? address]));
+  const fields = JOB_OPTIONS[kind].filter(({ type }) => type !== 'arbiter' || isMsp());
+  return kind === 'revoke' ? [{ name: 'nodeId', label: t('Used by'), options }, ...fields] : fields;
 };

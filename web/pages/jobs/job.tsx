@@ -19,7 +19,10 @@ import { Transcript } from './transcript.tsx';
 
 const isOpen = (job: Job | undefined): boolean => job?.state === 'queued' || job?.state === 'running';
 
-const titleOfJob = ({ state, finding, isVoteMissing, steps, kind, quorum, clusterName: name }: Job): string => {
+const titleOfJob = (
+  { state, finding, isVoteMissing, steps, kind, quorum, clusterName: name }: Job,
+  hasVote: boolean,
+): string => {
   const rows = rowsOf(steps);
   const at = rows.findIndex((row) => row.some(isUnderWay));
   if (state === 'running' && steps.some((step) => step.state.startsWith('undo'))) return t('restoring everything');
@@ -36,13 +39,13 @@ const titleOfJob = ({ state, finding, isVoteMissing, steps, kind, quorum, cluste
   if (state === 'frozen' && finding?.params['permits'] !== undefined && finding.params['refusal'] === undefined)
     return finding.params['cause'] === 'signature_needed' ? t('sign the allow-list') : t('open an access window');
   if (state === 'frozen') return t('fix the cause, or give the job up');
-  return state === 'done' && kind === 'onboard' && quorum
+  return state === 'done' && kind === 'onboard' && quorum && hasVote
     ? `${name} ${survives(quorum.after.nodeLossesSurvived)}`
     : JOB_KINDS[kind];
 };
 
 const askToGiveUp = (job: Job): void =>
-  ask(t('Give up this job'), {
+  ask(`${t('Give up this job')}: ${JOB_KINDS[job.kind]}, ${job.clusterName ?? job.arbiterName ?? ''}`, {
     intro: t('No host is touched, and nothing is undone. The job then says what may be left, and how to repair it.'),
     button: t('Give up'),
     submit: () => umpire.jobs.abandon(job),
@@ -80,9 +83,11 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
     on: ['job'],
     everyMs: isRunning ? 1_000 : undefined,
   });
-  const nodes =
-    useLive(async () => (job?.clusterId ? (await umpire.clusters.get(job.clusterId)).nodes : []), [job?.clusterId])
-      .value ?? [];
+  const cluster = useLive(
+    async () => (job?.clusterId ? umpire.clusters.get(job.clusterId) : null),
+    [job?.clusterId, job?.state],
+  ).value;
+  const nodes = cluster?.nodes ?? [];
   useEffect(() => setRunning(!job || isOpen(job)), [job?.state]);
   if (!job) return <Waiting error={error} />;
   const findings = [
@@ -97,7 +102,7 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
         above={(job.clusterName ?? job.arbiterName) && <SubjectLink of={{ ...job, customerName: null }} />}
         name={JOB_KINDS[job.kind]}
         state={job.state}
-        title={titleOfJob(job)}
+        title={titleOfJob(job, cluster?.state === 'onboarded')}
         lead={lead}
       >
         <JobActions job={job} />

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { Failure, Findings, Said } from '../../parts/findings.tsx';
 import { Form, typedConfirmation } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -8,17 +8,12 @@ import { Section } from '../../parts/section.tsx';
 import { umpire, UmpireError, type Cluster, type Job, type NewJob, type Plan } from '../../service/umpire.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
-import { JOB_OPTIONS } from './job-options.ts';
+import { optionsOfJob } from './job-options.ts';
+import { usePlan, type Planner } from './use-plan.ts';
 import { Effects, rowsOf, Steps } from './steps.tsx';
 
 const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
 const DANGEROUS = ['offboard', 'revoke', 'retire-instance', 'distrust-ca'];
-
-/** Where a plan comes from, and what starts it. */
-export interface Planner {
-  plan(request: NewJob, options: { signal: AbortSignal }): Promise<Plan>;
-  start(request: NewJob & { confirmed: Plan['outline'] }): Promise<Job>;
-}
 
 const JOBS: Planner = { plan: umpire.jobs.plan, start: umpire.jobs.start };
 /** Somebody has changed the hosts, or planned again, since the plan was shown. */
@@ -54,25 +49,6 @@ const titleOf = (plan: Plan | undefined, name: string, kind: NewJob['kind']): st
       });
 };
 
-/** Planning logs in to the hosts, so it happens only when the request changes or the user asks. */
-const usePlan = (
-  planner: Planner,
-  request: NewJob,
-  round: number,
-): { plan?: Plan; error?: unknown; isCurrent: boolean } => {
-  const key = JSON.stringify([request, round]);
-  const [answer, setAnswer] = useState<{ key?: string; plan?: Plan; error?: unknown }>({});
-  useEffect(() => {
-    const stop = new AbortController();
-    planner.plan(request, { signal: stop.signal }).then(
-      (plan) => setAnswer({ key, plan }),
-      (error: unknown) => stop.signal.aborted || setAnswer({ key, error }),
-    );
-    return () => stop.abort();
-  }, [key]);
-  return { ...answer, isCurrent: answer.key === key };
-};
-
 interface ConsentsProps {
   readonly of: Plan['findings'];
   /** The codes of those that are ticked. */
@@ -100,9 +76,10 @@ const Consents = ({ of: findings, given, onChange }: ConsentsProps) => (
 
 /** What a job would do. The button starts exactly the plan that is shown. */
 export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer, onStart, children }: PlanProps) => {
-  const fields = JOB_OPTIONS[bare.kind];
-  const [options, setOptions] = useState<object>(
-    Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))),
+  const fields = optionsOfJob(bare.kind, nodes);
+  const mustAsk = fields.some(({ isOptional, type, value }) => !isOptional && type !== 'check' && !value);
+  const [options, setOptions] = useState<object | null>(
+    mustAsk ? null : Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))),
   );
   const [accepted, accept] = useState<readonly string[]>([]);
   const [answered, setAnswered] = useState<Plan['questions']>([]);
@@ -111,8 +88,11 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
   const leaving = removesKey ? { removeKey: true } : {};
   const risk = accepted.length === ODD_RISKS.length ? { acceptOddNodeRisk: true } : {};
   const answers = Object.fromEntries(answered.flatMap((question) => Object.entries(question.options)));
-  const request = { ...bare, options: { ...bare.options, ...options, ...risk, ...answers, ...leaving } } as NewJob;
-  const { plan, error, isCurrent } = usePlan(planner, request, round);
+  const requestWith = (chosen: object | null) =>
+    ({ ...bare, options: { ...bare.options, ...chosen, ...risk, ...answers, ...leaving } }) as NewJob;
+  const request = requestWith(options);
+  const { plan, error, isCurrent, read } = usePlan(planner, options && request, round);
+  const choose = (chosen: object): Promise<void> => read(requestWith(chosen)).then(() => setOptions(chosen));
   const [outdated, setOutdated] = useState<UmpireError>();
   const start = async (confirmed: Plan['outline']): Promise<void> => {
     try {
@@ -134,18 +114,22 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
     plan?.findings.filter((one) => !shownApart.includes(one) && one.code !== 'odd_node_risk_not_accepted') ?? [];
   const steps = rowsOf(plan?.steps ?? []).length;
   const lead = !isCurrent
-    ? t('Reading the hosts…')
+    ? options && t('Reading the hosts…')
     : steps > 0 &&
       t(
         '{n} step. Until you press the button, Umpire only reads.|{n} steps. Until you press the button, Umpire only reads.',
         { n: steps },
       );
+  const form = (
+    <Form<object> fields={fields} button={options ? t('Update the plan') : t('Show the plan')} submit={choose} />
+  );
   return (
     <>
       <Heading customer={customer} name={name} title={titleOf(plan, name, bare.kind)} lead={lead} />
       {children}
-      <div class="grid" aria-busy={!isCurrent}>
+      <div class="grid" aria-busy={options !== null && !isCurrent}>
         <div>
+          {mustAsk && <div class="sheet section form">{form}</div>}
           <Failure error={error ?? outdated} />
           {questions.length > 0 && (
             <Section title={t('This job needs your decision. Accept it to continue.')} tone="risk">
@@ -191,10 +175,10 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
         </div>
         <div>
           {plan && (plan.allowed || shownApart.length > 0) && <Effects of={plan} order="first" />}
-          {fields.length > 0 && (
+          {fields.length > 0 && !mustAsk && (
             <details class="sheet section">
               <summary>{t('Options')}</summary>
-              <Form<object> fields={fields} button={t('Update the plan')} submit={setOptions} />
+              {form}
             </details>
           )}
         </div>

@@ -82,9 +82,10 @@ const hostsIn = ({ name, nodes, unconfirmedKeys }: Onboarding, pasted: readonly 
   });
 };
 
-const linkBack = ({ customerId, arbiterId, namedNodes: [first] }: Onboarding): string =>
+const linkBack = ({ customerId, customerName, arbiterId, namedNodes: [first] }: Onboarding): string =>
   link('/onboard', {
     customerId,
+    customer: customerName,
     arbiterId,
     address: first?.address,
     sshPort: String(first?.sshPort ?? 22),
@@ -122,14 +123,11 @@ export const HostsStep = ({ id, way }: { id: string; way: ComponentChildren }) =
         {error !== undefined && <Waiting error={error} />}
         <Findings of={findings} />
         {findings.some(({ code }) => UNFOUND.includes(code)) && <NameNode onboarding={onboarding} />}
-        {allMatch ? (
-          <Form button={t('Next: see the plan')} submit={() => register(id)} />
-        ) : (
-          <div class="acts">
-            <Action to={linkBack(onboarding)}>{t('Back')}</Action>
-            <Action opens={readAgain}>{t('Check again')}</Action>
-          </div>
-        )}
+        {allMatch && <Form button={t('Next: see the plan')} submit={() => register(id)} />}
+        <div class="acts">
+          <Action to={linkBack(onboarding)}>{t('Back')}</Action>
+          {!allMatch && <Action opens={readAgain}>{t('Check again')}</Action>}
+        </div>
       </div>
     </>
   );

@@ -33,6 +33,19 @@ interface Invitation {
   readonly proxy?: string;
 }
 
+const nameOf = ({ customerName, name }: Onboarding): string => [customerName, name].filter(Boolean).join('/');
+
+/** Why no further node can connect, if one is missing. */
+const deadEndOf = ({ invitationState: state, missingNodes }: Onboarding): 'revoked' | 'expired' | undefined =>
+  missingNodes > 0 && (state === 'revoked' || state === 'expired') ? state : undefined;
+
+const askToGiveUp = (one: Onboarding): void =>
+  askToDelete(
+    t('the invitation of {name}', { name: nameOf(one) }),
+    t('Its unused commands stop working. Hosts that have connected keep their tunnels.'),
+    () => umpire.onboardings.delete(one),
+  );
+
 const Unfinished = ({ customerId }: { customerId: string | undefined }) => {
   const { value } = useLive(() => umpire.onboardings.list({ customerId }), [customerId]);
   const items = value?.items.filter(({ invited, clusterId }) => invited && clusterId === null) ?? [];
@@ -41,9 +54,10 @@ const Unfinished = ({ customerId }: { customerId: string | undefined }) => {
     <Section title={t('Unfinished invitations')}>
       {items.map((one) => (
         <p class="row">
-          <a href={link('/invite', { id: one.id })}>{[one.customerName, one.name].filter(Boolean).join('/')}</a>
+          <a href={link('/invite', { id: one.id })}>{nameOf(one)}</a>
+          <State is={deadEndOf(one) ?? 'waiting'} />
           <Age of={one.createdAt} />
-          <Action run={() => umpire.onboardings.delete(one)}>{t('Delete')}</Action>
+          <Action opens={() => askToGiveUp(one)}>{t('Delete')}</Action>
         </p>
       ))}
     </Section>
@@ -133,6 +147,7 @@ const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: 
       )}
       {(!own || unusedLines < missingNodes) && (
         <Form
+          intro={unusedLines > 0 && t('The earlier commands then stop working.')}
           rarely={[{ ...PROXY, value: own?.proxy }]}
           button={t('Show new commands for the missing nodes')}
           submit={renew}
@@ -150,7 +165,15 @@ const Tunnels = ({ customerId }: { customerId: string }) => {
       {value?.items.map((tunnel) => (
         <p class="row">
           {tunnel.hostname} ({tunnel.address})
-          <Action opens={() => askToDelete(tunnel.hostname, '', () => umpire.tunnels.delete(tunnel))}>
+          <Action
+            opens={() =>
+              askToDelete(
+                tunnel.hostname,
+                t('Umpire can then no longer reach this host. It needs a new invitation command.'),
+                () => umpire.tunnels.delete(tunnel),
+              )
+            }
+          >
             {t('Delete')}
           </Action>
         </p>
@@ -163,12 +186,20 @@ const CallsStep = ({ id }: { id: string }) => {
   const { value: onboarding, error } = useLive((options) => follow(id, options), [id], { everyMs: EVERY_MS });
   if (!onboarding) return <Waiting error={error} />;
   const { name, nodes, findings, customerName, restricted } = onboarding;
+  const deadEnd = deadEndOf(onboarding);
   return (
     <>
       <Heading
         customer={onboarding}
         name={name ?? undefined}
-        title={findings.length > 0 ? t('Umpire cannot continue yet') : t('Waiting for the nodes to connect')}
+        state={deadEnd}
+        title={
+          deadEnd
+            ? t('its commands no longer work')
+            : findings.length > 0
+              ? t('Umpire cannot continue yet')
+              : t('Waiting for the nodes to connect')
+        }
         lead={t('Umpire changes nothing until you have read the plan.')}
       />
       {error !== undefined && <Waiting error={error} />}
@@ -192,7 +223,7 @@ const CallsStep = ({ id }: { id: string }) => {
         </Section>
       )}
       {findings.length > 0 && <Tunnels customerId={onboarding.customerId} />}
-      <OpenInvitations customerId={onboarding.customerId} />
+      <OpenInvitations customerId={onboarding.customerId} only={onboarding.invitationIds} />
       <Terminal args={['invite', '--customer', customerName ?? '', ...(restricted ? ['--restricted'] : [])]} />
     </>
   );
@@ -201,5 +232,14 @@ const CallsStep = ({ id }: { id: string }) => {
 export const InvitePage = () => {
   const { id } = query();
   if (!may('operate')) return <Heading title={t('There is no such page')} />;
+  if (me.value?.tunnelsOff && !id)
+    return (
+      <>
+        <Heading title={t('Invite a cluster')} />
+        <div class="sheet section">
+          <Findings of={[me.value.tunnelsOff]} />
+        </div>
+      </>
+    );
   return id ? <CallsStep id={id} /> : <InviteStep />;
 };

@@ -13,7 +13,8 @@ import { dayAndTime } from '../../words/format.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { JobView } from '../jobs/job.tsx';
-import { PlanView, type Planner } from '../jobs/plan.tsx';
+import { PlanView } from '../jobs/plan.tsx';
+import type { Planner } from '../jobs/use-plan.ts';
 import { HostsStep } from './hosts.tsx';
 import { RestrictionOutcome } from './restriction-outcome.tsx';
 import { WhereStep } from './where.tsx';
@@ -133,13 +134,14 @@ const PlanStep = ({ clusterId }: { clusterId: string }) => {
 };
 
 const Finished = ({ job, clusterId }: { job: Job; clusterId: string }) => {
-  const instance = useClusterAndInstance(clusterId).value?.instance;
+  const { cluster, instance } = useClusterAndInstance(clusterId).value ?? {};
   const guests = useLive(() => umpire.guests.get(clusterId, { refresh: 'true' }), [clusterId]).value;
   const names = {
     name: job.clusterName,
     arbiter: job.arbiterName ?? t('the arbiter'),
     time: dayAndTime(job.endedAt ?? 0),
   };
+  if (cluster?.state !== 'onboarded') return null;
   return (
     <Section title={t('For the customer’s file')} tone="ok">
       <p>{t('{name} has had the vote of {arbiter} since {time}. Its certificates renew by themselves.', names)}</p>

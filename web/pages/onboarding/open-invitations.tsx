@@ -1,19 +1,27 @@
 import { Action } from '../../parts/action.tsx';
+import { ask } from '../../parts/form.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
-import { umpire } from '../../service/umpire.ts';
+import { umpire, type Invitation } from '../../service/umpire.ts';
 import { tokenLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
 const EVERY_MS = 5_000;
 
-/** Also those for a node that joins a cluster, which belong to no onboarding. */
-export const OpenInvitations = ({ customerId }: { customerId: string | undefined }) => {
+const askToRevoke = (invitation: Invitation): void =>
+  ask(t('Revoke the invitation of {name}?', { name: invitation.customerName }), {
+    intro: t('Its unused commands stop working. Hosts that have connected keep their tunnels.'),
+    button: t('Revoke'),
+    submit: () => umpire.invitations.delete(invitation),
+  });
+
+/** Also those for a node that joins a cluster, which belong to no onboarding. @param only the ids of those to show */
+export const OpenInvitations = ({ customerId, only }: { customerId: string | undefined; only?: string[] }) => {
   const { value } = useLive(() => umpire.invitations.list({ customerId }), [customerId], { everyMs: EVERY_MS });
-  const items = value?.items.filter(({ state }) => state === 'open') ?? [];
+  const items = value?.items.filter(({ id, state }) => state === 'open' && (only?.includes(id) ?? true)) ?? [];
   if (items.length === 0) return null;
   return (
-    <Section title={t('Invitation commands that still work')} hint={t('Hosts that have connected keep their tunnels.')}>
+    <Section title={t('Invitation commands that still work')}>
       {items.map((one) => (
         <p class="row" key={one.id}>
           <strong class="label">{one.customerName}</strong>
@@ -23,7 +31,7 @@ export const OpenInvitations = ({ customerId }: { customerId: string | undefined
             <When at={one.expiresAt} />
           </span>
           {one.suspended && <strong>{t('Suspended since a restore')}</strong>}
-          <Action run={() => umpire.invitations.delete(one)}>{t('Revoke')}</Action>
+          <Action opens={() => askToRevoke(one)}>{t('Revoke')}</Action>
         </p>
       ))}
     </Section>

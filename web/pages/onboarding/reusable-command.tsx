@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { Copyable } from '../../parts/command.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
+import { useLive } from '../../service/live.ts';
 import { umpire } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { OpenInvitations } from './open-invitations.tsx';
@@ -17,10 +18,12 @@ interface Wish {
 }
 
 export const ReusableCommand = ({ customerId }: { customerId: string | undefined }) => {
-  const [command, setCommand] = useState<string>();
+  const [issued, setIssued] = useState<{ id: string; lines: string[] }>();
+  const now = useLive(async () => issued && umpire.invitations.get(issued.id), [issued?.id], { everyMs: 5_000 }).value;
+  const command = now?.id === issued?.id && now?.state !== 'open' ? undefined : issued?.lines[0];
   const invite = async ({ customer, days, hosts }: Wish): Promise<void> => {
     const reusable = { hosts, validSeconds: days * DAY_SECONDS };
-    setCommand((await umpire.invitations.create({ customer, customerId, reusable, revokeEarlier: true })).lines[0]);
+    setIssued(await umpire.invitations.create({ customer, customerId, reusable, revokeEarlier: true }));
   };
   return (
     <>
@@ -33,7 +36,14 @@ export const ReusableCommand = ({ customerId }: { customerId: string | undefined
           <Form<Wish>
             fields={[
               !customerId && customerNameField(),
-              { name: 'days', label: t('Days that it is valid'), type: 'number', value: 7 },
+              {
+                name: 'days',
+                label: t('Days that it is valid'),
+                type: 'number',
+                value: 7,
+                sends: 'validSeconds',
+                unit: DAY_SECONDS,
+              },
               { name: 'hosts', label: t('Maximum number of hosts'), type: 'number', value: 20 },
             ]}
             button={t('Show the command')}

@@ -9,7 +9,7 @@ import { Heading } from '../../parts/heading.tsx';
 import { readAgain } from '../../service/changes.ts';
 import { useLive } from '../../service/live.ts';
 import { isMsp, may, me } from '../../service/session.ts';
-import { firstOf, umpire } from '../../service/umpire.ts';
+import { firstOf, umpire, type Customer } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { NewArbiterForm } from '../arbiters/new-arbiter.tsx';
 import { hostIn } from './host-in.ts';
@@ -47,6 +47,9 @@ export const customerNameField = (): Field => ({
   hint: may('admin') ? t('A new name creates the customer.') : undefined,
 });
 
+/** The customer that this form has just added. It is not in the address, where a link from somebody else could name any. */
+let added: Customer | undefined;
+
 export const WhereStep = ({ way }: { way: ComponentChildren }) => {
   const { value: arbiters, error } = useLive(readArbiters, []);
   const entered = query();
@@ -55,9 +58,15 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
   if (!arbiters) return <Waiting error={error} />;
   if (Object.keys(arbiters).length === 0)
     return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
+  const mistakable = entered['customer'] && added?.id === givenId ? added : undefined;
   const next = async ({ customer, arbiterId, address, sshPort, via }: Where): Promise<void> => {
     const nodes = [{ address: hostIn(address), sshPort, via }];
-    const { id } = await umpire.onboardings.create({ customer, customerId: givenId, arbiterId, nodes });
+    const whose = customer === entered['customer'] || !isMsp() ? { customerId: givenId } : { customer };
+    const isNew = (await umpire.onboardings.preview({ ...whose, arbiterId, nodes })).customerId === null;
+    const { id, customerId } = await umpire.onboardings.create({ ...whose, arbiterId, nodes });
+    // The service refuses this if the customer has been changed, or has been given anything since.
+    if (mistakable && mistakable.id !== customerId) await umpire.customers.delete(mistakable).catch(() => undefined);
+    if (isNew) added = await umpire.customers.get(customerId);
     go(link('/onboard', { id }));
   };
   return (
@@ -69,7 +78,13 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
       <div class="sheet section form">
         <Form<Where>
           fields={[
-            !givenId && customerNameField(),
+            (!givenId || (isMsp() && 'customer' in entered)) && {
+              ...customerNameField(),
+              chosen: { id: '', name: entered['customer'] ?? '' },
+              ...(mistakable && {
+                hint: t('If you correct the name, Umpire deletes the customer that it has just added.'),
+              }),
+            },
             { name: 'arbiterId', label: t('Arbiter'), options: arbiters, value: entered['arbiterId'] },
             {
               name: 'address',

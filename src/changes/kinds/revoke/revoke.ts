@@ -80,7 +80,8 @@ export class Revoke implements JobKind<Options> {
     if (hasError(findings)) return refusal(findings);
     const witness = isReached ? node : null;
     const reported = witness ? findings : [...findings, cannotBeTried(node?.address ?? cluster.name)];
-    return { steps: stepsFor(request, { certificate, cluster, witness }), findings: reported, quorum: null };
+    const steps = stepsFor(request, { certificate, cluster, witness });
+    return { steps, findings: [...reported, ...(node ? [inUse(node, certificate)] : [])], quorum: null };
   }
 
   private async named(cluster: ClusterWithNodes, { certificateId, nodeId }: Options): Promise<Certificate | null> {
@@ -143,6 +144,9 @@ const stepsFor = (
     [recordRevocation(cluster.name, { certificateId, before: state })],
   );
 };
+
+const inUse = ({ name, address }: Node, { serial }: Certificate): Finding =>
+  warning('certificate_in_use', { subject: address, called: name ?? address }, { serial });
 
 const notThere = (cluster: string): Finding => error('certificate_not_of_cluster', cluster);
 
