@@ -11,6 +11,7 @@ export interface CertificateFilter extends Filter<
   'customerId' | 'clusterId' | 'arbiterId' | 'state' | 'purpose'
 > {
   readonly expiresBefore?: Instant;
+  readonly unreplaced?: 'true';
 }
 
 /** Earlier releases stored a discarded certificate for each nightly proof. */
@@ -33,15 +34,27 @@ const ofOwnQnetds = (qnetdsOf: string): FindOptionsWhere<Certificate> => ({
   purpose: Raw((purpose) => `${purpose} || '' = 'server'`),
 });
 
+/** Of a node that should have the vote, and has no certificate in use, nor a later one that was revoked too. */
+const UNREPLACED = Raw(
+  (
+    nodeId,
+  ) => `${nodeId} IN (SELECT n.id FROM nodes n JOIN clusters c ON c.id = n.cluster_id WHERE c.state = 'onboarded')
+    AND NOT EXISTS (SELECT 1 FROM certificates o WHERE o.cluster_id = "certificates"."cluster_id" AND o.node_id = ${nodeId}
+      AND (o.state = 'installed' OR (o.state = 'revoked' AND o.id > "certificates"."id")))`,
+);
+
 export const certificatesPage = async (
   session: Session,
   scope: Scope,
-  { customerId, expiresBefore, purpose, arbiterId, ...filter }: CertificateFilter,
+  { customerId, expiresBefore, unreplaced, purpose, arbiterId, ...filter }: CertificateFilter,
   request: PageRequest,
 ): Promise<Page<Certificate>> => {
   const isNarrowed = scope.kind !== 'all' || (customerId ?? filter.clusterId) !== undefined;
   const before = isNarrowed ? LessThan : endingBefore;
-  const other = expiresBefore === undefined ? {} : { notAfter: before(expiresBefore) };
+  const other = {
+    ...(expiresBefore !== undefined && { notAfter: before(expiresBefore) }),
+    ...(unreplaced && { nodeId: UNREPLACED }),
+  };
   const own = { broad: { purpose, arbiterId }, other };
   const owned = await listPage(session, CERTIFICATES, scope, { ...filter, customerId }, request, own);
   if (customerId === undefined || scope.kind !== 'all') return owned;

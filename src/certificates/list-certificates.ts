@@ -68,8 +68,8 @@ export class ListCertificates {
     return { items: named.map((item) => presentCertificate(item, seenOf(item, seen))), next };
   }
 
-  private async found(scope: Scope, { origin, state, ...criteria }: Criteria, request: PageRequest) {
-    if (origin === 'ours' || (state !== undefined && state !== 'found')) return NOTHING;
+  private async found(scope: Scope, { origin, state, unreplaced, ...criteria }: Criteria, request: PageRequest) {
+    if (origin === 'ours' || unreplaced || (state !== undefined && state !== 'found')) return NOTHING;
     const filter = { ...criteria, origin, expiresBefore: instantOf(criteria) };
     const { items, next } = await this.sightings.foreignPage(this.database.read, scope, filter, request);
     return { items: items.map(presentFound), next };

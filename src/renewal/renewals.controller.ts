@@ -37,10 +37,6 @@ const renewalQuery = pageQuery.extend({
     .enum(['true'])
     .optional()
     .describe('Only those that are due, and whose last rotation was refused or undone.'),
-  needsAttention: z
-    .enum(['true'])
-    .optional()
-    .describe('Those that are `failing`, and those whose certificate qnetd refuses.'),
   week: z.iso.date().optional().describe('Only those that are due in the seven days from this day (UTC).'),
 });
 

@@ -19,7 +19,9 @@ export const rehearseChanges = async (
     await admin.click('Close');
     return text;
   };
-  expect(await planOf('/certificates', 'Revoke')).toContain('to confirm');
+  await admin.open('/certificates');
+  for (const name of ['Revoke', 'Show the plan']) await admin.click(name);
+  await admin.sees('to confirm');
   expect(await planOf(pages.cluster, 'Plan a job…', 'Forget')).toContain('is still in use');
   expect(await planOf(pages.arbiter, 'Plan a job…', 'Forget')).toMatch(/cluster/);
   expect(await planOf(pages.arbiter, 'Plan a job…', 'Switch to the standby')).toMatch(/no standby/i);

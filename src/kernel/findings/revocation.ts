@@ -43,11 +43,13 @@ export const REVOCATION = {
       `No node of "${subject}" uses this certificate, so there is no connection to end. Try again without "now".`,
     remedy: 'Nobody is connected with this certificate. Revoke it without `--now`.',
   },
-  certificate_in_use: {
-    message: (subject: string, _params: { serial: string }) =>
-      `${subject} uses this certificate. From its next connection until it has a new one, it does not get the arbiter's vote.`,
+  certificate_to_revoke: {
+    message: (subject: string, { serial, isInUse }: { serial: string; isInUse: boolean }) =>
+      isInUse
+        ? `${subject} uses the certificate ${serial}. From its next connection until it has a new one, it does not get the arbiter's vote.`
+        : `No node of ${subject} is known to use the certificate ${serial}.`,
     remedy:
-      'Umpire then tries to replace the certificates by itself. If the key was not stolen, `umpire rotate` is enough.',
+      'If the reason is that it is replaced (`superseded`), the node gets a new one at once. Otherwise that happens at the next rotation or automatic renewal, so take a stolen node out of its cluster before then.',
     see: ['how-to/certificates.md#revoke-one'],
   },
   refusal_cannot_be_tried: {

@@ -189,6 +189,20 @@ describe('a campaign', () => {
     });
   });
 
+  it('says what it has skipped when it is done, and the command retries that', async () => {
+    app.refuse.set(idOf(0), refused([anyError('node_offline', 'c0', 'A node is away.')]));
+    const id = await app.start({ selector: { clusterIds: [idOf(0)] } });
+    const incomplete = { state: 'done', leftToDo: { code: 'campaign_incomplete', params: { skipped: 1 } } };
+    expect(await app.until(id, isState('done'))).toMatchObject(incomplete);
+    expect((await app.admin.get('/v1/campaigns').expect(200)).body.items).toMatchObject([incomplete]);
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect((await user.run('campaign', 'list')).out).toContain('incomplete');
+    expect((await user.run('campaign', 'resume', '--yes')).exitCode).toBe(0);
+    await app.end(0);
+    expect(await app.until(id, isState('done'))).toMatchObject({ leftToDo: null });
+    await app.admin.post(`/v1/campaigns/${id}/resume`).expect(409);
+  });
+
   it('makes the umpire command fail with the reason if a cluster was refused', async () => {
     app.refuse.set(idOf(0), refused([anyError('node_offline', 'c0', 'A node is away.')]));
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });

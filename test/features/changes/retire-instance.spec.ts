@@ -17,7 +17,7 @@ onEachDatabase('retiring a customer’s own qnetd', (start) => {
     app = await startJobsApp({ start });
     customerId = await app.customer('Going');
     const host = { address: ARBITER_ADDRESS, credentialId: app.credentialId, hostKeyFingerprint: FINGERPRINT };
-    arbiterId = await created(app.admin, '/v1/arbiters', { name: 'south', ...host });
+    arbiterId = await created(app.admin, '/v1/arbiters', { name: 'south', sshPort: 2222, ...host });
   });
   afterEach(() => app.close());
 

@@ -105,11 +105,29 @@ describe('a revocation', () => {
     expect(serialsListed()?.toSorted()).toEqual([first.serial, second?.serial].toSorted());
   });
 
+  it('names the node in its plan, and lists it until it has another certificate', async () => {
+    const { id, serial } = await onboarded();
+    const unreplaced = async () =>
+      (await app.admin.get('/v1/certificates?state=revoked&unreplaced=true').expect(200)).body.items;
+    const { body } = await app.admin.post(`/v1/certificates/${id}/revoke`).send({ dryRun: true }).expect(200);
+    expect(body.findings).toMatchObject([
+      { code: 'certificate_to_revoke', subject: FIRST, params: { serial, isInUse: true } },
+    ]);
+    await revoke(id);
+    expect(await unreplaced()).toMatchObject([{ id }]);
+    const rotation = await app.admin.post('/v1/jobs').send({ kind: 'rotate', clusterId: app.clusterId }).expect(202);
+    expect(await app.ended(rotation.body.id as string)).toMatchObject({ state: 'done' });
+    expect(await unreplaced()).toEqual([]);
+  });
+
   it('for an unreachable node still succeeds, and reports that it could not be tested', async () => {
     const { id } = await onboarded();
     unreachable(FIRST);
     const job = await revoke(id);
-    expect(job).toMatchObject({ state: 'done', findings: [{ code: 'refusal_cannot_be_tried' }] });
+    expect(job).toMatchObject({
+      state: 'done',
+      findings: [{ code: 'refusal_cannot_be_tried' }, { code: 'certificate_to_revoke' }],
+    });
     expect(stepNames(job)).toEqual(['publish-revocations', 'record-revocation']);
     expect(app.hosts.cluster.revocations?.entries).toHaveLength(1);
   });

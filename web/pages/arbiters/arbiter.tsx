@@ -124,12 +124,8 @@ export const ArbiterPage = ({ id }: { id: string }) => {
         <Action needs="operate" opens={() => chooseArbiterChange(arbiter)}>
           {t('Plan a job…')}
         </Action>
-        <Action needs="admin" opens={() => editArbiter(arbiter)}>
-          {t('Edit')}
-        </Action>
-        <Action needs="admin" opens={() => askToDeleteArbiter(arbiter)}>
-          {t('Delete')}
-        </Action>
+        {may('admin') && <Action opens={() => editArbiter(arbiter)}>{t('Edit')}</Action>}
+        {may('admin') && <Action opens={() => askToDeleteArbiter(arbiter)}>{t('Delete')}</Action>}
       </Heading>
       <OpenWindows of={windows} subjectId={id} />
       <div class="grid">

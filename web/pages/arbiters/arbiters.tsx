@@ -3,7 +3,7 @@ import { Terminal } from '../../parts/command.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
-import { isMsp } from '../../service/session.ts';
+import { isMsp, may } from '../../service/session.ts';
 import { umpire } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { useInstanceStates } from './arbiter-state.ts';
@@ -13,11 +13,7 @@ export const ArbitersPage = () => {
   return (
     <>
       <Heading title={t('Arbiters')}>
-        {isMsp() && (
-          <Action needs="admin" to="/arbiters/new">
-            {t('Add an arbiter')}
-          </Action>
-        )}
+        {isMsp() && may('admin') && <Action to="/arbiters/new">{t('Add an arbiter')}</Action>}
       </Heading>
       <div class="sheet section">
         <List

@@ -1,29 +1,16 @@
-import { go, link, query } from '../../frame/address.ts';
+import { link, query } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
-import { ask } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { Rehearsed } from '../../parts/host-forms.tsx';
-import { SubjectLink, withCustomer } from '../../parts/links.tsx';
+import { SubjectLink } from '../../parts/links.tsx';
 import { Chips, Section, When } from '../../parts/section.tsx';
 import { List, Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { isMsp, may } from '../../service/session.ts';
-import {
-  umpire,
-  type Certificate,
-  type Job,
-  type NewRevocation,
-  type Page,
-  type Plan,
-  type Renewal,
-} from '../../service/umpire.ts';
+import { umpire, type Certificate, type Page, type Renewal } from '../../service/umpire.ts';
 import { day } from '../../words/format.ts';
-import { JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
-import { REVOCATION } from '../jobs/job-options.ts';
-import { Steps } from '../jobs/steps.tsx';
 import { Authorities, Year } from './timeline.tsx';
 
 const MOST_STUCK = 100;
@@ -44,15 +31,7 @@ const Stuck = ({ renewals }: { renewals: readonly Renewal[] }) => (
       columns={[
         [t('Where'), (renewal) => <SubjectLink of={renewal} />],
         [t('Expires'), ({ endsAt }) => <When at={endsAt} as={day} />],
-        [
-          t('Reason'),
-          ({ finding, message }) => (
-            <>
-              {message}
-              <Findings of={[finding]} />
-            </>
-          ),
-        ],
+        [t('Reason'), ({ finding, message }) => (finding ? <Findings of={[finding]} /> : message)],
         [
           t('Actions'),
           ({ clusterId, arbiterId, customerId }) => (
@@ -74,38 +53,8 @@ const Stuck = ({ renewals }: { renewals: readonly Renewal[] }) => (
   </Section>
 );
 
-type OfNode = Certificate & { nodeName?: string };
-
-const revoke = (certificate: OfNode): void =>
-  ask<NewRevocation>(
-    `${JOB_KINDS.revoke}: ${withCustomer(certificate, certificate.clusterName)} / ${certificate.nodeName ?? certificate.subject}`,
-    {
-      intro: `${t('Serial number')} ${certificate.serial}: ${USES[certificate.state]}`,
-      fields: REVOCATION,
-      button: t('Show the plan'),
-      submit: async (request) => {
-        const plan = (await umpire.certificates.revoke(certificate, { ...request, dryRun: true })) as Plan;
-        const start = async (): Promise<void> => {
-          const job = (await umpire.certificates.revoke(certificate, { ...request, confirmed: plan.outline })) as Job;
-          go(`/jobs/${job.id}`);
-        };
-        return (
-          <>
-            <Steps steps={plan.steps} />
-            <Rehearsed
-              result={plan}
-              name={certificate.clusterName ?? certificate.serial}
-              button={JOB_KINDS.revoke}
-              submit={start}
-            />
-          </>
-        );
-      },
-    },
-  );
-
 /** The certificates of one cluster differ only in their node. */
-const withNodeNames = async (page: Page<Certificate>): Promise<Page<OfNode>> => {
+const withNodeNames = async (page: Page<Certificate>): Promise<Page<Certificate & { nodeName?: string }>> => {
   const clusterIds = new Set(
     page.items.flatMap(({ clusterId, clusterName }) => (clusterId && clusterName ? [clusterId] : [])),
   );
@@ -134,7 +83,11 @@ const Inventory = ({ clusterId }: { clusterId: string | undefined }) => {
             (certificate) =>
               certificate.clusterId &&
               certificate.origin === 'ours' &&
-              !certificate.revokedAt && <Action opens={() => revoke(certificate)}>{t('Revoke')}</Action>,
+              !certificate.revokedAt && (
+                <Action to={link(`/clusters/${certificate.clusterId}/plan/revoke`, { certificateId: certificate.id })}>
+                  {t('Revoke')}
+                </Action>
+              ),
             'actions',
           ],
         ]}
@@ -146,25 +99,40 @@ const Inventory = ({ clusterId }: { clusterId: string | undefined }) => {
 export const CertificatesPage = () => {
   const { clusterId } = query();
   const { value: stuck, error } = useLive(
-    () => umpire.renewals.list({ clusterId, needsAttention: 'true', limit: MOST_STUCK }),
+    () => umpire.renewals.list({ clusterId, failing: 'true', limit: MOST_STUCK }),
     [clusterId],
   );
   const cluster = useLive(async () => (clusterId ? umpire.clusters.get(clusterId) : undefined), [clusterId]).value;
-  if (!stuck) return <Waiting error={error} />;
+  const revoked = useLive(
+    () => umpire.certificates.list({ clusterId, state: 'revoked', unreplaced: 'true' }).then(withNodeNames),
+    [clusterId],
+    { on: ['job'] },
+  ).value?.items;
+  if (!stuck || !revoked) return <Waiting error={error} />;
   const n = stuck.items.length;
   const title = stuck.nextCursor
     ? t('More than {n} renewals need you', { n })
     : n > 0
       ? t('{n} renewal needs you|{n} renewals need you', { n })
       : t('No renewal needs you');
+  const alarm = t('{n} node has no valid certificate|{n} nodes have no valid certificate', { n: revoked.length });
   return (
     <>
       <Heading
         customer={cluster}
         name={cluster?.name}
-        title={title}
+        title={revoked.length > 0 ? alarm : title}
         lead={t('Umpire renews the certificates of nodes and arbiters by itself.')}
       />
+      {revoked.map((one) => (
+        <p class="sheet call risk bar">
+          <SubjectLink of={one} /> <strong>{one.nodeName}</strong>{' '}
+          {t('If it was stolen, take it out of its cluster first.')}
+          <Action needs="operate" class="end" to={`/clusters/${one.clusterId}/plan/rotate`}>
+            {t('Replace the certificates')}
+          </Action>
+        </p>
+      ))}
       {n > 0 && <Stuck renewals={stuck.items} />}
       {isMsp() && !clusterId && <Authorities />}
       <Year clusterId={clusterId} />

@@ -145,13 +145,13 @@ export const CampaignPage = ({ id }: { id: string }) => {
             [t('Where'), (member) => <SubjectLink of={member} />],
             [
               t('State'),
-              (member) =>
-                member.jobId ? (
-                  <a class="main" href={`/jobs/${member.jobId}`}>
-                    <State is={member.state} />
+              ({ jobId, state: own }) =>
+                jobId ? (
+                  <a class="main" href={`/jobs/${jobId}`}>
+                    <State is={own} />
                   </a>
                 ) : (
-                  <State is={state === 'aborted' && member.state === 'waiting' ? 'dropped' : member.state} />
+                  <State is={state === 'aborted' && own === 'waiting' ? 'dropped' : own} />
                 ),
             ],
             [t('Wave'), ({ wave, phase }) => `${wave + 1} (${phase})`, 'wide'],

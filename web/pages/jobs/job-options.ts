@@ -1,6 +1,6 @@
 import type { Field } from '../../parts/field.tsx';
 import { isMsp } from '../../service/session.ts';
-import type { Cluster, JobSummary } from '../../service/umpire.ts';
+import type { Cluster, JobSummary, NewJob } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 
 const check = (name: string, label: string): Field => ({ name, label, type: 'check' });
@@ -18,9 +18,9 @@ const DISARM_HA = check('disarmHa', t('Disarm HA during the job'));
 const ADJUST_SBD = check('adjustSbd', t('Adjust the timeouts of SBD'));
 const ARBITER_GONE = check('arbiterGone', t('The arbiter is gone for good'));
 const TO = optional('to', t('qnetd'), { options: { own: t('the customer’s own'), shared: t('the shared one') } });
-const CA = optional('caId', t('Id of the CA'));
+const CA = { name: 'caId', label: t('Id of the CA'), hint: `${t('Certificates')} → ${t('CAs')} → ${t('Details')}` };
 
-export const REVOCATION: readonly Field[] = [
+const REVOCATION: readonly Field[] = [
   optional('reason', t('Reason'), {
     options: {
       keyCompromise: t('its key may have been stolen'),
@@ -88,8 +88,9 @@ const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>> = {
 };
 
 /** A customer's token sees no arbiters. */
-export const optionsOfJob = (kind: JobSummary['kind'], nodes: Cluster['nodes'] = []): readonly Field[] => {
+export const optionsOfJob = ({ kind, options: given }: NewJob, nodes: Cluster['nodes'] = []): readonly Field[] => {
   const options = Object.fromEntries(nodes.map(({ id, name, address }) => [id, name ?? address]));
   const fields = JOB_OPTIONS[kind].filter(({ type }) => type !== 'arbiter' || isMsp());
-  return kind === 'revoke' ? [{ name: 'nodeId', label: t('Used by'), options }, ...fields] : fields;
+  const needsNode = kind === 'revoke' && !given?.certificateId;
+  return needsNode ? [{ name: 'nodeId', label: t('Used by'), options }, ...fields] : fields;
 };

@@ -19,10 +19,7 @@ import { Transcript } from './transcript.tsx';
 
 const isOpen = (job: Job | undefined): boolean => job?.state === 'queued' || job?.state === 'running';
 
-const titleOfJob = (
-  { state, finding, isVoteMissing, steps, kind, quorum, clusterName: name }: Job,
-  hasVote: boolean,
-): string => {
+const titleOfJob = ({ state, finding, isVoteMissing, steps, kind, quorum, clusterName: name }: Job): string => {
   const rows = rowsOf(steps);
   const at = rows.findIndex((row) => row.some(isUnderWay));
   if (state === 'running' && steps.some((step) => step.state.startsWith('undo'))) return t('restoring everything');
@@ -39,7 +36,7 @@ const titleOfJob = (
   if (state === 'frozen' && finding?.params['permits'] !== undefined && finding.params['refusal'] === undefined)
     return finding.params['cause'] === 'signature_needed' ? t('sign the allow-list') : t('open an access window');
   if (state === 'frozen') return t('fix the cause, or give the job up');
-  return state === 'done' && kind === 'onboard' && quorum && hasVote
+  return state === 'done' && kind === 'onboard' && quorum
     ? `${name} ${survives(quorum.after.nodeLossesSurvived)}`
     : JOB_KINDS[kind];
 };
@@ -83,10 +80,8 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
     on: ['job'],
     everyMs: isRunning ? 1_000 : undefined,
   });
-  const cluster = useLive(
-    async () => (job?.clusterId ? umpire.clusters.get(job.clusterId) : null),
-    [job?.clusterId, job?.state],
-  ).value;
+  const readCluster = async () => (job?.clusterId ? umpire.clusters.get(job.clusterId) : null);
+  const cluster = useLive(readCluster, [job?.clusterId, job?.state]).value;
   const nodes = cluster?.nodes ?? [];
   useEffect(() => setRunning(!job || isOpen(job)), [job?.state]);
   if (!job) return <Waiting error={error} />;
@@ -102,7 +97,7 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
         above={(job.clusterName ?? job.arbiterName) && <SubjectLink of={{ ...job, customerName: null }} />}
         name={JOB_KINDS[job.kind]}
         state={job.state}
-        title={titleOfJob(job, cluster?.state === 'onboarded')}
+        title={titleOfJob(cluster?.state === 'onboarded' ? job : { ...job, quorum: null })}
         lead={lead}
       >
         <JobActions job={job} />

@@ -18,7 +18,7 @@ export const ClusterPlanPage = ({ id, kind }: { id: string; kind: string }) => {
   if (!cluster) return <Waiting error={error} />;
   return (
     <PlanView
-      request={{ kind, clusterId: id } as NewJob}
+      request={{ kind, clusterId: id, options: { certificateId: query()['certificateId'] } } as NewJob}
       name={cluster.name}
       nodes={cluster.nodes}
       customer={cluster}

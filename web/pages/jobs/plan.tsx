@@ -13,6 +13,7 @@ import { usePlan, type Planner } from './use-plan.ts';
 import { Effects, rowsOf, Steps } from './steps.tsx';
 
 const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
+const ASKS_FIRST = ['revoke', 'trust-ca', 'distrust-ca'];
 const DANGEROUS = ['offboard', 'revoke', 'retire-instance', 'distrust-ca'];
 
 const JOBS: Planner = { plan: umpire.jobs.plan, start: umpire.jobs.start };
@@ -76,8 +77,8 @@ const Consents = ({ of: findings, given, onChange }: ConsentsProps) => (
 
 /** What a job would do. The button starts exactly the plan that is shown. */
 export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer, onStart, children }: PlanProps) => {
-  const fields = optionsOfJob(bare.kind, nodes);
-  const mustAsk = fields.some(({ isOptional, type, value }) => !isOptional && type !== 'check' && !value);
+  const fields = optionsOfJob(bare, nodes);
+  const mustAsk = ASKS_FIRST.includes(bare.kind);
   const [options, setOptions] = useState<object | null>(
     mustAsk ? null : Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))),
   );

@@ -13,7 +13,7 @@ import { may, me } from '../../service/session.ts';
 import { umpire, type Onboarding } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { NewArbiterForm } from '../arbiters/new-arbiter.tsx';
-import { OpenInvitations } from './open-invitations.tsx';
+import { COMMANDS_END, OpenInvitations } from './open-invitations.tsx';
 import { ReusableCommand } from './reusable-command.tsx';
 import { WaitingClusters } from './waiting-clusters.tsx';
 import { customerNameField, readArbiters } from './where.tsx';
@@ -39,12 +39,8 @@ const nameOf = ({ customerName, name }: Onboarding): string => [customerName, na
 const deadEndOf = ({ invitationState: state, missingNodes }: Onboarding): 'revoked' | 'expired' | undefined =>
   missingNodes > 0 && (state === 'revoked' || state === 'expired') ? state : undefined;
 
-const askToGiveUp = (one: Onboarding): void =>
-  askToDelete(
-    t('the invitation of {name}', { name: nameOf(one) }),
-    t('Its unused commands stop working. Hosts that have connected keep their tunnels.'),
-    () => umpire.onboardings.delete(one),
-  );
+const askToGiveUp = (one: Onboarding, name: string): void =>
+  askToDelete(t('the invitation of {name}', { name }), COMMANDS_END, () => umpire.onboardings.delete(one));
 
 const Unfinished = ({ customerId }: { customerId: string | undefined }) => {
   const { value } = useLive(() => umpire.onboardings.list({ customerId }), [customerId]);
@@ -57,7 +53,7 @@ const Unfinished = ({ customerId }: { customerId: string | undefined }) => {
           <a href={link('/invite', { id: one.id })}>{nameOf(one)}</a>
           <State is={deadEndOf(one) ?? 'waiting'} />
           <Age of={one.createdAt} />
-          <Action opens={() => askToGiveUp(one)}>{t('Delete')}</Action>
+          <Action opens={() => askToGiveUp(one, nameOf(one))}>{t('Delete')}</Action>
         </p>
       ))}
     </Section>
@@ -157,6 +153,8 @@ const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: 
   );
 };
 
+const TUNNEL_IS_GONE = t('Umpire can then no longer reach this host. It needs a new invitation command.');
+
 /** For a line that was pasted on the wrong host. The service refuses to delete a tunnel that a cluster uses. */
 const Tunnels = ({ customerId }: { customerId: string }) => {
   const { value } = useLive(() => umpire.tunnels.list({ customerId }), [customerId]);
@@ -165,15 +163,7 @@ const Tunnels = ({ customerId }: { customerId: string }) => {
       {value?.items.map((tunnel) => (
         <p class="row">
           {tunnel.hostname} ({tunnel.address})
-          <Action
-            opens={() =>
-              askToDelete(
-                tunnel.hostname,
-                t('Umpire can then no longer reach this host. It needs a new invitation command.'),
-                () => umpire.tunnels.delete(tunnel),
-              )
-            }
-          >
+          <Action opens={() => askToDelete(tunnel.hostname, TUNNEL_IS_GONE, () => umpire.tunnels.delete(tunnel))}>
             {t('Delete')}
           </Action>
         </p>
@@ -187,19 +177,14 @@ const CallsStep = ({ id }: { id: string }) => {
   if (!onboarding) return <Waiting error={error} />;
   const { name, nodes, findings, customerName, restricted } = onboarding;
   const deadEnd = deadEndOf(onboarding);
+  const title = findings.length > 0 ? t('Umpire cannot continue yet') : t('Waiting for the nodes to connect');
   return (
     <>
       <Heading
         customer={onboarding}
         name={name ?? undefined}
         state={deadEnd}
-        title={
-          deadEnd
-            ? t('its commands no longer work')
-            : findings.length > 0
-              ? t('Umpire cannot continue yet')
-              : t('Waiting for the nodes to connect')
-        }
+        title={deadEnd ? t('its commands no longer work') : title}
         lead={t('Umpire changes nothing until you have read the plan.')}
       />
       {error !== undefined && <Waiting error={error} />}
@@ -236,9 +221,7 @@ export const InvitePage = () => {
     return (
       <>
         <Heading title={t('Invite a cluster')} />
-        <div class="sheet section">
-          <Findings of={[me.value.tunnelsOff]} />
-        </div>
+        <Findings of={[me.value.tunnelsOff]} />
       </>
     );
   return id ? <CallsStep id={id} /> : <InviteStep />;

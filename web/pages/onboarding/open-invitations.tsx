@@ -7,10 +7,11 @@ import { tokenLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
 const EVERY_MS = 5_000;
+export const COMMANDS_END = t('Its unused commands stop working. Hosts that have connected keep their tunnels.');
 
 const askToRevoke = (invitation: Invitation): void =>
   ask(t('Revoke the invitation of {name}?', { name: invitation.customerName }), {
-    intro: t('Its unused commands stop working. Hosts that have connected keep their tunnels.'),
+    intro: COMMANDS_END,
     button: t('Revoke'),
     submit: () => umpire.invitations.delete(invitation),
   });

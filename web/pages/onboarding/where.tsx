@@ -49,6 +49,7 @@ export const customerNameField = (): Field => ({
 
 /** The customer that this form has just added. It is not in the address, where a link from somebody else could name any. */
 let added: Customer | undefined;
+const CORRECTING = t('If you correct the name, Umpire deletes the customer that it has just added.');
 
 export const WhereStep = ({ way }: { way: ComponentChildren }) => {
   const { value: arbiters, error } = useLive(readArbiters, []);
@@ -81,9 +82,7 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
             (!givenId || (isMsp() && 'customer' in entered)) && {
               ...customerNameField(),
               chosen: { id: '', name: entered['customer'] ?? '' },
-              ...(mistakable && {
-                hint: t('If you correct the name, Umpire deletes the customer that it has just added.'),
-              }),
+              ...(mistakable && { hint: CORRECTING }),
             },
             { name: 'arbiterId', label: t('Arbiter'), options: arbiters, value: entered['arbiterId'] },
             {

@@ -14,7 +14,7 @@ import { proveAcceptance, trialOf, tryIfReached } from '../../steps/certificates
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
-import { error, hasError, warning, type Finding } from '../../../kernel/finding.ts';
+import { error, hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
@@ -81,7 +81,7 @@ export class Revoke implements JobKind<Options> {
     const witness = isReached ? node : null;
     const reported = witness ? findings : [...findings, cannotBeTried(node?.address ?? cluster.name)];
     const steps = stepsFor(request, { certificate, cluster, witness });
-    return { steps, findings: [...reported, ...(node ? [inUse(node, certificate)] : [])], quorum: null };
+    return { steps, findings: [...reported, consequenceOf(cluster, node, certificate)], quorum: null };
   }
 
   private async named(cluster: ClusterWithNodes, { certificateId, nodeId }: Options): Promise<Certificate | null> {
@@ -145,8 +145,14 @@ const stepsFor = (
   );
 };
 
-const inUse = ({ name, address }: Node, { serial }: Certificate): Finding =>
-  warning('certificate_in_use', { subject: address, called: name ?? address }, { serial });
+const consequenceOf = ({ name }: ClusterWithNodes, node: Node | null, { serial }: Certificate): Finding =>
+  node
+    ? warning(
+        'certificate_to_revoke',
+        { subject: node.address, called: node.name ?? node.address },
+        { serial, isInUse: true },
+      )
+    : info('certificate_to_revoke', name, { serial, isInUse: false });
 
 const notThere = (cluster: string): Finding => error('certificate_not_of_cluster', cluster);
 

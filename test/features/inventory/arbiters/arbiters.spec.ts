@@ -90,6 +90,27 @@ describe('arbiters', () => {
     expect(body).toMatchObject({ code: 'already_exists' });
   });
 
+  it('share neither a machine nor a name, also after a change', async () => {
+    await register({ name: 'one', address: '192.0.2.60' }).expect(201);
+    expect((await register({ name: 'two', address: '192.0.2.60' }).expect(409)).body.code).toBe('host_taken');
+    await register({ name: 'ONE', address: '192.0.2.61' }).expect(409);
+    const { body } = await register({ name: 'two', address: '192.0.2.61' }).expect(201);
+    const refusalOf = async (change: object) =>
+      (await app.admin.patch(`/v1/arbiters/${body.id}`).set('If-Match', '*').send(change).expect(409)).body.code;
+    expect(await refusalOf({ address: '192.0.2.60', hostKeyFingerprint: FINGERPRINT })).toBe('host_taken');
+    expect(await refusalOf({ name: 'ONE' })).toBe('name_taken');
+  });
+
+  it('are deleted only after their standby', async () => {
+    const remove = (id: string) => app.admin.delete(`/v1/arbiters/${id}`).set('If-Match', '*');
+    const { id } = (await register({ name: 'first', address: '192.0.2.70' }).expect(201)).body;
+    const other = { address: '192.0.2.71', hostKeyFingerprint: `SHA256:${'1'.repeat(42)}A` };
+    const standby = (await register({ name: 'second', standbyFor: id, ...other }).expect(201)).body;
+    expect((await remove(id).expect(409)).body.findings).toMatchObject([{ code: 'arbiter_has_standby' }]);
+    await remove(standby.id).expect(204);
+    await remove(id).expect(204);
+  });
+
   it.each([
     ['a customer’s credential', () => ({ credentialId: foreignCredential }), 'credential_not_found'],
     ['an unknown credential', () => ({ credentialId: ABSENT }), 'credential_not_found'],
@@ -104,7 +125,7 @@ describe('arbiters', () => {
   });
 
   it('belong to the provider: a customer’s token can neither see nor register them', async () => {
-    const { body } = await register({ name: 'hidden' }).expect(201);
+    const { body } = await register({ name: 'hidden', address: '192.0.2.50' }).expect(201);
     expect((await customer.get('/v1/arbiters').expect(200)).body).toEqual({ items: [], nextCursor: null });
     await customer.get(`/v1/arbiters/${body.id}`).expect(404);
     await customer

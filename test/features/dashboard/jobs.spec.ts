@@ -1,0 +1,175 @@
+/** @module-tag chromium */
+/** @module-tag thorough */
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Certificate } from '../../../src/certificates/certificate.entity.ts';
+import { launchBrowser, Visitor } from '../../browser/browser.ts';
+import { freePort } from '../../machine/free-port.ts';
+import { ADMIN_TOKEN } from '../app.ts';
+import { created, eventually, FINGERPRINT } from '../changes/jobs-app.ts';
+import { CLUSTERS } from '../pictures/customers.ts';
+import { Installation, type Registered } from '../pictures/installation.ts';
+
+const CLUSTER_JOBS = 'verify reconcile rotate move install-agent remove-agent restrict revoke offboard start-device';
+const ARBITER_JOBS = 'prepare-arbiter firewall rotate retire-instance sync-standby trust-ca distrust-ca';
+
+describe('the pages that change hosts', () => {
+  let world: Installation, browser: Browser, admin: Visitor, office: Registered, arbiterId: string;
+
+  const text = (): Promise<string> => admin.page.locator('main').innerText();
+  const itemsOf = async (path: string) => (await world.app.admin.get(`/v1/${path}`).expect(200)).body.items;
+  const customers = async (): Promise<string[]> =>
+    (await itemsOf('customers')).map(({ name }: { name: string }) => name);
+  const finishCampaign = async (): Promise<void> => {
+    const read = () => world.app.tick('drive-campaigns').then(() => itemsOf('campaigns'));
+    await eventually(read, ([campaign]) => campaign.state === 'done');
+    await admin.page.reload();
+  };
+
+  beforeAll(async () => {
+    const address = { host: '127.0.0.1', port: await freePort() };
+    const tunnels = { address, key: 'first', server: { runs: 'here', ...address } } as const;
+    [world, browser] = await Promise.all([Installation.start(Date.now(), { tunnels }), launchBrowser()]);
+    office = await world.onboard(CLUSTERS.law);
+    await world.pass(1_000);
+    arbiterId = (await itemsOf('arbiters'))[0].id;
+    admin = await Visitor.of(browser, world.app.url);
+    await admin.signIn(ADMIN_TOKEN);
+  }, 200_000);
+  afterAll(() => Promise.all([browser.close(), world[Symbol.asyncDispose]()]));
+
+  it('open no plan on a request that is incomplete', async () => {
+    const pages = [
+      ...CLUSTER_JOBS.split(' ').map((kind) => `/clusters/${office.clusterId}/plan/${kind}`),
+      ...ARBITER_JOBS.split(' ').map((kind) => `/arbiters/${arbiterId}/plan/${kind}`),
+    ];
+    const invalid: string[] = [];
+    admin.page.on('response', (answer) => answer.status() === 400 && invalid.push(admin.page.url()));
+    for (const page of pages) await admin.open(page);
+    expect(invalid).toEqual([]);
+  });
+
+  it('show the refusal of an option at its field', async () => {
+    await admin.open(`/clusters/${office.clusterId}/plan/reconcile`);
+    await admin.page.getByText('Options', { exact: true }).click();
+    await admin.fill('Seconds until the nodes restore', '1');
+    await admin.click('Update the plan');
+    await admin.sees('Enter at least');
+  });
+
+  it('warn of a cluster that a campaign will skip, and retry it', async () => {
+    office.site.switchOff(office.site.nodes[1], 'crash');
+    await world.pass(30_000, 30_000);
+    await admin.open(`/arbiters/${arbiterId}`);
+    for (const name of ['Plan a job…', 'Replace the certificates of all its clusters']) await admin.click(name);
+    await admin.fill('Reason', 'before the audit');
+    const plan = admin.page.waitForResponse((answer) => answer.request().method() === 'POST');
+    await admin.click('Show the plan');
+    expect((await (await plan).json()).findings).toMatchObject([{ code: 'campaign_may_skip' }]);
+    await admin.sees('The vote is not ok for Marlow Legal/office');
+    await admin.click('Start for 1 cluster');
+    await admin.heading('finished');
+    await finishCampaign();
+    await admin.heading('needs you: 0 of 1 finished');
+    await admin.sees('Bring all nodes online');
+    expect(await text()).toContain('host2');
+    expect(await admin.inspect('campaign-incomplete')).toEqual([]);
+    office.site.switchOn(office.site.nodes[1]);
+    await world.pass(60_000, 60_000);
+    await admin.click('Retry the skipped clusters');
+    await admin.heading('running');
+    await finishCampaign();
+    await admin.heading('done: 1 of 1 finished');
+  });
+
+  it('name the node before its certificate is revoked', async () => {
+    await admin.open(`/clusters/${office.clusterId}/plan/revoke`);
+    await admin.page.getByLabel('Used by').selectOption('host2');
+    await admin.click('Show the plan');
+    await admin.sees('host2 uses the certificate');
+    expect(await admin.inspect('revoke-plan')).toEqual([]);
+    await admin.open('/certificates');
+    await admin.page.getByRole('row', { name: /host2/ }).getByRole('link', { name: 'Revoke' }).click();
+    await admin.click('Show the plan');
+    await admin.sees('host2 uses the certificate');
+    const { id } = (await itemsOf(`certificates?clusterId=${office.clusterId}&state=installed`))[0];
+    await world.app.database.write(({ manager }) => manager.update(Certificate, { id }, { state: 'revoked' }));
+    await world.app.tick('watch-renewals');
+    await admin.open('/certificates');
+    await admin.heading('1 node has no valid certificate');
+    expect(await admin.inspect('certificates')).toEqual([]);
+  });
+
+  it('mark a revoked invitation, and offer only its own commands', async () => {
+    await created(world.app.admin, '/v1/onboardings', { customerId: office.customerId, invitation: {} });
+    await admin.open(`/invite?customerId=${office.customerId}`);
+    await admin.click('Show the commands');
+    await admin.heading('Waiting for the nodes');
+    await admin.click('Revoke');
+    await admin.sees('Its unused commands stop working.');
+    await admin.click('Revoke');
+    await admin.heading('revoked: its commands no longer work');
+    await expect.poll(text).not.toMatch(/unused|Run one command/);
+    await admin.open('/invite');
+    await admin.sees('revoked');
+    expect(await admin.inspect('invitations')).toEqual([]);
+  });
+
+  it('stop showing a reusable command that was revoked', async () => {
+    await admin.open('/invite?reusable=yes');
+    await admin.fill('Customer', 'Dental');
+    await admin.fill('Days that', '0');
+    await admin.click('Show the command');
+    await admin.sees('Enter at least 1.');
+    await admin.fill('Days that', '1');
+    await admin.click('Show the command');
+    await admin.sees('Run it as root');
+    await admin.page.locator('p.row', { hasText: 'Dental' }).getByRole('button').click();
+    await admin.click('Revoke');
+    await admin.page.getByText('Run it as root').waitFor({ state: 'detached' });
+  });
+
+  it('let a mistyped customer be corrected', async () => {
+    await admin.open('/onboard');
+    await admin.fill('Customer', 'Typo Dentl');
+    await admin.fill('Address of any one node', '127.0.0.1');
+    await admin.fill('SSH port', String(await freePort()));
+    for (const name of ['Next: compare the host keys', 'Back']) await admin.click(name);
+    await admin.sees('If you correct the name');
+    await admin.fill('Customer', 'Typo Dental');
+    await admin.click('Next: compare the host keys');
+    await admin.heading('Typo Dental');
+    expect(await customers()).not.toContain('Typo Dentl');
+  });
+
+  it('say what depends on an arbiter, and send only what was edited', async () => {
+    const [{ id: credentialId }] = (await itemsOf('ssh-credentials')).slice(-1);
+    const host = { name: 'south', address: '192.0.2.8', credentialId, hostKeyFingerprint: FINGERPRINT };
+    const id = await created(world.app.admin, '/v1/arbiters', host);
+    await created(world.app.admin, '/v1/onboardings', { customer: 'Dental', arbiterId: id, invitation: {} });
+    await admin.open(`/arbiters/${id}`);
+    await admin.heading('no qnetd yet');
+    expect(await admin.inspect('new-arbiter')).toEqual([]);
+    await admin.click('Edit');
+    await admin.fill('Name', 'west');
+    const sent = admin.page.waitForRequest((request) => request.method() === 'PATCH');
+    await admin.click('Save');
+    expect((await sent).postDataJSON()).toEqual({ name: 'west' });
+    await admin.heading('west');
+    await admin.click('Delete');
+    await admin.sees('Nothing changes on the host.');
+    await admin.click('Delete');
+    await admin.sees('An unfinished invitation leads to "west"');
+  });
+
+  it('offer a customer’s admin nothing about arbiters', async () => {
+    const token = { name: 'theirs', scopes: ['admin'], customerId: office.customerId };
+    const { body } = await world.app.admin.post('/v1/tokens').send(token).expect(201);
+    const customer = await Visitor.of(browser, world.app.url);
+    await customer.signIn(body.token, '/arbiters');
+    await customer.settled();
+    expect(await customer.page.locator('main .button').count()).toBe(0);
+    await customer.open(`/clusters/${office.clusterId}/plan/reconcile`);
+    expect([await customer.page.getByText('Move to this arbiter').count(), ...admin.faults]).toEqual([0]);
+  });
+});
