@@ -8877,6 +8877,10 @@ export type CertificatesListData = {
          */
         origin?: 'ours' | 'stock' | 'foreign';
         purpose?: 'server' | 'client' | 'ca' | 'unknown';
+        /**
+         * With `state=revoked`: only those whose node has no other.
+         */
+        unreplaced?: 'true';
     };
     url: '/v1/certificates';
 };
@@ -9362,10 +9366,6 @@ export type RenewalsListData = {
          * Only those that are due, and whose last rotation was refused or undone.
          */
         failing?: 'true';
-        /**
-         * Those that are `failing`, and those whose certificate qnetd refuses.
-         */
-        needsAttention?: 'true';
         /**
          * Only those that are due in the seven days from this day (UTC).
          */

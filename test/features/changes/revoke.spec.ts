@@ -115,6 +115,8 @@ describe('a revocation', () => {
     ]);
     await revoke(id);
     expect(await unreplaced()).toMatchObject([{ id }]);
+    // The fake refuses every certificate while its list has one.
+    app.hosts.cluster.revocations = null;
     const rotation = await app.admin.post('/v1/jobs').send({ kind: 'rotate', clusterId: app.clusterId }).expect(202);
     expect(await app.ended(rotation.body.id as string)).toMatchObject({ state: 'done' });
     expect(await unreplaced()).toEqual([]);

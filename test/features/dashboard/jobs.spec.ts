@@ -11,7 +11,7 @@ import { CLUSTERS } from '../pictures/customers.ts';
 import { Installation, type Registered } from '../pictures/installation.ts';
 
 const CLUSTER_JOBS = 'verify reconcile rotate move install-agent remove-agent restrict revoke offboard start-device';
-const ARBITER_JOBS = 'prepare-arbiter firewall rotate retire-instance sync-standby trust-ca distrust-ca';
+const ARBITER_JOBS = 'prepare-arbiter firewall rotate sync-standby trust-ca distrust-ca';
 
 describe('the pages that change hosts', () => {
   let world: Installation, browser: Browser, admin: Visitor, office: Registered, arbiterId: string;

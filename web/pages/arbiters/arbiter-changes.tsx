@@ -45,15 +45,17 @@ const VOTE_ADDRESS_LEADS_TO: Field = {
 
 export const chooseInstanceChange = ({ id, name }: Arbiter, { customerId, customerName }: Instance): void => {
   const planOf = (kind: string): string => link(`/arbiters/${id}/plan/${kind}`, { customerId });
+  const ifOwn = (kind: 'redirect' | 'retire-instance') => (customerId ? [kind] : []);
+  const setUp = ['firewall', 'rotate', ...ifOwn('retire-instance')] as const;
   show(
     `${name}: ${customerName ?? t('all customers')}`,
     <>
       <p class="soft">{t('You see the plan before anything changes.')}</p>
       <JobChoices title={t('Check and repair')} kinds={['prove-arbiter', 'prepare-arbiter']} planOf={planOf} />
-      <JobChoices title={t('Set up or remove')} kinds={['firewall', 'rotate', 'retire-instance']} planOf={planOf} />
+      <JobChoices title={t('Set up or remove')} kinds={setUp} planOf={planOf} />
       <JobChoices
         title={t('Rarely needed')}
-        kinds={[...(customerId ? (['redirect'] as const) : []), 'sync-standby', 'trust-ca', 'distrust-ca']}
+        kinds={[...ifOwn('redirect'), 'sync-standby', 'trust-ca', 'distrust-ca']}
         planOf={planOf}
         isFolded
       />

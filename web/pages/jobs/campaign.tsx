@@ -9,6 +9,7 @@ import { Section, When } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
+import { may } from '../../service/session.ts';
 import { umpire, type Approval, type Campaign, type NewCampaign, type Waves } from '../../service/umpire.ts';
 import { CHANGE_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
@@ -105,6 +106,7 @@ export const CampaignPage = ({ id }: { id: string }) => {
   const { state, kind, reason, progress, stoppedBecause, leftToDo, waitsFor, rollover } = campaign;
   const n = Object.values(progress.members).reduce((sum, count) => sum + count, 0);
   const isHalted = state === 'paused' || state === 'stopped';
+  const isOpen = isHalted || state === 'running' || leftToDo !== null;
   const askToAbort = (): void =>
     ask(`${CHANGE_KINDS[kind]}: ${reason}`, {
       intro: t('What is done stays done. The rest is left out.'),
@@ -119,21 +121,13 @@ export const CampaignPage = ({ id }: { id: string }) => {
         title={t('{done} of {n} finished', { done: progress.members['done'] ?? 0, n })}
         lead={reason}
       >
-        {state === 'running' && (
-          <Action needs="operate" run={() => umpire.campaigns.pause(id)}>
-            {t('Pause')}
-          </Action>
-        )}
+        {may('operate') && state === 'running' && <Action run={() => umpire.campaigns.pause(id)}>{t('Pause')}</Action>}
         {(isHalted || leftToDo?.params['canResume'] === true) && (
           <Action needs="operate" run={() => umpire.campaigns.resume(id)}>
             {leftToDo ? t('Retry the skipped clusters') : t('Continue')}
           </Action>
         )}
-        {(isHalted || leftToDo || state === 'running') && (
-          <Action needs="operate" opens={askToAbort}>
-            {t('Abort')}
-          </Action>
-        )}
+        {may('operate') && isOpen && <Action opens={askToAbort}>{t('Abort')}</Action>}
       </Heading>
       <Findings of={[stoppedBecause, leftToDo, waitsFor, ...(waitsFor ? [] : (rollover?.waitsFor ?? []))]} />
       <Section title={t('Clusters')}>

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import type { Field } from '../../parts/field.tsx';
 import { Failure, Findings, Said } from '../../parts/findings.tsx';
 import { Form, typedConfirmation } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -15,6 +16,8 @@ import { Effects, rowsOf, Steps } from './steps.tsx';
 const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
 const ASKS_FIRST = ['revoke', 'trust-ca', 'distrust-ca'];
 const DANGEROUS = ['offboard', 'revoke', 'retire-instance', 'distrust-ca'];
+
+type Options = Readonly<Record<string, Field['value']>>;
 
 const JOBS: Planner = { plan: umpire.jobs.plan, start: umpire.jobs.start };
 /** Somebody has changed the hosts, or planned again, since the plan was shown. */
@@ -78,10 +81,8 @@ const Consents = ({ of: findings, given, onChange }: ConsentsProps) => (
 /** What a job would do. The button starts exactly the plan that is shown. */
 export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer, onStart, children }: PlanProps) => {
   const fields = optionsOfJob(bare, nodes);
-  const mustAsk = ASKS_FIRST.includes(bare.kind);
-  const [options, setOptions] = useState<object | null>(
-    mustAsk ? null : Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))),
-  );
+  const defaults = Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : [])));
+  const [options, setOptions] = useState<Options | null>(ASKS_FIRST.includes(bare.kind) ? null : defaults);
   const [accepted, accept] = useState<readonly string[]>([]);
   const [answered, setAnswered] = useState<Plan['questions']>([]);
   const [round, setRound] = useState(0);
@@ -93,7 +94,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
     ({ ...bare, options: { ...bare.options, ...chosen, ...risk, ...answers, ...leaving } }) as NewJob;
   const request = requestWith(options);
   const { plan, error, isCurrent, read } = usePlan(planner, options && request, round);
-  const choose = (chosen: object): Promise<void> => read(requestWith(chosen)).then(() => setOptions(chosen));
+  const choose = (chosen: Options): Promise<void> => read(requestWith(chosen)).then(() => setOptions(chosen));
   const [outdated, setOutdated] = useState<UmpireError>();
   const start = async (confirmed: Plan['outline']): Promise<void> => {
     try {
@@ -121,8 +122,9 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
         '{n} step. Until you press the button, Umpire only reads.|{n} steps. Until you press the button, Umpire only reads.',
         { n: steps },
       );
+  const shown = fields.map((field) => ({ ...field, value: options?.[field.name] }));
   const form = (
-    <Form<object> fields={fields} button={options ? t('Update the plan') : t('Show the plan')} submit={choose} />
+    <Form<Options> fields={shown} button={options ? t('Update the plan') : t('Show the plan')} submit={choose} />
   );
   return (
     <>
@@ -130,7 +132,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
       {children}
       <div class="grid" aria-busy={options !== null && !isCurrent}>
         <div>
-          {mustAsk && <div class="sheet section form">{form}</div>}
+          {!options && <div class="sheet section form">{form}</div>}
           <Failure error={error ?? outdated} />
           {questions.length > 0 && (
             <Section title={t('This job needs your decision. Accept it to continue.')} tone="risk">
@@ -176,7 +178,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
         </div>
         <div>
           {plan && (plan.allowed || shownApart.length > 0) && <Effects of={plan} order="first" />}
-          {fields.length > 0 && !mustAsk && (
+          {fields.length > 0 && options && (
             <details class="sheet section">
               <summary>{t('Options')}</summary>
               {form}
