@@ -148,7 +148,7 @@ const start = async (
   name?: string,
 ): Promise<ExitCode> => runCampaign(session, await requestOf(session, kind, clusters, flags), flags, name);
 
-/** The one campaign that is not over, or the one whose kind, reason or id is given. Failing that, a recent one that has skipped targets. */
+/** The one campaign that is not over, or else one that has skipped targets. @param text its kind, reason or id */
 const current = async ({ umpire }: Session, text = ''): Promise<CampaignSummary> => {
   const open = (
     await Promise.all(
@@ -174,7 +174,8 @@ const list = async (session: Session): Promise<void> => {
     json: page,
     rows: page.items,
     columns: {
-      state: stateOf,
+      // Programs read the CSV, and know only the states of the API.
+      state: (campaign) => (session.terminal.format === 'csv' ? campaign.state : stateOf(campaign)),
       kind: ({ kind }) => kind,
       age: ({ createdAt }) => age(createdAt),
       reason: ({ reason }) => reason,

@@ -39,6 +39,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'jobs.events',
     'renewalPolicies.update',
     'certificates.ofCluster',
+    'certificates.revoke',
     'customers.getByRef',
     'alerts.update',
     'fleet.exposure',

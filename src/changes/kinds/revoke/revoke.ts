@@ -145,14 +145,11 @@ const stepsFor = (
   );
 };
 
-const consequenceOf = ({ name }: ClusterWithNodes, node: Node | null, { serial }: Certificate): Finding =>
-  node
-    ? warning(
-        'certificate_to_revoke',
-        { subject: node.address, called: node.name ?? node.address },
-        { serial, isInUse: true },
-      )
-    : info('certificate_to_revoke', name, { serial, isInUse: false });
+const consequenceOf = ({ name }: ClusterWithNodes, node: Node | null, { serial }: Certificate): Finding => {
+  if (!node) return info('certificate_to_revoke', name, { serial, isInUse: false });
+  const about = { subject: node.address, called: node.name ?? node.address };
+  return warning('certificate_to_revoke', about, { serial, isInUse: true });
+};
 
 const notThere = (cluster: string): Finding => error('certificate_not_of_cluster', cluster);
 
