@@ -12,7 +12,6 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'service.metrics',
     'service.cli',
     'me.createLink',
-    'onboardings.preview',
     'customers.remove',
     'customers.removal',
     'fleet.apply',
