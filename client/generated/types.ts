@@ -351,6 +351,10 @@ export type Me = {
      */
     publicUrl: string | null;
     /**
+     * Why no node can be invited; null if they can.
+     */
+    tunnelsOff: Finding | null;
+    /**
      * The page of a customer in each other system, with `{id}` for its reference. Empty for a customer’s token.
      */
     referenceLinks: {
@@ -3465,6 +3469,11 @@ export type Onboarding = {
      * Whether its nodes connect through tunnels.
      */
     invited: boolean;
+    invitationIds: Array<string>;
+    /**
+     * Of its latest commands; null once the cluster is registered.
+     */
+    invitationState: 'open' | 'used' | 'expired' | 'revoked' | null;
     /**
      * A `restrict` job follows by itself once the cluster has its vote. The plan is refused if that job would be.
      */
@@ -4086,6 +4095,10 @@ export type Campaign = {
     state: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
     stoppedBecause: Finding | null;
     /**
+     * Only if it is `done`, but has skipped targets.
+     */
+    leftToDo: Finding | null;
+    /**
      * The access window or signature that a running campaign waits for. It then continues by itself.
      */
     waitsFor: Finding | null;
@@ -4175,6 +4188,10 @@ export type CampaignSummary = {
      */
     state: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
     stoppedBecause: Finding | null;
+    /**
+     * Only if it is `done`, but has skipped targets.
+     */
+    leftToDo: Finding | null;
     pace: {
         canaries: number;
         growth: number;
@@ -8902,6 +8919,10 @@ export type CertificatesListData = {
          */
         origin?: 'ours' | 'stock' | 'foreign';
         purpose?: 'server' | 'client' | 'ca' | 'unknown';
+        /**
+         * With `state=revoked`: only those whose node has no other.
+         */
+        unreplaced?: 'true';
     };
     url: '/v1/certificates';
 };

@@ -2,6 +2,7 @@ import { Controller, Get, Inject } from '@nestjs/common';
 import { z } from 'zod';
 import { areTwoPeople, type Bearer } from '../kernel/bearer.ts';
 import type { Caller } from '../kernel/caller.ts';
+import { error } from '../kernel/finding.ts';
 import { customerOf } from '../kernel/scope.ts';
 import { isoOrNull, type Clock } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
@@ -9,7 +10,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, OpenToAll, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { resource, time, uuid } from '../platform/http/schemas.ts';
+import { findingSchema, resource, time, uuid } from '../platform/http/schemas.ts';
 import { requiredScopes } from '../platform/oidc/dialects.ts';
 import { mayDo } from './rules/permission.ts';
 import { bearerOf } from './token.entity.ts';
@@ -30,6 +31,7 @@ const meSchema = resource('Me', {
     .boolean()
     .describe('Whether somebody at the provider could approve your requests. Always true with single sign-on.'),
   publicUrl: z.string().nullable().describe('The address at which people reach the dashboard, if it is set.'),
+  tunnelsOff: findingSchema.nullable().describe('Why no node can be invited; null if they can.'),
   referenceLinks: z
     .record(z.string(), z.string())
     .describe(
@@ -75,6 +77,7 @@ export class MeController {
       expiresAt: isoOrNull(expiresAt),
       hasApprover: await this.hasApprover(caller.bearer),
       publicUrl: this.config.publicUrl,
+      tunnelsOff: this.config.tunnels ? null : error('tunnels_off', 'Umpire'),
       referenceLinks: scope.kind === 'all' ? this.config.referenceLinks : {},
     };
   }

@@ -42,7 +42,7 @@ const titleOfJob = ({ state, finding, isVoteMissing, steps, kind, quorum, cluste
 };
 
 const askToGiveUp = (job: Job): void =>
-  ask(t('Give up this job'), {
+  ask(`${t('Give up this job')}: ${JOB_KINDS[job.kind]}, ${job.clusterName ?? job.arbiterName ?? ''}`, {
     intro: t('No host is touched, and nothing is undone. The job then says what may be left, and how to repair it.'),
     button: t('Give up'),
     submit: () => umpire.jobs.abandon(job),
@@ -80,9 +80,9 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
     on: ['job'],
     everyMs: isRunning ? 1_000 : undefined,
   });
-  const nodes =
-    useLive(async () => (job?.clusterId ? (await umpire.clusters.get(job.clusterId)).nodes : []), [job?.clusterId])
-      .value ?? [];
+  const readCluster = async () => (job?.clusterId ? umpire.clusters.get(job.clusterId) : null);
+  const cluster = useLive(readCluster, [job?.clusterId, job?.state]).value;
+  const nodes = cluster?.nodes ?? [];
   useEffect(() => setRunning(!job || isOpen(job)), [job?.state]);
   if (!job) return <Waiting error={error} />;
   const findings = [
@@ -97,7 +97,7 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
         above={(job.clusterName ?? job.arbiterName) && <SubjectLink of={{ ...job, customerName: null }} />}
         name={JOB_KINDS[job.kind]}
         state={job.state}
-        title={titleOfJob(job)}
+        title={titleOfJob(cluster?.state === 'onboarded' ? job : { ...job, quorum: null })}
         lead={lead}
       >
         <JobActions job={job} />

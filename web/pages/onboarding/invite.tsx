@@ -13,7 +13,7 @@ import { may, me } from '../../service/session.ts';
 import { umpire, type Onboarding } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { NewArbiterForm } from '../arbiters/new-arbiter.tsx';
-import { OpenInvitations } from './open-invitations.tsx';
+import { COMMANDS_END, OpenInvitations } from './open-invitations.tsx';
 import { ReusableCommand } from './reusable-command.tsx';
 import { WaitingClusters } from './waiting-clusters.tsx';
 import { customerNameField, readArbiters } from './where.tsx';
@@ -33,6 +33,15 @@ interface Invitation {
   readonly proxy?: string;
 }
 
+const nameOf = ({ customerName, name }: Onboarding): string => [customerName, name].filter(Boolean).join('/');
+
+/** Why no further node can connect, if one is missing. */
+const deadEndOf = ({ invitationState: state, missingNodes }: Onboarding): 'revoked' | 'expired' | undefined =>
+  missingNodes > 0 && (state === 'revoked' || state === 'expired') ? state : undefined;
+
+const askToGiveUp = (one: Onboarding, name: string): void =>
+  askToDelete(t('the invitation of {name}', { name }), COMMANDS_END, () => umpire.onboardings.delete(one));
+
 const Unfinished = ({ customerId }: { customerId: string | undefined }) => {
   const { value } = useLive(() => umpire.onboardings.list({ customerId }), [customerId]);
   const items = value?.items.filter(({ invited, clusterId }) => invited && clusterId === null) ?? [];
@@ -41,9 +50,10 @@ const Unfinished = ({ customerId }: { customerId: string | undefined }) => {
     <Section title={t('Unfinished invitations')}>
       {items.map((one) => (
         <p class="row">
-          <a href={link('/invite', { id: one.id })}>{[one.customerName, one.name].filter(Boolean).join('/')}</a>
+          <a href={link('/invite', { id: one.id })}>{nameOf(one)}</a>
+          <State is={deadEndOf(one) ?? 'waiting'} />
           <Age of={one.createdAt} />
-          <Action run={() => umpire.onboardings.delete(one)}>{t('Delete')}</Action>
+          <Action opens={() => askToGiveUp(one, nameOf(one))}>{t('Delete')}</Action>
         </p>
       ))}
     </Section>
@@ -133,6 +143,7 @@ const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: 
       )}
       {(!own || unusedLines < missingNodes) && (
         <Form
+          intro={unusedLines > 0 && t('The earlier commands then stop working.')}
           rarely={[{ ...PROXY, value: own?.proxy }]}
           button={t('Show new commands for the missing nodes')}
           submit={renew}
@@ -142,6 +153,8 @@ const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: 
   );
 };
 
+const TUNNEL_IS_GONE = t('Umpire can then no longer reach this host. It needs a new invitation command.');
+
 /** For a line that was pasted on the wrong host. The service refuses to delete a tunnel that a cluster uses. */
 const Tunnels = ({ customerId }: { customerId: string }) => {
   const { value } = useLive(() => umpire.tunnels.list({ customerId }), [customerId]);
@@ -150,7 +163,7 @@ const Tunnels = ({ customerId }: { customerId: string }) => {
       {value?.items.map((tunnel) => (
         <p class="row">
           {tunnel.hostname} ({tunnel.address})
-          <Action opens={() => askToDelete(tunnel.hostname, '', () => umpire.tunnels.delete(tunnel))}>
+          <Action opens={() => askToDelete(tunnel.hostname, TUNNEL_IS_GONE, () => umpire.tunnels.delete(tunnel))}>
             {t('Delete')}
           </Action>
         </p>
@@ -163,12 +176,15 @@ const CallsStep = ({ id }: { id: string }) => {
   const { value: onboarding, error } = useLive((options) => follow(id, options), [id], { everyMs: EVERY_MS });
   if (!onboarding) return <Waiting error={error} />;
   const { name, nodes, findings, customerName, restricted } = onboarding;
+  const deadEnd = deadEndOf(onboarding);
+  const title = findings.length > 0 ? t('Umpire cannot continue yet') : t('Waiting for the nodes to connect');
   return (
     <>
       <Heading
         customer={onboarding}
         name={name ?? undefined}
-        title={findings.length > 0 ? t('Umpire cannot continue yet') : t('Waiting for the nodes to connect')}
+        state={deadEnd}
+        title={deadEnd ? t('its commands no longer work') : title}
         lead={t('Umpire changes nothing until you have read the plan.')}
       />
       {error !== undefined && <Waiting error={error} />}
@@ -192,7 +208,7 @@ const CallsStep = ({ id }: { id: string }) => {
         </Section>
       )}
       {findings.length > 0 && <Tunnels customerId={onboarding.customerId} />}
-      <OpenInvitations customerId={onboarding.customerId} />
+      <OpenInvitations customerId={onboarding.customerId} only={onboarding.invitationIds} />
       <Terminal args={['invite', '--customer', customerName ?? '', ...(restricted ? ['--restricted'] : [])]} />
     </>
   );
@@ -201,5 +217,12 @@ const CallsStep = ({ id }: { id: string }) => {
 export const InvitePage = () => {
   const { id } = query();
   if (!may('operate')) return <Heading title={t('There is no such page')} />;
+  if (me.value?.tunnelsOff && !id)
+    return (
+      <>
+        <Heading title={t('Invite a cluster')} />
+        <Findings of={[me.value.tunnelsOff]} />
+      </>
+    );
   return id ? <CallsStep id={id} /> : <InviteStep />;
 };

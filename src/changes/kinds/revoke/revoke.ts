@@ -14,7 +14,7 @@ import { proveAcceptance, trialOf, tryIfReached } from '../../steps/certificates
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
-import { error, hasError, warning, type Finding } from '../../../kernel/finding.ts';
+import { error, hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
@@ -80,7 +80,8 @@ export class Revoke implements JobKind<Options> {
     if (hasError(findings)) return refusal(findings);
     const witness = isReached ? node : null;
     const reported = witness ? findings : [...findings, cannotBeTried(node?.address ?? cluster.name)];
-    return { steps: stepsFor(request, { certificate, cluster, witness }), findings: reported, quorum: null };
+    const steps = stepsFor(request, { certificate, cluster, witness });
+    return { steps, findings: [...reported, consequenceOf(cluster, node, certificate)], quorum: null };
   }
 
   private async named(cluster: ClusterWithNodes, { certificateId, nodeId }: Options): Promise<Certificate | null> {
@@ -142,6 +143,12 @@ const stepsFor = (
     now && witness ? [endConnection(witness.address, witness.id, connection)] : [],
     [recordRevocation(cluster.name, { certificateId, before: state })],
   );
+};
+
+const consequenceOf = ({ name }: ClusterWithNodes, node: Node | null, { serial }: Certificate): Finding => {
+  if (!node) return info('certificate_to_revoke', name, { serial, isInUse: false });
+  const about = { subject: node.address, called: node.name ?? node.address };
+  return warning('certificate_to_revoke', about, { serial, isInUse: true });
 };
 
 const notThere = (cluster: string): Finding => error('certificate_not_of_cluster', cluster);
