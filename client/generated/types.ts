@@ -2037,6 +2037,10 @@ export type MaintenanceWindow = {
      */
     allowsRenewals: boolean;
     /**
+     * For people: what raises no alert in it, and what still does.
+     */
+    effect: string;
+    /**
      * Set if Umpire has opened it, because this node has the reboot lock, or is in HA’s maintenance mode.
      */
     haNode: string | null;
@@ -9760,6 +9764,10 @@ export type EventsFollowData = {
          * `id`: send `changed` in place of the whole thing. Much cheaper if you read your lists again anyway.
          */
         detail?: 'whole' | 'id';
+        /**
+         * `resync`: send that event when something changes that has no type, such as a token or a certificate.
+         */
+        others?: 'ignore' | 'resync';
     };
     url: '/v1/events';
 };

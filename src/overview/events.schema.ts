@@ -27,6 +27,10 @@ export const eventQuery = z.strictObject({
     .enum(['whole', 'id'])
     .default('whole')
     .describe('`id`: send `changed` in place of the whole thing. Much cheaper if you read your lists again anyway.'),
+  others: z
+    .enum(['ignore', 'resync'])
+    .default('ignore')
+    .describe('`resync`: send that event when something changes that has no type, such as a token or a certificate.'),
 });
 
 export type EventQuery = z.output<typeof eventQuery>;

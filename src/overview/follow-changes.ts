@@ -26,7 +26,7 @@ import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.t
 import { presentLock } from '../patching/reboot-locks.schema.ts';
 import { ChangesStore } from './changes.store.ts';
 import type { EventQuery } from './events.schema.ts';
-import { concernedBy, isDeletion, type Thing } from './rules/concerned.ts';
+import { concernedBy, isChange, isDeletion, type Thing } from './rules/concerned.ts';
 import { ListClusters } from './list-clusters.ts';
 
 const EVERY_MS = 500;
@@ -165,7 +165,7 @@ export class FollowChanges {
 
   private async *describe(
     scope: Scope,
-    { types, detail }: EventQuery,
+    { types, detail, others }: EventQuery,
     logged: readonly AuditEventRow[],
     votes: readonly Thing[],
   ): AsyncGenerator<Omit<LiveChange, 'id'>> {
@@ -178,6 +178,8 @@ export class FollowChanges {
       if (isDeletion(row.kind)) yield { event: 'deleted', data: thing };
       else things.set(`${thing.type} ${thing.id}`, thing);
     }
+    if (others === 'resync' && logged.some(({ kind, data }) => isChange(kind) && !concernedBy(kind, data)))
+      yield { event: 'resync', data: {} };
     for (const thing of things.values()) {
       if (detail === 'id') {
         yield { event: 'changed', data: thing };

@@ -25,7 +25,7 @@ const Silence = () => (
 );
 
 const Freeze = () => {
-  const { value: freeze } = useLive((options) => umpire.freeze.get(options), [], { on: ['freeze'], everyMs: 60_000 });
+  const { value: freeze } = useLive((options) => umpire.freeze.get(options), []);
   if (!freeze?.frozen) return null;
   return (
     <div class="sheet call risk bar">

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { isOpen } from '../pages/incidents/incident-state.ts';
 import { useFleet, useOpenIncidents } from '../service/fleet.tsx';
-import { useLive } from '../service/live.ts';
+import { useLive, useOnce } from '../service/live.ts';
 import { isMsp, may, me } from '../service/session.ts';
 import { umpire } from '../service/umpire.ts';
 import { number } from '../words/format.ts';
@@ -25,10 +25,7 @@ const Entry = ({ to, name, count }: { to: string; name: string; count?: number |
 const FleetEntries = () => {
   const { value: fleet } = useFleet();
   const { value: incidents } = useOpenIncidents();
-  const approvals = useLive((options) => umpire.approvals.list({ state: 'awaiting' }, options), [], {
-    on: ['approval'],
-    everyMs: 60_000,
-  });
+  const approvals = useLive((options) => umpire.approvals.list({ state: 'awaiting' }, options), []);
   const awaiting = approvals.value?.items.length ?? 0;
   return (
     <>
@@ -50,7 +47,7 @@ const FleetEntries = () => {
 export const Menu = () => {
   const [isShown, setShown] = useState(false);
   useEffect(() => setShown(false), [address.value]);
-  const version = useLive(() => umpire.service.health(), []).value?.version;
+  const version = useOnce(() => umpire.service.health(), []).value?.version;
   return (
     <nav class={`menu ${isShown ? 'open' : ''}`} aria-label={t('Main menu')}>
       <strong>

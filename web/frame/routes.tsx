@@ -6,7 +6,7 @@ import { AlertPage } from '../pages/incidents/alerts.tsx';
 import { IncidentPage } from '../pages/incidents/incident.tsx';
 import { Waiting } from '../parts/findings.tsx';
 import { Heading } from '../parts/heading.tsx';
-import { useLive } from '../service/live.ts';
+import { useOnce } from '../service/live.ts';
 import { may } from '../service/session.ts';
 import { t } from '../words/translate.ts';
 import { address } from './address.ts';
@@ -16,7 +16,7 @@ import { GoPage } from './search.tsx';
 
 const rare = (name: Extract<keyof typeof RarePages, `${string}Page`>) => (props: { id: string; kind: string }) => {
   // The file is gone after an upgrade, or the service is down.
-  const { value: pages, error } = useLive(loadRarePages, []);
+  const { value: pages, error } = useOnce(loadRarePages, []);
   if (error !== undefined) return <Heading title={t('This page could not be loaded. Reload it.')} />;
   const Page = pages?.[name];
   return Page ? <Page {...props} /> : <Waiting error={error} />;

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { show } from '../parts/dialog.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { withCustomer } from '../parts/links.tsx';
-import { useLive } from '../service/live.ts';
+import { useOnce } from '../service/live.ts';
 import { umpire, type Hit } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
 import { go } from './address.ts';
@@ -27,7 +27,7 @@ const Hits = ({ hits, q }: { hits: Hit[] | undefined; q: string }) => (
 
 const Search = () => {
   const [q, setQ] = useState('');
-  const { value: hits } = useLive(() => find(q), [q]);
+  const { value: hits } = useOnce(() => find(q), [q]);
   const openFirst = (event: Event): void => {
     event.preventDefault();
     void find(q).then(([first]) => first && go(pageOf(first)));
@@ -50,7 +50,7 @@ export const showSearch = (): void => show(t('Find a cluster, customer, node, ad
 
 /** `/go/NAME` is a link that runbooks and wikis can write without knowing an id. */
 export const GoPage = ({ id: q }: { id: string }) => {
-  const { value: hits } = useLive(() => find(q), [q]);
+  const { value: hits } = useOnce(() => find(q), [q]);
   useEffect(() => {
     const [only, other] = hits?.filter(({ match }) => match === 'exact' || hits.length === 1) ?? [];
     if (only && !other) go(pageOf(only), 'replaceState');

@@ -25,7 +25,6 @@ export const ApprovalsPage = () => (
         read={(page) => umpire.approvals.list({ state: query()['state'] as Approval['state'], ...page })}
         keys={[query()]}
         empty={t('No job is waiting for a second person.')}
-        on={['approval']}
         columns={[
           [
             t('Job'),
@@ -68,7 +67,7 @@ const Decision = ({ approval }: { approval: Approval }) => {
 };
 
 export const ApprovalPage = ({ id }: { id: string }) => {
-  const { value: approval, error } = useLive((options) => umpire.approvals.get(id, options), [], { on: ['approval'] });
+  const { value: approval, error } = useLive((options) => umpire.approvals.get(id, options), []);
   if (!approval) return <Waiting error={error} />;
   const { state, kind, subject, askedBy, decidedBy, resultId, request } = approval;
   const { steps = [], findings = [], quorum = null, changes, waves } = approval.plan as Partial<Plan & Waves>;

@@ -1,7 +1,7 @@
 import { go, link, query, type Query } from '../frame/address.ts';
 import { Action } from '../parts/action.tsx';
 import { ask, customerField } from '../parts/form.tsx';
-import { useLive } from '../service/live.ts';
+import { useOnce } from '../service/live.ts';
 import { umpire, type AuditListData } from '../service/umpire.ts';
 import { dayAndTime, fullNameOf, tokenLabel } from '../words/format.ts';
 import { EVENT_WORDS } from '../words/service/events.ts';
@@ -62,8 +62,8 @@ export const changeFilter = async (): Promise<void> => {
 
 export const ActiveFilter = ({ filter }: { filter: AuditFilter }) => {
   const { kind, tokenId, customerId, from, to } = filter;
-  const { value: people } = useLive(async () => (tokenId ? readPeople(filter) : null), [tokenId]);
-  const { value: customerName } = useLive(() => readCustomerName(filter), [customerId]);
+  const { value: people } = useOnce(async () => (tokenId ? readPeople(filter) : null), [tokenId]);
+  const { value: customerName } = useOnce(() => readCustomerName(filter), [customerId]);
   const parts = [
     kind && say(EVENT_WORDS[kind], kind),
     tokenId && (people?.[tokenId] ?? '…'),

@@ -4,7 +4,7 @@ import { Copyable } from '../parts/command.tsx';
 import { show } from '../parts/dialog.tsx';
 import { save } from '../parts/save.ts';
 import { State } from '../parts/state.tsx';
-import { useLive } from '../service/live.ts';
+import { useLive, useOnce } from '../service/live.ts';
 import { isMsp } from '../service/session.ts';
 import { umpire } from '../service/umpire.ts';
 import { dayAndTime } from '../words/format.ts';
@@ -42,8 +42,8 @@ export const saveSignedExport = async (answer: Response): Promise<void> => {
 
 export const LastCheck = () => {
   const [checks, setChecks] = useState(0);
-  const { value: check } = useLive(() => umpire.audit.lastCheck(), [checks], { everyMs: 60_000 });
-  const { value: key } = useLive(() => umpire.audit.key(), []);
+  const { value: check } = useLive(() => umpire.audit.lastCheck(), [checks], { isUnlogged: true });
+  const { value: key } = useOnce(() => umpire.audit.key(), []);
   if (!check) return null;
   const { state, checkedAt, damage } = check;
   const time = checkedAt && dayAndTime(checkedAt);

@@ -107,7 +107,6 @@ export const CustomersPage = () => (
       <List
         read={readCustomers}
         empty={t('Onboarding a cluster creates its customer.')}
-        on={['customer', 'cluster', 'vote']}
         whenStale={(customer) => ({ ...customer, counts: staleCounts(customer.counts) })}
         columns={[
           [t('Name'), ({ id, name }) => <a href={`/customers/${id}`}>{name}</a>],
@@ -172,9 +171,7 @@ const chooseCustomerChange = (customer: Customer): void => {
 };
 
 export const CustomerPage = ({ id: customerId }: { id: string }) => {
-  const { value: customer, error } = useLive((options) => umpire.customers.get(customerId, options), [], {
-    on: ['customer'],
-  });
+  const { value: customer, error } = useLive((options) => umpire.customers.get(customerId, options), []);
   if (!customer) return <Waiting error={error} />;
   const lead = customer.requiresApproval && t('Dangerous jobs need a second person.');
   return (

@@ -134,7 +134,7 @@ export const Reports = ({ customerId }: { customerId?: string }) => (
       read={(page) => umpire.reports.list({ customerId, ...page })}
       empty={t('No report has been created yet.')}
       step={10}
-      everyMs={4_000}
+      isUnlogged
       columns={[
         !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers')],
         [t('State'), ({ state }) => <State is={state} />],

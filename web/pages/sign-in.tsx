@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { Heading } from '../parts/heading.tsx';
 import { Tally } from '../parts/tally.tsx';
-import { useLive } from '../service/live.ts';
+import { useOnce } from '../service/live.ts';
 import { providerLink, resumeSession, signInWith, whySignedOut } from '../service/session.ts';
 import { silentSince, umpire, UmpireError, Unreachable } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
@@ -77,7 +77,7 @@ const signIn = (event: SubmitEvent): void => {
 };
 
 export const SignIn = () => {
-  const provider = useLive(() => umpire.me.signIn(), []).value?.provider;
+  const provider = useOnce(() => umpire.me.signIn(), []).value?.provider;
   const why = silentSince.value === null ? whySignedOut.value : 'unreachable';
   // The page may have been opened with a valid session while the service was down.
   useEffect(() => void (why === null && resumeSession()), [why]);

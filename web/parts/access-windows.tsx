@@ -49,7 +49,7 @@ const isOpenFor = (window: AccessWindow, customerId: string): boolean =>
 
 /** @param customerId shows only the windows that cover this customer, and closes them only for it */
 export const AccessWindows = ({ customerId }: { customerId?: string }) => {
-  const { value: state } = useLive((options) => umpire.restrictions.get(options), [], { everyMs: 30_000 });
+  const { value: state } = useLive((options) => umpire.restrictions.get(options), []);
   const open = (state?.windows ?? []).filter(
     (window) => Date.parse(window.until) > serviceNow() && (customerId === undefined || isOpenFor(window, customerId)),
   );

@@ -1,5 +1,5 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { useLive } from '../service/live.ts';
+import { useOnce } from '../service/live.ts';
 import { umpire } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
 import { pathOf } from './command.tsx';
@@ -56,7 +56,7 @@ type Findable = keyof typeof FINDERS;
 /** People type a name, and the form gets its id. The service does the searching. */
 const Picker = ({ name, isOptional, type, suggests, chosen: first }: Field & { type: Findable }) => {
   const [text, setText] = useState(first?.name ?? '');
-  const { value: found = [] } = useLive(() => FINDERS[type](text.trim()), [text]);
+  const { value: found = [] } = useOnce(() => FINDERS[type](text.trim()), [text]);
   const list = useId();
   const input = useRef<HTMLInputElement>(null);
   const [chosen, namesake] =

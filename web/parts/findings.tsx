@@ -1,6 +1,7 @@
 import { JobFailed, UmpireError, Unreachable, type Finding } from '../service/umpire.ts';
 import { say } from '../words/service/say.ts';
 import { t } from '../words/translate.ts';
+import { Gone, isGone } from './gone.tsx';
 import { NextStep } from './next-step.tsx';
 import { State } from './state.tsx';
 
@@ -107,6 +108,8 @@ export const Waiting = ({ error }: { error: unknown }) =>
     <p class="soft waiting" aria-busy="true">
       {t('Loading…')}
     </p>
+  ) : isGone(error) ? (
+    <Gone />
   ) : (
     <Failure error={error} />
   );

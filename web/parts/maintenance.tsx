@@ -1,10 +1,11 @@
 import { useLive } from '../service/live.ts';
 import { isMsp } from '../service/session.ts';
 import { serviceNow } from '../service/time.ts';
-import { umpire, type Cluster, type MaintenanceWindow } from '../service/umpire.ts';
+import { umpire, type Cluster, type MaintenanceWindow, type Vote } from '../service/umpire.ts';
 import { dayAndTime, iso, reasonOf } from '../words/format.ts';
 import { t } from '../words/translate.ts';
 import { Action } from './action.tsx';
+import { Said } from './findings.tsx';
 
 const REBOOT_MS = 30 * 60_000;
 /** How far our idea of the service's time can be off. */
@@ -17,39 +18,51 @@ export const announceReboot = (about: About): Promise<unknown> => {
   return umpire.maintenanceWindows.create({ ...about, from: iso(now), to: iso(now + REBOOT_MS), reason: t('Reboot') });
 };
 
+/** Those that are not over. */
+export const windowsAbout = async (about: About | { readonly customerId: string }): Promise<MaintenanceWindow[]> =>
+  (await umpire.maintenanceWindows.list({ ...about, from: iso(serviceNow() + MARGIN_MS) })).items;
+
 /** Its own, those of its customer as a whole, and those of its arbiter. */
 export const windowsOf = async ({ id, customerId, arbiterId }: Cluster): Promise<MaintenanceWindow[]> => {
-  const [own, ...wider] = await Promise.all(
-    [{ clusterId: id }, { customerId }, ...(isMsp() ? [{ arbiterId }] : [])].map((about) =>
-      umpire.maintenanceWindows.list(about),
-    ),
-  );
-  return [...(own?.items ?? []), ...wider.flatMap(({ items }) => items.filter(({ clusterId }) => clusterId === null))];
+  const all = await Promise.all([{ customerId }, ...(isMsp() ? [{ arbiterId }] : [])].map(windowsAbout));
+  return all.flat().filter(({ clusterId }) => (clusterId ?? id) === id);
 };
 
-export const useOpenWindows = (read: () => Promise<MaintenanceWindow[]>, key: unknown): MaintenanceWindow[] => {
-  const { value = [] } = useLive(read, [key], { everyMs: 60_000 });
-  const soon = serviceNow() + MARGIN_MS;
-  return value.filter(({ from, to }) => Date.parse(from) <= soon && Date.parse(to) > soon);
+export const hasBegun = ({ from }: MaintenanceWindow): boolean => Date.parse(from) <= serviceNow() + MARGIN_MS;
+
+/** Whether a window has announced what is wrong with the vote, so that there is nothing to do. */
+export const useIsAnnounced = (cluster: Cluster | undefined, vote: Vote | undefined): boolean => {
+  const read = async (): Promise<boolean> => {
+    if (!cluster || !vote?.diagnosis) return false;
+    const { items } = await umpire.clusters.list({ customerId: cluster.customerId, name: cluster.name });
+    return items.some((one) => one.id === cluster.id && one.vote?.isAnnounced);
+  };
+  const following = { clusterId: cluster?.id, whenStale: () => false };
+  return useLive(read, [cluster?.name, vote?.state, vote?.diagnosis?.key], following).value ?? false;
+};
+
+const headlineOf = (window: MaintenanceWindow): string => {
+  const words = { from: dayAndTime(window.from), time: dayAndTime(window.to), reason: reasonOf(window) };
+  return hasBegun(window)
+    ? t('Maintenance until {time}: {reason}.', words)
+    : t('Maintenance is planned from {from} until {time}: {reason}.', words);
 };
 
 /** @param subjectId the cluster or arbiter of the page. A window that covers more cannot be ended from here. */
-export const OpenWindows = ({ of: windows, subjectId }: { of: readonly MaintenanceWindow[]; subjectId: string }) => (
+export const Windows = ({ of: windows, subjectId }: { of: readonly MaintenanceWindow[]; subjectId: string }) => (
   <div class="stack" role="status">
-    {windows.map((window) => (
-      <p class="sheet call busy bar">
-        <strong>
-          {t('Maintenance until {time}: {reason}.', { time: dayAndTime(window.to), reason: reasonOf(window) })}
-        </strong>
-        {window.stopsCluster
-          ? t('Until then, even lost quorum raises no alert.')
-          : t('Lost quorum still raises an alert.')}
-        {(window.clusterId ?? window.arbiterId) === subjectId && (
-          <Action needs="operate" class="end" run={() => umpire.maintenanceWindows.delete(window)}>
-            {t('End it')}
-          </Action>
-        )}
-      </p>
-    ))}
+    {windows
+      .toSorted((a, b) => a.from.localeCompare(b.from))
+      .map((window) => (
+        <p key={window.id} class="sheet call busy bar">
+          <strong>{headlineOf(window)}</strong>
+          {(window.clusterId ?? window.arbiterId) === subjectId && (
+            <Action needs="operate" class="end" run={() => umpire.maintenanceWindows.delete(window)}>
+              {t('End it')}
+            </Action>
+          )}
+          <Said text={window.effect} />
+        </p>
+      ))}
   </div>
 );

@@ -58,7 +58,7 @@ export const Table = <Item extends object>({
   );
 };
 
-interface ListProps<Item> extends TableProps<Item>, Pick<Following<Item>, 'on' | 'everyMs' | 'whenStale'> {
+interface ListProps<Item> extends TableProps<Item>, Pick<Following<Item>, 'isUnlogged' | 'whenStale'> {
   readonly read: ReadPage<Item>;
   /** What `read` depends on. */
   readonly keys?: readonly unknown[];
@@ -71,8 +71,7 @@ export const List = <Item extends object>({
   read,
   keys = [],
   step = 50,
-  on,
-  everyMs,
+  isUnlogged,
   whenStale,
   below,
   ...table
@@ -80,8 +79,7 @@ export const List = <Item extends object>({
   const [count, setCount] = useState(step);
   const question = JSON.stringify([keys, count]);
   const { value: page, error } = useLive(async () => ({ ...(await firstOf(count, read)), question }), [question], {
-    on,
-    everyMs,
+    isUnlogged,
     whenStale: whenStale && ((old) => ({ ...old, items: old.items.map(whenStale) })),
   });
   if (!page) return <Waiting error={error} />;

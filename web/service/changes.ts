@@ -1,8 +1,6 @@
 import { umpire, type Event } from './umpire.ts';
 
-export type ThingType = Extract<Event, { event: 'changed' }>['data']['type'];
-
-export type Change = { readonly type: ThingType; readonly id: string } | 'anything';
+export type Change = Extract<Event, { event: 'changed' }>['data'] | 'anything';
 
 type Message =
   | { readonly kind: 'who-leads' | 'leaving' }
@@ -47,8 +45,8 @@ export const followChanges = (): (() => void) => {
 
   const read = async ({ signal }: AbortController): Promise<void> => {
     const onConnection = (): void => share('anything');
-    for await (const { event, data } of umpire.events.follow({ detail: 'id' }, { signal, onConnection }))
-      share(event === 'changed' || event === 'deleted' ? data : 'anything');
+    const events = umpire.events.follow({ detail: 'id', others: 'resync' }, { signal, onConnection });
+    for await (const { event, data } of events) share(event === 'changed' || event === 'deleted' ? data : 'anything');
   };
 
   const follow = (takeOverInMs: number): void => {

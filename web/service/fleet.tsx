@@ -15,10 +15,9 @@ const readOpenIncidents = async (options: { signal: AbortSignal }): Promise<Inci
 /** Reads the summary of the fleet and its open incidents once for the menu and the page, so that they always agree. */
 export const WithFleet = ({ children }: { children: ComponentChildren }) => {
   const summary = useLive((options) => umpire.fleet.summary(options), [], {
-    on: ['vote', 'cluster', 'arbiter', 'job', 'alert', 'incident', 'freeze'],
     whenStale: staleSummary,
   });
-  const incidents = useLive(readOpenIncidents, [], { on: ['incident'] });
+  const incidents = useLive(readOpenIncidents, []);
   return (
     <Fleet.Provider value={summary}>
       <Incidents.Provider value={incidents}>{children}</Incidents.Provider>

@@ -1,19 +1,18 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { onChange, type Change, type ThingType } from './changes.ts';
-import { EVERY_MS, nextPause, SHORTEST_PAUSE_MS } from './pace.ts';
+import { onChange, type Change } from './changes.ts';
+import { EVERY_MS, nextPause, SHORTEST_PAUSE_MS, UNLOGGED_EVERY_MS } from './pace.ts';
 import { moment, msSince, onPulse, type Moment } from './time.ts';
-import { noteSilence, silentSince, Unreachable } from './umpire.ts';
+import { areRequestsScarce, noteSilence, silentSince, UmpireError, Unreachable } from './umpire.ts';
 
 /** An answer to a question older than this says nothing about the present. */
 const TRUSTED_MS = 20_000;
 const RETRY_MS = 3_000;
 
 export interface Following<Value> {
-  /** The changes that concern it. Without any, it is read again only after an action of the user. */
-  readonly on?: readonly ThingType[];
   /** Ignores the votes of all other clusters. */
   readonly clusterId?: string;
-  readonly everyMs?: number;
+  /** It can change without an entry in the audit log, so the stream does not tell of each change. */
+  readonly isUnlogged?: boolean;
   /** What to show in place of a value that is too old. Whatever can say "ok" needs this. */
   readonly whenStale?: (value: Value) => Value;
 }
@@ -24,16 +23,19 @@ export interface Live<Value> {
   readonly isStale: boolean;
 }
 
-const concerns = (change: Change, on: readonly ThingType[], clusterId: string | undefined): boolean =>
-  change === 'anything'
-    ? on.length > 0
-    : on.includes(change.type) && (change.type !== 'vote' || change.id === (clusterId ?? change.id));
+type Read<Value> = (options: { signal: AbortSignal }) => Promise<Value>;
 
-/** Reads something from the service and keeps it up to date. When `keys` change, the old value stays until the new one arrives. */
-export const useLive = <Value>(
-  read: (options: { signal: AbortSignal }) => Promise<Value>,
+const concerns = (change: Change, clusterId: string | undefined): boolean =>
+  change === 'anything' || change.type !== 'vote' || change.id === (clusterId ?? change.id);
+
+const hasStatus = (error: unknown, status: number): boolean => error instanceof UmpireError && error.status === status;
+
+/** When `keys` change, the old value stays until the new one arrives. */
+const useReading = <Value>(
+  read: Read<Value>,
   keys: readonly unknown[],
-  { on = [], clusterId, everyMs = on.length > 0 ? EVERY_MS : Infinity, whenStale }: Following<Value> = {},
+  isFollowed: boolean,
+  { clusterId, isUnlogged = false, whenStale }: Following<Value> = {},
 ): Live<Value> => {
   const [answer, setAnswer] = useState<{ value?: Value; error?: unknown }>({});
   const [, redraw] = useState(false);
@@ -45,6 +47,7 @@ export const useLive = <Value>(
     let pauseMs = SHORTEST_PAUSE_MS;
     let hasFailed = false;
     let isUrgent = false;
+    let follows = isFollowed;
     /** From the last reading to the first change after it. */
     let quietMs = Infinity;
     let asking: AbortController | null = null;
@@ -65,29 +68,33 @@ export const useLive = <Value>(
         if (asking !== own) return;
         hasFailed = error instanceof Unreachable;
         if (hasFailed) noteSilence();
-        setAnswer(({ value }) => ({ value, error }));
+        // Each such refusal would be written to the audit log.
+        if (hasStatus(error, 403)) follows = false;
+        setAnswer(({ value }) => ({ value: hasStatus(error, 404) ? undefined : value, error }));
       }
-      pauseMs = nextPause(pauseMs, wasQuietMs, msSince(askedAt));
+      pauseMs = nextPause(pauseMs, wasQuietMs, msSince(askedAt), areRequestsScarce());
       asking = null;
     };
 
     const askIfDue = (): void => {
       const waitedMs = msSince(askedAt);
-      if (asking && waitedMs > TRUSTED_MS && on.length > 0) {
+      if (asking && waitedMs > TRUSTED_MS && isFollowed) {
         asking.abort();
         asking = null;
         noteSilence();
       }
-      const dueInMs = Math.min(everyMs, quietMs < Infinity ? pauseMs : Infinity, hasFailed ? RETRY_MS : Infinity);
+      const everyMs = isUnlogged && !document.hidden ? Math.max(UNLOGGED_EVERY_MS, pauseMs) : EVERY_MS;
+      const followInMs = quietMs < Infinity ? pauseMs : everyMs;
+      const dueInMs = Math.min(follows ? followInMs : Infinity, hasFailed ? RETRY_MS : Infinity);
       if (!asking && (isUrgent || waitedMs >= dueInMs)) void ask();
-      if (on.length > 0) redraw(isOld());
+      if (isFollowed) redraw(isOld());
     };
 
     const stops = [
       onPulse(askIfDue),
       onChange((change) => {
         if (change === 'own') isUrgent = true;
-        else if (concerns(change, on, clusterId)) quietMs = Math.min(quietMs, msSince(askedAt));
+        else if (concerns(change, clusterId)) quietMs = Math.min(quietMs, msSince(askedAt));
         askIfDue();
       }),
     ];
@@ -96,9 +103,17 @@ export const useLive = <Value>(
       asking = null;
       for (const stop of stops) stop();
     };
-  }, [JSON.stringify(keys), everyMs]);
+  }, [JSON.stringify(keys), isUnlogged]);
 
-  const isStale = on.length > 0 && (isOld() || answer.error !== undefined || silentSince.value !== null);
+  const isStale = isFollowed && (isOld() || answer.error !== undefined || silentSince.value !== null);
   const value = isStale && whenStale && answer.value !== undefined ? whenStale(answer.value) : answer.value;
   return { value, error: answer.error, isStale };
 };
+
+/** Reads something from the service, and again whenever anything changes. The reading itself must change nothing. */
+export const useLive = <Value>(read: Read<Value>, keys: readonly unknown[], how?: Following<Value>): Live<Value> =>
+  useReading(read, keys, true, how);
+
+/** For what logs in to hosts, answers a search or fills a form. Only new `keys` or an action of the user repeat it. */
+export const useOnce = <Value>(read: Read<Value>, keys: readonly unknown[]): Live<Value> =>
+  useReading(read, keys, false);

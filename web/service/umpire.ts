@@ -10,6 +10,10 @@ export const silentSince = signal<number | null>(null);
 export const timesTurnedAway = signal(0);
 
 let heardAt = serviceNow();
+let refillSeconds = 0;
+
+/** All pages with this token share its limit of requests. An empty one takes a minute to refill, so half of it is used. */
+export const areRequestsScarce = (): boolean => refillSeconds > 30;
 
 export const noteSilence = (): void => {
   silentSince.value ??= heardAt;
@@ -20,6 +24,7 @@ const watchedFetch: typeof fetch = async (url, request) => {
   // A proxy can answer in place of a service that is down.
   if (response.status >= 502) return response;
   noteServiceTime(response.headers.get('Date'));
+  refillSeconds = Number(response.headers.get('RateLimit')?.split(';t=')[1] ?? refillSeconds);
   heardAt = serviceNow();
   silentSince.value = null;
   if (response.status === 401) timesTurnedAway.value += 1;

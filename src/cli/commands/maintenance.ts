@@ -49,11 +49,6 @@ interface Flags {
   readonly allowRenewals?: boolean;
 }
 
-const promiseOf = ({ stopsCluster }: MaintenanceWindow): string =>
-  stopsCluster
-    ? 'Even a lost quorum alerts nobody in that time, unless it lasts beyond the end.'
-    : 'A vote that fails in that time alerts nobody, unless it is still missing at the end. A lost quorum or a guest that stays down does: to announce those, add --whole-cluster.';
-
 const announce = async (session: Session, name: string, time: string, words: string[], flags: Flags) => {
   const ms = milliseconds(time);
   const now = await serviceNow(session);
@@ -70,8 +65,11 @@ const announce = async (session: Session, name: string, time: string, words: str
   });
   const lines = [
     `Maintenance of ${subjectText(hit)} ${periodOf(window)}.`,
-    promiseOf(window),
-    ...earlier.map((other) => `Also announced: ${periodOf(other)}, ${oneLine(other.reason)}`),
+    window.effect,
+    ...(window.stopsCluster ? [] : ['If all nodes will stop, add --whole-cluster.']),
+    ...earlier
+      .filter(({ id }) => id !== window.id)
+      .map((other) => `Also announced: ${periodOf(other)}, ${oneLine(other.reason)}`),
     ...warning,
     ...precautionFor(hit),
   ];

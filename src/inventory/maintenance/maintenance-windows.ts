@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
-import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
+import { invalid, notFound } from '../../kernel/refusal.ts';
 import { iso, parseInstant, type Clock, type Instant, type Period } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
@@ -71,16 +71,16 @@ export class MaintenanceWindows {
   }
 
   /**
-   * Ends a window now. One that has begun stays on record with its new end; one that has not is deleted.
-   * @throws a problem: 409 for a window that is over, because what it excused stays excused; 404, 412 and 428 as for every DELETE
+   * Ends a window now. One that has begun stays on record with its new end; one that has not is deleted. One that is over stays as it is.
+   * @throws a problem: 404, 412 and 428 as for every DELETE
    */
   async end(caller: Caller, windowId: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       const window = await this.windows.find(tx, caller.scope, windowId);
       if (!window) throw notFound('maintenance window');
-      requireMatch(ifMatch, window.version);
       const now = this.clock.now();
-      if (window.to <= now) throw conflict('window_over');
+      if (window.to <= now) return;
+      requireMatch(ifMatch, window.version);
       const hasBegun = window.from < now || window.haRequest !== null;
       if (window.haRequest)
         requireWritten(await this.haWindows.change(tx, window, { to: now, haRequest: 'dismissed' }));

@@ -41,7 +41,7 @@ export class MaintenanceController {
   @Operation(
     'maintenanceWindows.create',
     'Plan a maintenance window',
-    'Outages in it do not count against availability, and most alerts stay quiet. A lost quorum is excused only with `stopsCluster`.',
+    'Outages in it do not count against availability, and most alerts stay quiet. A lost quorum is excused only with `stopsCluster`. The same work for as long, from up to 5 minutes ago, counts as the same period.',
   )
   @Requires('operate')
   @Answers(201, 'The maintenance window. It excuses only outages that begin from now on.', windowSchema)
@@ -87,7 +87,7 @@ export class MaintenanceController {
     'The part that has already passed stays in the history.',
   )
   @Requires('operate')
-  @Answers(204, 'The maintenance window has ended, or was deleted if it had not begun.')
+  @Answers(204, 'The maintenance window has ended, now or earlier, or was deleted if it had not begun.')
   async end(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

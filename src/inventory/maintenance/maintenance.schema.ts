@@ -6,7 +6,7 @@ import type { MaintenanceWindowRow } from './maintenance-window.entity.ts';
 import { reasonFor, WITHHELD } from '../../kernel/own-words.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { by } from '../../platform/http/filters.ts';
-import { WINDOW_STATES } from './rules/window.ts';
+import { EFFECTS, WINDOW_STATES } from './rules/window.ts';
 
 export const subjects = { customerId: uuid.optional(), clusterId: uuid.optional(), arbiterId: uuid.optional() };
 
@@ -53,6 +53,7 @@ export const windowSchema = resource('MaintenanceWindow', {
   reason: shownReason,
   stopsCluster: z.boolean().describe(STOPS),
   allowsRenewals: z.boolean().describe(RENEWALS),
+  effect: z.string().describe('For people: what raises no alert in it, and what still does.'),
   haNode: z
     .string()
     .nullable()
@@ -65,6 +66,7 @@ export const windowPageSchema = pageOf(windowSchema);
 
 export const presentWindow = (scope: Scope, { haRequest: _, ...window }: MaintenanceWindowRow) => ({
   ...withIsoTimes(window, 'from', 'to', 'createdAt'),
+  effect: window.stopsCluster ? EFFECTS.ofWhole : EFFECTS.ofPart,
   // Umpire itself has written the reason of a window for a node.
   reason: window.haNode === null ? reasonFor(scope, window) : window.reason,
 });

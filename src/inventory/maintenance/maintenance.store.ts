@@ -2,10 +2,10 @@ import { Injectable } from '@nestjs/common';
 import { plus, instant, type Instant, type Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { mapPage, type Filter, type Page, type PageRequest } from '../../platform/database/page.ts';
-import { entityRows, insertRows, rowsWhere } from '../../platform/database/rows.ts';
+import { entityRows, insertRows } from '../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import { MaintenanceWindowRow } from './maintenance-window.entity.ts';
-import { isSameSubject, stateOfWindow } from './rules/window.ts';
+import { isSameSubject, repeats, stateOfWindow } from './rules/window.ts';
 import { listPage, pageMatching, type List } from '../../platform/database/list.ts';
 import type { ListFilter } from '../../kernel/list-filter.ts';
 
@@ -21,6 +21,8 @@ export type WindowSubject =
 /** A cluster's windows are its own, those of its customer as a whole, and those of its arbiter. With `=`, SQLite takes eight times as long. */
 const OVER = `WHERE (cluster_id IN (?) OR (customer_id IN (?) AND cluster_id IS NULL) OR arbiter_id IN (?))
   AND +from_at < ? AND to_at > ? ORDER BY id`;
+
+const WORK = ['reason', 'stopsCluster', 'allowsRenewals'] as const;
 
 @Injectable()
 export class MaintenanceStore {
@@ -59,11 +61,20 @@ export class MaintenanceStore {
     return entityRows(session, MaintenanceWindowRow, 'WHERE +from_at <= ? AND to_at > ?', [at, at]);
   }
 
-  /** The windows that people have planned for the same subject and period, oldest first. */
+  /** The windows that people have planned for the same subject and period, or for the same work a moment ago; oldest first. */
   async twinsOf(session: Session, window: MaintenanceWindowRow): Promise<MaintenanceWindowRow[]> {
-    const { from, to } = window;
-    const sameTimes = await rowsWhere(session, MaintenanceWindowRow, { from, to }, 'ORDER BY id');
-    return sameTimes.filter((other) => other.haNode === null && isSameSubject(window, other));
+    const { from, to, customerId, clusterId, arbiterId } = window;
+    const overlapping = await entityRows(session, MaintenanceWindowRow, OVER, [
+      clusterId,
+      customerId,
+      arbiterId,
+      to,
+      from,
+    ]);
+    const isSameWork = (other: MaintenanceWindowRow): boolean => WORK.every((field) => other[field] === window[field]);
+    return overlapping
+      .filter((other) => other.haNode === null && isSameSubject(window, other))
+      .filter((other) => (other.from === from && other.to === to) || (isSameWork(other) && repeats(window, other)));
   }
 
   async insert(tx: Transaction, window: MaintenanceWindowRow): Promise<void> {

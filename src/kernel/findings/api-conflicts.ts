@@ -182,10 +182,6 @@ export const API_CONFLICTS = {
       },
     },
   ),
-  window_over: {
-    refusal: () => 'This maintenance window is over. Past windows cannot be changed.',
-    remedy: 'A maintenance window that is over cannot be changed. Announce a new one with `umpire maintenance`.',
-  },
   node_ids_unknown: {
     refusal: () =>
       'The node ids of this cluster are unknown until it is onboarded. A dry run of the onboarding shows the same figures.',

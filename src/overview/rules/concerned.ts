@@ -40,4 +40,7 @@ export const concernedBy = (kind: string, data: Readonly<Record<string, unknown>
   return type === undefined ? null : { type, id: typeof id === 'string' ? id : '' };
 };
 
+/** A refused request changes nothing, and a reader who repeated it after each change would never stop. */
+export const isChange = (kind: string): boolean => !kind.startsWith('request.');
+
 export const isDeletion = (kind: string): boolean => /^(cluster|customer|arbiter)\.deleted$/.test(kind);

@@ -55,6 +55,26 @@ onEachDatabase('the stream of events', (start) => {
     });
   });
 
+  it('tells of changes without a type on request, but not of another customer’s, nor of a refusal', async () => {
+    app.clock.advance(10_000);
+    const [own, other] = [app.id('Bäckerei Hansen'), await app.customer('Other')];
+    const { token, agent } = await app.tokenFor({ scopes: ['read'], customerId: own });
+    const client = new Umpire({ url: app.url, token });
+    const [asking, plain] = [client.events.follow({ detail: 'id', others: 'resync' }), client.events.follow({})];
+    streams.push(asking, plain);
+    await Promise.all([asking.next(), plain.next()]);
+    const change = (notes: string) => app.admin.patch(`/v1/customers/${own}`).set('If-Match', '*').send({ notes });
+    await app.tokenFor({ scopes: ['read'], customerId: other });
+    await agent.get('/v1/tokens').expect(403);
+    await change('one').expect(200);
+    expect((await asking.next()).value).toMatchObject({ event: 'changed', data: { type: 'customer', id: own } });
+    expect((await plain.next()).value).toMatchObject({ event: 'customer' });
+    await app.tokenFor({ scopes: ['read'], customerId: own });
+    expect((await asking.next()).value).toEqual({ id: expect.any(String), event: 'resync', data: {} });
+    await change('two').expect(200);
+    expect((await plain.next()).value).toMatchObject({ event: 'customer' });
+  });
+
   it('follows a reboot lock, which the status of the fleet has while it is held', async () => {
     const held = async (agent = app.admin) => (await agent.get('/v1/fleet/status').expect(200)).body.rebootLocks;
     const { next } = await begun('reboot-lock');

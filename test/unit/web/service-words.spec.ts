@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ALERT_RULES } from '../../../src/alerts/rules/rule.ts';
 import { STEPS } from '../../../src/changes/catalogue.ts';
 import { FORMER_STEPS } from '../../../src/changes/engine/step.ts';
+import { EFFECTS } from '../../../src/inventory/maintenance/rules/window.ts';
 import { LINES } from '../../../src/kernel/findings/lines.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { PROBLEMS } from '../../../src/guests/guests.schema.ts';
@@ -16,7 +17,7 @@ const texts = new Set([
   ...STEPS.flatMap(({ title, undoTitle }) => (undoTitle ? [title, undoTitle] : [title])),
   ...FORMER_STEPS.values().flatMap(({ title, undo }) => (undo ? [title, undo] : [title])),
   ...ALERT_RULES.map(({ why }) => why),
-  ...Object.values({ ...WARNINGS, ...PROBLEMS }),
+  ...Object.values({ ...WARNINGS, ...PROBLEMS, ...EFFECTS }),
 ]);
 const codes = new Set([
   ...VOTE_FINDING_CODES,

@@ -14,7 +14,7 @@ const History = ({ id }: { id: string }) => (
     <List
       read={(page) => umpire.arbiters.proofs(id, page)}
       step={10}
-      on={['job']}
+      isUnlogged
       empty="–"
       columns={[
         [t('State'), ({ outcome }) => <State is={OUTCOMES[outcome]} />],
@@ -36,7 +36,7 @@ const History = ({ id }: { id: string }) => (
 );
 
 export const Tests = ({ id }: { id: string }) => {
-  const { value: tests } = useLive(() => umpire.arbiters.tests(id), []);
+  const { value: tests } = useLive(() => umpire.arbiters.tests(id), [], { isUnlogged: true });
   const proofs = tests?.instances.flatMap(({ proof }) => proof ?? []) ?? [];
   const year = tests?.proofs;
   const standby = tests?.standby;

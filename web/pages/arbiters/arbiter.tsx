@@ -6,7 +6,7 @@ import { FoldedFindings, sentencesOf } from '../../parts/diagnosis.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { ClusterLink, CustomerLink, withCustomer } from '../../parts/links.tsx';
-import { announceReboot, OpenWindows, useOpenWindows } from '../../parts/maintenance.tsx';
+import { announceReboot, hasBegun, Windows, windowsAbout } from '../../parts/maintenance.tsx';
 import { Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List, Table } from '../../parts/table.tsx';
@@ -24,11 +24,7 @@ import { useInstanceStates } from './arbiter-state.ts';
 import { Tests } from './arbiter-tests.tsx';
 
 const Restart = ({ id, isAnnounced }: { id: string; isAnnounced: boolean }) => {
-  const {
-    value: impact,
-    error,
-    isStale,
-  } = useLive((options) => umpire.arbiters.restartImpact(id, options), [], { on: ['vote', 'arbiter'] });
+  const { value: impact, error, isStale } = useLive((options) => umpire.arbiters.restartImpact(id, options), []);
   if (!impact) return <Waiting error={error} />;
   const obstacles = impact.instances.flatMap(({ wouldLose, notKnown, lost }) => [...wouldLose, ...notKnown, ...lost]);
   const n = impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0);
@@ -79,7 +75,7 @@ const Clients = ({ id }: { id: string }) => (
       read={(page) => umpire.arbiters.clients(id, page)}
       empty={t('No node is connected.')}
       step={10}
-      on={['vote']}
+      isUnlogged
       columns={[
         [
           t('Cluster'),
@@ -93,15 +89,15 @@ const Clients = ({ id }: { id: string }) => (
 );
 
 export const ArbiterPage = ({ id }: { id: string }) => {
-  const { value: arbiter, error } = useLive((options) => umpire.arbiters.get(id, options), [], { on: ['arbiter'] });
+  const { value: arbiter, error } = useLive((options) => umpire.arbiters.get(id, options), []);
   const stateOf = useInstanceStates();
   const outdated = useFleet().value?.arbiters?.outdated.find(({ arbiterId }) => arbiterId === id);
   const { value: diagnosis = null } = useLive<Diagnosis | null>(
     async (options) => (await umpire.arbiters.diagnosis(id, options)).diagnosis,
     [],
-    { on: ['arbiter', 'vote', 'incident'], whenStale: () => null },
+    { whenStale: () => null },
   );
-  const windows = useOpenWindows(async () => (await umpire.maintenanceWindows.list({ arbiterId: id })).items, id);
+  const windows = useLive(() => windowsAbout({ arbiterId: id }), []).value ?? [];
   const incident = useIncidentOf(diagnosis);
   if (!arbiter) return <Waiting error={error} />;
   const { state, findings } = stateOf(arbiter.instances);
@@ -123,7 +119,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
           {t('Plan a job…')}
         </Action>
       </Heading>
-      <OpenWindows of={windows} subjectId={id} />
+      <Windows of={windows} subjectId={id} />
       <div class="grid">
         <div>
           <DoNow
@@ -133,7 +129,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
           />
           <FoldedFindings of={findings} />
           <Findings of={[outdated?.finding ?? null]} />
-          <Restart id={id} isAnnounced={windows.length > 0} />
+          <Restart id={id} isAnnounced={windows.some(hasBegun)} />
           <Section title={t('qnetd')}>
             <Table
               items={arbiter.instances}

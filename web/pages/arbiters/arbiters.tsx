@@ -20,7 +20,6 @@ export const ArbitersPage = () => {
         <List
           read={umpire.arbiters.list}
           empty={t('Add an arbiter before you onboard the first cluster.')}
-          on={['arbiter']}
           columns={[
             [t('State'), ({ instances }) => <State is={stateOf(instances).state} />],
             [t('Name'), ({ id, name }) => <a href={`/arbiters/${id}`}>{name}</a>],

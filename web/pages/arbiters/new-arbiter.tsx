@@ -3,7 +3,7 @@ import { go } from '../../frame/address.ts';
 import { Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { useLive } from '../../service/live.ts';
+import { useOnce } from '../../service/live.ts';
 import { isMsp, may } from '../../service/session.ts';
 import { umpire, type Arbiter } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
@@ -21,7 +21,7 @@ type ArbiterValues = Pick<Arbiter, 'address' | 'sshPort' | 'isolation'> & {
 const ISOLATIONS = { 'per-customer': t('one for each customer'), shared: t('one for all customers') };
 
 export const NewArbiterForm = ({ title, onAdded }: { title: string; onAdded: (arbiter: Arbiter) => void }) => {
-  const { value: credential, error } = useLive(arbiterCredential, []);
+  const { value: credential, error } = useOnce(arbiterCredential, []);
   const [text, setText] = useState('');
   const [refused, setRefused] = useState<ComparedHost | null>(null);
   if (!may('admin') || !isMsp()) return <Heading title={t('An administrator has to add an arbiter first')} />;

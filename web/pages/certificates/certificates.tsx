@@ -134,6 +134,7 @@ export const CertificatesPage = () => {
   const { value: stuck, error } = useLive(
     () => umpire.renewals.list({ clusterId, failing: 'true', limit: MOST_STUCK }),
     [clusterId],
+    { isUnlogged: true },
   );
   const cluster = useLive(async () => (clusterId ? umpire.clusters.get(clusterId) : undefined), [clusterId]).value;
   if (!stuck) return <Waiting error={error} />;

@@ -9,7 +9,7 @@ import { FoldedFindings, sentencesOf } from '../../parts/diagnosis.tsx';
 import { Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { ArbiterLink } from '../../parts/links.tsx';
-import { OpenWindows, useOpenWindows, windowsOf } from '../../parts/maintenance.tsx';
+import { hasBegun, useIsAnnounced, Windows, windowsOf } from '../../parts/maintenance.tsx';
 import { Facts, Section } from '../../parts/section.tsx';
 import { Losses } from '../../parts/tally.tsx';
 import { useOpenIncidents } from '../../service/fleet.tsx';
@@ -103,14 +103,14 @@ const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
 };
 
 export const ClusterPage = ({ id }: { id: string }) => {
-  const { value: cluster, error } = useLive((options) => umpire.clusters.get(id, options), [], { on: ['cluster'] });
+  const { value: cluster, error } = useLive((options) => umpire.clusters.get(id, options), []);
   const { value: vote } = useLive((options) => umpire.votes.get(id, options), [], {
-    on: ['vote', 'cluster'],
     clusterId: id,
     whenStale: staleVote,
   });
   const condition = useCondition(id, vote);
-  const windows = useOpenWindows(async () => (cluster ? windowsOf(cluster) : []), cluster?.arbiterId);
+  const windows = useLive(async () => (cluster ? windowsOf(cluster) : []), [cluster?.arbiterId]).value ?? [];
+  const isAnnounced = useIsAnnounced(cluster, vote);
   const lock = useHeldLock(id);
   if (!cluster || !vote || !condition) return <Waiting error={error} />;
   const isOnboarded = cluster.state === 'onboarded';
@@ -128,12 +128,12 @@ export const ClusterPage = ({ id }: { id: string }) => {
             {t('Plan the onboarding')}
           </Action>
         )}
-        {isOnboarded && windows.length === 0 && !lock.value && <AnnounceReboot cluster={cluster} vote={vote} />}
+        {isOnboarded && !windows.some(hasBegun) && !lock.value && <AnnounceReboot cluster={cluster} vote={vote} />}
         <Action needs="operate" run={() => chooseClusterChange(cluster, vote)}>
           {t('Plan a job…')}
         </Action>
       </Heading>
-      <OpenWindows of={windows.filter(({ lockId }) => lockId === null)} subjectId={id} />
+      <Windows of={windows.filter(({ lockId }) => lockId === null)} subjectId={id} />
       <HeldLock of={lock} />
       {cluster.restricted && <AccessWindows customerId={cluster.customerId} />}
       <div class="grid">
@@ -151,7 +151,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
         <div>
           <DoNow
             isAbout={({ clusterId }) => clusterId === id}
-            diagnosis={isOnboarded ? condition.diagnosis : null}
+            diagnosis={isOnboarded && !(isAnnounced && condition === vote) ? condition.diagnosis : null}
             tone={vote.state === 'lost' ? 'lost' : 'risk'}
           />
           <ClusterFacts cluster={cluster} vote={vote} />

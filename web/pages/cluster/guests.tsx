@@ -70,7 +70,7 @@ const rankOf = ({ isNeeded, isProtected }: GuestPrediction): number => (isNeeded
 /** For Proxmox VE: what the loss of a node would do to each guest. */
 export const GuestsSection = ({ cluster }: { cluster: Cluster }) => {
   const { value, error } = useLive((options) => umpire.guests.get(cluster, {}, options), [], {
-    on: ['vote', 'cluster'],
+    isUnlogged: true,
     clusterId: cluster.id,
     whenStale: staleGuests,
   });

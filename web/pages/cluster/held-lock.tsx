@@ -1,6 +1,6 @@
 import { loadRarePages } from '../../frame/load-rare-pages.ts';
 import { Waiting } from '../../parts/findings.tsx';
-import { useLive, type Live } from '../../service/live.ts';
+import { useLive, useOnce, type Live } from '../../service/live.ts';
 import { serviceNow } from '../../service/time.ts';
 import { umpire, type RebootLock } from '../../service/umpire.ts';
 import { iso } from '../../words/format.ts';
@@ -12,12 +12,11 @@ export const useHeldLock = (clusterId: string): Live<RebootLock | undefined> =>
       return items.find(({ endedAt }) => endedAt === null);
     },
     [clusterId],
-    { on: ['reboot-lock', 'job'] },
   );
 
 /** A lock is rare, so its section is loaded with the rare pages. */
 const LoadedSection = (props: { lock: RebootLock; isStale: boolean }) => {
-  const { value: rare, error } = useLive(loadRarePages, []);
+  const { value: rare, error } = useOnce(loadRarePages, []);
   return rare ? <rare.LockSection {...props} /> : <Waiting error={error} />;
 };
 

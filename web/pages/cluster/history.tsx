@@ -110,7 +110,6 @@ export const History = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => 
   const { value: past, error } = useLive(
     () => readPast(cluster, asked),
     [asked, vote.state, vote.findings.map(({ code }) => code), incidents.map(({ version }) => version)],
-    { everyMs: 60_000 },
   );
   if (!past) return <Waiting error={error} />;
   const { period, from, to, rows, events, windows, availability } = past;

@@ -9,7 +9,7 @@ export const Tunnels = ({ cluster: { id, customerId, nodes } }: { cluster: Clust
   const { value, isStale } = useLive(
     (options) => firstOf(Infinity, (page) => umpire.tunnels.list({ customerId, ...page }, options)),
     [customerId],
-    { on: ['vote'], clusterId: id },
+    { isUnlogged: true, clusterId: id },
   );
   const tunnels = nodes.flatMap(({ name, address, via }) => {
     const tunnel = value?.items.find((one) => one.id === via);

@@ -80,7 +80,6 @@ export const useAnswer = (cluster: Cluster, question: Question | null): { answer
     async (options) => question && { key, answer: await umpire.votes.whatIf(cluster, question, options) },
     [key],
     {
-      on: question ? ['vote', 'cluster'] : [],
       clusterId: cluster.id,
       whenStale: (old) => old && { ...old, answer: staleWhatIf(old.answer) },
     },

@@ -104,7 +104,7 @@ const Service = ({
 /** What somebody on call wants to know before going to bed. @param children the clusters */
 export const WithBriefing = ({ children }: { children: ComponentChildren }) => {
   const { value: summary, isStale } = useFleet();
-  const { value, error } = useLive((options) => umpire.fleet.briefing(options), [], { everyMs: 30_000 });
+  const { value, error } = useLive((options) => umpire.fleet.briefing(options), []);
   const briefing = !isStale && error === undefined && value;
   return (
     <div class="grid">

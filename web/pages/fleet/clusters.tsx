@@ -74,7 +74,6 @@ export const FewClusters = ({ most }: { most: number }) => (
     <List
       read={(page) => umpire.clusters.list({ state: 'onboarded', sort: 'customer', ...page })}
       step={most}
-      on={['vote', 'cluster', 'incident']}
       whenStale={staleCluster}
       columns={mainColumns()}
     />
@@ -155,7 +154,6 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
         read={(page) => umpire.clusters.list({ ...filter, ...page })}
         keys={[filter]}
         step={step}
-        on={['vote', 'cluster', 'incident']}
         whenStale={staleCluster}
         columns={[may('operate') && tick, ...columns(only)]}
         empty={

@@ -79,7 +79,6 @@ const Legend = () => (
 /** A mark for each cluster, in the block of its arbiter. A site that lost its line is a clump, and a dead arbiter a whole block. */
 export const FleetField = () => {
   const { value } = useLive((options) => umpire.fleet.field(options), [], {
-    on: ['vote', 'cluster', 'incident'],
     whenStale: staleField,
   });
   if (!value?.arbiters.length) return null;

@@ -24,7 +24,7 @@ export const DownGuests = ({ of: { guestsDown } }: { of: FleetSummary }) =>
 
 /** The clusters whose vote looks fine, although a guest would stay down. */
 export const ExposedGuests = () => {
-  const { value } = useLive((options) => umpire.fleet.guests({ limit: 100 }, options), [], { everyMs: 60_000 });
+  const { value } = useLive((options) => umpire.fleet.guests({ limit: 100 }, options), []);
   const exposed = value?.items.filter(({ verdict, keepsQuorum }) => verdict === 'exposed' && keepsQuorum) ?? [];
   if (exposed.length === 0) return null;
   return (

@@ -1,5 +1,5 @@
 import { linkHere } from '../../frame/address.ts';
-import { useLive } from '../../service/live.ts';
+import { useOnce } from '../../service/live.ts';
 import { umpire } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 
@@ -20,7 +20,7 @@ const similarTo = async (q: string): Promise<string | undefined> => {
 };
 
 export const NoMatch = ({ q }: { q: string }) => {
-  const { value: name } = useLive(() => similarTo(q.trim()), [q]);
+  const { value: name } = useOnce(() => similarTo(q.trim()), [q]);
   return (
     <>
       {t('Nothing matches “{q}”.', { q })}{' '}

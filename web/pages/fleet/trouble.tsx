@@ -41,7 +41,6 @@ export const Trouble = ({ except: incidentKeys }: { except: readonly string[] })
   const { value, isStale } = useLive(
     (options) => umpire.clusters.list({ ...NOT_OK, limit: MOST_CLUSTERS }, options),
     [],
-    { on: ['vote', 'cluster'] },
   );
   if (isStale || !value) return null;
   const linesOf = (isAnnounced: boolean) => {

@@ -32,7 +32,6 @@ export const FoldedAlerts = ({ incidentId }: { incidentId: string }) => {
         <List
           read={(page) => umpire.alerts.list({ incidentId, ...page })}
           step={20}
-          on={['alert']}
           columns={[
             [t('Where'), (alert) => <SubjectLink of={alert} />],
             [t('Alert'), (alert) => <AlertDetails of={alert} />],
@@ -46,7 +45,7 @@ export const FoldedAlerts = ({ incidentId }: { incidentId: string }) => {
 
 /** The link of an alert leads to its incident. Alerts from before there were incidents have none. */
 export const AlertPage = ({ id }: { id: string }) => {
-  const { value: alert, error } = useLive((options) => umpire.alerts.get(id, options), [], { on: ['alert'] });
+  const { value: alert, error } = useLive((options) => umpire.alerts.get(id, options), []);
   const incidentId = alert?.incidentId;
   useEffect(() => {
     if (incidentId) go(`/incidents/${incidentId}`, 'replaceState');

@@ -64,11 +64,7 @@ const IncidentFacts = ({ of: incident }: { of: Incident }) => {
 };
 
 export const IncidentPage = ({ id }: { id: string }) => {
-  const {
-    value: incident,
-    error,
-    isStale,
-  } = useLive((options) => umpire.incidents.get(id, options), [], { on: ['incident'] });
+  const { value: incident, error, isStale } = useLive((options) => umpire.incidents.get(id, options), []);
   if (!incident) return <Waiting error={error} />;
   const { what } = sentencesOf(incident.diagnosis);
   return (

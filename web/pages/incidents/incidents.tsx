@@ -9,12 +9,7 @@ export const IncidentsPage = () => (
   <>
     <Heading title={t('Incidents')} lead={t('One row for each cause, newest first.')} />
     <div class="sheet section">
-      <List
-        read={umpire.incidents.list}
-        on={['incident']}
-        empty={t('There has been no incident.')}
-        columns={incidentColumns()}
-      />
+      <List read={umpire.incidents.list} empty={t('There has been no incident.')} columns={incidentColumns()} />
     </div>
     <Terminal args={['history']} />
   </>

@@ -60,7 +60,6 @@ const Entry = ({ of: entry, namesCluster }: { of: TimelineEntry; namesCluster: b
 export const Timeline = ({ of: incident }: { of: Incident }) => {
   const { id, version, clusterId, notified } = incident;
   const { value, error } = useLive((options) => umpire.incidents.timeline(id, options), [id, version], {
-    on: ['incident', 'vote', 'job'],
     clusterId: clusterId ?? undefined,
   });
   if (!value) return <Waiting error={error} />;

@@ -88,7 +88,6 @@ export const Campaigns = () => (
     <List
       read={umpire.campaigns.list}
       empty={t('A campaign runs one job on many clusters, a few at a time.')}
-      on={['job']}
       step={10}
       columns={[
         [t('State'), ({ state }) => <State is={state} />],
@@ -101,7 +100,7 @@ export const Campaigns = () => (
 );
 
 export const CampaignPage = ({ id }: { id: string }) => {
-  const { value: campaign, error } = useLive((options) => umpire.campaigns.get(id, options), [], { on: ['job'] });
+  const { value: campaign, error } = useLive((options) => umpire.campaigns.get(id, options), []);
   if (!campaign) return <Waiting error={error} />;
   const { state, kind, reason, progress, stoppedBecause, waitsFor, rollover } = campaign;
   const n = Object.values(progress.members).reduce((sum, count) => sum + count, 0);
@@ -135,7 +134,6 @@ export const CampaignPage = ({ id }: { id: string }) => {
         <List
           read={(page) => umpire.campaigns.members(id, page)}
           keys={[state, progress.members]}
-          on={['job']}
           columns={[
             [t('Where'), (member) => <SubjectLink of={member} />],
             [

@@ -14,7 +14,6 @@ export const JobList = ({ only, step }: { only: JobFilter; step?: number }) => (
     read={(page) => umpire.jobs.list({ ...only, ...page, scheduledTests: 'hide' })}
     keys={[only]}
     step={step}
-    on={['job']}
     empty={only.state ? t('No job is in this state.') : t('Umpire has changed nothing here yet.')}
     columns={[
       !only.clusterId && [t('Where'), (job) => <SubjectLink of={job} />],

@@ -77,8 +77,7 @@ const JobActions = ({ job }: { job: Job }) => (
 export const JobView = ({ id, children }: { id: string; children?: (job: Job) => ComponentChildren }) => {
   const [isRunning, setRunning] = useState(true);
   const { value: job, error } = useLive((options) => umpire.jobs.get(id, options), [id], {
-    on: ['job'],
-    everyMs: isRunning ? 1_000 : undefined,
+    isUnlogged: isRunning,
   });
   const nodes =
     useLive(async () => (job?.clusterId ? (await umpire.clusters.get(job.clusterId)).nodes : []), [job?.clusterId])

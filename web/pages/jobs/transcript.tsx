@@ -32,7 +32,7 @@ const Line = ({
 export const Transcript = ({ job, nodes, isRunning }: { job: Job; nodes: Cluster['nodes']; isRunning: boolean }) => {
   const [isWhole, setWhole] = useState(false);
   const { value: page } = useLive(() => firstOf(Infinity, (asked) => umpire.jobs.transcript(job, asked)), [job.state], {
-    everyMs: isRunning ? 2_000 : undefined,
+    isUnlogged: isRunning,
   });
   const commands = page?.items.toSorted((a, b) => a.startedAt.localeCompare(b.startedAt)) ?? [];
   const more = (

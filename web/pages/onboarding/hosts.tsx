@@ -6,7 +6,7 @@ import { Blocked, Findings, Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { readAgain } from '../../service/changes.ts';
-import { useLive } from '../../service/live.ts';
+import { useOnce } from '../../service/live.ts';
 import { umpire, type Onboarding } from '../../service/umpire.ts';
 import { hostLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
@@ -96,7 +96,7 @@ export const HostsStep = ({ id, way }: { id: string; way: ComponentChildren }) =
   const [text, setText] = usePasted(`keys ${id}`);
   const pasted = printedKeysIn(text);
   const fingerprints = pasted.map(({ fingerprint }) => fingerprint);
-  const { value: onboarding, error } = useLive(() => discover(id, pasted).then(leaveIfRegistered), [id, fingerprints]);
+  const { value: onboarding, error } = useOnce(() => discover(id, pasted).then(leaveIfRegistered), [id, fingerprints]);
   if (!onboarding?.login || onboarding.clusterId !== null) return <Waiting error={error} />;
   const { name, stage, login, namedNodes, findings } = onboarding;
   const hosts = hostsIn(onboarding, pasted);

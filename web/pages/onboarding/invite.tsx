@@ -8,7 +8,7 @@ import { Heading } from '../../parts/heading.tsx';
 import { Age, Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { readAgain } from '../../service/changes.ts';
-import { useLive } from '../../service/live.ts';
+import { useLive, useOnce } from '../../service/live.ts';
 import { may, me } from '../../service/session.ts';
 import { umpire, type Onboarding } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
@@ -17,8 +17,6 @@ import { OpenInvitations } from './open-invitations.tsx';
 import { ReusableCommand } from './reusable-command.tsx';
 import { WaitingClusters } from './waiting-clusters.tsx';
 import { customerNameField, readArbiters } from './where.tsx';
-
-const EVERY_MS = 1_000;
 
 /** The service shows them only once, and they are secrets, so they are in neither the address nor the browser's storage. */
 const issued = signal<(Pick<Onboarding, 'id' | 'lines'> & { proxy?: string }) | null>(null);
@@ -51,7 +49,7 @@ const Unfinished = ({ customerId }: { customerId: string | undefined }) => {
 };
 
 const InviteStep = () => {
-  const { value: arbiters, error } = useLive(readArbiters, []);
+  const { value: arbiters, error } = useOnce(readArbiters, []);
   const customerId = me.value?.customerId ?? query()['customerId'];
   if (!arbiters) return <Waiting error={error} />;
   if (Object.keys(arbiters).length === 0)
@@ -144,7 +142,7 @@ const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: 
 
 /** For a line that was pasted on the wrong host. The service refuses to delete a tunnel that a cluster uses. */
 const Tunnels = ({ customerId }: { customerId: string }) => {
-  const { value } = useLive(() => umpire.tunnels.list({ customerId }), [customerId]);
+  const { value } = useLive(() => umpire.tunnels.list({ customerId }), [customerId], { isUnlogged: true });
   return (
     <Section title={t('The hosts of this customer that have a tunnel')}>
       {value?.items.map((tunnel) => (
@@ -160,7 +158,7 @@ const Tunnels = ({ customerId }: { customerId: string }) => {
 };
 
 const CallsStep = ({ id }: { id: string }) => {
-  const { value: onboarding, error } = useLive((options) => follow(id, options), [id], { everyMs: EVERY_MS });
+  const { value: onboarding, error } = useLive((options) => follow(id, options), [id], { isUnlogged: true });
   if (!onboarding) return <Waiting error={error} />;
   const { name, nodes, findings, customerName, restricted } = onboarding;
   return (

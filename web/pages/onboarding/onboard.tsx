@@ -6,7 +6,7 @@ import { Form } from '../../parts/form.tsx';
 import { GuestsHeadline } from '../../parts/guests.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Section } from '../../parts/section.tsx';
-import { useLive } from '../../service/live.ts';
+import { useOnce } from '../../service/live.ts';
 import { isMsp, may } from '../../service/session.ts';
 import { JobFailed, umpire, type Cluster, type Instance, type Job, type Onboarding } from '../../service/umpire.ts';
 import { dayAndTime } from '../../words/format.ts';
@@ -61,7 +61,7 @@ const plannerFor = (
 const StartQnetd = ({ cluster, instance }: { cluster: Cluster; instance: Instance }) => {
   const names = { customer: cluster.customerName, arbiter: cluster.arbiterName, port: String(instance.port) };
   const options = instance.customerId ? { customerId: instance.customerId } : {};
-  const { value: plan, error } = useLive(
+  const { value: plan, error } = useOnce(
     (call) => umpire.jobs.plan({ kind: 'prepare-arbiter', arbiterId: cluster.arbiterId, options }, call),
     [instance.id],
   );
@@ -87,7 +87,7 @@ const StartQnetd = ({ cluster, instance }: { cluster: Cluster; instance: Instanc
 };
 
 const useClusterAndInstance = (clusterId: string) =>
-  useLive(async () => {
+  useOnce(async () => {
     const cluster = await umpire.clusters.get(clusterId);
     const instances = isMsp() ? (await umpire.arbiters.get(cluster.arbiterId)).instances : [];
     return { cluster, instance: instances.find(({ id }) => id === cluster.instanceId) };
@@ -134,7 +134,7 @@ const PlanStep = ({ clusterId }: { clusterId: string }) => {
 
 const Finished = ({ job, clusterId }: { job: Job; clusterId: string }) => {
   const instance = useClusterAndInstance(clusterId).value?.instance;
-  const guests = useLive(() => umpire.guests.get(clusterId, { refresh: 'true' }), [clusterId]).value;
+  const guests = useOnce(() => umpire.guests.get(clusterId, { refresh: 'true' }), [clusterId]).value;
   const names = {
     name: job.clusterName,
     arbiter: job.arbiterName ?? t('the arbiter'),

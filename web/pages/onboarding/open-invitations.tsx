@@ -5,11 +5,9 @@ import { umpire } from '../../service/umpire.ts';
 import { tokenLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
-const EVERY_MS = 5_000;
-
 /** Also those for a node that joins a cluster, which belong to no onboarding. */
 export const OpenInvitations = ({ customerId }: { customerId: string | undefined }) => {
-  const { value } = useLive(() => umpire.invitations.list({ customerId }), [customerId], { everyMs: EVERY_MS });
+  const { value } = useLive(() => umpire.invitations.list({ customerId }), [customerId], { isUnlogged: true });
   const items = value?.items.filter(({ state }) => state === 'open') ?? [];
   if (items.length === 0) return null;
   return (

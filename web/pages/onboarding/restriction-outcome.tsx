@@ -7,7 +7,9 @@ import { t } from '../../words/translate.ts';
 
 /** The job that restricts the nodes follows the one that the page shows, and can fail by itself. */
 export const RestrictionOutcome = ({ onboardingId: id }: { onboardingId: string }) => {
-  const { value: onboarding, error } = useLive((options) => umpire.onboardings.get(id, options), [id], { on: ['job'] });
+  const { value: onboarding, error } = useLive((options) => umpire.onboardings.get(id, options), [id], {
+    isUnlogged: true,
+  });
   if (!onboarding) return <Waiting error={error} />;
   const { stage, findings } = onboarding;
   if (stage === 'done') return <Section title={t('The nodes are restricted')} tone="ok" />;

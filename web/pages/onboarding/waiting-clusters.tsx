@@ -8,8 +8,6 @@ import { useLive } from '../../service/live.ts';
 import { umpire, type WaitingCluster } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 
-const EVERY_MS = 10_000;
-
 const StateOf = ({ cluster: { state, nodes } }: { cluster: WaitingCluster }) => {
   const missing = nodes.filter(({ tunnelId }) => tunnelId === null).map(({ name }) => name);
   const [is, text] = (
@@ -57,7 +55,7 @@ const Row = ({ cluster }: { cluster: WaitingCluster }) => {
 
 /** Those that cannot be onboarded come first, because somebody has to do something about them. */
 export const WaitingClusters = () => {
-  const { value } = useLive(() => umpire.waitingClusters.list(), [], { everyMs: EVERY_MS });
+  const { value } = useLive(() => umpire.waitingClusters.list(), [], { isUnlogged: true });
   const items = value?.items.toSorted((a, b) => Number(a.state === 'ready') - Number(b.state === 'ready')) ?? [];
   if (items.length === 0) return null;
   return (

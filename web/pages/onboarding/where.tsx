@@ -7,7 +7,7 @@ import { Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { readAgain } from '../../service/changes.ts';
-import { useLive } from '../../service/live.ts';
+import { useOnce } from '../../service/live.ts';
 import { isMsp, may, me } from '../../service/session.ts';
 import { firstOf, umpire } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
@@ -48,10 +48,10 @@ export const customerNameField = (): Field => ({
 });
 
 export const WhereStep = ({ way }: { way: ComponentChildren }) => {
-  const { value: arbiters, error } = useLive(readArbiters, []);
+  const { value: arbiters, error } = useOnce(readArbiters, []);
   const entered = query();
   const givenId = me.value?.customerId ?? entered['customerId'];
-  const { value: jumpHosts = {} } = useLive(() => readJumpHosts(givenId), [givenId]);
+  const { value: jumpHosts = {} } = useOnce(() => readJumpHosts(givenId), [givenId]);
   if (!arbiters) return <Waiting error={error} />;
   if (Object.keys(arbiters).length === 0)
     return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;

@@ -72,7 +72,7 @@ const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
       <List
         read={(page) => receivers.deliveries(id, page)}
         step={10}
-        everyMs={2_000}
+        isUnlogged
         columns={[
           [t('State'), ({ state }) => <State is={state} />],
           [
@@ -185,7 +185,7 @@ export const Webhooks = () => (
   <Section title={t('Webhooks')} actions={<Action opens={addReceiver}>{t('Add')}</Action>}>
     <List
       read={umpire.webhooks.list}
-      everyMs={10_000}
+      isUnlogged
       columns={[
         [t('State'), ({ state, lastFailure }) => <State is={state === 'active' && lastFailure ? 'failed' : state} />],
         [t('Name'), (webhook) => <NameAndProblem webhook={webhook} />],
@@ -213,6 +213,7 @@ export const MailRecipients = () => (
   <Section title={t('E-mail')} actions={<AddRecipient label={t('Add')} />}>
     <List
       read={umpire.mailRecipients.list}
+      isUnlogged
       columns={[
         [t('E-mail address'), (recipient) => recipient.address],
         [t('Language'), (recipient) => LANGUAGES[recipient.language], 'wide'],

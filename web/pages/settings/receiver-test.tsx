@@ -4,8 +4,6 @@ import { t } from '../../words/translate.ts';
 
 export type Receivers = Pick<Umpire['webhooks' | 'mailRecipients'], 'test' | 'delivery' | 'deliveries' | 'redeliver'>;
 
-const POLL_MS = 1_000;
-
 const verdictOf = (delivery: Delivery | undefined): { readonly look: string; readonly text: string } => {
   if (delivery?.state === 'delivered') return { look: 'ok', text: t('The receiver has accepted a test message.') };
   // An attempt at a busy receiver does not count.
@@ -15,7 +13,7 @@ const verdictOf = (delivery: Delivery | undefined): { readonly look: string; rea
 };
 
 const TestResult = ({ read }: { read: () => Promise<Delivery> }) => {
-  const { value: delivery } = useLive(read, [], { everyMs: POLL_MS });
+  const { value: delivery } = useLive(read, [], { isUnlogged: true });
   const { look, text } = verdictOf(delivery);
   return (
     <p class={`sheet call bar ${look}`} role="status">

@@ -12,7 +12,7 @@ import { SCOPES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
 export const Backups = () => {
-  const { value: backups, error } = useLive(() => umpire.backups.get(), []);
+  const { value: backups, error } = useLive(() => umpire.backups.get(), [], { isUnlogged: true });
   return (
     <Section
       title={t('Backups')}
@@ -27,7 +27,7 @@ export const Backups = () => {
 
 /** During a change freeze, the first reason would stay. The bar above the page ends it. */
 export const FreezeSwitch = () => {
-  const { value: freeze } = useLive(() => umpire.freeze.get(), [], { on: ['freeze'] });
+  const { value: freeze } = useLive(() => umpire.freeze.get(), []);
   if (freeze?.frozen) return null;
   return (
     <Section title={t('Start a change freeze')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
@@ -75,7 +75,7 @@ const compareHosts = (): void =>
   });
 
 export const Restores = () => {
-  const { value: restore } = useLive(() => umpire.restore.get(), [], { on: ['freeze'] });
+  const { value: restore } = useLive(() => umpire.restore.get(), []);
   return (
     <Section
       title={t('After a restore')}

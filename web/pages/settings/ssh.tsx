@@ -103,7 +103,7 @@ export const Credentials = () => (
     <List
       read={umpire.credentials.list}
       empty={t('Umpire makes a key when you add the first arbiter.')}
-      everyMs={10_000}
+      isUnlogged
       columns={[
         [
           t('Name'),

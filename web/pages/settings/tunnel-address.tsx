@@ -19,7 +19,7 @@ const moveTunnels = (address: string): void =>
 
 /** Shows nothing while all nodes call the address of the tunnel server. */
 export const UnmovedTunnels = () => {
-  const { value } = useLive((options) => umpire.tunnelAddress.get(options), [], { everyMs: 5_000 });
+  const { value } = useLive((options) => umpire.tunnelAddress.get(options), [], { isUnlogged: true });
   if (!value || value.tunnels.length === 0) return null;
   const { address, tunnels } = value;
   return (

@@ -19,8 +19,6 @@ import { dayAndTime } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { UnmovedTunnels } from './tunnel-address.tsx';
 
-const EVERY_MS = 5_000;
-
 const PHASES = {
   installing: t('The server still uses the old keys. It switches by itself once nothing below needs them.'),
   removing: t('The server uses the new keys. These nodes still trust the old ones.'),
@@ -38,7 +36,7 @@ const useTunnelKeys = (): Live<TunnelKeys | null> => {
       return null;
     }
   };
-  return useLive(read, [], { everyMs: EVERY_MS });
+  return useLive(read, [], { isUnlogged: true });
 };
 
 const nodeName = (tunnel: OutdatedTunnel): string => withCustomer(tunnel, tunnel.hostname);

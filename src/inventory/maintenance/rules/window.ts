@@ -1,4 +1,4 @@
-import { DAY_MS, type Instant } from '../../../kernel/time.ts';
+import { DAY_MS, MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 
 /** A period of planned work on a cluster, an arbiter or all clusters of a customer. */
 export interface MaintenanceWindow {
@@ -17,6 +17,30 @@ export const excusing = <Window extends MaintenanceWindow>(
   windows: readonly Window[],
   isStop: boolean,
 ): readonly Window[] => (isStop ? windows.filter(({ stopsCluster }) => stopsCluster) : windows);
+
+/** What a window promises, as `excusing` and `countsFor` decide it. */
+export const EFFECTS = {
+  ofPart:
+    'A new fault raises no alert, unless it lasts beyond the end. Lost quorum, an offline site and guests that stay down still do. So does a fault that began before the announcement.',
+  ofWhole:
+    'Even a lost quorum raises no alert, unless it lasts beyond the end. A fault that began before the announcement still does.',
+};
+
+const REPEAT_MS = 5 * MINUTE_MS;
+
+/**
+ * Whether a new window only repeats a stored one, as when two people each announce "30 minutes from now".
+ * Later it does not, because the stored one would end too early for the new work.
+ */
+export const repeats = (asked: MaintenanceWindow, stored: MaintenanceWindow): boolean => {
+  const lengthMs = asked.to - asked.from;
+  return (
+    stored.to - stored.from === lengthMs &&
+    Math.abs(asked.from - stored.from) <= Math.min(REPEAT_MS, lengthMs / 6) &&
+    stored.from <= asked.createdAt + REPEAT_MS &&
+    stored.to > asked.createdAt
+  );
+};
 
 /** No maintenance takes longer; a longer window would only hide outages. */
 export const LONGEST_WINDOW_MS = 30 * DAY_MS;

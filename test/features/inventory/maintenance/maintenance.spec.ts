@@ -54,11 +54,36 @@ describe('a maintenance window', () => {
     await app.admin.get(`${PATH}/${id}`).expect(404);
   });
 
-  it('that is over cannot be changed', async () => {
+  it('that is over stays as it is when somebody ends it', async () => {
     const { id } = (await plan(app.admin, { clusterId: app.clusterId, from: inHours(0), to: inHours(0.1) })).body;
     app.clock.advance(7 * MINUTE_MS);
-    const refused = await app.admin.delete(`${PATH}/${id}`).set('If-Match', '*').expect(409);
-    expect(refused.body).toMatchObject({ code: 'window_over' });
+    const { body: before } = await app.admin.get(`${PATH}/${id}`).expect(200);
+    await app.admin.delete(`${PATH}/${id}`).set('If-Match', '"7"').expect(204);
+    await app.admin.get(`${PATH}/${id}`).expect(200, before);
+  });
+
+  it('is not opened again for the same work a moment later, but for other work, or when too little of it is left', async () => {
+    const reboot = (more: object = {}) =>
+      plan(app.admin, { clusterId: app.clusterId, from: inHours(0), to: inHours(0.5), reason: 'Reboot', ...more });
+    const { id } = (await reboot().expect(201)).body;
+    app.clock.advance(MINUTE_MS);
+    expect((await reboot().expect(200)).body.id).toBe(id);
+    await reboot({ stopsCluster: true }).expect(201);
+    app.clock.advance(MINUTE_MS);
+    await reboot({ to: inHours(1) }).expect(201);
+    app.clock.advance(20 * MINUTE_MS);
+    const { id: later } = (await reboot().expect(201)).body;
+    app.clock.advance(MINUTE_MS);
+    await app.admin.delete(`${PATH}/${later}`).set('If-Match', '*').expect(204);
+    await reboot().expect(201);
+  });
+
+  it.each([
+    [false, /Lost quorum.* still do\. So does a fault that began before/],
+    [true, /^Even a lost quorum raises no alert.* began before the announcement still does/],
+  ])('says what it does not silence, with stopsCluster %s', async (stopsCluster, effect) => {
+    const asked = { clusterId: app.clusterId, to: inHours(stopsCluster ? 8 : 9), stopsCluster };
+    expect((await plan(app.admin, asked).expect(201)).body.effect).toMatch(effect);
   });
 
   it('can be filtered by subject, page by page', async () => {
