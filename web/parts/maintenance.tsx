@@ -61,7 +61,7 @@ export const Windows = ({ of: windows, subjectId }: { of: readonly MaintenanceWi
               {t('End it')}
             </Action>
           )}
-          <Said text={window.effect} />
+          {hasBegun(window) && <Said text={window.effect} />}
         </p>
       ))}
   </div>
