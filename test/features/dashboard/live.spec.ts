@@ -73,7 +73,10 @@ const CHANGES: Readonly<Record<string, readonly [change: () => Promise<unknown>,
   clusters: [() => register('annex'), /annex/],
   arbiters: [() => patch(`/v1/arbiters/${app.arbiterId}`, { name: 'polar' }), /polar/],
   customers: [() => app.customer('Dairy'), /Dairy/],
-  jobs: [() => post('/v1/jobs', { kind: 'verify', clusterId: app.clusterId }, 202).then(app.ended), /Verify the vote/],
+  jobs: [
+    () => post('/v1/jobs', { kind: 'verify', clusterId: app.clusterId }, 202).then((id) => app.ended(id)),
+    /Verify the vote/,
+  ],
   reports: [
     () =>
       post('/v1/report-schedules', {
@@ -133,7 +136,8 @@ describe('an open page shows a colleague’s change within 3 s, and rests otherw
   });
 
   it('the tests of an arbiter', async () => {
-    const test = () => post('/v1/jobs', { kind: 'prove-arbiter', arbiterId: app.arbiterId }, 202).then(app.ended);
+    const test = () =>
+      post('/v1/jobs', { kind: 'prove-arbiter', arbiterId: app.arbiterId }, 202).then((id) => app.ended(id));
     await expectToFollow(watcher, `/arbiters/${app.arbiterId}`, test, /of 1 passed/);
   });
 
