@@ -1,7 +1,8 @@
+import { loadRarePages } from '../frame/load-rare-pages.ts';
+import { useOnce } from '../service/live.ts';
 import { JobFailed, UmpireError, Unreachable, type Finding } from '../service/umpire.ts';
 import { say } from '../words/service/say.ts';
 import { t } from '../words/translate.ts';
-import { Gone, isGone } from './gone.tsx';
 import { NextStep } from './next-step.tsx';
 import { State } from './state.tsx';
 
@@ -102,6 +103,16 @@ export const Failure = ({ error }: { error: unknown }) => {
   );
 };
 
+/** The service refuses an id that nothing could have, such as a name in its place. */
+const isGone = (error: unknown): boolean =>
+  error instanceof UmpireError &&
+  (error.status === 404 || (error.status === 400 && error.findings.some(({ subject }) => subject === 'id')));
+
+const Gone = ({ error }: { error: unknown }) => {
+  const rare = useOnce(loadRarePages, []);
+  return rare.value ? <rare.value.Gone /> : <Failure error={rare.error && error} />;
+};
+
 /** In place of what has not arrived. The frame already says so if the service is silent. */
 export const Waiting = ({ error }: { error: unknown }) =>
   error === undefined || error instanceof Unreachable ? (
@@ -109,7 +120,7 @@ export const Waiting = ({ error }: { error: unknown }) =>
       {t('Loading…')}
     </p>
   ) : isGone(error) ? (
-    <Gone />
+    <Gone error={error} />
   ) : (
     <Failure error={error} />
   );

@@ -1,5 +1,4 @@
 import { address } from '../frame/address.ts';
-import { UmpireError } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
 import { Heading } from './heading.tsx';
 
@@ -8,11 +7,6 @@ const TITLES: Readonly<Record<string, string>> = {
   arbiters: t('There is no such arbiter'),
   customers: t('There is no such customer'),
 };
-
-/** The service refuses an id that nothing could have, such as a name in its place. */
-export const isGone = (error: unknown): boolean =>
-  error instanceof UmpireError &&
-  (error.status === 404 || (error.status === 400 && error.findings.some(({ subject }) => subject === 'id')));
 
 /** In place of the page of one thing. */
 export const Gone = () => (

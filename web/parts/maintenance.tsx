@@ -1,11 +1,11 @@
-import { useLive } from '../service/live.ts';
+import { loadRarePages } from '../frame/load-rare-pages.ts';
+import { useLive, useOnce } from '../service/live.ts';
 import { isMsp } from '../service/session.ts';
 import { serviceNow } from '../service/time.ts';
 import { umpire, type Cluster, type MaintenanceWindow, type Vote } from '../service/umpire.ts';
-import { dayAndTime, iso, reasonOf } from '../words/format.ts';
+import { iso } from '../words/format.ts';
 import { t } from '../words/translate.ts';
-import { Action } from './action.tsx';
-import { Said } from './findings.tsx';
+import { Waiting } from './findings.tsx';
 
 const REBOOT_MS = 30 * 60_000;
 /** How far our idea of the service's time can be off. */
@@ -41,28 +41,19 @@ export const useIsAnnounced = (cluster: Cluster | undefined, vote: Vote | undefi
   return useLive(read, [cluster?.name, vote?.state, vote?.diagnosis?.key], following).value ?? false;
 };
 
-const headlineOf = (window: MaintenanceWindow): string => {
-  const words = { from: dayAndTime(window.from), time: dayAndTime(window.to), reason: reasonOf(window) };
-  return hasBegun(window)
-    ? t('Maintenance until {time}: {reason}.', words)
-    : t('Maintenance is planned from {from} until {time}: {reason}.', words);
+export interface WindowsProps {
+  readonly of: readonly MaintenanceWindow[];
+  /** The cluster or arbiter of the page. A window that covers more cannot be ended from here. */
+  readonly subjectId: string;
+}
+
+const LoadedBars = (props: WindowsProps) => {
+  const { value: rare, error } = useOnce(loadRarePages, []);
+  return rare ? <rare.WindowBars {...props} /> : <Waiting error={error} />;
 };
 
-/** @param subjectId the cluster or arbiter of the page. A window that covers more cannot be ended from here. */
-export const Windows = ({ of: windows, subjectId }: { of: readonly MaintenanceWindow[]; subjectId: string }) => (
+export const Windows = (props: WindowsProps) => (
   <div class="stack" role="status">
-    {windows
-      .toSorted((a, b) => a.from.localeCompare(b.from))
-      .map((window) => (
-        <p key={window.id} class="sheet call busy bar">
-          <strong>{headlineOf(window)}</strong>
-          {(window.clusterId ?? window.arbiterId) === subjectId && (
-            <Action needs="operate" class="end" run={() => umpire.maintenanceWindows.delete(window)}>
-              {t('End it')}
-            </Action>
-          )}
-          {hasBegun(window) && <Said text={window.effect} />}
-        </p>
-      ))}
+    {props.of.length > 0 && <LoadedBars {...props} />}
   </div>
 );

@@ -45,6 +45,7 @@ const useReading = <Value>(
   useEffect(() => {
     let askedAt = moment();
     let pauseMs = SHORTEST_PAUSE_MS;
+    let tookMs = 0;
     let hasFailed = false;
     let isUrgent = false;
     let follows = isFollowed;
@@ -72,7 +73,9 @@ const useReading = <Value>(
         if (hasStatus(error, 403)) follows = false;
         setAnswer(({ value }) => ({ value: hasStatus(error, 404) ? undefined : value, error }));
       }
-      pauseMs = nextPause(pauseMs, wasQuietMs, msSince(askedAt), areRequestsScarce());
+      // One slow answer does not make a slow service.
+      pauseMs = nextPause(pauseMs, wasQuietMs, Math.min(tookMs, msSince(askedAt)), areRequestsScarce());
+      tookMs = msSince(askedAt);
       asking = null;
     };
 

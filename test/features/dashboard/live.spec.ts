@@ -172,7 +172,7 @@ describe('an open page shows a colleague’s change within 3 s, and rests otherw
       const reject = () => fleet.admin.post(`/v1/approvals/${asked}/reject`).send({ reason: 'Not now' }).expect(200);
       await expectToFollow(visitor, `/approvals/${asked}`, reject, /rejected/);
     } finally {
-      await visitor.page.contextOf(watcher).close();
+      await visitor.page.context().close();
       await fleet.close();
     }
   });
