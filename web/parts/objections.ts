@@ -6,8 +6,8 @@ const concerns = ({ subject, params }: Finding, { name, sends = name }: Field): 
   `.${String(params['field'] ?? subject)}.`.includes(`.${sends}.`);
 
 /** In the words and the unit of the field. */
-const sentenceOf = ({ message, params }: Finding, { label, unit = 1 }: Field): string => {
-  const { detail, minimum, maximum, mistake } = params;
+const sentenceOf = ({ subject, message, params }: Finding, { label, unit = 1 }: Field): string => {
+  const { minimum, maximum, mistake } = params;
   const limits = [
     typeof minimum === 'number' && t('Enter at least {n}.', { n: Math.ceil(minimum / unit) }),
     typeof maximum === 'number' && t('Enter at most {n}.', { n: Math.floor(maximum / unit) }),
@@ -16,7 +16,7 @@ const sentenceOf = ({ message, params }: Finding, { label, unit = 1 }: Field): s
   if (mistake === 'short') return t('This is missing, or too short.');
   if (mistake === 'long') return t('This is too long.');
   if (mistake === 'form') return t('This is not valid here.');
-  return typeof detail === 'string' ? `${label}: ${detail}` : message;
+  return message.startsWith(`${subject}: `) ? label + message.slice(subject.length) : message;
 };
 
 /** Divides a refusal into what it says about each field, by the field's name, and the findings that concern none. */

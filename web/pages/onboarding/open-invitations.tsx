@@ -6,7 +6,6 @@ import { umpire, type Invitation } from '../../service/umpire.ts';
 import { tokenLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
-const EVERY_MS = 5_000;
 export const COMMANDS_END = t('Its unused commands stop working. Hosts that have connected keep their tunnels.');
 
 const askToRevoke = (invitation: Invitation): void =>
@@ -18,7 +17,7 @@ const askToRevoke = (invitation: Invitation): void =>
 
 /** Also those for a node that joins a cluster, which belong to no onboarding. @param only the ids of those to show */
 export const OpenInvitations = ({ customerId, only }: { customerId: string | undefined; only?: string[] }) => {
-  const { value } = useLive(() => umpire.invitations.list({ customerId }), [customerId], { everyMs: EVERY_MS });
+  const { value } = useLive(() => umpire.invitations.list({ customerId }), [customerId], { isUnlogged: true });
   const items = value?.items.filter(({ id, state }) => state === 'open' && (only?.includes(id) ?? true)) ?? [];
   if (items.length === 0) return null;
   return (

@@ -78,7 +78,7 @@ const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
       <List
         read={(page) => receivers.deliveries(id, page)}
         step={10}
-        everyMs={2_000}
+        isUnlogged
         columns={[
           [
             t('State'),
@@ -196,7 +196,7 @@ export const Webhooks = () => (
   <Section title={t('Webhooks')} class="stacked" actions={<Action opens={addReceiver}>{t('Add')}</Action>}>
     <List
       read={umpire.webhooks.list}
-      everyMs={10_000}
+      isUnlogged
       columns={[
         [t('State'), ({ state, lastFailure }) => <State is={state === 'active' && lastFailure ? 'failed' : state} />],
         [t('Name'), (one) => [one.name, ' ', <span class="soft">{RECEIVERS[one.format].name}</span>, problemOf(one)]],
@@ -219,6 +219,7 @@ export const MailRecipients = () => (
   <Section title={t('E-mail')} class="stacked" actions={<AddRecipient label={t('Add')} />}>
     <List
       read={umpire.mailRecipients.list}
+      isUnlogged
       columns={[
         [t('State'), ({ lastFailure }) => <State is={lastFailure ? 'failed' : 'active'} />],
         [t('E-mail address'), (recipient) => [recipient.address, problemOf(recipient)]],

@@ -14,7 +14,7 @@ import { t } from '../../words/translate.ts';
 import { NO_ACCESS } from './access.tsx';
 
 export const Backups = () => {
-  const { value: backups, error } = useLive(() => umpire.backups.get(), []);
+  const { value: backups, error } = useLive(() => umpire.backups.get(), [], { isUnlogged: true });
   return (
     <Section
       title={t('Backups')}
@@ -29,7 +29,7 @@ export const Backups = () => {
 
 /** During a change freeze, the first reason would stay. The bar above the page ends it. */
 export const FreezeSwitch = () => {
-  const { value: freeze } = useLive(() => umpire.freeze.get(), [], { on: ['freeze'] });
+  const { value: freeze } = useLive(() => umpire.freeze.get(), []);
   if (freeze?.frozen) return null;
   return (
     <Section title={t('Start a change freeze')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
@@ -79,7 +79,7 @@ const compareHosts = (): void =>
 const dropToken = async (id: string) => umpire.tokens.delete(await umpire.tokens.get(id));
 
 export const Restores = () => {
-  const { value: restore } = useLive(() => umpire.restore.get(), [], { on: ['freeze'] });
+  const { value: restore } = useLive(() => umpire.restore.get(), []);
   return (
     <Section
       title={t('After a restore')}
