@@ -12,7 +12,7 @@ import type { Response } from 'express';
 import { map, type Observable } from 'rxjs';
 import type { z } from 'zod';
 import { error, type Finding } from '../../kernel/finding.ts';
-import { invalidField } from '../../kernel/invalid-field.ts';
+import { invalidField } from '../invalid-field.ts';
 import { invalid, type Refusal } from '../../kernel/refusal.ts';
 import { ANSWER_SCHEMAS, type AnswerSchemas } from './decorators.ts';
 

@@ -107,7 +107,6 @@ export const CertificatesPage = () => {
   const revoked = useLive(
     () => umpire.certificates.list({ clusterId, state: 'revoked', unreplaced: 'true' }).then(withNodeNames),
     [clusterId],
-    { on: ['job'] },
   ).value?.items;
   if (!stuck || !revoked) return <Waiting error={error} />;
   const n = stuck.items.length;

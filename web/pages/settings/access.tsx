@@ -109,7 +109,7 @@ const blockUser = (): void =>
   });
 
 export const BlockedUsers = () =>
-  useLive(() => umpire.me.signIn(), []).value?.provider && isMsp() ? (
+  useOnce(() => umpire.me.signIn(), []).value?.provider && isMsp() ? (
     <Section title={t('Blocked users')} actions={<Action opens={blockUser}>{t('Add')}</Action>}>
       <List
         read={umpire.refusedSubjects.list}

@@ -1,5 +1,5 @@
 import { error } from '../../../kernel/finding.ts';
-import { invalidField } from '../../../kernel/invalid-field.ts';
+import { invalidField } from '../../../platform/invalid-field.ts';
 import { invalid } from '../../../kernel/refusal.ts';
 import type { JobKind } from '../job-kind.ts';
 import type { NewJob } from '../records/job-requests.schema.ts';

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import { error, type Finding } from './finding.ts';
-import type { Mistake } from './findings/sentences.ts';
+import { error, type Finding } from '../kernel/finding.ts';
+import type { Mistake } from '../kernel/findings/sentences.ts';
 
 const mistakeIn = (issue: z.core.$ZodIssue): Mistake => {
   if (issue.code === 'too_small')
