@@ -1,6 +1,6 @@
 /* The sentences about the past, for the command and the dashboard. Their translations are in web/words. */
 
-import type { Actor, ClusterEvent, Finding, Incident, RebootLock, TimelineEntry } from './generated/types.ts';
+import type { Actor, ClusterEvent, Finding, Incident, Note, RebootLock, TimelineEntry } from './generated/types.ts';
 
 /** Translates a text, and fills in its `{values}`. */
 export type Translate = (english: string, values?: Readonly<Record<string, string>>) => string;
@@ -81,9 +81,14 @@ export interface TimelineWords {
   job(job: Required<TimelineEntry>['job']): { job: string; state: string };
 }
 
+export const noteText = (
+  { actor, text }: Pick<Note, 'actor' | 'text'>,
+  { t, actor: nameOf }: Pick<TimelineWords, 't' | 'actor'>,
+): string => (actor ? t('Note by {name}: {text}', { name: nameOf(actor), text }) : t('Note: {text}', { text }));
+
 /** Without the findings of the entry, which follow it. */
 export const entryText = (entry: TimelineEntry, words: TimelineWords): string => {
-  const { kind, event, alert, job, message, ticket, until } = entry;
+  const { kind, event, alert, job, message, ticket, until, note } = entry;
   const { t } = words;
   const name = words.actor(entry.actor ?? null);
   if (event) return kind === 'event.began' ? eventText(event, t) : eventEndText(event, t);
@@ -91,6 +96,7 @@ export const entryText = (entry: TimelineEntry, words: TimelineWords): string =>
   if (job && kind === 'job.began') return t('{name} started the job “{job}”.', { name, ...words.job(job) });
   if (job) return t('The job “{job}” ended: {state}.', words.job(job));
   if (message) return messageText(message, t);
+  if (note) return noteText({ actor: entry.actor ?? null, text: note }, words);
   const texts: Partial<Record<TimelineEntry['kind'], string>> = {
     'vote.changed': t('Umpire found:'),
     'vote.ok': t('Umpire found the vote ok.'),

@@ -103,6 +103,7 @@ import { CustomerRemovals1764000137000 } from './1764000137000-customer-removals
 import { WhatWindowsAllow1764000140000 } from './1764000140000-what-windows-allow.ts';
 import { RebootLocks1764000150000 } from './1764000150000-reboot-locks.ts';
 import { LockWindows1764000160000 } from './1764000160000-lock-windows.ts';
+import { IncidentNotes1764000166000 } from './1764000166000-incident-notes.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -211,4 +212,5 @@ export const MIGRATIONS = [
   WhatWindowsAllow1764000140000,
   RebootLocks1764000150000,
   LockWindows1764000160000,
+  IncidentNotes1764000166000,
 ];

@@ -2233,6 +2233,14 @@ export type Guests = {
      * Such as "3 of 5 guests would restart."
      */
     headline: string;
+    /**
+     * The same in each language, without naming the failure.
+     */
+    headlines: {
+        en: string;
+        de: string;
+        fr: string;
+    };
     counts: GuestCounts;
     /**
      * When all nodes last confirmed the evidence.
@@ -4815,6 +4823,14 @@ export type GuestTally = {
      * Such as "3 of 5 guests would restart."
      */
     headline: string;
+    /**
+     * The same in each language, without naming the failure.
+     */
+    headlines: {
+        en: string;
+        de: string;
+        fr: string;
+    };
     counts: GuestCounts;
 };
 
@@ -4989,11 +5005,11 @@ export type Alert = {
     takenBy: Actor | null;
     takenAt: string | null;
     /**
-     * The provider’s note; for a customer’s token, the customer’s.
+     * The provider’s latest note; for a customer’s token, the customer’s.
      */
     note: string | null;
     /**
-     * The customer’s note, for the provider; null for a customer’s token.
+     * The customer’s latest note, for the provider; null for a customer’s token.
      */
     customerNote: string | null;
     mutedUntil: string | null;
@@ -5018,7 +5034,7 @@ export type AlertChange = {
      */
     taken?: boolean;
     /**
-     * The provider and the customer each have their own. No customer reads the provider’s.
+     * It is added to the incident’s `notes`; null removes yours. No customer reads the provider’s.
      */
     note?: string | null;
     /**
@@ -5189,13 +5205,17 @@ export type Incident = {
     takenBy: Actor | null;
     takenAt: string | null;
     /**
-     * The provider’s note; for a customer’s token, the customer’s.
+     * The provider’s latest note; for a customer’s token, the customer’s.
      */
     note: string | null;
     /**
-     * The customer’s note, for the provider; null for a customer’s token.
+     * The customer’s latest note, for the provider; null for a customer’s token.
      */
     customerNote: string | null;
+    /**
+     * The last 100 of each side, oldest first. A customer’s token sees only the customer’s.
+     */
+    notes: Array<Note>;
     mutedUntil: string | null;
     version: number;
 };
@@ -5209,6 +5229,13 @@ export type AffectedCluster = {
      * Whether it keeps quorum if a node fails now. null if unknown.
      */
     survivesAnotherFailure: boolean | null;
+};
+
+export type Note = {
+    at: string;
+    actor: Actor | null;
+    text: string;
+    byCustomer: boolean;
 };
 
 export type NewWebhook = {
@@ -7357,6 +7384,10 @@ export type TimelineEntry = {
      */
     ticket?: string | null;
     /**
+     * For `incident.note-changed`, unless it was removed or is not for this reader.
+     */
+    note?: string;
+    /**
      * For `incident.muted`; null if muting was ended.
      */
     until?: string | null;
@@ -7525,13 +7556,17 @@ export type IncidentInHistory = {
     takenBy: Actor | null;
     takenAt: string | null;
     /**
-     * The provider’s note; for a customer’s token, the customer’s.
+     * The provider’s latest note; for a customer’s token, the customer’s.
      */
     note: string | null;
     /**
-     * The customer’s note, for the provider; null for a customer’s token.
+     * The customer’s latest note, for the provider; null for a customer’s token.
      */
     customerNote: string | null;
+    /**
+     * The last 100 of each side, oldest first. A customer’s token sees only the customer’s.
+     */
+    notes: Array<Note>;
     mutedUntil: string | null;
     version: number;
 };
@@ -7785,6 +7820,14 @@ export type ClusterGuests = {
      * Such as "3 of 5 guests would restart."
      */
     headline: string;
+    /**
+     * The same in each language, without naming the failure.
+     */
+    headlines: {
+        en: string;
+        de: string;
+        fr: string;
+    };
     counts: GuestCounts;
     /**
      * After the loss of any one node; null if unknown. With true, the vote is fine and only the guests are not.

@@ -44,7 +44,7 @@ export const alertNotes = z
       .min(1)
       .max(2_000)
       .nullable()
-      .describe('The provider and the customer each have their own. No customer reads the provider’s.'),
+      .describe('It is added to the incident’s `notes`; null removes yours. No customer reads the provider’s.'),
     mutedUntil: time
       .nullable()
       .describe('No update is sent before this. The notice that it is resolved is always sent.'),
@@ -89,8 +89,11 @@ export const alertSchema = resource('Alert', {
   ticket: ticket.nullable(),
   takenBy: actorSchema.nullable().describe('Who is working on it.'),
   takenAt: time.nullable(),
-  note: z.string().nullable().describe('The provider’s note; for a customer’s token, the customer’s.'),
-  customerNote: z.string().nullable().describe('The customer’s note, for the provider; null for a customer’s token.'),
+  note: z.string().nullable().describe('The provider’s latest note; for a customer’s token, the customer’s.'),
+  customerNote: z
+    .string()
+    .nullable()
+    .describe('The customer’s latest note, for the provider; null for a customer’s token.'),
   mutedUntil: time.nullable(),
   version: z.int(),
 });

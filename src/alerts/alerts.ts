@@ -9,7 +9,7 @@ import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { Alert } from './alert.entity.ts';
 import type { AlertNotes } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
-import { eventsOfNotes, notesOf, type Notes } from './rules/notes.ts';
+import { eventsOfNotes, notesOf } from './rules/notes.ts';
 import { ruleIs } from './rules/rule.ts';
 import { signsOfSplitBrain } from './rules/vote-symptoms.ts';
 import { KeepAlerts } from './keep-alerts.ts';
@@ -17,7 +17,7 @@ import { WatchedStore } from './watched.store.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 
-type NotesListener = (tx: Transaction, alert: Alert, notes: Partial<Notes>) => Promise<void>;
+type NotesListener = (tx: Transaction, alert: Alert, change: AlertNotes, caller: Caller) => Promise<void>;
 
 /** What people do with an alert. */
 @Injectable()
@@ -61,7 +61,7 @@ export class Alerts implements OnModuleInit {
       const notes = notesOf(change, caller, this.clock.now());
       const after = { ...before, ...notes, version: before.version + 1 };
       requireWritten(await this.alerts.update(tx, after, before.version));
-      for (const listener of this.listeners) await listener(tx, before, notes);
+      for (const listener of this.listeners) await listener(tx, before, change, caller);
       const events = eventsOfNotes('alert', before, notes).map((event) => ({ customerId: before.customerId, event }));
       await this.audit.recordAll(tx, caller.actor, events);
       return after;

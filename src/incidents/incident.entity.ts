@@ -8,6 +8,7 @@ import type { AlertSeverity } from '../alerts/rules/rule.ts';
 import type { Outage } from './rules/outages.ts';
 import type { IncidentResolution, IncidentState, Notified, Waiting } from './rules/incident-state.ts';
 import type { Sighting } from './rules/sighting.ts';
+import type { WrittenNote } from './rules/written-notes.ts';
 
 /** One cause, on all clusters that show it. People hear of incidents, and not of alerts. */
 export const Incident = table('incidents', {
@@ -52,6 +53,8 @@ export const Incident = table('incidents', {
   /** The provider's, which no customer reads. */
   note: text().nullable(),
   customerNote: text().nullable().optional(),
+  /** Oldest first. The two fields above have the latest of each side. */
+  notes: json<readonly WrittenNote[]>().nullable().optional(),
   /** No update is sent before this, unless the severity rises. */
   mutedUntil: instant().nullable(),
   version: count(),

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { actorSchema } from '../audit/audit.schema.ts';
 import { diagnosisSchema } from '../diagnosis/diagnosis.schema.ts';
 import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import { guestRecoverySchema } from '../votes/serve/events/cluster-events.schema.ts';
@@ -74,6 +75,9 @@ export const incidentSchema = resource('Incident', {
   takenAt,
   note,
   customerNote,
+  notes: z
+    .array(resource('Note', { at: time, actor: actorSchema.nullable(), text: z.string(), byCustomer: z.boolean() }))
+    .describe('The last 100 of each side, oldest first. A customer’s token sees only the customer’s.'),
   mutedUntil,
   version: z.int(),
 });

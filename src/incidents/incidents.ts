@@ -16,7 +16,7 @@ import { Database, type Session, type Transaction } from '../platform/database/d
 import { presentRecoveries } from '../votes/serve/events/cluster-events.schema.ts';
 import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { AlertNotes } from '../alerts/alerts.schema.ts';
-import { eventsOfNotes, NO_NOTES, notesFor, notesOf, type Notes } from '../alerts/rules/notes.ts';
+import { eventsOfNotes, NO_NOTES, notesFor, notesOf } from '../alerts/rules/notes.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsStore } from './incidents.store.ts';
@@ -24,6 +24,7 @@ import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { endOf } from './rules/grace-period.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
+import { notesReadIn, notesWith } from './rules/written-notes.ts';
 
 /** When the cause that its diagnosis shows began. */
 export const shownSince = (incident: Incident): Instant =>
@@ -41,6 +42,7 @@ export const presentIncident = (scope: Scope, incident: Incident) => {
   };
   return {
     ...withIsoTimes(shown, 'since', 'openedAt', 'clearedAt', 'resolvedAt', 'takenAt', 'mutedUntil'),
+    notes: notesReadIn(scope, incident).map((note) => withIsoTimes(note, 'at')),
     causeSince: iso(shownSince(incident)),
     diagnosis: diagnosisOf(remaining ?? incident.assessment, readerIn(scope)),
     notified: incident.notified !== null,
@@ -67,7 +69,7 @@ export class Incidents implements OnModuleInit {
   onModuleInit(): void {
     const { transitionsDays } = this.config;
     this.history.register(transitionsDays, (tx, before, limit) => this.incidents.pruneResolved(tx, before, limit));
-    this.alerts.onNotes((tx, alert, notes) => this.copyNotes(tx, alert, notes));
+    this.alerts.onNotes((tx, alert, change, caller) => this.copyNotes(tx, alert, change, caller));
   }
 
   /** @throws Refusal when there is no such incident within the caller's scope */
@@ -96,9 +98,8 @@ export class Incidents implements OnModuleInit {
           detail: 'This incident is the provider’s, so only the provider can change it.',
         });
       requireMatch(ifMatch, before.version);
+      const after = await this.annotate(tx, before, change, caller);
       const notes = notesOf(change, caller, this.clock.now());
-      const after = { ...before, ...notes, version: before.version + 1 };
-      requireWritten(await this.incidents.change(tx, before, notes));
       // Customers see their alerts, so those of the provider's incidents get only the mute.
       await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil: after.mutedUntil } : notes);
       const events = eventsOfNotes('incident', before, notes).map((event) => ({
@@ -111,10 +112,17 @@ export class Incidents implements OnModuleInit {
   }
 
   /** Programs that mute an alert expect people to hear no more of it. An incident of many clusters stays as it is. */
-  private async copyNotes(tx: Transaction, alert: Alert, notes: Partial<Notes>): Promise<void> {
+  private async copyNotes(tx: Transaction, alert: Alert, change: AlertNotes, caller: Caller): Promise<void> {
     const incident = alert.incidentId === null ? null : await this.incidents.find(tx, EVERYTHING, alert.incidentId);
     if (incident?.state !== 'open' || incident.clusterId !== alert.clusterId || incident.arbiterId !== alert.arbiterId)
       return;
-    requireWritten(await this.incidents.change(tx, incident, notes));
+    await this.annotate(tx, incident, change, caller);
+  }
+
+  private async annotate(tx: Transaction, before: Incident, change: AlertNotes, caller: Caller): Promise<Incident> {
+    const now = this.clock.now();
+    const changed = { ...notesOf(change, caller, now), notes: notesWith(before, change.note, caller, now) };
+    requireWritten(await this.incidents.change(tx, before, changed));
+    return { ...before, ...changed, version: before.version + 1 };
   }
 }

@@ -6,7 +6,6 @@ import { find, findCluster, findToShow, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { handlingOf, subjectText } from '../terminal/incidents.ts';
-import { noteWith, type NoteParts } from '../terminal/note.ts';
 import { age, counted, duration, fullName } from '../terminal/text.ts';
 import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
@@ -49,7 +48,6 @@ const subjectIdOf = ({ clusterId, arbiterId, customerId }: Incident): string | n
 /** What a command does to an incident. */
 interface Change {
   readonly body: AlertChange;
-  readonly note?: NoteParts;
   readonly done: string;
   /** The command as it was typed, without the name. */
   readonly typed: readonly [verb: string, ...rest: string[]];
@@ -69,7 +67,7 @@ const widerIncidentText = (incident: Incident, [verb, ...rest]: Change['typed'])
 };
 
 /** Changes the open incidents of a cluster, of an arbiter itself, of a customer's site, or of Umpire, together with their alerts. */
-const change = async (session: Session, name: string, { body, note = {}, done, typed }: Change): Promise<void> => {
+const change = async (session: Session, name: string, { body, done, typed }: Change): Promise<void> => {
   const { alerts, incidents } = session.umpire;
   const open = await Array.fromAsync(incidents.all({ state: 'open', limit: 500 }));
   const isUmpire = name.toLowerCase() === 'umpire' && open.some((one) => subjectIdOf(one) === null);
@@ -88,10 +86,9 @@ const change = async (session: Session, name: string, { body, note = {}, done, t
   if (own.length + ownAlerts.length === 0)
     throw new Stop(EXIT.no, 'no_alert', [`${subject} has no open incident.`, ...wider].join('\n'));
   // The service changes what is open all the time, and none of those changes conflicts with this one.
-  const bodyFor = (one: Alert | Incident): AlertChange => ({ ...body, note: noteWith(one.note, note) });
   const items: Alert[] = [];
-  for (const alert of ownAlerts) items.push(await alerts.update(alert, bodyFor(alert), { ifMatch: '*' }));
-  const changed = await Promise.all(own.map((one) => incidents.update(one, bodyFor(one), { ifMatch: '*' })));
+  for (const alert of ownAlerts) items.push(await alerts.update(alert, body, { ifMatch: '*' }));
+  const changed = await Promise.all(own.map((one) => incidents.update(one, body, { ifMatch: '*' })));
   const what = changed.length > 0 ? counted(changed.length, 'incident') : counted(items.length, 'alert');
   session.terminal.done([`${subject}: ${what} ${done}.`, ...wider].join('\n'), { items, incidents: changed });
 };
@@ -100,23 +97,16 @@ const noteOf = (words: readonly string[]): string | undefined => words.join(' ')
 
 const mute = (session: Session, name: string, time: string, words: string[]): Promise<void> => {
   const typed = ['mute', time, ...words] as const;
-  if (time === 'off')
-    return change(session, name, {
-      body: { mutedUntil: null },
-      note: { muteReason: '' },
-      done: 'no longer muted',
-      typed,
-    });
+  if (time === 'off') return change(session, name, { body: { mutedUntil: null }, done: 'no longer muted', typed });
   if (!/^\d/.test(time)) throw wrongUsage('Give a duration such as 2h, or "off".');
   const ms = milliseconds(time);
-  const body = { mutedUntil: new Date(Date.now() + ms).toISOString() };
-  return change(session, name, { body, note: { muteReason: noteOf(words) }, done: `muted for ${duration(ms)}`, typed });
+  const body = { mutedUntil: new Date(Date.now() + ms).toISOString(), note: noteOf(words) };
+  return change(session, name, { body, done: `muted for ${duration(ms)}`, typed });
 };
 
 const take = (session: Session, name: string, words: string[], { giveBack }: { giveBack?: boolean }): Promise<void> =>
   change(session, name, {
-    body: { taken: !giveBack },
-    note: { text: noteOf(words) },
+    body: { taken: !giveBack, note: noteOf(words) },
     done: giveBack ? 'given back' : 'taken',
     typed: ['take', ...words, ...(giveBack ? ['--give-back'] : [])],
   });

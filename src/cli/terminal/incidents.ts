@@ -6,6 +6,7 @@ import { recoveriesText } from './guests.ts';
 import { stateLabel } from './tally.ts';
 import { age, counted, duration, indented } from './text.ts';
 
+const MOST_NOTES = 3;
 const MOST_NAMES = 5;
 
 type Handled = Pick<Alert, 'takenBy' | 'ticket' | 'mutedUntil'>;
@@ -43,7 +44,7 @@ const waitingText = ({ notifyAt }: Incident): string[] =>
   notifyAt ? [`No message yet. One is due in ${duration(Date.parse(notifyAt) - Date.now())} if this lasts.`] : [];
 
 export const incidentText = (incident: Incident): string => {
-  const { severity, diagnosis, takenBy, since, clearedAt, note, customerNote } = incident;
+  const { severity, diagnosis, takenBy, since, clearedAt, notes } = incident;
   const subject = subjectText(incident);
   if (clearedAt !== null) return `${subject}  resolved ${age(clearedAt)} ago. It was: ${diagnosis.what}`;
   const handling = `${takenBy?.kind === 'token' ? 'taken by ' : ''}${handlingOf(incident)}`;
@@ -53,8 +54,7 @@ export const incidentText = (incident: Incident): string => {
     ...(diagnosis.cause === 'guest_down' ? [] : recoveriesText(incident.guests)),
     ...affectedText(incident),
     ...waitingText(incident),
-    ...(note ? [`Note: ${note}`] : []),
-    ...(customerNote ? [`Customer's note: ${customerNote}`] : []),
+    ...notes.slice(-MOST_NOTES).map(({ text, byCustomer }) => `${byCustomer ? "Customer's note" : 'Note'}: ${text}`),
   ];
   return `${subject}  ${severity}  for ${age(since)}${handling && `  (${handling})`}\n${indented(body.join('\n'))}`;
 };

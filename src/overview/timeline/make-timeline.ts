@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Incident } from '../../incidents/incident.entity.ts';
 import { endedAt } from '../../incidents/rules/event-links.ts';
+import { isBy, notesReadIn } from '../../incidents/rules/written-notes.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { covers, customerOf } from '../../kernel/scope.ts';
 import { instant, iso, MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
@@ -14,6 +15,7 @@ import { TimelineStore } from './timeline.store.ts';
 const MOST_ROWS = 50;
 /** When an arbiter fails, hundreds of clusters have the same event. */
 const MOST_EVENTS_OF_FLEET = 10;
+const NOTED = 'incident.note-changed';
 
 /** Puts together what is stored about the time of an incident. */
 @Injectable()
@@ -46,6 +48,7 @@ export class MakeTimeline {
     const alerts = limited(await this.store.alerts(session, query));
     const jobs = limited(await this.store.jobs(session, { ...query, from: start, to: end ?? now }));
     const actions = covers(scope, incident.customerId) ? limited(await this.store.actions(session, query)) : [];
+    const notes = notesReadIn(scope, incident);
     // The last message is stored a moment after the time of the resolution.
     const messages = limited(await this.store.messages(session, { ...query, to: plus(query.to, MINUTE_MS) }));
 
@@ -65,8 +68,11 @@ export class MakeTimeline {
         return startAndEnd('job', createdAt, to, { source: 'umpire', clusterId, customerId, actor, job });
       }),
       ...actions
+        // The audit log has no text, so the notes take the place of its events.
+        .filter(({ kind, actor }) => kind !== NOTED || !notes.some((note) => isBy(note, actor)))
         .toReversed()
         .map(({ at, kind, actor, data }) => ({ ...data, at, kind, source: 'umpire', actor }) as Entry),
+      ...notes.map(({ at, actor, text }): Entry => ({ at, kind: NOTED, source: 'umpire', actor, note: text })),
       ...messages.map(({ at, recipient, ...message }): Entry => ({
         at: instant(Number(at)),
         kind: 'message',

@@ -34,6 +34,7 @@ const entry = resource('TimelineEntry', {
   actor: actorSchema.nullable().optional().describe('Who did it, or requested the job.'),
   resolution: incidentSchema.shape.resolution.optional(),
   ticket: z.string().nullable().optional().describe('For `incident.ticket-changed`; null if the link was removed.'),
+  note: z.string().optional().describe('For `incident.note-changed`, unless it was removed or is not for this reader.'),
   until: time.nullable().optional().describe('For `incident.muted`; null if muting was ended.'),
 });
 

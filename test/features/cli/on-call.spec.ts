@@ -27,11 +27,11 @@ it('the umpire command takes an alert, links its ticket and mutes it', async () 
     out: expect.stringMatching(/^Bakery +critical +duo .* of a test, T-2042, muted /m),
   });
   expect((await user.run('status')).out).toMatch(
-    /\(taken by .*of a test, T-2042, muted\)[^]*Note: on my way \(muted: parts ordered\)\n/,
+    /\(taken by .*of a test, T-2042, muted\)[^]*Note: on my way\n +Note: parts ordered\n/,
   );
   expect((await user.run('mute', 'duo', '2')).exitCode).toBe(2);
   expect(await user.json('mute', 'duo', 'off')).toMatchObject({
-    items: expect.arrayContaining([expect.objectContaining({ mutedUntil: null, note: 'on my way' })]),
+    items: expect.arrayContaining([expect.objectContaining({ mutedUntil: null, note: 'parts ordered' })]),
   });
 });
 

@@ -46,7 +46,7 @@ onEachDatabasePreferringPostgres('the past', (start) => {
         'T|umpire|Message to account manager: delivered.',
         'T|umpire|Message to shop: not delivered yet.',
         'T|umpire|first admin token took the incident.',
-        'T|umpire|first admin token changed the note.',
+        'T|umpire|Note by first admin token: Jens is on his way',
         'T|umpire|first admin token linked the ticket psa T-2042.',
         'T|umpire|first admin token muted the incident until T.',
         'T|umpire|anna started the job "verify".',
@@ -58,7 +58,7 @@ onEachDatabasePreferringPostgres('the past', (start) => {
         'T|umpire|"Resolved" message to account manager: delivered.',
         'T|umpire|"Resolved" message to shop: not delivered yet.',
       ]);
-      expect(JSON.stringify(await timelineOf(app.crashId))).not.toMatch(/s3cr3t|127\.0\.0\.1:|Jens|[Mm]ill/);
+      expect(JSON.stringify(await timelineOf(app.crashId))).not.toMatch(/s3cr3t|127\.0\.0\.1:|[Mm]ill/);
     });
 
     it('shows the provider what happened at the arbiter, and to the clusters of all customers', async () => {

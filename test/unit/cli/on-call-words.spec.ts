@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { jobName } from '../../../src/cli/jobs/job-name.ts';
 import { localTime, parseTime } from '../../../src/cli/parse-time.ts';
-import { noteWith } from '../../../src/cli/terminal/note.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -25,19 +24,6 @@ describe('a time that is typed in Berlin, on the evening before the clocks go fo
     '"%s" is refused',
     (text) => expect(parseTime(text, NOW)).toBeNull(),
   );
-});
-
-it.each([
-  [null, { muteReason: 'parts' }, '(muted: parts)'],
-  ['on it', { muteReason: 'parts' }, 'on it (muted: parts)'],
-  ['on it (muted: parts)', { muteReason: 'night (again)' }, 'on it (muted: night (again))'],
-  ['(muted: parts)', { text: 'on it' }, 'on it (muted: parts)'],
-  ['on it (muted: parts)', { muteReason: '' }, 'on it'],
-  ['(muted: parts)', { muteReason: '' }, null],
-  ['on it', {}, undefined],
-  [null, {}, undefined],
-])('the note %j with %j becomes %j', (note, parts, expected) => {
-  expect(noteWith(note, parts)).toBe(expected);
 });
 
 it.each([

@@ -1,6 +1,8 @@
 import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
+import type { Incident, Timeline } from '../../../../client/umpire.ts';
 import { OwnWords1764000117000 } from '../../../../migrations/1764000117000-own-words.ts';
+import { IncidentNotes1764000166000 } from '../../../../migrations/1764000166000-incident-notes.ts';
 import { verifyExport } from '../../../../src/audit/rules/check-export.ts';
 import { readVkey } from '../../../../src/audit/rules/signed-note.ts';
 import { Alert } from '../../../../src/alerts/alert.entity.ts';
@@ -49,6 +51,46 @@ onEachDatabase('the words of a customer’s own tokens (invariant 51)', (start) 
       await expectNotes('invoice paid', null);
     },
   );
+
+  it('stay on an incident and its timeline when a colleague adds a note, or removes their own', async () => {
+    const { admin, customers, ours, tokenFor, close } = await startWorld(start);
+    onTestFinished(close);
+    const path = `incidents/${ours.incidentId}`;
+    const { agent: colleague } = await tokenFor({ scopes: ['operate'] });
+    const write = (agent: Agent, body: object, to = path) => patch(agent, `/v1/${to}`, body).expect(200);
+    const expectTexts = async (agent: Agent, texts: string[]) => {
+      const [incident, timeline]: [Incident, Timeline] = [await get(agent, path), await get(agent, `${path}/timeline`)];
+      expect(incident.notes.map(({ text }) => text)).toEqual(texts);
+      expect(timeline.items.flatMap(({ note }) => note ?? [])).toEqual(texts);
+    };
+    await write(admin, { note: null });
+    await write(colleague, { note: 'do not power on' }, `alerts/${ours.alertId}`);
+    await write(colleague, { note: 'do not power on' });
+    await write(customers.operate, { note: 'the router is back' });
+    await write(admin, { taken: true, note: 'a password' });
+    await expectTexts(admin, ['do not power on', 'the router is back', 'a password']);
+    await expectTexts(customers.read, ['the router is back']);
+    await write(admin, { note: null });
+    await expectTexts(admin, ['do not power on', 'the router is back']);
+  });
+
+  it('become the first notes of an incident with the upgrade', async () => {
+    const old = await startWorld(start);
+    const path = `incidents/${old.ours.incidentId}`;
+    await patch(old.admin, `/v1/${path}`, { note: 'it’s "ours" :id' }).expect(200);
+    await patch(old.customers.operate, `/v1/${path}`, { note: 'theirs' }).expect(200);
+    await old.database.write(async ({ manager }) => {
+      await new IncidentNotes1764000166000().down(manager.queryRunner!);
+      await manager.query(`DELETE FROM migrations WHERE name = '${IncidentNotes1764000166000.name}'`);
+    });
+    await old.stop();
+    const app = await start({ dataDirectory: old.config.dataDirectory, config: old.config });
+    onTestFinished(() => app.close());
+    expect((await get(app.admin, path)).notes).toMatchObject([
+      { actor: null, text: 'it’s "ours" :id', byCustomer: false },
+      { actor: null, text: 'theirs', byCustomer: true },
+    ]);
+  });
 
   it('are shown to both as the reason for a window, a schedule or a rejection', async () => {
     const { admin, customers, ours, clock } = world;
