@@ -30,8 +30,8 @@ export class DiagnoseVote {
   ) {}
 
   async of(scope: Scope, cluster: ClusterWithNodes) {
-    const { verdict, headline, counts } = presentAnyLoss(await this.guests.afterAnyLoss(cluster));
-    const guests = { verdict, headline, counts };
+    const { verdict, headline, headlines, counts } = presentAnyLoss(await this.guests.afterAnyLoss(cluster));
+    const guests = { verdict, headline, headlines, counts };
     if (cluster.state !== 'onboarded') {
       const found = await this.evaluate.stateOf(cluster, await this.watch.onRequest(cluster));
       const diagnosis = concernsAnyCluster(found.findings) ? await this.diagnose(cluster, found, scope) : null;

@@ -8,7 +8,8 @@ import { MOST_GUESTS } from './rules/evidence/facts.ts';
 import { actionOf, isConfirmable, isProtected } from './rules/prediction/predict.ts';
 import { OUTCOMES, REASON_CODES, REASONS } from './rules/prediction/reasons.ts';
 import { WARNINGS } from './rules/prediction/warnings.ts';
-import { GUEST_VERDICTS, headlineOf, type Tally } from './rules/protection.ts';
+import { headlineOf } from './rules/headline.ts';
+import { GUEST_VERDICTS, type Tally } from './rules/protection.ts';
 
 export const PROBLEMS: Readonly<Record<NonNullable<GuestsAnswer['problem']>, string>> = {
   not_onboarded: 'Umpire reads the guests only of onboarded clusters.',
@@ -32,6 +33,9 @@ export const tallySchema = resource('GuestTally', {
       '`protected`: every guest that is needed would restart by itself, with current data. `exposed`: one would not. `not_applicable`: the cluster is not Proxmox VE.',
     ),
   headline: z.string().describe('Such as "3 of 5 guests would restart."'),
+  headlines: z
+    .object({ en: z.string(), de: z.string(), fr: z.string() })
+    .describe('The same in each language, without naming the failure.'),
   counts: z
     .object({
       total: z.int().describe('The guests that run or should run, without those that are marked as not needed.'),
@@ -85,10 +89,11 @@ export const guestsSchema = resource('Guests', {
   warnings: z.array(z.object({ code: z.enum(Object.keys(WARNINGS)), subject: z.string(), message: z.string() })),
 });
 
-export const presentTally = ({ verdict, counts }: Tally) => ({
-  verdict,
-  counts: { confirmed: 0, ...counts },
-  headline: headlineOf({ verdict, counts }),
+export const presentTally = (tally: Tally) => ({
+  verdict: tally.verdict,
+  counts: { confirmed: 0, ...tally.counts },
+  headline: headlineOf(tally, 'en'),
+  headlines: { en: headlineOf(tally, 'en'), de: headlineOf(tally, 'de'), fr: headlineOf(tally, 'fr') },
 });
 
 export const presentGuests = (answer: GuestsAnswer) => ({

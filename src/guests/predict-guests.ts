@@ -54,8 +54,16 @@ export class PredictGuests {
   }
 
   /** @param down the ids of the nodes that were to fail */
-  afterFailure(cluster: ClusterWithNodes, answer: WhatIfAnswer, down: readonly number[]): Promise<GuestsAnswer> {
-    return this.after(cluster, () => [failureIn(answer, down, cluster.nodes)]);
+  async afterFailure(cluster: ClusterWithNodes, answer: WhatIfAnswer, down: readonly number[]): Promise<GuestsAnswer> {
+    const guests = await this.after(cluster, () => [failureIn(answer, down, cluster.nodes)]);
+    return {
+      ...guests,
+      // If the cluster stops, so do the guests of the nodes that have not failed.
+      ...(answer.verdict === 'unknown' &&
+        guests.verdict === 'protected' &&
+        guests.counts.total === 0 && { verdict: 'unknown' }),
+      ...(answer.from === 'healthy' && guests.problem === 'node_absent' && { problem: null }),
+    };
   }
 
   private async after(

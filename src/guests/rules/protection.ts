@@ -87,18 +87,3 @@ export const tallyNow = (
   const doubted = { ...NO_GUESTS, total: counts.total, unknown: counts.unknown + counts.restarting };
   return { verdict: verdictOn(doubted, true), counts: doubted };
 };
-
-/** The line that people see everywhere. */
-export const headlineOf = ({ verdict, counts }: Tally): string => {
-  const { total, restarting, unknown, confirmed = 0 } = counts;
-  if (verdict === 'not_applicable') return 'Umpire knows only the guests of Proxmox VE.';
-  if (total === 0) return verdict === 'protected' ? 'No guest would need a restart.' : 'The guests are not known.';
-  const outdated = restarting - counts.protected;
-  return [
-    `${restarting} of ${total} ${total === 1 ? 'guest' : 'guests'} would restart`,
-    confirmed > 0 ? `, ${confirmed} as confirmed by a person` : '',
-    outdated > 0 ? `, ${outdated} with outdated data` : '',
-    unknown > 0 ? `, and for ${unknown} it is unknown` : '',
-    verdict === 'unknown' && unknown === 0 ? ', but memory may be short.' : '.',
-  ].join('');
-};

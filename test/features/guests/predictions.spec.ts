@@ -49,6 +49,21 @@ onEachDatabase('the guests of a cluster', (start) => {
     expect(await statements()).not.toContain('would survive');
   });
 
+  it('have a headline in each language, which claims nothing while the vote is unknown', async () => {
+    app.site.guest(102, 'args: -x');
+    await app.pass(1);
+    expect((await app.guests()).headlines).toMatchObject({
+      en: '2 of 3 guests would restart, and for 1 it is unknown.',
+      de: '2 von 3 Gästen würden neu starten, und bei 1 ist es unbekannt.',
+    });
+    app.power(false);
+    await app.pass(1);
+    await app.pass(10);
+    expect((await whatIf('from=healthy&down=1')).guests.problem).toBeNull();
+    app.clock.advance(200 * MINUTE_MS);
+    expect(await whatIf('arbiter=down')).toMatchObject({ verdict: 'unknown', guests: { verdict: 'unknown' } });
+  });
+
   it('are counted for the fleet, in the API, the metrics and the exposure report', async () => {
     app.site.guest(102, `name: till\n${LOCAL}`).guest(103, 'args: -x');
     await app.pass(1);

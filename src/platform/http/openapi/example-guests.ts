@@ -3,6 +3,11 @@ const till = { id: 101, type: 'vm', name: 'till' };
 const tally = {
   verdict: 'exposed',
   headline: '0 of 1 guest would restart.',
+  headlines: {
+    en: '0 of 1 guest would restart.',
+    de: '0 von 1 Gast würde neu starten.',
+    fr: 'Invité qui redémarrerait : 0 sur 1.',
+  },
   counts: { total: 1, restarting: 0, protected: 0, unknown: 0, confirmed: 0 },
 };
 
