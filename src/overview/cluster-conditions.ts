@@ -25,6 +25,12 @@ const OPEN_WINDOWS = 'FROM maintenance_windows WHERE +from_at <= ? AND to_at > ?
 const IN_MAINTENANCE = `(id IN (SELECT cluster_id ${OPEN_WINDOWS}) OR arbiter_id IN (SELECT arbiter_id ${OPEN_WINDOWS})
   OR customer_id IN (SELECT customer_id ${OPEN_WINDOWS} AND cluster_id IS NULL))`;
 
+/** That of one of its alerts or, if its vote is in trouble, of its incident. The dashboard shows it in place of the state. */
+const HAS_SEVERITY = `id IN (SELECT cluster_id FROM alerts
+    WHERE state = 'open' AND cleared_at IS NULL AND cluster_id || '' IS NOT NULL AND severity || '' = ?)
+  OR vote IN ('at-risk', 'lost') AND id IN (SELECT s.cluster_id FROM incidents i JOIN sightings s ON s.incident_id = i.id
+    WHERE i.state = 'open' AND i.severity = ? AND s.ended_at IS NULL AND s.cluster_id IS NOT NULL)`;
+
 /** Gives each `?` the same value. */
 const allAre = (sql: string, value: Bound): Condition => [sql, ...(sql.match(/\?/g) ?? []).map(() => value)];
 
@@ -40,6 +46,7 @@ const inState = (state: ClusterFilter['state'], now: Instant): Condition[] => {
 const meets = (scope: Scope, { where, text, isNegated }: Term): Condition => {
   const not = isNegated ? 'NOT ' : '';
   if (where === 'state') return [`${not}(vote = ?)`, text];
+  if (where === 'severity') return allAre(`${not}(${HAS_SEVERITY})`, text);
   // A customer must not be able to guess tags, or the names of arbiters.
   if ((where === 'arbiter' || where === 'tag') && scope.kind === 'customer') return [`${not}(1 = 0)`];
   if (where === 'tag') return [`${not}(tags ${LIKE})`, withItem(text)];

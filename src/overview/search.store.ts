@@ -30,7 +30,8 @@ const BY_NAME = [
   customer('name', 'c.folded_name'),
   customer('reference', 'LOWER(r.ref)', `${REFERENCES} c.id`),
 ];
-const BY_PATH = cluster('name', `o.folded_name || '/' || c.folded_name`, 'JOIN customers o ON o.id = c.customer_id');
+const byPath = (slash: string): string =>
+  cluster('name', `o.folded_name || '${slash}' || c.folded_name`, 'JOIN customers o ON o.id = c.customer_id');
 const BY_REFERENCE = [
   cluster('reference', REFERENCE, `${REFERENCES} c.customer_id`),
   customer('reference', REFERENCE, `${REFERENCES} c.id`),
@@ -39,7 +40,8 @@ const BY_REFERENCE = [
 /** Only the texts that this one could match. */
 const sourcesFor = (text: string): readonly string[] => {
   if (/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text)) return [...BY_ID, ...BY_NAME];
-  return [...BY_NAME, ...(text.includes('/') ? [BY_PATH] : []), ...(text.includes(':') ? BY_REFERENCE : [])];
+  const paths = ['/', ' / '].filter((slash) => text.includes(slash)).map(byPath);
+  return [...BY_NAME, ...paths, ...(text.includes(':') ? BY_REFERENCE : [])];
 };
 
 const statementFor = (text: string): string => `SELECT type, id, name, owner, way,

@@ -6,7 +6,7 @@ import { repeats } from '../../../runner/selection.ts';
 const SEEDED = { seed: 18, numRuns: repeats(2_000) };
 
 const written = ({ where, text, isNegated }: Term): string =>
-  `${isNegated ? '-' : ''}${where === 'state' ? text : `${where === 'anywhere' ? '' : `${where}:`}"${text}"`}`;
+  `${isNegated ? '-' : ''}${where === 'state' || where === 'severity' ? text : `${where === 'anywhere' ? '' : `${where}:`}"${text}"`}`;
 
 describe('a filter', () => {
   it.each([
@@ -16,6 +16,9 @@ describe('a filter', () => {
     ['"lost" arbiter:lost psa:4711', '"lost" arbiter:"lost" "psa:4711"'],
     ['a - "b c', '"a" "b c"'],
     ['-customer:', ''],
+    ['Lost Property A/S / pve at risk', '"lost property a/s" "pve" at-risk'],
+    ['Hansen Bakery/bakery -error', '"hansen bakery" "bakery" -error'],
+    ['psa:47/11 "at risk" no vote yet', '"psa:47/11" "at risk" none'],
   ])('%s means %s', (filter, meaning) => {
     expect(termsIn(filter).map(written).join(' ')).toBe(meaning);
   });
