@@ -13,7 +13,8 @@ export const handleIncident = async (admin: Visitor, client: Client): Promise<vo
   await admin.click('Note');
   await admin.fill(/^Note/, 'Jens is on his way');
   await admin.click('Save');
-  await admin.sees(/taken by night shift.*Jens is on his way/);
+  await admin.sees(/^Note by .*: Jens is on his way/);
+  await admin.sees('taken by night shift');
   const { items } = await client.get<{ items: { id: string; incidentId: string }[] }>('/v1/alerts?state=open');
   await admin.open(`/alerts/${items[0]?.id}`);
   await admin.heading('hansen-pve-2 is down.');

@@ -20,7 +20,7 @@ export const rehearseChanges = async (
     return text;
   };
   expect(await planOf('/certificates', 'Revoke')).toContain('to confirm');
-  expect(await planOf(pages.cluster, 'Plan a job…', 'Forget')).toContain('is still in use');
+  expect(await planOf(pages.cluster, 'Forget')).toContain('is still in use');
   expect(await planOf(pages.arbiter, 'Plan a job…', 'Forget')).toMatch(/cluster/);
   expect(await planOf(pages.arbiter, 'Plan a job…', 'Switch to the standby')).toMatch(/no standby/i);
   expect(await planOf(pages.arbiter, 'Plan a job…', 'Replace the host')).toMatch(/host/);

@@ -23,7 +23,8 @@ const KEYS: Readonly<Record<string, () => void>> = {
   j: () => move(1),
   k: () => move(-1),
   x: () => inFocusedRow('[type=checkbox]')?.click(),
-  t: () => inFocusedRow('.take')?.click(),
+  // Without a row, the incident that the page is about.
+  t: () => (inFocusedRow('.take') ?? document.querySelector<HTMLElement>('.call:not([data-row]) .take'))?.click(),
 };
 
 /** @returns a function that stops it */

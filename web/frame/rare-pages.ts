@@ -5,7 +5,7 @@ export { ArbitersPage } from '../pages/arbiters/arbiters.tsx';
 export { NewArbiterPage } from '../pages/arbiters/new-arbiter.tsx';
 export { AuditPage } from '../pages/audit.tsx';
 export { CertificatesPage } from '../pages/certificates/certificates.tsx';
-export { chooseClusterChange } from '../pages/cluster/cluster-changes.tsx';
+export { chooseClusterChange, removeCluster, renameCluster } from '../pages/cluster/cluster-changes.tsx';
 export { LockSection } from '../pages/cluster/reboot-lock.tsx';
 export { CustomerPage, CustomersPage } from '../pages/customers.tsx';
 export { IncidentsPage } from '../pages/incidents/incidents.tsx';

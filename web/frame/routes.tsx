@@ -49,7 +49,7 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/audit': rare('AuditPage'),
   '/settings': rare('SettingsPage'),
   '/settings/*': rare('SettingsPage'),
-  '/go/*': GoPage,
+  '/go/…': GoPage,
 };
 
 const decoded = (part: string): string =>
@@ -58,7 +58,8 @@ const decoded = (part: string): string =>
 export const CurrentPage = () => {
   const path = may('read') ? address.value.pathname : '/reports';
   for (const [route, Page] of Object.entries(ROUTES)) {
-    const [match, id = '', kind = ''] = new RegExp(`^${route.replaceAll('*', '([^/]+)')}/?$`).exec(path) ?? [];
+    const [match, id = '', kind = ''] =
+      new RegExp(`^${route.replaceAll('*', '([^/]+)').replace('…', '(.+?)')}/?$`).exec(path) ?? [];
     if (match) return <Page key={path} id={decoded(id)} kind={kind} />;
   }
   return <Heading title={t('There is no such page')} />;

@@ -5,7 +5,7 @@ import { withCustomer } from '../parts/links.tsx';
 import { useLive } from '../service/live.ts';
 import { umpire, type Hit } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
-import { go } from './address.ts';
+import { go, link } from './address.ts';
 
 const TYPES = { cluster: t('Cluster'), customer: t('Customer'), arbiter: t('Arbiter') };
 
@@ -54,6 +54,8 @@ export const GoPage = ({ id: q }: { id: string }) => {
   useEffect(() => {
     const [only, other] = hits?.filter(({ match }) => match === 'exact' || hits.length === 1) ?? [];
     if (only && !other) go(pageOf(only), 'replaceState');
+    // The list's filter also knows the states.
+    if (hits?.length === 0) go(link('/clusters', { q }), 'replaceState');
   }, [hits]);
   return (
     <>

@@ -22,13 +22,15 @@ const Remedy = ({ action }: { action: NonNullable<Diagnosis['action']> }) => {
   return <Action run={() => umpire.connection.json(method, path, { body, ifMatch: '*' })}>{labelFor(path)}</Action>;
 };
 
-/** The one thing to do next, with its button or its command. */
-export const Advice = ({ of: diagnosis }: { of: Diagnosis }) => (
+/** The one thing to do next, with its button or its command. @param clusterId if the reasons of its guests are not on this page */
+export const Advice = ({ of: diagnosis, clusterId }: { of: Diagnosis; clusterId?: string | null }) => (
   <div class="advice">
     <p>
       <Prose text={sentencesOf(diagnosis).next} />
     </p>
-    {diagnosis.action && <Remedy action={diagnosis.action} />}
+    {diagnosis.action?.command.startsWith('umpire guests')
+      ? clusterId && <Action to={`/clusters/${clusterId}`}>{t('Guests')}</Action>
+      : diagnosis.action && <Remedy action={diagnosis.action} />}
   </div>
 );
 

@@ -2,7 +2,7 @@ import { guestTitle } from '../../client/guest-title.ts';
 import type { GuestPrediction, GuestRecovery, Guests, GuestTally } from '../service/umpire.ts';
 import { age, dayAndTime } from '../words/format.ts';
 import type { StateName } from '../words/terms.ts';
-import { t } from '../words/translate.ts';
+import { language, t } from '../words/translate.ts';
 import { Copyable } from './command.tsx';
 import { Said } from './findings.tsx';
 import { Section, When } from './section.tsx';
@@ -24,17 +24,8 @@ const OUTCOMES: Readonly<Record<GuestPrediction['outcome'], readonly [StateName,
   stays_down: ['error', t('stays down')],
 };
 
-const headlineOf = ({ verdict, counts: { total, restarting } }: GuestTally): string => {
-  if (total > 0)
-    return t('{restarting} of {n} guest would restart.|{restarting} of {n} guests would restart.', {
-      restarting,
-      n: total,
-    });
-  return verdict === 'protected' ? t('No guest would need a restart.') : t('The guests are not known.');
-};
-
 export const GuestsHeadline = ({ of: tally }: { of: GuestTally }) => (
-  <State is={VERDICTS[tally.verdict]}>{headlineOf(tally)}</State>
+  <State is={VERDICTS[tally.verdict]}>{tally.headlines[language] || t('The guests are not known.')}</State>
 );
 
 const StartByHand = ({ action }: Pick<GuestPrediction, 'action'>) =>

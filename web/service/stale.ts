@@ -14,6 +14,7 @@ const UNKNOWN = {
 const UNKNOWN_GUESTS = {
   verdict: 'unknown' as const,
   headline: '',
+  headlines: { en: '', de: '', fr: '' },
   counts: { total: 0, restarting: 0, protected: 0, unknown: 0, confirmed: 0 },
 };
 

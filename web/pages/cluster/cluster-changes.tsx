@@ -52,10 +52,10 @@ const Jobs = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
   );
 };
 
-const rename = (cluster: Cluster): void =>
+export const renameCluster = (cluster: Cluster): void =>
   ask<ClusterChange>(t('Rename'), {
     fields: [{ name: 'name', label: t('Name'), value: cluster.name }],
-    submit: (change) => umpire.clusters.update(cluster, change),
+    submit: (_, changed) => umpire.clusters.update(cluster, changed),
   });
 
 const forget = (cluster: Cluster): void =>
@@ -80,6 +80,9 @@ const remove = (cluster: Cluster): void =>
     },
   });
 
+/** Only a cluster without a vote can be deleted from its nodes too. */
+export const removeCluster = (cluster: Cluster): void => (cluster.state === 'registered' ? remove : forget)(cluster);
+
 export const chooseClusterChange = (cluster: Cluster, vote: Vote): void =>
   show(
     withCustomer(cluster, cluster.name),
@@ -88,12 +91,6 @@ export const chooseClusterChange = (cluster: Cluster, vote: Vote): void =>
       <Jobs cluster={cluster} vote={vote} />
       <div class="acts">
         <Action opens={() => planMaintenance({ clusterId: cluster.id })}>{t('Plan maintenance')}</Action>
-        <Action opens={() => rename(cluster)}>{t('Rename')}</Action>
-        {cluster.state === 'registered' ? (
-          <Action opens={() => remove(cluster)}>{t('Delete')}</Action>
-        ) : (
-          <Action opens={() => forget(cluster)}>{t('Forget')}</Action>
-        )}
       </div>
     </>,
   );

@@ -1,5 +1,5 @@
 import { link } from '../../frame/address.ts';
-import { chooseClusterChange } from '../../frame/load-rare-pages.ts';
+import { chooseClusterChange, loadRarePages } from '../../frame/load-rare-pages.ts';
 import { AboutCustomer } from '../../parts/about-customer.tsx';
 import { AccessWindows } from '../../parts/access-windows.tsx';
 import { Action } from '../../parts/action.tsx';
@@ -98,6 +98,14 @@ const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
           [t('Nodes checked'), ago(readAt(false))],
         ]}
       />
+      <div class="acts">
+        <Action needs="operate" run={async () => (await loadRarePages()).renameCluster(cluster)}>
+          {t('Rename')}
+        </Action>
+        <Action needs="operate" run={async () => (await loadRarePages()).removeCluster(cluster)}>
+          {cluster.state === 'registered' ? t('Delete') : t('Forget')}
+        </Action>
+      </div>
     </Section>
   );
 };
@@ -145,7 +153,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
           <Section title={t('Latest jobs')}>
             <JobList only={{ clusterId: id }} step={4} />
           </Section>
-          <Nodes cluster={cluster} />
+          <Nodes cluster={cluster} vote={vote} />
           <Lines of={vote.lines} />
         </div>
         <div>

@@ -85,7 +85,7 @@ export const GuestsSection = ({ cluster }: { cluster: Cluster }) => {
         </p>
         <GuestWarnings of={value} />
         {value.guests.length > 0 && !value.isNodeDown && (
-          <details open={value.verdict !== 'protected'}>
+          <details open={value.verdict !== 'protected' || value.guests.some(({ isNeeded }) => !isNeeded)}>
             <summary>{t('Details')}</summary>
             <Table
               items={value.guests.toSorted((a, b) => rankOf(a) - rankOf(b))}

@@ -1,11 +1,12 @@
 import { Action } from '../../parts/action.tsx';
+import { Findings } from '../../parts/findings.tsx';
 import { ask, askToDelete } from '../../parts/form.tsx';
 import { hostFields } from '../../parts/host-forms.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { may } from '../../service/session.ts';
-import { umpire, type Cluster, type HostChange, type NewNode, type Node } from '../../service/umpire.ts';
+import { umpire, type Cluster, type HostChange, type NewNode, type Node, type Vote } from '../../service/umpire.ts';
 import { hostLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
@@ -19,7 +20,7 @@ const addNode = (cluster: Cluster): void =>
 const editNode = (cluster: Cluster, node: Node): void =>
   ask<HostChange>(node.name ?? node.address, {
     fields: hostFields(node),
-    submit: (change) => umpire.clusters.updateNode(cluster, node.id, change),
+    submit: (_, changed) => umpire.clusters.updateNode(cluster, node.id, changed as HostChange),
   });
 
 const changeRoute = async (cluster: Cluster, node: Node): Promise<void> => {
@@ -28,9 +29,20 @@ const changeRoute = async (cluster: Cluster, node: Node): Promise<void> => {
   const options = { direct: t('Directly'), ...(node.via && { [node.via]: t('Through its tunnel') }), ...jumpHosts };
   ask<{ via: string }>(node.name ?? node.address, {
     fields: [{ name: 'via', label: t('Route'), options, value: node.via ?? 'direct' }],
-    submit: ({ via }) => umpire.clusters.updateNode(cluster, node.id, { via: via === 'direct' ? null : via }),
+    submit: (_, { via }) => via && umpire.clusters.updateNode(cluster, node.id, { via: via === 'direct' ? null : via }),
   });
 };
+
+const deleteNode = (cluster: Cluster, node: Node): void =>
+  askToDelete(
+    node.name ?? node.address,
+    t('Umpire stops watching this node, and revokes its certificates for good. It stays a member of the cluster.'),
+    async () => <Findings of={(await umpire.clusters.deleteNode(cluster, node.id)).findings} />,
+  );
+
+/** The service refuses to delete such a node. */
+const isVoting = ({ nodeId }: Node, { nodes }: Vote): boolean =>
+  nodes.some((seen) => seen.nodeId === nodeId && seen.qdevice === 'cast');
 
 const Address = ({ node, customerId }: { node: Node; customerId: string }) => {
   const { via } = node;
@@ -46,7 +58,7 @@ const Address = ({ node, customerId }: { node: Node; customerId: string }) => {
   );
 };
 
-export const Nodes = ({ cluster }: { cluster: Cluster }) => (
+export const Nodes = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => (
   <Section
     title={t('Nodes')}
     actions={
@@ -67,13 +79,7 @@ export const Nodes = ({ cluster }: { cluster: Cluster }) => (
             <>
               <Action opens={() => editNode(cluster, node)}>{t('Edit')}</Action>
               <Action run={() => changeRoute(cluster, node)}>{t('Route')}</Action>
-              <Action
-                opens={() =>
-                  askToDelete(node.name ?? node.address, '', () => umpire.clusters.deleteNode(cluster, node.id))
-                }
-              >
-                {t('Delete')}
-              </Action>
+              {!isVoting(node, vote) && <Action opens={() => deleteNode(cluster, node)}>{t('Delete')}</Action>}
             </>
           ),
           'actions',

@@ -13,7 +13,7 @@ import { isMsp, may } from '../../service/session.ts';
 import { staleCluster } from '../../service/stale.ts';
 import { firstOf, umpire, type ClustersListData, type ClusterWithVote, type Page } from '../../service/umpire.ts';
 import { FILTER_EXAMPLE, CHANGE_KINDS, STATES } from '../../words/terms.ts';
-import { t } from '../../words/translate.ts';
+import { language, t } from '../../words/translate.ts';
 import { useIncidentOf } from '../incidents/incident-state.ts';
 import { Days } from './days.tsx';
 import { NoMatch } from './no-match.tsx';
@@ -33,9 +33,18 @@ const ORDERS = {
   since: t('by latest change'),
 };
 
+const SHOWN = ['ok', 'at-risk', 'lost', 'unknown', 'registered', 'critical', 'error', 'warning', 'info'] as const;
+
+/** The service knows the words of the State column only in English. */
+const inEnglish = (q: string): string =>
+  SHOWN.reduce(
+    (text, state) => text.replace(new RegExp(`(?<=(^|\\s)-?)${STATES[state][1]}(?!\\S|.*[/"“”])`, 'i'), state),
+    q,
+  );
+
 const filterInAddress = (): Filter => {
   const { q, state, sort = 'customer', customerId, arbiterId } = query();
-  return { filter: q, state, sort, customerId, arbiterId } as Filter;
+  return { filter: q && (language === 'en' ? q : inEnglish(q)), state, sort, customerId, arbiterId } as Filter;
 };
 
 /** `ok` and `unknown` look calm, so a serious alert comes before them. */
@@ -110,9 +119,7 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
       {selected.length > 0 && (
         <span class="acts selection sheet">
           <strong>{t('{n} selected', { n: selected.length })}</strong>
-          <Action run={async () => select(await idsOf(filter))}>
-            {t('Select all {n} that match this filter', { n: total })}
-          </Action>
+          <Action run={async () => select(await idsOf(filter))}>{t('Select all that match and have a vote')}</Action>
           <Action run={() => planCampaign('rotation', { selector: { clusterIds: [...selected] } })}>
             {CHANGE_KINDS.rotation}…
           </Action>

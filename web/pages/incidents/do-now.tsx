@@ -4,8 +4,9 @@ import { useOpenIncidents } from '../../service/fleet.tsx';
 import type { Diagnosis, Incident } from '../../service/umpire.ts';
 import { STATES, type Tone } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
+import { handlingOf, Notes } from './handling.tsx';
 import { IncidentActions } from './incident-actions.tsx';
-import { isOpen, silenceOf, useIncidentOf, whoHas } from './incident-state.ts';
+import { isOpen, useIncidentOf } from './incident-state.ts';
 
 interface DoNowProps {
   /** Chooses the incidents that belong on this page. */
@@ -22,12 +23,12 @@ export const DoNow = ({ isAbout, diagnosis, tone }: DoNowProps) => {
   if (!diagnosis && others.length === 0) return null;
   return (
     <Section title={t('Do now')} tone={own ? STATES[own.severity][0] : tone} class="first">
+      {own && <Notes of={own} />}
       {diagnosis && <Advice of={diagnosis} />}
       {own && (
         <>
           <p class="soft">
-            <a href={`/incidents/${own.id}`}>{t('Incident')}</a> ·{' '}
-            {[silenceOf(own), whoHas(own) || t('unassigned')].filter(Boolean).join(' · ')}
+            <a href={`/incidents/${own.id}`}>{t('Incident')}</a> · {handlingOf(own)}
           </p>
           <IncidentActions of={own} />
         </>

@@ -6,13 +6,13 @@ import { age } from '../../words/format.ts';
 import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { AffectedLine } from './affected.tsx';
+import { handlingOf, Notes } from './handling.tsx';
 import { headlineOf } from './headline.ts';
 import { IncidentActions } from './incident-actions.tsx';
-import { silenceOf, whoHas } from './incident-state.ts';
 
 /** What is broken, what that means, what to do, and for whom. */
 export const IncidentCard = ({ of: incident }: { of: Incident }) => {
-  const { id, severity, diagnosis, since, note, customerNote } = incident;
+  const { id, severity, diagnosis, since, clusterId } = incident;
   const { meaning } = sentencesOf(diagnosis);
   return (
     <article class={`sheet section incident ${STATES[severity][0]}`} data-row>
@@ -22,20 +22,13 @@ export const IncidentCard = ({ of: incident }: { of: Incident }) => {
         </h2>
         <p>{meaning}</p>
       </div>
-      <Advice of={diagnosis} />
+      <Notes of={incident} />
+      <Advice of={diagnosis} clusterId={clusterId} />
       <AffectedLine of={incident} />
       <footer class="row">
         <State is={severity} />
         <span class="soft">
-          <Age of={since} /> ·{' '}
-          {[
-            silenceOf(incident),
-            whoHas(incident) || t('unassigned'),
-            note,
-            customerNote && `${t('Customer’s note')}: ${customerNote}`,
-          ]
-            .filter(Boolean)
-            .join(' · ')}
+          <Age of={since} /> · {handlingOf(incident)}
         </span>
         <IncidentActions of={incident} />
       </footer>

@@ -13,6 +13,7 @@ import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { AffectedClusters } from './affected.tsx';
 import { FoldedAlerts } from './alerts.tsx';
+import { handlingOf, Notes } from './handling.tsx';
 import { placeOf } from './headline.ts';
 import { IncidentActions } from './incident-actions.tsx';
 import { isOpen, silenceOf, stateOf, whoHas } from './incident-state.ts';
@@ -36,7 +37,7 @@ const leadOf = ({ diagnosis, clearedAt, resolvedAt, resolution }: Incident): str
 };
 
 const IncidentFacts = ({ of: incident }: { of: Incident }) => {
-  const { since, clearedAt, resolvedAt, ticket, note, customerNote, clusterId, arbiterName, customerId } = incident;
+  const { since, clearedAt, resolvedAt, ticket, clusterId, arbiterName, customerId } = incident;
   const endedAt = clearedAt ?? resolvedAt;
   return (
     <Section title={t('Facts')}>
@@ -45,8 +46,8 @@ const IncidentFacts = ({ of: incident }: { of: Incident }) => {
           [t('Where'), (clusterId ?? arbiterName ?? customerId) && <SubjectLink of={incident} />],
           [t('Since'), <When at={since} />],
           [t('Until'), endedAt && <When at={endedAt} />],
-          [t('Messages'), silenceOf(incident)],
-          [t('Who'), whoHas(incident) || t('unassigned')],
+          [t('Messages'), !isOpen(incident) && silenceOf(incident)],
+          [t('Who'), !isOpen(incident) && whoHas(incident)],
           [
             t('Ticket'),
             ticket?.url && (
@@ -55,8 +56,6 @@ const IncidentFacts = ({ of: incident }: { of: Incident }) => {
               </a>
             ),
           ],
-          [t('Note'), note],
-          [t('Customer’s note'), customerNote],
         ]}
       />
     </Section>
@@ -83,7 +82,9 @@ export const IncidentPage = ({ id }: { id: string }) => {
         <div>
           {isOpen(incident) && (
             <Section title={t('Do now')} tone={STATES[incident.severity][0]}>
-              <Advice of={incident.diagnosis} />
+              <Notes of={incident} />
+              <Advice of={incident.diagnosis} clusterId={incident.guests.length > 0 ? null : incident.clusterId} />
+              <p class="soft">{handlingOf(incident)}</p>
               <IncidentActions of={incident} />
             </Section>
           )}
