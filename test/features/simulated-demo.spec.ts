@@ -2,7 +2,7 @@
 /** @module-tag viewers */
 import { execFile, execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, mkdtempDisposableSync, readdirSync } from 'node:fs';
+import { chmodSync, mkdtempDisposableSync, readdirSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import type { Browser } from 'playwright-core';
 import { agent } from 'supertest';
@@ -54,8 +54,10 @@ const look = async (name: string): Promise<void> => {
   expect([...(await visitor.inspect(`demo-${name}`)), ...visitor.faults]).toEqual([]);
 };
 
+const api = () => agent(new URL(visitor.page.url()).origin).auth(/token=(\S+)/.exec(printed)![1]!, { type: 'bearer' });
+
 const flip = async (label: string): Promise<void> => {
-  await visitor.page.getByLabel('Power').selectOption({ label });
+  await visitor.page.getByLabel('What happens').selectOption({ label });
   await visitor.click('Do it');
 };
 
@@ -80,6 +82,66 @@ it('rotates certificates', async () => {
   await look('rotated');
 });
 
+it('leaves the buttons for a selection free', async () => {
+  await visitor.open('/clusters');
+  await visitor.page.getByLabel('Select Hansen Bakery / bakery').check();
+  await visitor.page.getByRole('button', { name: 'Clear' }).click({ trial: true, timeout: 10_000 });
+  await look('selection');
+  const bar = visitor.page.locator('#simulation');
+  expect(await bar.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
+});
+
+it('makes an invitation', async () => {
+  await visitor.open('/invite');
+  await visitor.fill(/^Customer/, 'Hansen Bakery');
+  await visitor.click('Show the commands');
+  await visitor.heading('Waiting for the nodes to connect');
+});
+
+it('has a colleague, whose request the visitor approves, and who approves the visitor’s', async () => {
+  await flip('A colleague approves your request');
+  await visitor.sees('No request of yours waits.');
+  await visitor.click('Back to the dashboard');
+  await flip('A colleague asks for your approval');
+  await visitor.click('Approve and start');
+  await visitor.sees('approved');
+  await look('approved');
+  const umpire = api();
+  const { items } = (await umpire.get('/v1/customers?name=Marlow Legal')).body;
+  await umpire.post(`/v1/customers/${items[0].id}/waive-approvals`).send({}).expect(201);
+  await flip('A colleague approves your request');
+  await visitor.heading('approved');
+});
+
+it('takes a reboot lock through its states', async () => {
+  await flip('A colleague takes the reboot lock for depot1');
+  await visitor.sees('depot1 may be updated.');
+  await look('lock');
+  await flip('A colleague reboots depot1, and releases the lock');
+  await visitor.sees('Umpire waits until depot1 has rebooted');
+  await visitor.sees('depot1 had the reboot lock, and is back.');
+});
+
+it('has the auditor’s archive', async () => {
+  const download = visitor.page.waitForEvent('download');
+  await visitor.click('Get the auditor’s archive');
+  expect(readFileSync(await (await download).path(), 'latin1')).toMatch(/^PK/);
+});
+
+it('records a short power cut with its real time', async () => {
+  const cutAt = Date.now();
+  await flip('Riverside Dental / practice: Cut the power of pve2');
+  await visitor.sees('practice: pve2 is down');
+  await flip('Riverside Dental / practice: Switch on pve2');
+  const [{ id }] = (await api().get('/v1/clusters?name=practice')).body.items;
+  const events = async () => (await api().get(`/v1/cluster-events?clusterId=${id}`).expect(200)).body.items;
+  const ended = { kind: 'node_down', source: 'journal', to: expect.any(String) };
+  await expect.poll(events, { timeout: 150_000, interval: 1_000 }).toMatchObject([ended]);
+  const [{ cause, from, fromLatest }] = await events();
+  expect(cause).toBe('crashed');
+  expect(Date.parse(fromLatest ?? from)).toBeGreaterThan(cutAt - 2_000);
+});
+
 it('shows the incident and the guests of a node that has lost power, until it is back', async () => {
   await flip('Hansen Bakery / bakery: Cut the power of pve2');
   const incident = visitor.page.getByRole('link', { name: 'bakery: pve2 is down' });
@@ -90,7 +152,7 @@ it('shows the incident and the guests of a node that has lost power, until it is
   await visitor.sees('runs again on pve1');
   await look('incident');
   await flip('Hansen Bakery / bakery: Switch on pve2');
-  await visitor.sees('7 clusters have the arbiter’s vote.');
+  await visitor.sees('6 clusters have the arbiter’s vote.');
 });
 
 it('has a summary that is marked as simulated', async () => {
@@ -102,7 +164,7 @@ it('has a summary that is marked as simulated', async () => {
 });
 
 it('marks every other report too', async () => {
-  const umpire = agent(new URL(visitor.page.url()).origin).auth(/token=(\S+)/.exec(printed)![1]!, { type: 'bearer' });
+  const umpire = api();
   const [from, to] = [3, 0].map((days) => new Date(Date.now() - days * DAY_MS).toISOString());
   const customerId = (await umpire.get('/v1/customers')).body.items.at(-1).id;
   for (const kind of REPORT_KINDS)

@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import type { HostAddress } from '../../src/kernel/names.ts';
 import { SECOND_MS, type Instant } from '../../src/kernel/time.ts';
 import type { ToolOutput } from '../../src/kernel/tool-output.ts';
 import { SshFailure } from '../../src/platform/ssh/ssh-failure.ts';
 import { DONE, instanceIn, told, versionIn } from '../features/fake-cluster.ts';
+import { FakeProxmox } from '../features/fake-proxmox.ts';
 import { NODE_SECTIONS } from '../unit/conformance/rules/seen.ts';
-import { Site, type SiteGuest } from '../unit/guests/site.ts';
+import type { Site, SiteGuest } from '../unit/guests/site.ts';
 import type { Qnetd } from './arbiter.ts';
 import { SimulatedCluster, type SimulatedNode } from './cluster.ts';
 import type { SimulatedFleet } from './fleet.ts';
@@ -32,6 +34,7 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
   readonly plan: ClusterPlan;
   readonly #files: Site;
   readonly #databases = { 1: new NssDatabases(), 2: new NssDatabases() };
+  readonly #offSince = { 1: 0, 2: 0 };
   #offlineSince: Instant | null = null;
 
   constructor(fleet: SimulatedFleet, plan: ClusterPlan) {
@@ -41,8 +44,8 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
       fake.config = fake.config
         .replace('  two_node: 1\n', '')
         .replace(/nodeid: (\d)\n/g, (line, id) => `${line}    name: ${this.nameOf({ id })}\n`);
-    this.#files = new Site(this.nodes.map((node) => this.nameOf(node)));
-    this.#files.now = this.#seconds;
+    const names = this.nodes.map((node) => this.nameOf(node));
+    this.#files = new FakeProxmox(this.fakes.cluster, names, this.clock).site;
     for (const [at, { config, node: id, ...own }] of plan.guests.entries())
       this.#files.guest(100 + at, config, { node: this.nameOf({ id }), ...own });
   }
@@ -67,6 +70,7 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
       this.fakes.cluster.shutDown.add(node.id);
     }
     boot.close(0);
+    this.#offSince[node.id] = this.clock.now();
     this.fakes.cluster.down.add(node.id);
     this.#files.nodes[this.nameOf(node)] = { isMeasured: false };
     this.#formRing();
@@ -76,7 +80,9 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
     this.fakes.cluster.down.delete(node.id);
     this.fakes.cluster.shutDown.delete(node.id);
     this.#files.nodes[this.nameOf(node)] = {};
-    node.boots.push(this.newBoot(BOOT_MS));
+    // A boot cannot begin before the last one has ended.
+    node.boots.push(this.newBoot(Math.min(BOOT_MS, (this.clock.now() - this.#offSince[node.id]) / 2)));
+    Object.assign(node.fake, { bootId: randomUUID(), lockMark: null });
     this.bootOf(node).log('device_start');
     this.#formRing();
   }
@@ -142,8 +148,6 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
   }
 
   protected override sectionsOf(node: SimulatedNode, script: string, args: readonly string[]): Sections {
-    this.#files.now = this.#seconds;
-    if (script === 'look-guests.sh') return { guestFacts: this.#files.printedOn(this.nameOf(node)) };
     const sections = super.sectionsOf(node, script, args);
     if (script === 'gather-node.sh') return { ...sections, ...this.#proxmoxSections(node) };
     if (script !== 'look-conformance-node.sh') return sections;
@@ -168,15 +172,11 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
       Object.assign(fake, { config, runningVersion: versionIn(config), named: instanceIn(config) });
   }
 
-  /** What Proxmox VE adds to `gather-node.sh`. */
-  #proxmoxSections({ fake }: SimulatedNode): Sections {
-    const timestamp = this.#seconds;
+  /** What `gather-node.sh` needs beyond the fake, in order to disarm HA. */
+  #proxmoxSections(node: SimulatedNode): Sections {
+    const mode = this.fakes.cluster.proxmox?.inMaintenance.has(this.nameOf(node)) ? 'maintenance' : 'active';
     return {
-      pveStopped: { ...DONE, exitCode: 1 },
-      pveWritable: DONE,
-      pveConfig: told(btoa(fake.config)),
-      haManager: told(JSON.stringify({ timestamp, ...this.#files.manager })),
-      haNode: told(JSON.stringify({ timestamp, state: 'active' })),
+      haNode: told(JSON.stringify({ timestamp: this.#seconds, state: 'active', mode })),
       haPackage: told('pve-ha-manager installed 5.2.0\n'),
     };
   }

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { createServer, request, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { BAR_PATH, barOf, STYLE, STYLE_PATH, type Links } from './bar.ts';
-import type { Power } from './power.ts';
+import { BAR_PATH, barOf, refusalPage, STYLE, STYLE_PATH, type Links } from './bar.ts';
+import type { EventSource } from './event.ts';
 
 export interface Address {
   readonly host: string;
@@ -13,17 +13,23 @@ export interface Address {
 interface Behind {
   readonly url: string;
   readonly links: Links;
-  readonly power: Power;
+  readonly sources: readonly EventSource[];
 }
 
 const USUAL: Address = { host: '127.0.0.1', port: 8750 };
 
 const listen = (server: Server, address: Address): Promise<unknown> => once(server.listen(address), 'listening');
 
-const flipSwitch = async (asked: IncomingMessage, answer: ServerResponse, { power }: Behind): Promise<void> => {
-  const chosen = new URLSearchParams(await text(asked)).get('switch');
-  power.switches.find(({ id }) => id === chosen)?.flip();
-  answer.writeHead(303, { location: '/' }).end();
+const causeEvent = async (asked: IncomingMessage, answer: ServerResponse, { sources }: Behind): Promise<void> => {
+  const chosen = new URLSearchParams(await text(asked)).get('event');
+  const event = sources.flatMap((source) => source.events()).find(({ label }) => label === chosen);
+  try {
+    if (!event) throw new Error('The servers have changed since this page was loaded.');
+    const location = await event.cause();
+    answer.writeHead(303, { location }).end();
+  } catch (thrown) {
+    answer.writeHead(409, { 'content-type': 'text/html' }).end(refusalPage((thrown as Error).message));
+  }
 };
 
 const forward = async (asked: IncomingMessage, answer: ServerResponse, behind: Behind): Promise<void> => {
@@ -40,7 +46,7 @@ const forward = async (asked: IncomingMessage, answer: ServerResponse, behind: B
     return void reply.pipe(answer);
   }
   const { 'content-length': _length, 'content-security-policy': policy = '', ...own } = reply.headers;
-  const bar = barOf(behind.links, behind.power.switches);
+  const bar = barOf(behind.links, behind.sources);
   answer.writeHead(statusCode, {
     ...own,
     'cache-control': 'no-store',
@@ -78,7 +84,7 @@ export class Front implements Disposable {
   async #serve(asked: IncomingMessage, answer: ServerResponse): Promise<void> {
     if (!this.behind) answer.writeHead(503, { refresh: '2' }).end('The simulation is starting.');
     else if (asked.url === STYLE_PATH) answer.writeHead(200, { 'content-type': 'text/css' }).end(STYLE);
-    else if (asked.url === BAR_PATH && asked.method === 'POST') await flipSwitch(asked, answer, this.behind);
+    else if (asked.url === BAR_PATH && asked.method === 'POST') await causeEvent(asked, answer, this.behind);
     else await forward(asked, answer, this.behind);
   }
 }

@@ -1,6 +1,7 @@
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import type { SimulatedNode } from '../../fleet/cluster.ts';
 import type { ProxmoxCluster } from '../../fleet/proxmox-cluster.ts';
+import type { DemoEvent, EventSource } from './event.ts';
 
 /**
  * Proxmox VE takes two to three minutes. This is usually before Umpire's first reading, so the visitor need not wait for the second.
@@ -8,15 +9,9 @@ import type { ProxmoxCluster } from '../../fleet/proxmox-cluster.ts';
  */
 const HA_MS = 5 * SECOND_MS;
 
-export interface PowerSwitch {
-  /** Stays the same for as long as the label does. */
-  readonly id: string;
-  readonly label: string;
-  flip(): void;
-}
-
 /** The power of the simulated nodes, and HA's answer to its loss. */
-export class Power {
+export class Power implements EventSource {
+  readonly title = 'Power';
   readonly #sites: readonly ProxmoxCluster[];
   readonly #recoveries = new Map<ProxmoxCluster, NodeJS.Timeout>();
 
@@ -25,7 +20,7 @@ export class Power {
   }
 
   /** The simulated journals cannot tell of a lost quorum, so only one node of a cluster with a vote can be off. */
-  get switches(): PowerSwitch[] {
+  events(): DemoEvent[] {
     return this.#sites.flatMap((site) => {
       const off = site.nodes.find((node) => site.isOff(node));
       if (off) return this.#switchOf(site, off, 'Switch on', () => this.#switchOn(site, off));
@@ -34,9 +29,13 @@ export class Power {
     });
   }
 
-  #switchOf(site: ProxmoxCluster, node: SimulatedNode, action: string, flip: () => void): PowerSwitch {
+  #switchOf(site: ProxmoxCluster, node: SimulatedNode, action: string, flip: () => void): DemoEvent {
     const label = `${site.plan.customer} / ${site.plan.name}: ${action} ${site.nameOf(node)}`;
-    return { id: label.replace(/\W+/g, '-'), label, flip };
+    const cause = (): string => {
+      flip();
+      return '/';
+    };
+    return { label, cause };
   }
 
   #cut(site: ProxmoxCluster, node: SimulatedNode): void {

@@ -100,9 +100,9 @@ export class Installation implements AsyncDisposable {
   }
 
   /** Restarts the service with the real time, and with all loops at their default pace. */
-  async runInRealTime(): Promise<void> {
+  async runInRealTime(more: Partial<Config> = {}): Promise<void> {
     await this.passUntil(Date.now());
-    const { cadence: _, ...config } = this.app.config;
+    const { cadence: _, ...config } = { ...this.app.config, ...more };
     await this.app.stop();
     this.#clock.isReal = true;
     const { dataDirectory } = config;

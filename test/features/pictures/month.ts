@@ -77,6 +77,8 @@ const replacePowerSupply = async (umpire: Installation, cluster: Registered): Pr
 export interface Month {
   readonly bakery: Registered;
   readonly dental: Registered;
+  readonly law: Registered;
+  readonly depot: Registered;
   readonly incidentId: string;
 }
 
@@ -107,5 +109,5 @@ export const playMonth = async (umpire: Installation): Promise<Month> => {
   await umpire.app.tick('make-backups', 'scan-certificates', 'watch-renewals');
   await umpire.checkConformance(bakery);
   await announce(umpire, school, timeOf(-3, '17:00'), 'Monthly updates');
-  return { bakery, dental, incidentId };
+  return { bakery, dental, law, depot, incidentId };
 };
