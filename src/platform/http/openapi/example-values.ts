@@ -207,6 +207,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   message: finding.message,
   remedy: finding.remedy,
   dedupKey: `vote_lost:${clusterId}`,
+  ...same('A new power supply is on its way.', 'Note.text', 'TimelineEntry.note'),
   ...GUESTS,
   ...TEXTS,
 };

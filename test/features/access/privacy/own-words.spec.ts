@@ -53,10 +53,11 @@ onEachDatabase('the words of a customer’s own tokens (invariant 51)', (start) 
   );
 
   it('stay on an incident and its timeline when a colleague adds a note, or removes their own', async () => {
-    const { admin, customers, ours, tokenFor, close } = await startWorld(start);
-    onTestFinished(close);
+    const own = await startWorld(start);
+    onTestFinished(() => own.close());
+    const { admin, customers, ours } = own;
     const path = `incidents/${ours.incidentId}`;
-    const { agent: colleague } = await tokenFor({ scopes: ['operate'] });
+    const { agent: colleague } = await own.tokenFor({ scopes: ['operate'] });
     const write = (agent: Agent, body: object, to = path) => patch(agent, `/v1/${to}`, body).expect(200);
     const expectTexts = async (agent: Agent, texts: string[]) => {
       const [incident, timeline]: [Incident, Timeline] = [await get(agent, path), await get(agent, `${path}/timeline`)];
