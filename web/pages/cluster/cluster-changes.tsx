@@ -1,3 +1,4 @@
+import { guestTitle } from '../../../client/guest-title.ts';
 import { go } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
 import { JobChoices } from '../../parts/choices.tsx';
@@ -11,6 +12,7 @@ import {
   type Cluster,
   type ClusterChange,
   type ForgetCluster,
+  type GuestPrediction,
   type RemoveCluster,
   type Vote,
 } from '../../service/umpire.ts';
@@ -78,6 +80,15 @@ const remove = (cluster: Cluster): void =>
         )
       );
     },
+  });
+
+export const confirmGuest = (cluster: Cluster, guest: GuestPrediction): void =>
+  ask(t('Confirm that {guest} restarts', { guest: guestTitle(guest) }), {
+    intro: t(
+      'Test first that it starts on the other node. Reports will say that a person has confirmed it. That lapses when its disks or devices change.',
+    ),
+    button: t('Confirm'),
+    submit: () => umpire.guests.confirm(cluster, String(guest.id)),
   });
 
 /** Only a cluster without a vote can be deleted from its nodes too. */

@@ -1,7 +1,7 @@
 import { guestTitle } from '../../../client/guest-title.ts';
+import { loadRarePages } from '../../frame/load-rare-pages.ts';
 import { Action } from '../../parts/action.tsx';
 import { Waiting } from '../../parts/findings.tsx';
-import { ask } from '../../parts/form.tsx';
 import { GuestsHeadline, GuestWarnings, Outcome, Recoveries } from '../../parts/guests.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Table } from '../../parts/table.tsx';
@@ -25,15 +25,6 @@ const Mark = ({ cluster, guest: { id, isNeeded, isProtected } }: { cluster: Clus
   );
 };
 
-const askToConfirm = (cluster: Cluster, guest: GuestPrediction): void =>
-  ask(t('Confirm that {guest} restarts', { guest: guestTitle(guest) }), {
-    intro: t(
-      'Test first that it starts on the other node. Reports will say that a person has confirmed it. That lapses when its disks or devices change.',
-    ),
-    button: t('Confirm'),
-    submit: () => umpire.guests.confirm(cluster, String(guest.id)),
-  });
-
 /** Offered where the service advises it. */
 const Confirmation = ({ cluster, guest }: { cluster: Cluster; guest: GuestPrediction }) => {
   if (guest.isConfirmed)
@@ -43,7 +34,7 @@ const Confirmation = ({ cluster, guest }: { cluster: Cluster; guest: GuestPredic
       </Action>
     );
   return guest.isConfirmable ? (
-    <Action needs="operate" opens={() => askToConfirm(cluster, guest)}>
+    <Action needs="operate" run={async () => (await loadRarePages()).confirmGuest(cluster, guest)}>
       {t('Confirm')}
     </Action>
   ) : null;
