@@ -57,7 +57,7 @@ const Jobs = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
 export const renameCluster = (cluster: Cluster): void =>
   ask<ClusterChange>(t('Rename'), {
     fields: [{ name: 'name', label: t('Name'), value: cluster.name }],
-    submit: (_, changed) => umpire.clusters.update(cluster, changed),
+    submit: (_, changed) => umpire.clusters.update(cluster, changed as ClusterChange),
   });
 
 const forget = (cluster: Cluster): void =>
