@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { AwaitsApproval, type Umpire } from '../../../client/umpire.ts';
+import { AwaitsApproval, type Approval, type Umpire } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import type { Registered } from '../../features/pictures/installation.ts';
 import type { DemoEvent, EventSource } from './event.ts';
@@ -59,7 +59,7 @@ export class Colleague implements EventSource {
         if (thrown instanceof AwaitsApproval) return thrown.approval;
         throw thrown;
       });
-      return `/approvals/${waiting.id}`;
+      return `/approvals/${(waiting as Approval).id}`;
     };
     return { label: 'A colleague asks for your approval', cause };
   }
