@@ -1,3 +1,4 @@
+import { guestTitle } from '../../../client/guest-title.ts';
 import { go } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
 import { JobChoices } from '../../parts/choices.tsx';
@@ -11,6 +12,7 @@ import {
   type Cluster,
   type ClusterChange,
   type ForgetCluster,
+  type GuestPrediction,
   type RemoveCluster,
   type Vote,
 } from '../../service/umpire.ts';
@@ -52,10 +54,10 @@ const Jobs = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
   );
 };
 
-const rename = (cluster: Cluster): void =>
+export const renameCluster = (cluster: Cluster): void =>
   ask<ClusterChange>(t('Rename'), {
     fields: [{ name: 'name', label: t('Name'), value: cluster.name }],
-    submit: (change) => umpire.clusters.update(cluster, change),
+    submit: (_, changed) => umpire.clusters.update(cluster, changed as ClusterChange),
   });
 
 const forget = (cluster: Cluster): void =>
@@ -80,6 +82,18 @@ const remove = (cluster: Cluster): void =>
     },
   });
 
+export const confirmGuest = (cluster: Cluster, guest: GuestPrediction): void =>
+  ask(t('Confirm that {guest} restarts', { guest: guestTitle(guest) }), {
+    intro: t(
+      'Test first that it starts on the other node. Reports will say that a person has confirmed it. That lapses when its disks or devices change.',
+    ),
+    button: t('Confirm'),
+    submit: () => umpire.guests.confirm(cluster, String(guest.id)),
+  });
+
+/** Only a cluster without a vote can be deleted from its nodes too. */
+export const removeCluster = (cluster: Cluster): void => (cluster.state === 'registered' ? remove : forget)(cluster);
+
 export const chooseClusterChange = (cluster: Cluster, vote: Vote): void =>
   show(
     withCustomer(cluster, cluster.name),
@@ -88,12 +102,6 @@ export const chooseClusterChange = (cluster: Cluster, vote: Vote): void =>
       <Jobs cluster={cluster} vote={vote} />
       <div class="acts">
         <Action opens={() => planMaintenance({ clusterId: cluster.id })}>{t('Plan maintenance')}</Action>
-        <Action opens={() => rename(cluster)}>{t('Rename')}</Action>
-        {cluster.state === 'registered' ? (
-          <Action opens={() => remove(cluster)}>{t('Delete')}</Action>
-        ) : (
-          <Action opens={() => forget(cluster)}>{t('Forget')}</Action>
-        )}
       </div>
     </>,
   );

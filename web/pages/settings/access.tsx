@@ -5,7 +5,7 @@ import { ShownOnce } from '../../parts/secret.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
-import { useLive } from '../../service/live.ts';
+import { useOnce } from '../../service/live.ts';
 import { isMsp, me } from '../../service/session.ts';
 import { umpire, type NewRefusedSubject, type NewToken, type Token, type TokenRotation } from '../../service/umpire.ts';
 import { day, listed } from '../../words/format.ts';
