@@ -19,7 +19,7 @@ const EXAMPLES: Readonly<Record<string, string>> = {
 };
 
 export interface Role {
-  readonly scopes: readonly TokenScope[];
+  readonly scopes: TokenScope[];
   readonly customerId?: string;
 }
 

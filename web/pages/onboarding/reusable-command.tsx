@@ -19,7 +19,9 @@ interface Wish {
 
 export const ReusableCommand = ({ customerId }: { customerId: string | undefined }) => {
   const [issued, setIssued] = useState<{ id: string; lines: string[] }>();
-  const now = useLive(async () => issued && umpire.invitations.get(issued.id), [issued?.id], { isUnlogged: true }).value;
+  const now = useLive(async () => issued && umpire.invitations.get(issued.id), [issued?.id], {
+    isUnlogged: true,
+  }).value;
   const command = now?.id === issued?.id && now?.state !== 'open' ? undefined : issued?.lines[0];
   const invite = async ({ customer, days, hosts }: Wish): Promise<void> => {
     const reusable = { hosts, validSeconds: days * DAY_SECONDS };
