@@ -2,8 +2,8 @@ import { UmpireError, type Finding } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
 import type { Field } from './field.tsx';
 
-const concerns = ({ subject, params }: Finding, { name, sends = name }: Field): boolean =>
-  `.${String(params['field'] ?? subject)}.`.includes(`.${sends}.`);
+const concerns = ({ subject, params: { field } }: Finding, { name, sends = name }: Field): boolean =>
+  `.${typeof field === 'string' ? field : subject}.`.includes(`.${sends}.`);
 
 /** In the words and the unit of the field. */
 const sentenceOf = ({ subject, message, params }: Finding, { label, unit = 1 }: Field): string => {
