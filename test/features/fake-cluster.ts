@@ -240,8 +240,9 @@ export class FakeCluster {
     const voting = this.nodes.every((node) => node.runsDevice || this.down.has(node.id));
     const nodeCount = this.nodeCount;
     const down = [...this.down];
+    const twoNode = this.nodes.some(({ config }) => /\btwo_node: 1/.test(config));
     return voting
       ? world({ nodeCount, down, disconnected: [...this.unconnected], arbiter: this.arbiterIsDown ? 'down' : 'up' })
-      : world({ nodeCount, down, device: null, twoNode: nodeCount === 2 });
+      : world({ nodeCount, down, device: null, twoNode });
   }
 }
