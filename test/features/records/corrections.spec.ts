@@ -83,7 +83,10 @@ onEachDatabase('correcting records', (start) => {
     await patch(admin, credential, { user: 'root', privateKey: privateKey.reveal() }).expect(200);
     expect(await shown(admin, credential)).toMatchObject({ name: 'x', user: 'root', fingerprint, version: 2 });
     expect((await remove(admin, credential)).body.code).toBe('credential_in_use');
-    expect((await remove(admin, `/v1/arbiters/${app.arbiterId}`)).body.code).toBe('arbiter_not_empty');
+    expect((await remove(admin, `/v1/arbiters/${app.arbiterId}`)).body).toMatchObject({
+      code: 'arbiter_not_empty',
+      detail: expect.stringContaining('still has 1 cluster.'),
+    });
     for (const path of [arbiter, credential]) await remove(admin, path).expect(204);
     for (const path of [arbiter, credential, `/v1/host-keys/${body.hostKeyId}`]) await admin.get(path).expect(404);
   });
