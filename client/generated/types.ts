@@ -5950,6 +5950,10 @@ export type FleetSummary = {
          * Clusters whose vote is monitored.
          */
         onboarded: number;
+        /**
+         * Clusters that are only registered. They need no attention.
+         */
+        withoutVote: number;
         byState: {
             ok: number;
             'at-risk': number;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ONE_SUBJECT } from '../platform/invalid-field.ts';
 import { subjects, countSubjects, shownReason, bySubject } from '../inventory/maintenance/maintenance.schema.ts';
 import { nextOpening } from '../kernel/schedule.ts';
 import { iso, type Instant } from '../kernel/time.ts';
@@ -31,10 +32,10 @@ const fields = {
 
 export const newSchedule = z
   .strictObject({ ...subjects, ...fields })
-  .refine(
-    (body) => countSubjects(body) <= 1,
-    'must name at most one of customerId, clusterId and arbiterId; without any it applies to everything',
-  )
+  .refine((body) => countSubjects(body) <= 1, {
+    error: 'must name at most one of customerId, clusterId and arbiterId; without any it applies to everything',
+    params: ONE_SUBJECT,
+  })
   .meta({ id: 'NewRotationSchedule' });
 export type NewSchedule = z.output<typeof newSchedule>;
 

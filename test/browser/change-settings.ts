@@ -44,7 +44,7 @@ export const changeSettings = async (admin: Visitor, clusterPage: string, webhoo
   await admin.sees(/^test,/);
   await admin.open('/settings/maintenance');
   await change('Maintenance', 'Plan maintenance', { Cluster: 'Bäckerei Hansen/hansen-pve', Reason: 'a new disk' });
-  await change('Maintenance', 'End it');
+  await change('Maintenance', 'Cancel the maintenance', {});
   await admin.open('/settings/renewal');
   await change('Lifetime of certificates', 'Edit', { Lifetime: '400' });
   await change('Lifetime of certificates', 'Reset', {});

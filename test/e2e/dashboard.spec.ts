@@ -179,7 +179,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     expect(await admin.page.locator('.steps tr:has(.step.failed)').count()).toBe(1);
     await inspect('job-undone');
     await admin.page.locator('h1').getByRole('link', { name: 'lager' }).click();
-    await admin.heading('This cluster has no vote yet');
+    await admin.heading('This cluster has no vote');
     await admin.sees(MARKUP);
   });
 
@@ -232,7 +232,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     expect(await page.locator('.state.ok').count()).toBe(0);
     await inspect('offline', visitor);
     await page.context().setOffline(false);
-    await visitor.heading('Every cluster would keep its quorum after a failure');
+    await visitor.heading('Every cluster with the vote would keep its quorum after a failure');
     await page.context().close();
   });
 
@@ -341,7 +341,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.page.keyboard.type('gc');
     await admin.settled();
     await admin.page.keyboard.type('j\n');
-    await admin.heading('This cluster has no vote yet');
+    await admin.heading('This cluster has no vote');
     await readTranslations(admin, (options) => Visitor.of(browser, URL, options), inspect);
   });
 

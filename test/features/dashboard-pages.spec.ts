@@ -62,7 +62,7 @@ describe('the pages about a fleet', () => {
     await load('/');
     await admin.heading('The votes are ok, but something else needs attention');
     await putInstanceState(app, app, 'ok');
-    await admin.heading('Every cluster would keep its quorum after a failure');
+    await admin.heading('Every cluster with the vote would keep its quorum after a failure');
     await admin.sees('1 incident ended before a message was due.');
     await admin.page.getByRole('row', { name: /^Zahnarztpraxis Dr. Müller.*no message was sent/ }).waitFor();
     await admin.sees('Umpire makes no regular backups.');

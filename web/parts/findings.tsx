@@ -60,7 +60,7 @@ export const Findings = ({ of }: { of: readonly (Finding | null)[] }) => {
                 {t('Open the job')}
               </a>
             )}
-            {remedy && severity !== 'info' && (
+            {remedy && severity !== 'info' && code !== 'invalid_field' && (
               <small>
                 <Said text={remedy} code={`remedy:${code}`} />
               </small>

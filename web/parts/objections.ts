@@ -16,6 +16,7 @@ const sentenceOf = ({ subject, message, params }: Finding, { label, unit = 1 }: 
   if (mistake === 'short') return t('This is missing, or too short.');
   if (mistake === 'long') return t('This is too long.');
   if (mistake === 'form') return t('This is not valid here.');
+  if (mistake === 'subject') return t('Choose one cluster, customer or arbiter.');
   return message.startsWith(`${subject}: `) ? label + message.slice(subject.length) : message;
 };
 

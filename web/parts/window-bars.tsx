@@ -3,6 +3,7 @@ import { dayAndTime, reasonOf } from '../words/format.ts';
 import { t } from '../words/translate.ts';
 import { Action } from './action.tsx';
 import { Said } from './findings.tsx';
+import { ask } from './form.tsx';
 import { hasBegun, type WindowsProps } from './maintenance.tsx';
 
 const headlineOf = (window: MaintenanceWindow): string => {
@@ -12,6 +13,19 @@ const headlineOf = (window: MaintenanceWindow): string => {
     : t('Maintenance is planned from {from} until {time}: {reason}.', words);
 };
 
+/** One that has not begun leaves no trace, so cancelling it asks first. */
+export const EndWindow = ({ of: window }: { of: MaintenanceWindow }) => {
+  const remove = () => umpire.maintenanceWindows.delete(window);
+  const label = hasBegun(window) ? t('End it') : t('Cancel the maintenance');
+  const place = window.clusterName ?? window.arbiterName ?? window.customerName;
+  const opens = (): void => ask(place ?? label, { intro: headlineOf(window), button: label, submit: remove });
+  return (
+    <Action needs="operate" class="end" {...(hasBegun(window) ? { run: remove } : { opens })}>
+      {label}
+    </Action>
+  );
+};
+
 export const WindowBars = ({ of: windows, subjectId }: WindowsProps) => (
   <>
     {windows
@@ -19,11 +33,7 @@ export const WindowBars = ({ of: windows, subjectId }: WindowsProps) => (
       .map((window) => (
         <p key={window.id} class="sheet call busy bar">
           <strong>{headlineOf(window)}</strong>
-          {(window.clusterId ?? window.arbiterId) === subjectId && (
-            <Action needs="operate" class="end" run={() => umpire.maintenanceWindows.delete(window)}>
-              {t('End it')}
-            </Action>
-          )}
+          {(window.clusterId ?? window.arbiterId) === subjectId && <EndWindow of={window} />}
           {hasBegun(window) && <Said text={window.effect} />}
         </p>
       ))}

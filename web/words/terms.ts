@@ -10,7 +10,7 @@ export const STATES = {
   'at-risk': ['risk', t('at risk')],
   lost: ['lost', t('lost')],
   unknown: ['unknown', t('unknown')],
-  registered: ['unknown', t('no vote yet')],
+  registered: ['unknown', t('no vote')],
   unprepared: ['unknown', t('no qnetd yet')],
   degraded: ['risk', t('degraded')],
   unreachable: ['lost', t('unreachable')],

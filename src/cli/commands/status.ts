@@ -33,12 +33,14 @@ const FOR_PEOPLE: Columns<ClusterWithVote> = {
   since: ({ vote }) => age(vote?.since),
 };
 
-const headlineText = ({ headline: { kind, count }, clusters: { onboarded } }: FleetSummary): string => {
+const headlineText = ({ headline: { kind, count }, clusters: { onboarded, withoutVote } }: FleetSummary): string => {
   const some = `${count.toLocaleString('en')} of ${counted(onboarded, 'cluster')}`;
   const are = count === 1 ? 'is' : 'are';
   const down = `${counted(count, 'guest')} ${are} down.`;
   const announced = `${onboarded === 1 ? 'The cluster' : some} ${are} in announced maintenance.`;
-  const ok = onboarded === 1 ? 'The cluster is ok.' : `All ${counted(onboarded, 'cluster')} are ok.`;
+  const all = onboarded === 1 ? 'The cluster' : `All ${counted(onboarded, 'cluster')}`;
+  const ok = `${all}${withoutVote > 0 ? ' with the vote' : ''} ${onboarded === 1 ? 'is' : 'are'} ok.`;
+  const others = `${counted(withoutVote, 'cluster')} ${withoutVote === 1 ? 'has' : 'have'} no vote. See "umpire clusters --state registered".`;
   const texts: Record<Headline['kind'], string> = {
     no_clusters:
       'No cluster has its vote yet. Start with: umpire onboard --customer NAME --arbiter HOST root@NODE\nOr, if it is behind a router: umpire invite --customer NAME',
@@ -51,7 +53,7 @@ const headlineText = ({ headline: { kind, count }, clusters: { onboarded } }: Fl
     other_trouble: ok,
     ok,
   };
-  return texts[kind];
+  return withoutVote > 0 && onboarded > 0 ? `${texts[kind]}\n${others}` : texts[kind];
 };
 
 /** What has no incident yet, or none at all. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ONE_SUBJECT } from '../../platform/invalid-field.ts';
 import { pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Subject } from './find-subject.ts';
@@ -30,7 +31,10 @@ export const newWindow = z
     stopsCluster: z.boolean().optional().describe(`${STOPS} False by default.`),
     allowsRenewals: z.boolean().optional().describe(`${RENEWALS} False by default.`),
   })
-  .refine((body) => countSubjects(body) === 1, 'must name exactly one of customerId, clusterId and arbiterId')
+  .refine((body) => countSubjects(body) === 1, {
+    error: 'must name exactly one of customerId, clusterId and arbiterId',
+    params: ONE_SUBJECT,
+  })
   .meta({ id: 'NewMaintenanceWindow' });
 export type NewWindow = z.output<typeof newWindow>;
 

@@ -27,7 +27,7 @@ export const CAMPAIGNS = {
   },
   campaign_incomplete: {
     message: (_subject: string, { skipped, canResume }: { skipped: number; canResume: boolean }) =>
-      `The campaign skipped ${skipped} ${skipped === 1 ? 'target' : 'targets'}. Fix the cause, then ${canResume ? 'resume the campaign' : 'reconcile each skipped cluster'}.`,
+      `The campaign skipped ${skipped} ${skipped === 1 ? 'cluster' : 'clusters'}. Fix the cause, then ${canResume ? 'resume the campaign' : 'reconcile each skipped cluster'}.`,
     remedy:
       '`umpire campaign watch` says why. `umpire campaign resume` tries again, and `umpire campaign abort` gives up.',
     see: ['how-to/certificates.md#campaigns'],

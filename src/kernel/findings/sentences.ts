@@ -39,4 +39,9 @@ export const refusalByReason =
     sentences[reason];
 
 /** What is wrong with a field, for a form that says so in its own words. */
-export type Mistake = { minimum?: number; maximum?: number; mistake?: 'short' | 'long' | 'form' };
+export type Mistake = {
+  minimum?: number;
+  maximum?: number;
+  mistake?: 'short' | 'long' | 'form' | 'subject';
+  field?: string;
+};

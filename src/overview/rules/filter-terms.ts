@@ -12,13 +12,14 @@ const STATES = new Map([
   ...['ok', 'at-risk', 'lost', 'unknown'].map((state) => [state, state] as const),
   ['at risk', 'at-risk'],
   ['registered', 'none'],
+  ['no vote', 'none'],
   ['no vote yet', 'none'],
 ]);
 const SEVERITIES = ['critical', 'error', 'warning', 'info'];
 
 /** A quote that is still open counts as closed, because a filter is read while it is being typed. */
 const TERM =
-  /(?=\S)(?<minus>-?)(?:(?<field>customer|arbiter|tag):\s*)?(?:["“„](?<quoted>[^"“”]*)["“”]?|(?<word>(?:at risk|no vote yet)(?!\S)|\S*))/g;
+  /(?=\S)(?<minus>-?)(?:(?<field>customer|arbiter|tag):\s*)?(?:["“„](?<quoted>[^"“”]*)["“”]?|(?<word>(?:at risk|no vote(?: yet)?)(?!\S)|\S*))/g;
 
 /** The customer in `Hansen Bakery / bakery`, which counts as quoted. */
 const BEFORE_SLASH = /^(?!-)([^:"“„]+)\//;

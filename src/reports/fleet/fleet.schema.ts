@@ -58,6 +58,7 @@ export const fleetSummarySchema = resource('FleetSummary', {
   headline: headlineSchema,
   clusters: z.object({
     onboarded: count.describe('Clusters whose vote is monitored.'),
+    withoutVote: count.describe('Clusters that are only registered. They need no attention.'),
     byState: z.object({ ok: count, 'at-risk': count, lost: count, unknown: count }),
     announced: count.describe('How many of those that are not ok have `isAnnounced`.'),
     byPresence: z.object({ present: count, degraded: count, absent: count, unknown: count }),
@@ -161,6 +162,7 @@ export const presentFleet = ({
   announced,
   guestsDown,
   counts,
+  withoutVote,
   worst,
   instances,
   jobs,
@@ -177,6 +179,7 @@ export const presentFleet = ({
   headline,
   clusters: {
     onboarded: counts.reduce((sum, { clusters }) => sum + clusters, 0),
+    withoutVote,
     byState: totals(state.options, counts, (vote) => [vote.state, vote.clusters]),
     announced: announced.clusters.size,
     byPresence: totals(presence.options, counts, (vote) => [vote.presence, vote.clusters]),

@@ -39,6 +39,8 @@ export interface BadCluster {
 export interface FleetVotes {
   readonly counts: readonly VoteCount[];
   readonly worst: readonly BadCluster[];
+  /** Clusters that were never onboarded, or were off-boarded. `counts` leaves them out. */
+  readonly withoutVote: number;
 }
 
 export interface InstanceHealth {
@@ -76,7 +78,8 @@ const JUDGED = `(SELECT COUNT(*) FROM vote_states c WHERE ${OF_SCOPE})
 /** One statement, so that the counts are consistent. */
 const COUNTS = `SELECT ${current('state')} AS state_now, ${current('presence')} AS presence_now, COUNT(*) AS clusters ${UNHEALTHY} GROUP BY 1, 2
   UNION ALL SELECT 'all', 'judged', ${JUDGED}
-  UNION ALL SELECT 'all', 'onboarded', COUNT(*) FROM ${ONBOARDED}`;
+  UNION ALL SELECT 'all', 'onboarded', COUNT(*) FROM ${ONBOARDED}
+  UNION ALL SELECT 'all', 'registered', COUNT(*) FROM clusters c WHERE c.state = 'registered' AND ${OF_SCOPE}`;
 
 const NEVER_JUDGED = `SELECT c.id, c.name, c.customer_id, 'unknown', 'unknown', NULL, 0 FROM ${ONBOARDED}
   AND NOT EXISTS (SELECT 1 FROM vote_states v WHERE v.cluster_id = c.id)`;
@@ -126,7 +129,7 @@ export class FleetStore {
     const since = countsSince(now);
     const own = [customerOf(scope), customerOf(scope)];
     const unhealthy = [since, since, ...own, since];
-    const rows = await plainRows(session, COUNTS, [...unhealthy, ...own, ...own, ...own]);
+    const rows = await plainRows(session, COUNTS, [...unhealthy, ...own, ...own, ...own, ...own]);
     const counts = rows.filter(({ state_now }) => state_now !== 'all').map(voteCount);
     const all = new Map(rows.map(({ presence_now, clusters }) => [presence_now, Number(clusters)]));
     const judged = all.get('judged') ?? 0;
@@ -142,6 +145,7 @@ export class FleetStore {
         { state: 'unknown', presence: 'unknown', clusters: onboarded - judged },
       ],
       worst: await this.withFindings(session, worst),
+      withoutVote: all.get('registered') ?? 0,
     };
   }
 

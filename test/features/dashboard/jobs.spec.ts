@@ -72,7 +72,8 @@ describe('the pages that change hosts', () => {
     await finishCampaign();
     await admin.heading('needs you: 0 of 1 finished');
     await admin.sees('Bring all nodes online');
-    expect(await text()).toContain('host2');
+    expect(await text()).toMatch(/skipped 1 cluster[^]*Last attempt[^]* ago[^]*host2/i);
+    expect(await text()).not.toMatch(/umpire campaign|\(rotation\)/);
     expect(await admin.inspect('campaign-incomplete')).toEqual([]);
     office.site.switchOn(office.site.nodes[1]);
     await world.pass(60_000, 60_000);
@@ -171,5 +172,15 @@ describe('the pages that change hosts', () => {
     expect(await customer.page.locator('main .button').count()).toBe(0);
     await customer.open(`/clusters/${office.clusterId}/plan/reconcile`);
     expect([await customer.page.getByText('Move to this arbiter').count(), ...admin.faults]).toEqual([0]);
+  });
+
+  it('name the node in the job that has revoked its certificate', async () => {
+    const { clusterId } = await world.onboard(CLUSTERS.bakery);
+    const { nodes } = (await world.app.admin.get(`/v1/clusters/${clusterId}`).expect(200)).body;
+    const [{ id: certificateId, nodeId }] = await itemsOf(`certificates?clusterId=${clusterId}&state=installed`);
+    const request = { kind: 'revoke', clusterId, options: { certificateId } };
+    const { body: job } = await world.app.admin.post('/v1/jobs').send(request).expect(202);
+    await admin.open(`/jobs/${job.id}`);
+    await admin.heading(`${nodes.find(({ id }: { id: string }) => id === nodeId).name} / Revoke`);
   });
 });

@@ -118,6 +118,21 @@ it('shows a refusal at its field, in the unit of the field', async () => {
   expect(await objectionAt(admin, 'forEachCustomer')).toContain('Choose either one customer');
 });
 
+it('asks at the field what a maintenance is for, and asks before it cancels a planned one', async () => {
+  const admin = await visit('/settings/maintenance');
+  await admin.click('Plan maintenance');
+  await admin.fill('Reason', 'new switch');
+  await admin.click('Save');
+  expect(await objectionAt(admin, 'clusterId')).toBe('Choose one cluster, customer or arbiter.');
+  await admin.fill('or all clusters', 'Zahnarztpraxis Nord');
+  await admin.page.locator('dialog [name=customerId]:not([value=""])').waitFor({ state: 'attached' });
+  await admin.click('Save');
+  await clickIn(admin, 'new switch', 'Cancel the maintenance');
+  expect(await admin.page.locator('dialog').innerText()).toMatch(/Zahnarztpraxis Nord[^]*planned from .*new switch/);
+  await admin.click('Cancel the maintenance');
+  await admin.sees('No maintenance is planned');
+});
+
 it('marks a mail address that fails, and edits receivers', async () => {
   mail.refuse = { code: 550, words: 'No such user' };
   const gotify = {

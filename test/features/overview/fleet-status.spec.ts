@@ -72,8 +72,19 @@ onEachDatabasePreferringPostgres('what needs attention', (start) => {
       'Bakery/duo (in maintenance), Bakery/a, Bakery/b, Bakery/c, Bakery/d and 1 more',
     ]);
     const json = JSON.parse((await user.run('status', '--json')).out) as FleetStatus;
-    expect(Object.keys(json).join()).toBe('summary,freeze,clusters,incidents,invitations,waiting,approvals');
+    expect(Object.keys(json).join()).toBe(
+      'summary,freeze,clusters,incidents,invitations,waiting,approvals,rebootLocks',
+    );
     expect(json.clusters).toHaveLength(7);
+  });
+
+  it('counts the clusters without a vote separately', async () => {
+    const putIn = (state: Cluster['state']) =>
+      app.database.write((tx) => tx.manager.update(Cluster, { name: 'e' }, { state }));
+    await putIn('registered');
+    const { out } = await user.run('status');
+    await putIn('onboarded');
+    expect(out).toMatch(/^6 of 6 clusters need attention\n1 cluster has no vote\./);
   });
 
   it('is listed by umpire incidents, which exits with 1 while one is open', async () => {

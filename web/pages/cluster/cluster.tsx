@@ -129,7 +129,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
         name={cluster.name}
         {...(isOnboarded
           ? { state: condition.state, ...headingOf(condition, vote) }
-          : { title: t('This cluster has no vote yet') })}
+          : { title: t('This cluster has no vote') })}
       >
         {!isOnboarded && (
           <Action needs="operate" class="primary" to={link('/onboard', { clusterId: id })}>

@@ -6,8 +6,7 @@ import { Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Tally } from '../../parts/tally.tsx';
-import { useLive } from '../../service/live.ts';
-import { umpire, type FleetSummary, type Headline } from '../../service/umpire.ts';
+import type { FleetSummary, Headline } from '../../service/umpire.ts';
 import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { WaitingClusters } from '../onboarding/waiting-clusters.tsx';
@@ -20,12 +19,14 @@ import { OpenIncidents } from './open-incidents.tsx';
 /** Beyond this, a cluster is a mark instead of a row. */
 const MOST_ROWS = 12;
 
-const wordsOf = ({ headline: { kind, count: n }, clusters: { onboarded, byState, announced } }: FleetSummary) => {
+const wordsOf = ({ headline: { kind, count: n }, clusters }: FleetSummary) => {
+  const { onboarded, withoutVote, byState, announced } = clusters;
   const inMaintenance = t('{n} cluster is in announced maintenance.|{n} clusters are in announced maintenance.', {
     n: announced,
   });
   const besides = { title: t('Something besides the maintenance needs attention'), lead: inMaintenance };
-  const haveVote = t('{n} cluster has the arbiter’s vote.|{n} clusters have the arbiter’s vote.', { n: onboarded });
+  const others = withoutVote > 0 ? t('{n} has none.|{n} have none.', { n: withoutVote }) : '';
+  const haveVote = `${t('{n} cluster has the arbiter’s vote.|{n} clusters have the arbiter’s vote.', { n: onboarded })} ${others}`;
   const words: Record<Headline['kind'], { title: string; lead?: string | false }> = {
     no_clusters: {
       title: t('Your first cluster takes five minutes'),
@@ -53,7 +54,7 @@ const wordsOf = ({ headline: { kind, count: n }, clusters: { onboarded, byState,
     other_trouble_and_maintenance: besides,
     maintenance: { title: t('Nothing needs attention'), lead: inMaintenance },
     other_trouble: { title: t('The votes are ok, but something else needs attention'), lead: haveVote },
-    ok: { title: t('Every cluster would keep its quorum after a failure'), lead: haveVote },
+    ok: { title: t('Every cluster with the vote would keep its quorum after a failure'), lead: haveVote },
   };
   return words[kind];
 };
@@ -89,13 +90,8 @@ const Welcome = ({ summary }: { summary: FleetSummary }) => (
 
 export const NowPage = () => {
   const { value: summary, error, isStale } = useFleet();
-  const isEmpty = summary?.clusters.onboarded === 0;
-  const hasRegistered = useLive(
-    async () => isEmpty && (await umpire.clusters.list({ limit: 1 })).total > 0,
-    [isEmpty],
-  ).value;
   if (!summary) return <Waiting error={error} />;
-  const { onboarded, byState } = summary.clusters;
+  const { onboarded, withoutVote, byState } = summary.clusters;
   return (
     <>
       {onboarded === 0 ? (
@@ -117,7 +113,7 @@ export const NowPage = () => {
         </WithBriefing>
       )}
       <WaitingClusters />
-      {hasRegistered && <ClusterList step={20} />}
+      {onboarded === 0 && withoutVote > 0 && <ClusterList step={20} />}
       <Terminal args={['status', '--briefing']} />
     </>
   );

@@ -40,7 +40,10 @@ export const IncidentCard = ({ of: incident }: { of: Incident }) => {
 export const ClearedLine = ({ of: incident }: { of: Incident }) => (
   <p class="sheet bar soft" data-row>
     <a href={`/incidents/${incident.id}`}>
-      {headlineOf(incident, t('Was: {what}', { what: sentencesOf(incident.diagnosis).what }))}
+      {headlineOf(
+        incident,
+        t('“{what}” no longer applies.', { what: sentencesOf(incident.diagnosis).what.replace(/\.$/, '') }),
+      )}
     </a>
     <span class="end">
       <State is="resolved" /> {incident.clearedAt && t('{age} ago', { age: age(incident.clearedAt) })}

@@ -11,6 +11,7 @@ import { List } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { may } from '../../service/session.ts';
 import { umpire, type Approval, type Campaign, type NewCampaign, type Waves } from '../../service/umpire.ts';
+import { age } from '../../words/format.ts';
 import { CHANGE_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
@@ -66,7 +67,7 @@ const WavesPlan = ({ request, plan: { waves, findings = [], outline } }: { reque
 /** Asks how fast, shows the waves, and then starts. @param about which clusters, or which CA */
 export const planCampaign = (kind: NewCampaign['kind'], about: object): void =>
   ask<CampaignValues>(CHANGE_KINDS[kind], {
-    intro: t('A few clusters go first. If one fails, the campaign stops.'),
+    intro: t('A few clusters go first. If one fails, the campaign stops. One that cannot be reached is skipped.'),
     fields: [REASON, ...FIELDS[kind]],
     rarely: PACE,
     button: t('Show the plan'),
@@ -106,6 +107,8 @@ export const CampaignPage = ({ id }: { id: string }) => {
   const n = Object.values(progress.members).reduce((sum, count) => sum + count, 0);
   const isHalted = state === 'paused' || state === 'stopped';
   const isOpen = isHalted || state === 'running' || leftToDo !== null;
+  // Its remedy names the commands for what the buttons do here.
+  const skipped = leftToDo && { ...leftToDo, remedy: null };
   const askToAbort = (): void =>
     ask(`${CHANGE_KINDS[kind]}: ${reason}`, {
       intro: t('What is done stays done. The rest is left out.'),
@@ -128,11 +131,11 @@ export const CampaignPage = ({ id }: { id: string }) => {
         )}
         {may('operate') && isOpen && <Action opens={askToAbort}>{t('Abort')}</Action>}
       </Heading>
-      <Findings of={[stoppedBecause, leftToDo, waitsFor, ...(waitsFor ? [] : (rollover?.waitsFor ?? []))]} />
+      <Findings of={[stoppedBecause, skipped, waitsFor, ...(waitsFor ? [] : (rollover?.waitsFor ?? []))]} />
       <Section title={t('Clusters')}>
         <List
           read={(page) => umpire.campaigns.members(id, page)}
-          keys={[state, progress.members]}
+          keys={[state, progress.members, campaign.endedAt]}
           columns={[
             [t('Where'), (member) => <SubjectLink of={member} />],
             [
@@ -146,7 +149,8 @@ export const CampaignPage = ({ id }: { id: string }) => {
                   <State is={state === 'aborted' && own === 'waiting' ? 'dropped' : own} />
                 ),
             ],
-            [t('Wave'), ({ wave, phase }) => `${wave + 1} (${phase})`, 'wide'],
+            [t('Wave'), ({ wave, phase }) => (rollover ? `${wave + 1} (${phase})` : wave + 1), 'wide'],
+            [t('Last attempt'), ({ endedAt }) => endedAt && t('{age} ago', { age: age(endedAt) })],
             [t('Details'), ({ finding }) => <Findings of={[finding]} />],
           ]}
         />

@@ -7,8 +7,8 @@ import { ask } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { SubjectLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
-import { useLive } from '../../service/live.ts';
-import { umpire, type Job } from '../../service/umpire.ts';
+import { useLive, useOnce } from '../../service/live.ts';
+import { umpire, type Cluster, type Job } from '../../service/umpire.ts';
 import { dayAndTime, nameOf } from '../../words/format.ts';
 import { say } from '../../words/service/say.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
@@ -39,6 +39,14 @@ const titleOfJob = ({ state, finding, isVoteMissing, steps, kind, quorum, cluste
   return state === 'done' && kind === 'onboard' && quorum
     ? `${name} ${survives(quorum.after.nodeLossesSurvived)}`
     : JOB_KINDS[kind];
+};
+
+/** The node whose certificate the job revokes, which its options name directly or by the certificate. */
+const revokedNode = async ({ kind, clusterId, options }: Job, nodes: Cluster['nodes']) => {
+  if (kind !== 'revoke' || !clusterId) return undefined;
+  const certificates = options['certificateId'] ? await Array.fromAsync(umpire.certificates.all({ clusterId })) : [];
+  const given = options['nodeId'] ?? certificates.find(({ id }) => id === options['certificateId'])?.nodeId;
+  return nodes.find(({ id, nodeId, name, address }) => [id, nodeId, name, address].some((one) => one && one === given));
 };
 
 const askToGiveUp = (job: Job): void =>
@@ -82,6 +90,7 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
   const readCluster = async () => (job?.clusterId ? umpire.clusters.get(job.clusterId) : null);
   const cluster = useLive(readCluster, [job?.clusterId, job?.state]).value;
   const nodes = cluster?.nodes ?? [];
+  const revoked = useOnce(async () => job && revokedNode(job, nodes), [job?.id, cluster?.id]).value;
   useEffect(() => setRunning(!job || isOpen(job)), [job?.state]);
   if (!job) return <Waiting error={error} />;
   const findings = [
@@ -94,7 +103,7 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
       <Heading
         customer={job}
         above={(job.clusterName ?? job.arbiterName) && <SubjectLink of={{ ...job, customerName: null }} />}
-        name={JOB_KINDS[job.kind]}
+        name={revoked ? `${revoked.name ?? revoked.address} / ${JOB_KINDS[job.kind]}` : JOB_KINDS[job.kind]}
         state={job.state}
         title={titleOfJob(cluster?.state === 'onboarded' ? job : { ...job, quorum: null })}
         lead={lead}

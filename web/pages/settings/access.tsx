@@ -8,7 +8,7 @@ import { List } from '../../parts/table.tsx';
 import { useOnce } from '../../service/live.ts';
 import { isMsp, me } from '../../service/session.ts';
 import { umpire, type NewRefusedSubject, type NewToken, type Token, type TokenRotation } from '../../service/umpire.ts';
-import { day, listed } from '../../words/format.ts';
+import { day, dayAndTime, listed } from '../../words/format.ts';
 import { SCOPES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
@@ -53,8 +53,13 @@ const revokeSeenBy = async (seenBy: string): Promise<void> => {
 
 export const NO_ACCESS = t('Whoever uses it needs a new token.');
 
+const rightsOf = ({ scopes }: Token): string => listed(scopes.map((scope) => SCOPES[scope]));
+
+/** Names can repeat. */
+const fullNameOf = (token: Token): string => `${token.name} (${rightsOf(token)}; ${dayAndTime(token.createdAt)})`;
+
 const deleteToken = (token: Token): void =>
-  ask<Offer>(t('Delete {name}?', { name: token.name }), {
+  ask<Offer>(t('Delete {name}?', { name: fullNameOf(token) }), {
     intro: token.id === me.value?.id ? t('This is your own token. You are signed out at once.') : NO_ACCESS,
     fields: [token.origin !== 'boot' && offerToRevoke(token.origin === 'colleague')],
     button: t('Delete'),
@@ -78,7 +83,7 @@ export const Tokens = ({ customerId }: { customerId?: string }) => (
       empty={t('Add a token for each person or program that needs access.')}
       columns={[
         [t('Name'), (token) => <TokenName of={token} />],
-        [t('May'), ({ scopes }) => listed(scopes.map((scope) => SCOPES[scope]))],
+        [t('May'), rightsOf],
         !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers')],
         [t('Last used'), ({ lastUsedAt }) => <When at={lastUsedAt} />, 'wide'],
         [t('Expires'), ({ expiresAt }) => <When at={expiresAt} as={day} />, 'wide'],

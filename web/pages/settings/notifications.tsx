@@ -20,11 +20,25 @@ import { language, LANGUAGES, t } from '../../words/translate.ts';
 import { sendTest, type Receivers } from './receiver-test.tsx';
 import { changeOf, receiverFields, RECEIVERS, requestOf, type ReceiverValues } from './receivers.ts';
 
-const ALERT_EVENTS = {
+const EVENTS: Readonly<Record<string, string>> = {
+  'incident.opened': t('An incident opens'),
+  'incident.updated': t('An incident changes'),
+  'incident.resolved': t('An incident is resolved'),
   'alert.opened': t('An alert opens'),
   'alert.updated': t('An alert changes'),
   'alert.resolved': t('An alert is resolved'),
+  'report.ready': t('A report is ready'),
+  'audit.damaged': t('The audit log is damaged'),
+  'audit.checkpoint': t('A checkpoint of the audit log is signed'),
+  'audit.events': t('Every event of the audit log'),
+  'job.ended': t('A job ends'),
+  'onboarding.done': t('An onboarding is done'),
+  'campaign.ended': t('A campaign ends'),
+  'certificate.renewed': t('A certificate is renewed'),
+  'approval.requested': t('An approval is requested'),
+  'reboot-lock.changed': t('A reboot lock changes its state'),
 };
+const ONLY_GENERIC = /^alert\.|^audit\.events$/;
 
 /** Only the generic format gets single alerts. For every other receiver, a choice of alerts stands for their incidents. */
 const eventsField = (format: Webhook['format'] | 'mail', value?: readonly string[] | null): Field => {
@@ -34,22 +48,7 @@ const eventsField = (format: Webhook['format'] | 'mail', value?: readonly string
     label: t('Events'),
     type: 'several',
     isOptional: true,
-    options: {
-      'incident.opened': t('An incident opens'),
-      'incident.updated': t('An incident changes'),
-      'incident.resolved': t('An incident is resolved'),
-      ...(getsAlerts && ALERT_EVENTS),
-      'report.ready': t('A report is ready'),
-      'audit.damaged': t('The audit log is damaged'),
-      'audit.checkpoint': t('A checkpoint of the audit log is signed'),
-      ...(getsAlerts && { 'audit.events': t('Every event of the audit log') }),
-      'job.ended': t('A job ends'),
-      'onboarding.done': t('An onboarding is done'),
-      'campaign.ended': t('A campaign ends'),
-      'certificate.renewed': t('A certificate is renewed'),
-      'approval.requested': t('An approval is requested'),
-      'reboot-lock.changed': t('A reboot lock changes its state'),
-    },
+    options: Object.fromEntries(Object.entries(EVENTS).filter(([event]) => getsAlerts || !ONLY_GENERIC.test(event))),
     hint: getsAlerts
       ? t('If you choose none, it gets alerts and reports, and hears of a damaged audit log.')
       : t('If you choose none, it gets incidents and reports, and hears of a damaged audit log.'),
@@ -88,7 +87,8 @@ const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
             t('Event'),
             ({ event, createdAt, log }) => (
               <>
-                {event}, <When at={createdAt} /> <small lang="en">{log.at(-1)?.finding?.message}</small>
+                {EVENTS[event] ?? event}, <When at={createdAt} />{' '}
+                <small lang="en">{log.at(-1)?.finding?.message}</small>
               </>
             ),
           ],

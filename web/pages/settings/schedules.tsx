@@ -5,6 +5,7 @@ import { ask, REASON } from '../../parts/form.tsx';
 import { SubjectLink } from '../../parts/links.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { List } from '../../parts/table.tsx';
+import { EndWindow } from '../../parts/window-bars.tsx';
 import { isMsp, may } from '../../service/session.ts';
 import { serviceNow } from '../../service/time.ts';
 import { umpire, type NewMaintenanceWindow, type NewRotationSchedule } from '../../service/umpire.ts';
@@ -58,10 +59,7 @@ export const MaintenanceWindows = () => (
         [t('Reason'), reasonOf, 'wide'],
         may('operate') && [
           t('Actions'),
-          (window) =>
-            Date.parse(window.to) > serviceNow() && (
-              <Action run={() => umpire.maintenanceWindows.delete(window)}>{t('End it')}</Action>
-            ),
+          (window) => Date.parse(window.to) > serviceNow() && <EndWindow of={window} />,
           'actions',
         ],
       ]}

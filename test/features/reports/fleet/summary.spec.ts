@@ -50,6 +50,7 @@ onEachDatabase('the fleet summary', (start) => {
     await state('c', 'lost');
     expect((await summary()).clusters).toEqual({
       onboarded: 5,
+      withoutVote: 0,
       announced: 0,
       byState: { ok: 1, 'at-risk': 2, lost: 1, unknown: 1 },
       byPresence: { present: 1, degraded: 1, absent: 2, unknown: 1 },
@@ -71,7 +72,7 @@ onEachDatabase('the fleet summary', (start) => {
     expect((await summary()).clusters).toMatchObject({ onboarded: 4, byState: { ok: 3, 'at-risk': 0, unknown: 1 } });
     await state('a', 'lost');
     expect(await summary()).toMatchObject({
-      clusters: { onboarded: 4, byState: { ok: 3, lost: 0, unknown: 1 } },
+      clusters: { onboarded: 4, withoutVote: 1, byState: { ok: 3, lost: 0, unknown: 1 } },
       worst: [{ name: 'c1', state: 'unknown' }],
     });
   });

@@ -18,6 +18,7 @@ describe('a filter', () => {
     ['-customer:', ''],
     ['Lost Property A/S / pve at risk', '"lost property a/s" "pve" at-risk'],
     ['Hansen Bakery/bakery -error', '"hansen bakery" "bakery" -error'],
+    ['no vote', 'none'],
     ['psa:47/11 "at risk" no vote yet', '"psa:47/11" "at risk" none'],
   ])('%s means %s', (filter, meaning) => {
     expect(termsIn(filter).map(written).join(' ')).toBe(meaning);
