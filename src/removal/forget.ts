@@ -80,10 +80,11 @@ export class Forget implements ApprovableChange, OnModuleInit {
     const target = { about: 'arbiter', id } as const;
     const rows = await this.removals.find(this.database.read, caller.scope, target);
     requireMatch(ifMatch, rows.arbiter?.version ?? 0);
-    const clusters = rows.clusters.length;
-    const hasJob = rows.jobs.length > 0;
-    if (clusters > 0 || hasJob || rows.instances.some(({ state }) => state === 'prepared'))
-      throw conflict('arbiter_not_empty', { id, clusters, hasJob });
+    const has =
+      (rows.clusters.length > 0 && `${rows.clusters.length} ${rows.clusters.length === 1 ? 'cluster' : 'clusters'}`) ||
+      (rows.jobs.length > 0 && 'an unfinished job') ||
+      (rows.instances.some(({ state }) => state === 'prepared') && 'a prepared qnetd');
+    if (has) throw conflict('arbiter_not_empty', { id, has });
     if (rows.needs.length > 0) throw refused(hostInUse(rows.name, rows.needs));
     if (rows.dependants.length > 0) throw refused(rows.dependants);
     await this.remove(caller, target, rows);

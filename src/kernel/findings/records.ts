@@ -152,11 +152,8 @@ export const RECORDS = {
     { remedy: 'Move the clusters that still exist, then forget the arbiter.' },
     {
       arbiter_not_empty: {
-        refusal: ({ id, clusters, hasJob }: { id: string; clusters: number; hasJob: boolean }) => {
-          const other = hasJob ? 'an unfinished job' : 'a prepared qnetd';
-          const reason = clusters > 0 ? `${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}` : other;
-          return `This arbiter still has ${reason}. If it is out of service, run "umpire forget ${id}".`;
-        },
+        refusal: ({ id, has }: { id: string; has: string }) =>
+          `This arbiter still has ${has}. If it is out of service, run "umpire forget ${id}".`,
       },
       arbiter_has_clusters: {
         message: (subject: string, _params: { clusters: readonly string[] }) =>
