@@ -1,7 +1,7 @@
 import { instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { findingsKey } from '../../kernel/finding.ts';
 import { countsFor, coversAt, excusing, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
-import { isDark, isWithoutQuorum } from '../../votes/rules/split-brain.ts';
+import { isDark, isWithoutQuorum, lacksNode } from '../../votes/rules/split-brain.ts';
 import { ruleIs, type AlertSeverity } from './rule.ts';
 import type { RuleInForce } from './settings.ts';
 import type { Symptom } from './symptom.ts';
@@ -136,7 +136,7 @@ const judgeOpen = (symptom: Symptom, open: Open, circumstances: Circumstances): 
  */
 const endedByMaintenance = (symptom: Symptom, { clearedAt }: Open, circumstances: Circumstances): Judgement | null => {
   const since = startOf(symptom, circumstances.now);
-  const windows = excusing(circumstances.windows, isWithoutQuorum(symptom));
+  const windows = excusing(circumstances.windows, { isStop: isWithoutQuorum(symptom), isNodeAway: false });
   if (clearedAt === null || suppressedUntil(symptom, since, { ...circumstances, windows }) === null) return null;
   const { change, next } = judgeWaiting(symptom, null, circumstances);
   return { change: { kind: 'resolve', because: 'healthy', ...(change && { waitsSince: since }) }, next };
@@ -195,7 +195,9 @@ const keep = ({ clearedAt, lastingSince, recurrences, essence }: Open, change: P
 /** When to check again a problem that maintenance suppresses; null if no window was planned before the problem began. */
 const suppressedUntil = (symptom: Symptom, since: Instant, { rule, windows, now }: Circumstances): Instant | null => {
   const isStop = ruleIs(symptom.rule, 'aboutStop') || isDark(symptom);
-  const suppressing = excusing(windows, isStop).filter((window) => countsFor(window, since) && coversAt(window, now));
+  const suppressing = excusing(windows, { isStop, isNodeAway: lacksNode(symptom) }).filter(
+    (window) => countsFor(window, since) && coversAt(window, now),
+  );
   if (!rule.quietInMaintenance || suppressing.length === 0) return null;
   return instant(Math.min(Math.max(...suppressing.map(({ to }) => to)), plus(now, SUPPRESSED_CHECK_MS)));
 };

@@ -1,5 +1,12 @@
 import { alertRule, ruleIs } from '../../alerts/rules/rule.ts';
-import { causeIs, isAboutQuorum, isAboutSite, type Assessment, type Cause } from '../../diagnosis/rules/cause.ts';
+import {
+  causeIs,
+  isAboutQuorum,
+  isAboutSite,
+  type Assessment,
+  type Cause,
+  type CauseCode,
+} from '../../diagnosis/rules/cause.ts';
 import { appliesTo, countsFor, excusing } from '../../inventory/maintenance/rules/window.ts';
 import type { Facts } from './facts.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, STABLE_MS, topicOf } from './grace-period.ts';
@@ -8,13 +15,15 @@ import { isShown, lasts, runningTimers, SETTLING_MS, unheldTimers, type Sighting
 /** What is known now about the cause of an incident. */
 export type CauseStatus = Assessment | 'over' | 'unknown';
 
+const NODE_AWAY: readonly CauseCode[] = ['node_down', 'node_shut_down', 'link_cut'];
+
 const isStop = ({ code }: Timer, sighting: Sighting): boolean =>
   isAboutQuorum(sighting) || code === 'site_dark' || sighting.alerts.some(({ rule }) => ruleIs(rule, 'aboutStop'));
 
 /** For a lost quorum, the window must be older than the loss itself, and then covers all its faults. */
 export const isAnnounced = (timer: Timer, sighting: Sighting, { windows }: Facts): boolean =>
   !timer.isReported &&
-  excusing(windows, isStop(timer, sighting)).some(
+  excusing(windows, { isStop: isStop(timer, sighting), isNodeAway: NODE_AWAY.includes(timer.code) }).some(
     (one) => appliesTo(one, sighting) && countsFor(one, isAboutQuorum(sighting) ? sighting.since : timer.since),
   ) &&
   sighting.alerts.every(({ rule }) => alertRule(rule).quietInMaintenance);

@@ -80,7 +80,9 @@ export const isInMaintenance = (
   windows: readonly MaintenanceWindow[],
 ): boolean => {
   const start = fromLatest ?? from;
-  const announced = excusing(windows, node === null).filter((window) => countsFor(window, start));
+  const announced = excusing(windows, { isStop: node === null, isNodeAway: true }).filter((window) =>
+    countsFor(window, start),
+  );
   return announced.length > 0 && coveredMs(announced, start, to) >= to - start;
 };
 

@@ -66,7 +66,7 @@ export const windowPageSchema = pageOf(windowSchema);
 
 export const presentWindow = (scope: Scope, { haRequest: _, ...window }: MaintenanceWindowRow) => ({
   ...withIsoTimes(window, 'from', 'to', 'createdAt'),
-  effect: window.stopsCluster ? EFFECTS.ofWhole : EFFECTS.ofPart,
+  effect: window.stopsCluster ? EFFECTS.ofWhole : window.arbiterId ? EFFECTS.ofArbiter : EFFECTS.ofPart,
   // Umpire itself has written the reason of a window for a node.
   reason: window.haNode === null ? reasonFor(scope, window) : window.reason,
 });

@@ -49,10 +49,11 @@ const partOf = (stretch: Stretch, { period: { from, to }, windows }: Availabilit
   const begin = Math.max(stretch.from ?? from, from) as Instant;
   const end = Math.min(stretch.to ?? to, to) as Instant;
   const { badSince, state } = stretch;
+  const isNodeAway = stretch.events.some(({ kind }) => kind === 'node_down');
   const counted =
     badSince === null
       ? []
-      : excusing(windows, state === 'lost').filter(
+      : excusing(windows, { isStop: state === 'lost', isNodeAway }).filter(
           (window) => countsFor(window, badSince) && !isOfOtherNode(window, stretch),
         );
   return {

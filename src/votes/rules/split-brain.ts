@@ -47,6 +47,8 @@ export const hasProbablyStopped = (vote: Found): boolean =>
 export const isDark = (vote: Found): boolean =>
   has(vote, 'no_fresh_node_view') && has(vote, 'cluster_absent_at_arbiter');
 
+export const lacksNode = (vote: Found): boolean => has(vote, 'node_offline');
+
 export const isWithoutQuorum = (vote: Found): boolean => has(vote, 'quorum_lost') || hasProbablyStopped(vote);
 
 /** The state `lost` also stands for two votes, and such a cluster is still running. */

@@ -12,6 +12,7 @@ import {
   UNKNOWN,
   type AlertsApp,
 } from '../alerts/alerts-app.ts';
+import { nodeDown } from '../alerts/troubled-votes.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { putInstanceState } from '../vote-rows.ts';
 
@@ -72,6 +73,14 @@ describe('a cluster that is not ok in a maintenance window', () => {
     await app.vote({ ...UNKNOWN, findings: found('arbiter_unreadable') });
     await app.instance({ state: 'unreachable', findings: found('ssh_connect_timeout') });
     expect(await shown()).toMatchObject(ANNOUNCED);
+  });
+
+  it('needs attention, and sends a message, if it loses a node while only its arbiter was announced', async () => {
+    await announce({ arbiterId: app.arbiterId });
+    await app.vote(nodeDown('duo'));
+    expect(await shown()).toMatchObject(IN_TROUBLE);
+    for (let step = 0; step < 6; step += 1) await app.pass(30);
+    expect(app.incidentNotices.map(({ event }) => event)).toEqual(['incident.opened']);
   });
 
   it('is ok in the check of its own name until the window ends', async () => {

@@ -10,18 +10,24 @@ export interface MaintenanceWindow {
   readonly stopsCluster?: boolean;
   /** The only node that it is for, if Umpire has opened it. */
   readonly haNode?: string | null;
+  readonly arbiterId?: string | null;
 }
 
-/** A window for one node's reboot must not hide that the cluster or its guests have stopped. */
+/**
+ * A window for one node's reboot must not hide that the cluster or its guests have stopped. One for an arbiter must not hide that a node
+ * is away, because the arbiter's restart would then stop that cluster.
+ */
 export const excusing = <Window extends MaintenanceWindow>(
   windows: readonly Window[],
-  isStop: boolean,
-): readonly Window[] => (isStop ? windows.filter(({ stopsCluster }) => stopsCluster) : windows);
+  { isStop, isNodeAway }: Readonly<Record<'isStop' | 'isNodeAway', boolean>>,
+): readonly Window[] =>
+  windows.filter(({ stopsCluster, arbiterId }) => stopsCluster || !(isStop || (isNodeAway && arbiterId)));
 
 /** What a window promises, as `excusing` and `countsFor` decide it. */
 export const EFFECTS = {
   ofPart:
     'A new fault raises no alert, unless it lasts beyond the end. Lost quorum, an offline site and guests that stay down still do. So does a fault that began before the announcement.',
+  ofArbiter: 'The missing vote raises no alert, unless it lasts beyond the end. A node that fails still does.',
   ofWhole:
     'Even a lost quorum raises no alert, unless it lasts beyond the end. A fault that began before the announcement still does.',
 };

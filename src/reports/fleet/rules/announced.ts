@@ -1,7 +1,13 @@
 import { countsFor, coversAt, excusing, type MaintenanceWindow } from '../../../inventory/maintenance/rules/window.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
-import { hasProbablyStopped, hasTwoVotes, isDark, isSplitSuspected } from '../../../votes/rules/split-brain.ts';
+import {
+  hasProbablyStopped,
+  hasTwoVotes,
+  isDark,
+  isSplitSuspected,
+  lacksNode,
+} from '../../../votes/rules/split-brain.ts';
 import { stateNow } from '../../../votes/rules/state-now.ts';
 import type { State } from '../../../votes/rules/vote-state.ts';
 
@@ -22,5 +28,5 @@ export const isVoteAnnounced = (vote: StoredVote, windows: readonly MaintenanceW
   // No window excuses guests that may run twice.
   if (stateNow(vote, now) === 'ok' || hasTwoVotes(vote) || isSplitSuspected(vote)) return false;
   const isStop = vote.state === 'lost' || hasProbablyStopped(vote) || isDark(vote);
-  return isAnnounced(since, excusing(windows, isStop), now);
+  return isAnnounced(since, excusing(windows, { isStop, isNodeAway: lacksNode(vote) }), now);
 };
