@@ -41,7 +41,7 @@ export class MaintenanceController {
   @Operation(
     'maintenanceWindows.create',
     'Plan a maintenance window',
-    'Outages in it do not count against availability, and most alerts stay quiet. A lost quorum is excused only with `stopsCluster`. The same work for as long, from up to 5 minutes ago, counts as the same period.',
+    'Outages in it do not count against availability, and most alerts stay quiet. A lost quorum is excused only with `stopsCluster`. The same work for as long, from up to 30 seconds ago, counts as the same period.',
   )
   @Requires('operate')
   @Answers(201, 'The maintenance window. It excuses only outages that begin from now on.', windowSchema)

@@ -42,6 +42,7 @@ const writing = ['put', 'patch', 'post', 'delete'].flatMap((method) => routes.fi
 
 /** These routes accept none of the values: they need an exact value, a signature, or a host that answers. */
 const NEVER_ACCEPTING = [
+  'patch /v1/mail-recipients/{id}',
   'post /session/by-link',
   'post /v1/customers/{id}/erasure',
   'post /v1/host-keys/{id}/confirm',

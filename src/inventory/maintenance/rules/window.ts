@@ -1,4 +1,4 @@
-import { DAY_MS, MINUTE_MS, type Instant } from '../../../kernel/time.ts';
+import { DAY_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 
 /** A period of planned work on a cluster, an arbiter or all clusters of a customer. */
 export interface MaintenanceWindow {
@@ -32,7 +32,7 @@ export const EFFECTS = {
     'Even a lost quorum raises no alert, unless it lasts beyond the end. A fault that began before the announcement still does.',
 };
 
-const REPEAT_MS = 5 * MINUTE_MS;
+const REPEAT_MS = 30 * SECOND_MS;
 
 /**
  * Whether a new window only repeats a stored one, as when two people each announce "30 minutes from now".

@@ -208,6 +208,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   remedy: finding.remedy,
   dedupKey: `vote_lost:${clusterId}`,
   ...same('A new power supply is on its way.', 'Note.text', 'TimelineEntry.note'),
+  'MaintenanceWindow.effect': 'Even a lost quorum raises no alert, unless it lasts beyond the end.',
   ...GUESTS,
   ...TEXTS,
 };

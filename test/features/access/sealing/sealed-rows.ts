@@ -35,7 +35,7 @@ export const fillSealedColumns = async (app: TestApp): Promise<void> => {
   // A host that cannot be reached keeps the rotation from ending.
   await app.admin
     .post('/v1/arbiters')
-    .send({ name: body.id, address: 'away.example', credentialId: body.id })
+    .send({ name: body.id, address: `${body.id}.example`, credentialId: body.id })
     .expect(201);
   await app.admin.post(`/v1/ssh-credentials/${body.id}/rotation`).expect(202);
   const webhook = await app.admin

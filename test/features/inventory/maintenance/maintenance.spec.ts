@@ -62,18 +62,18 @@ describe('a maintenance window', () => {
     await app.admin.get(`${PATH}/${id}`).expect(200, before);
   });
 
-  it('is not opened again for the same work a moment later, but for other work, or when too little of it is left', async () => {
+  it('is not opened again for the same work a moment later, but for other work, or a minute later', async () => {
     const reboot = (more: object = {}) =>
       plan(app.admin, { clusterId: app.clusterId, from: inHours(0), to: inHours(0.5), reason: 'Reboot', ...more });
     const { id } = (await reboot().expect(201)).body;
-    app.clock.advance(MINUTE_MS);
+    app.clock.advance(MINUTE_MS / 3);
     expect((await reboot().expect(200)).body.id).toBe(id);
     await reboot({ stopsCluster: true }).expect(201);
     app.clock.advance(MINUTE_MS);
     await reboot({ to: inHours(1) }).expect(201);
-    app.clock.advance(20 * MINUTE_MS);
-    const { id: later } = (await reboot().expect(201)).body;
     app.clock.advance(MINUTE_MS);
+    const { id: later } = (await reboot().expect(201)).body;
+    app.clock.advance(MINUTE_MS / 3);
     await app.admin.delete(`${PATH}/${later}`).set('If-Match', '*').expect(204);
     await reboot().expect(201);
   });
