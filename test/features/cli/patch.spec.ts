@@ -20,8 +20,9 @@ const ISO = `${SHARED}\nide2: local:iso/windows.iso,media=cdrom`;
 
 const rebootIn =
   (app: LockApp) =>
-  ({ nodeName }: RebootLock): void =>
-    app.reboot(app.names.indexOf(nodeName) + 1);
+  ({ nodeName, reboots }: RebootLock): void => {
+    if (reboots) app.reboot(app.names.indexOf(nodeName) + 1);
+  };
 const withReboots = (app: LockApp, running: Running): Promise<Ran> => toItsEnd(app, running, rebootIn(app));
 const statesIn = async (app: LockApp): Promise<string[]> => (await locksIn(app)).map(({ state }) => state);
 const runsOn = ({ names }: LockApp, ...nodes: number[]): string[] =>
