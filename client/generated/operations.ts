@@ -567,7 +567,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.MailRecipient>('PATCH', '/v1/mail-recipients/{id}', { ...options, refs: [id], body }),
   },
   maintenanceWindows: {
-    /** Plan a maintenance window. Outages in it do not count against availability, and most alerts stay quiet. A lost quorum is excused only with `stopsCluster`. The same work for as long, from up to 5 minutes ago, counts as the same period. Needs the scope `operate`. */
+    /** Plan a maintenance window. Outages in it do not count against availability, and most alerts stay quiet. A lost quorum is excused only with `stopsCluster`. The same work for as long, from up to 30 seconds ago, counts as the same period. Needs the scope `operate`. */
     create: (body: T.NewMaintenanceWindow, options?: CallOptions) =>
       connection.json<T.MaintenanceWindow>('POST', '/v1/maintenance-windows', { ...options, body }),
     /** End or cancel a maintenance window. The part that has already passed stays in the history. Needs the scope `operate`. */
