@@ -21,7 +21,7 @@ describe('the plan of a fleet file', () => {
     ['renewalPolicies', { certificates: 'server', customer: 'Dental', validityMinutes: 600 }, 'belong to the arbiters'],
     ['reportSchedules', { ...MONTHLY, timeZone: 'Europe/Berln' }, 'Enter a time zone'],
     ['reportSchedules', { ...MONTHLY, format: 'zip' }, 'only the format zip'],
-    ['reportSchedules', { ...MONTHLY, customer: 'Dental', forEachCustomer: true }, 'forEachCustomer needs'],
+    ['reportSchedules', { ...MONTHLY, customer: 'Dental', forEachCustomer: true }, 'either one customer'],
     ['alertRules', { rule: 'arbiter_unreachable', customer: 'Dental', enabled: false }, 'In the alert rule'],
     ['maintenanceWindows', { ...window, from: '2026-12-27T20:00:00Z' }, 'In the maintenance window'],
     ['maintenanceWindows', { ...window, to: '2027-12-26T20:00:00Z' }, '30 days'],
