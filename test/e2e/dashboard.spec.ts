@@ -100,10 +100,11 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await inspect('sign-in');
     await admin.signIn(TOKEN);
     await admin.heading('Your first cluster takes five minutes');
-    expect(await admin.page.evaluate('[document.cookie, localStorage.length, sessionStorage.length]')).toEqual([
+    const { id, name } = await service.client.get<{ id: string; name: string }>('/v1/me');
+    expect(await admin.page.evaluate('[document.cookie, localStorage.length, { ...sessionStorage }]')).toEqual([
       '',
       0,
-      0,
+      { owner: `${id} ${name}` },
     ]);
     await inspect('empty');
   });

@@ -49,6 +49,12 @@ export class MakeTimeline {
     const jobs = limited(await this.store.jobs(session, { ...query, from: start, to: end ?? now }));
     const actions = covers(scope, incident.customerId) ? limited(await this.store.actions(session, query)) : [];
     const notes = notesReadIn(scope, incident);
+    // The audit log has no text, so the notes take the place of its events. A note without an author is from the last of the others.
+    const hasNote = ({ actor }: (typeof actions)[number]): boolean => notes.some((note) => isBy(note, actor));
+    const migrated = notes.find(({ actor }) => actor === null);
+    const lastEdit = migrated && actions.find((action) => action.kind === NOTED && !hasNote(action));
+    const isReplaced = (action: (typeof actions)[number]): boolean =>
+      action === lastEdit || (action.kind === NOTED && hasNote(action));
     // The last message is stored a moment after the time of the resolution.
     const messages = limited(await this.store.messages(session, { ...query, to: plus(query.to, MINUTE_MS) }));
 
@@ -68,11 +74,13 @@ export class MakeTimeline {
         return startAndEnd('job', createdAt, to, { source: 'umpire', clusterId, customerId, actor, job });
       }),
       ...actions
-        // The audit log has no text, so the notes take the place of its events.
-        .filter(({ kind, actor }) => kind !== NOTED || !notes.some((note) => isBy(note, actor)))
+        .filter((action) => !isReplaced(action))
         .toReversed()
         .map(({ at, kind, actor, data }) => ({ ...data, at, kind, source: 'umpire', actor }) as Entry),
-      ...notes.map(({ at, actor, text }): Entry => ({ at, kind: NOTED, source: 'umpire', actor, note: text })),
+      ...notes.map((note): Entry => {
+        const { at, actor } = note === migrated ? (lastEdit ?? note) : note;
+        return { at, kind: NOTED, source: 'umpire', actor, note: note.text };
+      }),
       ...messages.map(({ at, recipient, ...message }): Entry => ({
         at: instant(Number(at)),
         kind: 'message',

@@ -25,7 +25,7 @@ const USES: Readonly<Record<string, string>> = {
 };
 
 const Stuck = ({ renewals }: { renewals: readonly Renewal[] }) => (
-  <Section title={t('Need attention')} tone="risk">
+  <Section title={t('Need attention')} tone="risk" class="stacked">
     <Table
       items={renewals}
       columns={[
@@ -66,7 +66,11 @@ const withNodeNames = async (page: Page<Certificate>): Promise<Page<Certificate 
 const Inventory = ({ clusterId }: { clusterId: string | undefined }) => {
   const state = query()['all'] ? undefined : 'installed';
   return (
-    <Section title={t('Certificates')} actions={<Chips name="all" options={{ '': t('In use'), yes: t('All') }} />}>
+    <Section
+      title={t('Certificates')}
+      class="stacked"
+      actions={<Chips name="all" options={{ '': t('In use'), yes: t('All') }} />}
+    >
       <List
         read={(page) => umpire.certificates.list({ clusterId, state, ...page }).then(withNodeNames)}
         keys={[clusterId, state]}
