@@ -101,11 +101,8 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.signIn(TOKEN);
     await admin.heading('Your first cluster takes five minutes');
     const { id, name } = await service.client.get<{ id: string; name: string }>('/v1/me');
-    expect(await admin.page.evaluate('[document.cookie, localStorage.length, { ...sessionStorage }]')).toEqual([
-      '',
-      0,
-      { owner: `${id} ${name}` },
-    ]);
+    const stored = await admin.page.evaluate('[document.cookie, localStorage.length, { ...sessionStorage }]');
+    expect(stored).toEqual(['', 0, { owner: `${id} ${name}` }]);
     await inspect('empty');
   });
 
