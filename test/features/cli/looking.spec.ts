@@ -28,7 +28,7 @@ describe('the umpire command on a small fleet', () => {
     const { exitCode, out } = await user.run('status');
     expect(exitCode).toBe(1);
     expect(out).toMatch(
-      /^2 of 4 clusters need attention\n\nSpedition Krüger\/pve .*\n {2}Cluster pve has too few votes/,
+      /^2 of 4 clusters need attention\n1 cluster has no vote.*\n\nSpedition Krüger\/pve .*\n {2}Cluster pve has too few votes/,
     );
     expect(out).toMatch(/Bäckerei Hansen\/hansen-pve .*\n.*\n {2}What to do: /);
   });
