@@ -23,7 +23,7 @@ const ignorePresses = (): void => {
   timer = setTimeout(() => (ignoresPresses.value = false), DOUBLE_PRESS_MS);
 };
 
-// Whoever has typed since then means the next press.
+// A press that follows typing is deliberate.
 addEventListener('input', () => (ignoresPresses.value = false));
 
 /** Does what a button does, unless this is the second half of a double press. */

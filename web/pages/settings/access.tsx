@@ -51,7 +51,7 @@ const revokeSeenBy = async (seenBy: string): Promise<void> => {
     if (token.id !== me.value?.id) await umpire.tokens.delete(token);
 };
 
-export const NO_ACCESS = t('Whoever uses it needs a new token.');
+export const NO_ACCESS = t('People and programs that use it will need a new token.');
 
 const rightsOf = ({ scopes }: Token): string => listed(scopes.map((scope) => SCOPES[scope]));
 
