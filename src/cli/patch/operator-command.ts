@@ -34,8 +34,8 @@ export const environmentFor = (cluster: Cluster, node: Node): NodeJS.ProcessEnv 
 
 /** A shell that ends leaves its children running, and one of them would reboot the node. */
 const stopWithChildren = async ({ pid }: ChildProcess): Promise<void> => {
-  // Both fail for a process that has ended meanwhile.
-  const pids = await pidtree(Number(pid), { root: true }).catch(() => []);
+  // If ps fails, at least the command itself is stopped. Any of the processes may have ended meanwhile.
+  const pids = await pidtree(Number(pid), { root: true }).catch(() => [Number(pid)]);
   await Promise.allSettled(pids.map((each) => Promise.try(() => process.kill(each))));
 };
 
