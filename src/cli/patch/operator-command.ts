@@ -32,11 +32,25 @@ export const environmentFor = (cluster: Cluster, node: Node): NodeJS.ProcessEnv 
   UMPIRE_CUSTOMER: cluster.customerName ?? '',
 });
 
-/** A shell that ends leaves its children running, and one of them would reboot the node. */
-const stopWithChildren = async ({ pid }: ChildProcess): Promise<void> => {
-  // If ps fails, at least the command itself is stopped. Any of the processes may have ended meanwhile.
-  const pids = await pidtree(Number(pid), { root: true }).catch(() => [Number(pid)]);
-  await Promise.allSettled(pids.map((each) => Promise.try(() => process.kill(each))));
+/** Time to clean up, but hardly to reach a reboot. */
+const KILL_AFTER_MS = 2 * SECOND_MS;
+
+/**
+ * A shell that ends leaves its children running, and one of them would reboot the node.
+ * @returns the processes that got the signal
+ */
+const signalWithChildren = async (roots: readonly number[], signal: NodeJS.Signals): Promise<number[]> => {
+  // If ps fails, at least these get it. Any of the processes may have ended meanwhile.
+  const trees = await Promise.all(roots.map((pid) => pidtree(pid, { root: true }).catch(() => [pid])));
+  const pids = [...new Set(trees.flat())];
+  await Promise.allSettled(pids.map((pid) => Promise.try(() => process.kill(pid, signal))));
+  return pids;
+};
+
+const stop = async ({ pid }: ChildProcess): Promise<void> => {
+  const pids = await signalWithChildren([Number(pid)], 'SIGTERM');
+  await pause(KILL_AFTER_MS);
+  await signalWithChildren(pids, 'SIGKILL');
 };
 
 /**
@@ -53,13 +67,16 @@ export const runCommand = async (
   const child = spawn(program, args, { env, stdio: say ? ['ignore', 'pipe', 'pipe'] : 'inherit' });
   for (const input of [child.stdout, child.stderr])
     if (input && say) createInterface({ input }).on('line', (line) => say(stripVTControlCharacters(line)));
-  const end = (): void => void stopWithChildren(child);
+  let stopped = Promise.resolve();
+  const end = (): void => void (stopped = stop(child));
   interruption.addEventListener('abort', end);
   const closed = new Promise((done) => child.on('close', done));
   const [exitCode, signal] = (await once(child, 'exit')) as [number | null, string];
   // What it has left running, such as a shared SSH connection, may keep its output open.
   await Promise.race([closed, pause(SECOND_MS)]);
   interruption.removeEventListener('abort', end);
+  // Its children may outlive it, and this process may exit next.
+  await stopped;
   // After Ctrl-C, ssh exits as it does after a reboot.
   interruption.throwIfAborted();
   return exitCode ?? signal;
