@@ -24,12 +24,12 @@ export class EndLock {
   ) {}
 
   /** Only a request: the lock ends when a job has seen that its node is back. @throws a refusal: 404, 409 */
-  release(caller: Caller, id: string, { owner, rebooted }: LockRelease): Promise<RebootLock> {
+  release(caller: Caller, id: string, { owner, rebooted, withdrawn }: LockRelease): Promise<RebootLock> {
     return this.change(caller, id, (lock) => {
       if (!isOwner(lock, caller, owner ?? null)) throw conflict('lock_of_another');
       const reboots = rebooted ?? lock.reboots;
       if (!isHeld(lock.state) || (lock.state === 'returning' && reboots === lock.reboots)) return null;
-      const failure = lock.state === 'draining' ? [info('lock_withdrawn', lock.nodeName)] : lock.failure;
+      const failure = withdrawn || lock.state === 'draining' ? [info('lock_withdrawn', lock.nodeName)] : lock.failure;
       return { state: 'returning', reboots, failure };
     });
   }

@@ -39,6 +39,10 @@ export const lockRelease = z
   .strictObject({
     owner,
     rebooted: z.boolean().optional().describe('Replaces `reboots`, if the upgrade has turned out otherwise.'),
+    withdrawn: z
+      .boolean()
+      .optional()
+      .describe('The node was not patched. The lock keeps the finding `lock_withdrawn`.'),
   })
   .default({})
   .meta({ id: 'RebootLockRelease' });

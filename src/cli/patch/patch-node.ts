@@ -34,7 +34,6 @@ interface Waiting {
 /** Takes one node through its lock. Whether the node may go, and whether it is back, is for the service to say. */
 export class NodePatch {
   private waiting: Waiting = { doing: '', findings: [], lines: [] };
-  private wasGivenBack = false;
 
   constructor(
     private readonly run: Run,
@@ -57,7 +56,7 @@ export class NodePatch {
       if (first.findings.some(({ params }) => params['reason'] === 'same-boot')) this.say(this.advice);
       const earlier = await this.awaitEndOf(first, 'Waiting for the end of the lock of an earlier run.');
       if (earlier.isBroken) throw lost(earlier);
-      return showsPatch(this.run, earlier) && !this.wasGivenBack ? earlier : this.patch();
+      return showsPatch(this.run, earlier) ? earlier : this.patch();
     }
     const drained = await this.awaitEndOf(first, 'Draining the node.');
     if (drained.state === 'returning') await this.awaitEndOf(drained, 'Undoing the drain.');
@@ -104,8 +103,8 @@ export class NodePatch {
     } catch (thrown) {
       if (!this.lock || !isDrainUndone(findingsOf(thrown))) throw thrown;
       this.say('The node is no longer drained. Releasing its lock, to take a new one.');
-      this.wasGivenBack = true;
-      return (this.lock = await this.locks.release(this.lock, { owner: this.run.flags.owner, rebooted: false }));
+      const { owner } = this.run.flags;
+      return (this.lock = await this.locks.release(this.lock, { owner, rebooted: false, withdrawn: true }));
     }
   }
 

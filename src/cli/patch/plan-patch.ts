@@ -62,9 +62,12 @@ export const requestFor = ({ flags }: Run, cluster: Cluster, node: Node) => ({
   minutes: Math.ceil(flags.overdueAfter / 60_000),
 });
 
-/** A lock that was given up was released without the reboot. */
-export const showsPatch = ({ flags }: Run, { state, isBroken, reboots }: RebootLock): boolean =>
-  state === 'released' && !isBroken && (reboots || !flags.reboot);
+/** A lock that was given up was released without the reboot, or withdrawn. */
+export const showsPatch = ({ flags }: Run, { state, isBroken, reboots, findings }: RebootLock): boolean =>
+  state === 'released' &&
+  !isBroken &&
+  (reboots || !flags.reboot) &&
+  !findings.some(({ code }) => code === 'lock_withdrawn');
 
 /** A lock for a node that is patched already begins a new round. @param locks oldest first */
 const patchedInLastRound = (run: Run, locks: readonly RebootLock[]): Set<string> => {

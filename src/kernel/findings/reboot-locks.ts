@@ -42,7 +42,7 @@ export const REBOOT_LOCKS = {
     see,
   },
   lock_withdrawn: {
-    message: () => 'Its owner asked for the release before the lock was granted.',
+    message: () => 'Its owner gave the lock back before the node was patched.',
     remedy: 'Take the lock again when you want to patch the node.',
     see,
   },

@@ -131,6 +131,20 @@ describe('umpire patch', () => {
     expect(err).not.toMatch(/End it first|is not in HA/);
   });
 
+  it('does not take a lock that a killed run has given back for a patch with --no-reboot', async () => {
+    using operator = new Operator(app);
+    using pve = await app.becomeProxmox();
+    pve.site.guest(100, SHARED);
+    await operator.run(...PATCH, '--no-reboot', ...commandOf('false'));
+    pve.site.move(100, app.names[0] ?? '');
+    pve.inMaintenance.clear();
+    const killed = operator.start(...PATCH, '--no-reboot', ...commandOf());
+    await killed.says(/earlier run/);
+    await killed.stop('SIGKILL');
+    expect(await toItsEnd(app, operator.start(...PATCH, '--no-reboot', ...commandOf()))).toMatchObject({ exitCode: 0 });
+    expect(operator.ran).toEqual(runsOn(app, 1, 1, 2));
+  });
+
   it('finishes a round that --again has begun', async () => {
     using operator = new Operator(app);
     await withReboots(app, operator.start(...PATCH, ...commandOf()));
