@@ -4,9 +4,10 @@ import { action, milliseconds } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
 import { find, findCluster, findToShow, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
+import { localTime } from '../parse-time.ts';
 import type { Session } from '../session.ts';
 import { handlingOf, subjectText } from '../terminal/incidents.ts';
-import { age, counted, duration, fullName } from '../terminal/text.ts';
+import { age, counted, duration, fullName, oneLine } from '../terminal/text.ts';
 import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const SEVERITIES: readonly Alert['severity'][] = ['critical', 'error', 'warning', 'info'];
@@ -66,6 +67,23 @@ const widerIncidentText = (incident: Incident, [verb, ...rest]: Change['typed'])
   ].join('\n');
 };
 
+/** Whether the change would take it from a colleague, shorten its mute, or replace its ticket. */
+const undoes = (body: AlertChange, { takenBy, mutedUntil, ticket }: Alert | Incident, tokenId: string): boolean => {
+  if (body.taken !== undefined) return takenBy?.kind === 'token' && takenBy.tokenId !== tokenId;
+  if (body.mutedUntil) return mutedUntil !== null && mutedUntil > body.mutedUntil;
+  return Boolean(body.ticket && ticket && body.ticket.id !== ticket.id);
+};
+
+/** The user has not seen what is noted there. A script is only told, because it cannot answer. */
+const confirmUndoing = async (session: Session, body: AlertChange, all: readonly (Alert | Incident)[]) => {
+  const { id } = await session.umpire.me.get();
+  const undone = all.find((one) => undoes(body, one, id));
+  if (!undone) return;
+  const until = undone.mutedUntil && body.mutedUntil ? ` until ${localTime(undone.mutedUntil)}` : '';
+  session.terminal.say(oneLine(`So far: ${undone.takenBy ? 'taken by ' : ''}${handlingOf(undone)}${until}.`));
+  if (session.terminal.canAsk) await session.confirm('Change that?');
+};
+
 /** Changes the open incidents of a cluster, of an arbiter itself, of a customer's site, or of Umpire, together with their alerts. */
 const change = async (session: Session, name: string, { body, done, typed }: Change): Promise<void> => {
   const { alerts, incidents } = session.umpire;
@@ -85,7 +103,8 @@ const change = async (session: Session, name: string, { body, done, typed }: Cha
   const wider = affecting.filter(({ clusterId }) => clusterId === null).map((one) => widerIncidentText(one, typed));
   if (own.length + ownAlerts.length === 0)
     throw new Stop(EXIT.no, 'no_alert', [`${subject} has no open incident.`, ...wider].join('\n'));
-  // The service changes what is open all the time, and none of those changes conflicts with this one.
+  await confirmUndoing(session, body, [...own, ...ownAlerts]);
+  // The service changes the versions all the time, so they do not show a colleague's change.
   const items: Alert[] = [];
   for (const alert of ownAlerts) items.push(await alerts.update(alert, body, { ifMatch: '*' }));
   const changed = await Promise.all(own.map((one) => incidents.update(one, body, { ifMatch: '*' })));

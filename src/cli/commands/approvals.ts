@@ -101,10 +101,12 @@ export const addApprovals = (program: Command): void => {
     .description('see its plan, and approve it')
     .action(
       action(async (session, name: string) => {
-        const approval = await named(session, name);
+        const approval = await session.umpire.approvals.get((await named(session, name)).id);
         session.terminal.say(
           `${askerOf(approval)} asks for: ${approval.kind} ${fullName(subjectOf(approval))}\n${planText(approval)}`,
         );
+        const { obstacle } = approval;
+        if (obstacle) throw new Stop(EXIT.no, obstacle.code, findingsText([obstacle]), [obstacle]);
         await session.confirm('Approve it?');
         await ensureWindow(session, approval);
         session.terminal.done('Approved. It has begun.', await session.umpire.approvals.approve(approval));

@@ -125,6 +125,7 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     await anna.run('offboard', DUO, '--yes');
     expect((await ben.run('status')).out).toMatch(/is waiting for approval: offboard .*To decide: umpire approve \S+/);
     expect((await anna.run('approve', DUO, '--yes')).exitCode).toBe(1);
+    expect(await anna.run('approve', DUO)).toMatchObject({ exitCode: 1, err: expect.not.stringContaining('--yes') });
     expect(await ben.run('approve', DUO, '--yes')).toMatchObject({
       exitCode: 0,
       err: expect.stringMatching(/no way back[^]*\n- +model: net/),

@@ -47,6 +47,27 @@ it('the audit log shows each of these once, with its cluster and its value', asy
   expect((await user.run('audit', '--csv')).out).toMatch(/^time,who,what,customer,details\n[^]*alert\.taken/);
 });
 
+it('the command asks before it undoes what a colleague has done', { tags: 'script' }, async () => {
+  const { token } = await app.tokenFor({ scopes: ['operate'] });
+  using colleague = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: token });
+  await user.run('mute', 'duo', '8h');
+  const handling = async () => (await app.admin.get('/v1/incidents?state=open').expect(200)).body.items;
+  const before = await handling();
+  for (const args of [
+    ['take', 'duo'],
+    ['take', 'duo', '--give-back'],
+    ['mute', 'duo', '1h'],
+    ['ticket', 'duo', 'psa:T-1'],
+  ]) {
+    const running = colleague.type(...args);
+    await running.answer(/taken by .*T-2042[^]*\[y\/N/, 'n');
+    await running.ended();
+  }
+  expect(await handling()).toEqual(before);
+  expect(await user.run('take', 'duo')).toMatchObject({ exitCode: 0, err: '' });
+  expect(await colleague.run('take', 'duo')).toMatchObject({ exitCode: 0, err: expect.stringContaining('taken by') });
+});
+
 it('taking a cluster that is part of its arbiter’s incident says how to take that one', async () => {
   await app.instance({ state: 'unreachable', findings: found('ssh_connect_timeout') });
   await app.vote(
