@@ -44,7 +44,9 @@ export const alertNotes = z
       .min(1)
       .max(2_000)
       .nullable()
-      .describe('It is added to the incident’s `notes`; null removes yours. No customer reads the provider’s.'),
+      .describe(
+        'It is added to the incident’s `notes`; null removes yours, and one without an author. No customer reads the provider’s.',
+      ),
     mutedUntil: time
       .nullable()
       .describe('No update is sent before this. The notice that it is resolved is always sent.'),

@@ -4,8 +4,13 @@ import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
-import { alertNotes, type AlertNotes } from '../alerts/alerts.schema.ts';
-import { incidentPageSchema, incidentQuery, incidentSchema } from './incidents.schema.ts';
+import {
+  incidentChange,
+  incidentPageSchema,
+  incidentQuery,
+  incidentSchema,
+  type IncidentChange,
+} from './incidents.schema.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { Incidents } from './incidents.ts';
 
@@ -52,7 +57,7 @@ export class IncidentsController {
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
-    @Body({ schema: alertNotes }) change: AlertNotes,
+    @Body({ schema: incidentChange }) change: IncidentChange,
   ) {
     const changed = await this.incidents.change(caller, id, ifMatch, change);
     return await this.incidents.present(caller.scope, changed);

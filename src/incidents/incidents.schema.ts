@@ -3,10 +3,21 @@ import { actorSchema } from '../audit/audit.schema.ts';
 import { diagnosisSchema } from '../diagnosis/diagnosis.schema.ts';
 import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import { guestRecoverySchema } from '../votes/serve/events/cluster-events.schema.ts';
-import { alertSchema, severity } from '../alerts/alerts.schema.ts';
+import { alertNotes, alertSchema, severity } from '../alerts/alerts.schema.ts';
 import { by } from '../platform/http/filters.ts';
 
 const { state, ticket, takenBy, takenAt, note, customerNote, mutedUntil } = alertSchema.shape;
+
+export const incidentChange = alertNotes
+  .safeExtend({
+    removeNoteAt: time
+      .optional()
+      .describe(
+        'Removes the note with this `at`, also a colleague’s. The provider and the customer cannot remove each other’s.',
+      ),
+  })
+  .meta({ id: 'IncidentChange' });
+export type IncidentChange = z.output<typeof incidentChange>;
 
 export const incidentQuery = pageQuery.extend({
   ...by.state(state),

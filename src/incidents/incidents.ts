@@ -9,7 +9,7 @@ import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { covers, customerOf, EVERYTHING, type Scope } from '../kernel/scope.ts';
-import { earliestOf, iso, isoOrNull, type Clock, type Instant } from '../kernel/time.ts';
+import { earliestOf, iso, isoOrNull, parseInstant, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
@@ -19,12 +19,13 @@ import type { AlertNotes } from '../alerts/alerts.schema.ts';
 import { eventsOfNotes, NO_NOTES, notesFor, notesOf } from '../alerts/rules/notes.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentGuests } from './incident-guests.ts';
+import type { IncidentChange } from './incidents.schema.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { endOf } from './rules/grace-period.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
-import { notesReadIn, notesWith } from './rules/written-notes.ts';
+import { notesReadIn, notesWith, withoutNote } from './rules/written-notes.ts';
 
 /** When the cause that its diagnosis shows began. */
 export const shownSince = (incident: Incident): Instant =>
@@ -90,7 +91,7 @@ export class Incidents implements OnModuleInit {
   }
 
   /** Changes what people note on an incident. Sends no notice, because they already know. */
-  async change(caller: Caller, id: string, ifMatch: string | undefined, change: AlertNotes): Promise<Incident> {
+  async change(caller: Caller, id: string, ifMatch: string | undefined, asked: IncidentChange): Promise<Incident> {
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
       if (!covers(caller.scope, before.customerId))
@@ -98,7 +99,12 @@ export class Incidents implements OnModuleInit {
           detail: 'This incident is the provider’s, so only the provider can change it.',
         });
       requireMatch(ifMatch, before.version);
-      const after = await this.annotate(tx, before, change, caller);
+      const removal = asked.removeNoteAt && withoutNote(before, parseInstant(asked.removeNoteAt), caller.scope);
+      if (removal === null) throw notFound('note');
+      // The incident and its alerts have a copy of the latest note, which may be the removed one.
+      const change = removal ? { note: removal.latest, ...asked } : asked;
+      const notesLeft = removal ? { notes: removal.rest } : {};
+      const after = await this.annotate(tx, { ...before, ...notesLeft }, change, caller, asked.note);
       const notes = notesOf(change, caller, this.clock.now());
       // Customers see their alerts, so those of the provider's incidents get only the mute.
       await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil: after.mutedUntil } : notes);
@@ -116,12 +122,19 @@ export class Incidents implements OnModuleInit {
     const incident = alert.incidentId === null ? null : await this.incidents.find(tx, EVERYTHING, alert.incidentId);
     if (incident?.state !== 'open' || incident.clusterId !== alert.clusterId || incident.arbiterId !== alert.arbiterId)
       return;
-    await this.annotate(tx, incident, change, caller);
+    await this.annotate(tx, incident, change, caller, change.note);
   }
 
-  private async annotate(tx: Transaction, before: Incident, change: AlertNotes, caller: Caller): Promise<Incident> {
+  /** @param written what the caller has written */
+  private async annotate(
+    tx: Transaction,
+    before: Incident,
+    change: AlertNotes,
+    caller: Caller,
+    written: AlertNotes['note'],
+  ): Promise<Incident> {
     const now = this.clock.now();
-    const changed = { ...notesOf(change, caller, now), notes: notesWith(before, change.note, caller, now) };
+    const changed = { ...notesOf(change, caller, now), notes: notesWith(before, written, caller, now) };
     requireWritten(await this.incidents.change(tx, before, changed));
     return { ...before, ...changed, version: before.version + 1 };
   }

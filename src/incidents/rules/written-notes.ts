@@ -24,7 +24,20 @@ const tokenOf = (actor: Actor | null): string | null => (actor?.kind === 'token'
 export const isBy = (note: WrittenNote, actor: Actor): boolean =>
   note.actor !== null && tokenOf(note.actor) === tokenOf(actor);
 
-/** @param text null removes the caller's own notes, which may hold a secret by mistake */
+const isOfSide = ({ byCustomer }: WrittenNote, scope: Scope): boolean => byCustomer === (scope.kind === 'customer');
+
+/**
+ * Removes one note of the caller's side, whoever wrote it. Its time names it, so a newer one is never hit.
+ * @returns null if there is none; otherwise those that remain, and the text of that side's latest
+ */
+export const withoutNote = ({ notes }: Noted, at: Instant | null, scope: Scope) => {
+  const removed = notes?.find((note) => note.at === at && isOfSide(note, scope));
+  if (!notes || !removed) return null;
+  const rest = notes.filter((note) => note !== removed);
+  return { rest, latest: rest.findLast((note) => isOfSide(note, scope))?.text ?? null };
+};
+
+/** @param text null removes the caller's own notes, which may hold a secret by mistake, and its side's note without an author */
 export const notesWith = (
   incident: Noted,
   text: string | null | undefined,
@@ -32,7 +45,7 @@ export const notesWith = (
   at: Instant,
 ): readonly WrittenNote[] => {
   const notes = incident.notes ?? [];
-  if (text === null) return notes.filter((note) => !isBy(note, actor));
+  if (text === null) return notes.filter((note) => !(note.actor ? isBy(note, actor) : isOfSide(note, scope)));
   const last = notes.at(-1);
   // The same note arrives once for the incident, and once for each of its alerts.
   if (text === undefined || (last?.text === text && isBy(last, actor))) return notes;

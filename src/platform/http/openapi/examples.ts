@@ -47,6 +47,7 @@ const REQUESTS: Readonly<Record<string, object>> = {
     tools: { quorum: tool('Quorum information\n…'), device: tool('Qdevice information\n…') },
   },
   AlertChange: { taken: true, ticket: { system: 'psa', id: 'T-2042' } },
+  IncidentChange: { taken: true, note: 'On my way.' },
   AlertRuleSettings: { enabled: true, severity: 'critical', afterSeconds: 60, resolveAfterSeconds: 120 },
   AppliedFleet: {
     changes: [

@@ -73,6 +73,17 @@ onEachDatabase('the words of a customer’s own tokens (invariant 51)', (start) 
     await expectTexts(customers.read, ['the router is back']);
     await write(admin, { note: null });
     await expectTexts(admin, ['do not power on', 'the router is back']);
+
+    const [{ at: removeNoteAt }] = (await get(admin, path)).notes;
+    own.clock.advance(1);
+    await write(colleague, { note: 'newer' });
+    await write(customers.operate, { note: null });
+    await patch(customers.operate, `/v1/${path}`, { removeNoteAt }).expect(404);
+    await write(admin, { removeNoteAt });
+    await expectTexts(admin, ['newer']);
+    const { notes } = (await write(admin, { taken: false })).body;
+    await write(admin, { removeNoteAt: notes[0].at });
+    for (const each of [path, `alerts/${ours.alertId}`]) expect((await get(admin, each)).note).toBeNull();
   });
 
   it('become the first notes of an incident with the upgrade', async () => {
@@ -91,6 +102,8 @@ onEachDatabase('the words of a customer’s own tokens (invariant 51)', (start) 
       { actor: null, text: 'it’s "ours" :id', byCustomer: false },
       { actor: null, text: 'theirs', byCustomer: true },
     ]);
+    const { body } = await patch(app.admin, `/v1/${path}`, { note: null }).expect(200);
+    expect(body.notes).toMatchObject([{ text: 'theirs' }]);
   });
 
   it('are shown to both as the reason for a window, a schedule or a rejection', async () => {
