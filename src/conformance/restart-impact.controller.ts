@@ -1,4 +1,6 @@
 import { Controller, Get, Param } from '@nestjs/common';
+import { RefusedClients } from '../certificates/refused-clients.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
@@ -6,15 +8,17 @@ import { idParam } from '../platform/http/schemas.ts';
 import { ArbiterRisk } from '../votes/serve/risk/arbiter-risk.ts';
 import { presentRestartImpact, restartImpactSchema } from '../votes/serve/risk/risk.schema.ts';
 import { ConformanceStore } from './conformance.store.ts';
-import { withFailedChecks } from './restart-obstacles.ts';
+import { refusalsIn, withObstacles } from './restart-obstacles.ts';
 
-/** The votes say who needs qnetd during a restart, and the checks whether the vote would return after it. */
+/** The votes say who needs qnetd during a restart, and the checks and certificates whether the vote would return after it. */
 @Controller('v1/arbiters/:id')
 export class RestartImpactController {
   constructor(
     private readonly database: Database,
     private readonly risk: ArbiterRisk,
     private readonly results: ConformanceStore,
+    private readonly clusters: ClustersStore,
+    private readonly refused: RefusedClients,
   ) {}
 
   @Get('restart-impact')
@@ -27,7 +31,11 @@ export class RestartImpactController {
   @Answers(200, 'Which clusters would lose quorum if qnetd stopped now.', restartImpactSchema)
   async impact(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const impact = await this.risk.restartImpact(caller, id);
-    const failing = await this.results.failingOn(this.database.read, caller.scope, id);
-    return presentRestartImpact(withFailedChecks(impact, failing));
+    const session = this.database.read;
+    const failing = await this.results.failingOn(session, caller.scope, id);
+    const ids = impact.instances.flatMap(({ clusters }) => clusters.flatMap(({ clusterId }) => clusterId ?? []));
+    const clusters = await this.clusters.findAll(session, caller.scope, ids);
+    const refusals = refusalsIn(clusters, await this.refused.of(session, clusters));
+    return presentRestartImpact(withObstacles(impact, failing, refusals));
   }
 }

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { RefusedClients } from '../certificates/refused-clients.ts';
+import type { Refusal } from '../certificates/rules/refusal.ts';
 import { placeOf, STOCK_INSTANCE } from '../corosync/qnetd/instance-place.ts';
 import { QNETD_PORT } from '../corosync/qnetd/nss.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
@@ -64,7 +65,7 @@ export class Assess {
     const customers = await this.names.of(session, EVERYTHING, 'customer', idsIn('customerId'));
     const arbiters = await this.names.of(session, EVERYTHING, 'arbiter', idsIn('arbiterId'));
     const instances = await this.store.instances(session, idsIn('instanceId'));
-    const refusedIds = await this.refusedNodeIds(unwell);
+    const refusals = await this.refusalsByNode(unwell);
     const isUmpireCutOff = await this.isUmpireCutOff();
     const reasons = new Set(unwell.flatMap(({ vote }) => vote.findings.map(reasonOf)));
     const isTunnelPortBlocked = reasons.has('tunnel_absent') && (await this.isTunnelPortBlocked());
@@ -86,7 +87,7 @@ export class Assess {
         vote,
         isRestricted: Boolean(cluster.restriction),
         customer: { id: customerId, name: customers.get(customerId) ?? '' },
-        nodes: await Promise.all(cluster.nodes.map((node) => this.knownNode(node, { cluster, vote }, refusedIds))),
+        nodes: await Promise.all(cluster.nodes.map((node) => this.knownNode(node, { cluster, vote }, refusals))),
         arbiter: {
           id: arbiterId,
           name: arbiters.get(arbiterId) ?? '',
@@ -178,10 +179,10 @@ export class Assess {
   }
 
   /** A certificate matters only while the arbiter answers, so an outage of the arbiter loads none. */
-  private async refusedNodeIds(unwell: readonly ClusterAndVote[]): Promise<ReadonlySet<string>> {
+  private async refusalsByNode(unwell: readonly ClusterAndVote[]): Promise<ReadonlyMap<string, Refusal>> {
     const clusters = unwell.filter(({ vote }) => vote.arbiterVote !== 'unknown').map(({ cluster }) => cluster);
     const refused = clusters.length === 0 ? [] : await this.refused.of(this.database.read, clusters);
-    return new Set(refused.map(({ hostId }) => hostId));
+    return new Map(refused.map((client) => [client.hostId, client]));
   }
 
   private async knownQnetd(instance: QnetdInstance): Promise<ClusterFacts['qnetd']> {
@@ -194,7 +195,7 @@ export class Assess {
   private async knownNode(
     node: Node,
     { cluster, vote }: ClusterAndVote,
-    refusedIds: ReadonlySet<string>,
+    refusals: ReadonlyMap<string, Refusal>,
   ): Promise<KnownNode> {
     const { id, address, via, name, credentialId } = node;
     const session = this.database.read;
@@ -208,7 +209,8 @@ export class Assess {
     const isClosed = reasons.includes('ssh_connection_refused');
     const hasTunnel = via !== null && (isClosed || login !== null) && (await this.store.isTunnel(session, via));
     const access = { jumpHost, isTunnelOpen: hasTunnel && isClosed, login: login && { ...login, hasTunnel } };
-    return { subject, name: name ?? address, isRefused: refusedIds.has(id), ...access };
+    const isRevoked = refusals.get(id)?.cause === 'revoked';
+    return { subject, name: name ?? address, isRefused: refusals.has(id), isRevoked, ...access };
   }
 
   private async jobOn(cluster: ClusterWithNodes, instance: QnetdInstance | undefined): Promise<ClusterFacts['job']> {

@@ -36,6 +36,8 @@ export class Qnetd {
   /** Those whose devices dial it. */
   readonly clusters = new Set<SimulatedCluster>();
   isRunning = false;
+  /** Each one ends its connections. */
+  starts = 0;
   #hasDatabase = false;
   readonly #clock: Clock;
   readonly #fakes: FakeHosts;
@@ -83,6 +85,7 @@ export class Qnetd {
       return DONE;
     }
     if (script.name === 'try-instance.sh') return DONE;
+    if (/^start-instance|-qnetd-database/.test(script.name)) this.starts += 1;
     if (/^(start|stop|park)-instance\.sh$/.test(script.name)) {
       this.isRunning = script.name === 'start-instance.sh';
       return DONE;

@@ -48,6 +48,8 @@ export class SimulatedCluster {
   protected ring = 1;
   protected readonly fleet: Pick<SimulatedFleet, 'qnetdAt'>;
   readonly #network: string;
+  /** For each connected node, what its connection began after. */
+  readonly #connections = new Map<SimulatedNode, string>();
 
   /** @param network the addresses of its nodes, without their number at the end */
   constructor(fleet: Pick<SimulatedFleet, 'clock' | 'qnetdAt'>, name: string, network: string) {
@@ -136,6 +138,11 @@ export class SimulatedCluster {
     return { ...this.readingOf(node), machine: told(`${sha256(node.address).slice(0, 32)}\n`) };
   }
 
+  /** Whether its qnetd would refuse its certificate at a handshake. */
+  protected isRefused(_node: SimulatedNode): boolean {
+    return false;
+  }
+
   protected bootOf({ boots }: SimulatedNode): Boot {
     return boots.at(-1) as Boot;
   }
@@ -173,16 +180,22 @@ export class SimulatedCluster {
     qnetd?.clusters.add(this);
   }
 
-  #isConnected({ address, qnetd, isCutOff }: SimulatedNode): boolean {
-    return qnetd !== null && qnetd.isRunning && !isCutOff && !qnetd.arbiter.isLostTo(chanceOf(address));
+  /** qnetd checks a certificate only at the handshake, so an open connection outlasts a revocation. */
+  #isConnected(node: SimulatedNode): boolean {
+    const { address, qnetd, isCutOff, boots, fake } = node;
+    const isReached = qnetd !== null && qnetd.isRunning && !isCutOff && !qnetd.arbiter.isLostTo(chanceOf(address));
+    const starts = `${boots.length} ${fake.restarts} ${qnetd?.starts}`;
+    if (!isReached || (this.#connections.get(node) !== starts && this.isRefused(node))) this.#connections.delete(node);
+    else this.#connections.set(node, starts);
+    return this.#connections.has(node);
   }
 
   /** Tells the fakes which devices have no connection now. */
   #updateConnections(): void {
     const { cluster } = this.fakes;
-    const lost = this.nodes.filter((node) => node.qnetd !== null && !this.#isConnected(node));
+    const lost = this.nodes.filter((node) => !this.#isConnected(node) && node.qnetd !== null);
     cluster.arbiterIsDown = lost.length === this.nodes.length;
-    cluster.unconnected.clear();
+    for (const ids of [cluster.unconnected, cluster.disconnected]) ids.clear();
     if (!cluster.arbiterIsDown) for (const { id } of lost) cluster.unconnected.add(id);
   }
 }

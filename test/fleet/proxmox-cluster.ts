@@ -158,6 +158,11 @@ export class ProxmoxCluster extends SimulatedCluster implements Disposable {
     };
   }
 
+  protected override isRefused({ id, fake, qnetd }: SimulatedNode): boolean {
+    const serial = this.#databases[id].serialIn(fake.database);
+    return serial !== undefined && qnetd?.refuses(serial) === true;
+  }
+
   #showCertificate({ id, fake: { address, hasCertificates, database } }: SimulatedNode, qnetd: Qnetd | null): void {
     const { databases, distrusted } = this.fakes.cluster;
     const serial = this.#databases[id].serialIn(database);

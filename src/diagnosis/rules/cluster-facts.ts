@@ -26,6 +26,8 @@ export interface KnownNode {
   readonly isTunnelOpen?: boolean;
   /** Whether qnetd refuses its certificate at a handshake. */
   readonly isRefused: boolean;
+  /** The reason for that is a revocation. */
+  readonly isRevoked?: boolean;
   /** Umpire's SSH login there; only known while the node refuses it. */
   readonly login: LoginFacts | null;
 }

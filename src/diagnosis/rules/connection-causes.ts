@@ -146,6 +146,7 @@ export const blockedConnections: CauseRule = (facts) => {
   const refused = disconnected.filter((node) => node.isRefused || nodesIn(facts, handshakes).includes(node));
   // A rotation expects the certificate that is on record.
   const action = refused.every(({ isRefused }) => isRefused) ? rotate(facts) : repair(facts);
+  const refusal = refused.every(({ isRevoked }) => isRevoked) ? 'certificate_revoked' : 'certificate_refused';
   const blocked = without(disconnected, [...refused, ...obstructed]);
   // What blocks every node is not on a node, so it blocks the customer's other clusters too.
   const isGeneral =
@@ -153,7 +154,7 @@ export const blockedConnections: CauseRule = (facts) => {
   const key = isGeneral ? KEYS.site(facts.customer.id) : KEYS.cluster(facts.id);
   const { code, ...rest } = reasonForDisconnection(facts, blocked);
   return [
-    ...ofNodes(facts, 'certificate_refused', refused, { key: KEYS.certificate(facts.id), action }),
+    ...ofNodes(facts, refusal, refused, { key: KEYS.certificate(facts.id), action }),
     ...ofNodes(facts, 'name_not_resolved', unresolved, { key }),
     ...ofNodes(facts, 'handshake_stalls', stalling, { key }),
     ...ofNodes(facts, code, blocked, { key, ...rest }),

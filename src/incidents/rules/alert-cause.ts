@@ -150,6 +150,8 @@ const causeOfDegradedQnetd = (findings: readonly Finding[], subject: Subject): C
 const causeCodeOf = ({ rule, findings }: MemberAlert, subject: Subject): CauseCode => {
   if (rule === 'arbiter_degraded') return causeOfDegradedQnetd(findings, subject) ?? alertRule(rule).cause;
   if (rule === 'job_frozen') return causeOfFrozenJob(findings[0]);
+  if (findings.length > 0 && findings.every(({ code }) => code === 'revoked_but_connected'))
+    return 'certificate_revoked';
   const isHalfPatched = findings.length === 1 && findings[0]?.code === 'qdevice_versions_alike';
   return isHalfPatched ? 'versions_differ' : alertRule(rule).cause;
 };

@@ -8,6 +8,15 @@ interface OwnVotes {
   readonly quorum: number;
 }
 
+const REFUSED = {
+  revoked: 'was revoked',
+  ended: 'has expired',
+  ca_not_trusted: 'is from a CA that qnetd does not trust',
+};
+
+type FailedCheck = Detail & { check: string; checked: string; command: string };
+type RefusedNode = { node: string; cause: keyof typeof REFUSED; command: string };
+
 const NO_QUORUM_TO_LOSE =
   'Stopping qnetd takes no quorum from this cluster. If it has none already, a rotation of the arbiter waits, because the cluster may need qnetd to get it back.';
 
@@ -20,13 +29,12 @@ export const RESTARTS = {
     see: ['how-to/arbiters.md#restart-it'],
   },
   restart_loses_vote: {
-    message: (
-      _subject: string,
-      { checked, detail, command }: Detail & { check: string; checked: string; command: string },
-    ) =>
-      `The vote would not return after a restart, because a check of ${checked} has failed. ${detail} Then check again with "${command}".`,
+    message: (_subject: string, params: FailedCheck | RefusedNode) =>
+      'node' in params
+        ? `The vote would not return after a restart, because the certificate of ${params.node} ${REFUSED[params.cause]}. First run "${params.command}".`
+        : `The vote would not return after a restart, because a check of ${params.checked} has failed. ${params.detail} Then check again with "${params.command}".`,
     remedy:
-      'qnetd would not start, or a node could not connect again. Fix that first, and repeat the check with `umpire conformance --now`.',
+      'qnetd would not start, or a node could not connect again. Fix that first. Repeat a failed check with `umpire conformance --now`.',
     see: ['how-to/arbiters.md#restart-it'],
   },
   restart_impact_unknown: {

@@ -1,11 +1,14 @@
 import { X509Certificate } from 'node:crypto';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Incident } from '../../../client/umpire.ts';
 import { Certificate, CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { EvaluateVotes } from '../../../src/votes/evaluate/evaluate-votes.ts';
+import { User } from '../../cli/user.ts';
+import { ADMIN_TOKEN } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { ARBITER_ADDRESS } from '../fake-cluster.ts';
+import { ARBITER_ADDRESS, CLUSTER_NAME } from '../fake-cluster.ts';
 import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { ABSENT, found, handsOn, type ShownAlert } from './alerts-app.ts';
 
@@ -61,6 +64,43 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
     expect(await rulesAfter(MINUTE_MS)).toContain('certificate_expired');
   });
 
+  const nameOf = async ({ nodeId }: Certificate): Promise<string> => {
+    const { name, address } = await app.database.read.manager.findOneByOrFail(Node, { id: nodeId ?? '' });
+    return name ?? address;
+  };
+  const expectRevocationOf = async (certificate: Certificate): Promise<void> => {
+    const { items } = (await app.admin.get('/v1/incidents?state=open').expect(200)).body;
+    expect(items.map(({ diagnosis }: Incident) => diagnosis)).toContainEqual(
+      expect.objectContaining({
+        cause: 'certificate_refused',
+        reason: 'certificate_revoked',
+        what: `The certificate of ${await nameOf(certificate)} was revoked.`,
+        next: expect.stringContaining('replace the certificates'),
+      }),
+    );
+  };
+
+  it('has an incident that names the node and the revocation, and warns before a reboot', async () => {
+    const certificate = await revoke('keyCompromise');
+    await findingsWhen((alerts) => alerts.length > 0);
+    await rulesAfter(MINUTE_MS);
+    await expectRevocationOf(certificate);
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect((await user.run('maintenance', CLUSTER_NAME, '30m')).out).toMatch(/Warning: .* was revoked/);
+  });
+
+  it('makes a restart of the arbiter unsafe', async () => {
+    const name = await nameOf(await revoke('keyCompromise'));
+    const { body } = await app.admin.get(`/v1/arbiters/${app.arbiterId}/restart-impact`).expect(200);
+    expect(body.verdict).toBe('unsafe');
+    expect(body.instances[0].findings).toContainEqual(
+      expect.objectContaining({
+        code: 'restart_loses_vote',
+        message: expect.stringMatching(`${name} .*was revoked.*umpire rotate`),
+      }),
+    );
+  });
+
   it('is opened for a superseded certificate only if that is not replaced in time', async () => {
     await beforeCheck();
     await revoke('superseded');
@@ -73,13 +113,15 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
     ['superseded', found('qnetd_down'), true],
     ['keyCompromise', [], true],
   ] as const)('is about the vote if the node was cut off as %s, besides %j', async (reason, others, isAtOnce) => {
-    const { nodeId } = await revoke(reason);
-    const { address } = await app.database.read.manager.findOneByOrFail(Node, { id: nodeId ?? '' });
+    const certificate = await revoke(reason);
+    const { address } = await app.database.read.manager.findOneByOrFail(Node, { id: certificate.nodeId ?? '' });
     const own = found('device_not_connected', 'client_absent').map((one) => ({ ...one, subject: address }));
     const findings = [...found('one_failure_from_loss'), ...own, ...others];
     await handsOn(app, { ...app, instanceId: '' }).vote({ ...ABSENT, findings });
     expect((await rulesAfter(3_000)).includes('vote_absent')).toBe(isAtOnce);
     expect(await rulesAfter(5 * MINUTE_MS)).toContain('vote_absent');
+    await rulesAfter(MINUTE_MS);
+    if (others.length === 0) await expectRevocationOf(certificate);
   });
 
   it('is open while the arbiter’s database does not trust its CA', async () => {

@@ -74,7 +74,7 @@ export class Installation implements AsyncDisposable {
 
   async onboard(plan: ClusterPlan): Promise<Registered> {
     const registered = await this.register(plan);
-    await this.#runJob({ kind: 'onboard', clusterId: registered.clusterId });
+    await this.runJob({ kind: 'onboard', clusterId: registered.clusterId });
     await this.app.tick('read-after-job');
     return registered;
   }
@@ -135,11 +135,11 @@ export class Installation implements AsyncDisposable {
     // Debian's own qnetd cannot be prepared here, but a rotation gives it a certificate too.
     this.#fleet.addArbiter(ARBITER_ADDRESS).qnetdOn(STOCK_PORT).prepare();
     await takeForPrepared(this.app, this.#arbiterId);
-    await this.#runJob({ kind: 'rotate', arbiterId: this.#arbiterId });
+    await this.runJob({ kind: 'rotate', arbiterId: this.#arbiterId });
     await registerAt(this.app, this.#chat, { name: 'on-call chat', format: 'slack' });
   }
 
-  async #runJob(request: object): Promise<void> {
+  async runJob(request: object): Promise<void> {
     const { admin } = this.app;
     const jobId = await created(admin, '/v1/jobs', request, 202);
     const job = await eventually(
