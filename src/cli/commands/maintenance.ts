@@ -33,7 +33,13 @@ const precautionFor = (hit: Hit): string[] => {
 const warningFor = async ({ umpire }: Session, hit: Hit): Promise<string[]> => {
   if (hit.type !== 'cluster') return [];
   const { state, diagnosis } = await umpire.votes.get(hit.id);
-  return state !== 'ok' && diagnosis ? [`Warning: its vote is not ok now. ${diagnosis.what}`] : [];
+  const ofVote = state !== 'ok' && diagnosis ? [`Warning: its vote is not ok now. ${diagnosis.what}`] : [];
+  // qnetd checks a certificate only when its node connects, so the vote is ok until the reboot.
+  const { items } = await umpire.incidents.list({ clusterId: hit.id, state: 'open' });
+  const ofCertificates = items
+    .filter((one) => one.clearedAt === null && one.diagnosis.cause === 'certificate_refused')
+    .map(({ diagnosis: { what, next } }) => `Warning: the vote would not return after a reboot. ${what} ${next}`);
+  return [...ofVote, ...ofCertificates];
 };
 
 const beginning = (at: string | undefined, now: number): number => {
@@ -66,7 +72,7 @@ const announce = async (session: Session, name: string, time: string, words: str
   const lines = [
     `Maintenance of ${subjectText(hit)} ${periodOf(window)}.`,
     window.effect,
-    ...(window.stopsCluster ? [] : ['If all nodes will stop, add --whole-cluster.']),
+    ...(window.stopsCluster || window.arbiterId ? [] : ['If all nodes will stop, add --whole-cluster.']),
     ...earlier
       .filter(({ id }) => id !== window.id)
       .map((other) => `Also announced: ${periodOf(other)}, ${oneLine(other.reason)}`),
@@ -85,8 +91,8 @@ const windowsOf = async (session: Session, hit: Hit | null, now: number): Promis
   return all.filter((window) => !isOver(window)).toSorted((a, b) => Date.parse(a.from) - Date.parse(b.from));
 };
 
-const purposeOf = ({ reason, stopsCluster, allowsRenewals }: MaintenanceWindow): string =>
-  `${reason}${stopsCluster ? ' (whole cluster)' : ''}${allowsRenewals ? ' (allows renewals)' : ''}`;
+const purposeOf = ({ reason, stopsCluster, allowsRenewals, arbiterId }: MaintenanceWindow): string =>
+  `${reason}${stopsCluster && !arbiterId ? ' (whole cluster)' : ''}${allowsRenewals ? ' (allows renewals)' : ''}`;
 
 const list = async (session: Session, name: string | undefined): Promise<void> => {
   const hit = name === undefined ? null : await findSubject(session, name);
@@ -140,7 +146,10 @@ export const addMaintenance = (program: Command): void => {
     .summary('announce a reboot or other work, and suppress its alerts')
     .description(DESCRIPTION)
     .option('--at <time>', 'when it begins, in your time zone: 22:00, or "2027-01-09 22:00"; by default now')
-    .option('--whole-cluster', 'all nodes stop: also excuse a lost quorum, and guests that stay down')
+    .option(
+      '--whole-cluster',
+      'all nodes stop: also excuse a lost quorum, and guests that stay down; not for an arbiter',
+    )
     .option('--allow-renewals', 'let certificates be renewed in that time, whatever their hours')
     .addHelpText('after', EXAMPLES)
     .action(

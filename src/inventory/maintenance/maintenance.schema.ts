@@ -14,7 +14,8 @@ export const subjects = { customerId: uuid.optional(), clusterId: uuid.optional(
 export const countSubjects = ({ customerId, clusterId, arbiterId }: Partial<Subject>): number =>
   [customerId, clusterId, arbiterId].filter((id) => id !== undefined).length;
 
-const STOPS = 'The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down.';
+const STOPS =
+  'The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down. It has no effect for an arbiter.';
 const RENEWALS = 'Renewals may begin in it, whatever the schedules say. Otherwise routine ones wait for its end.';
 
 export const newWindow = z
@@ -70,7 +71,7 @@ export const windowPageSchema = pageOf(windowSchema);
 
 export const presentWindow = (scope: Scope, { haRequest: _, ...window }: MaintenanceWindowRow) => ({
   ...withIsoTimes(window, 'from', 'to', 'createdAt'),
-  effect: window.stopsCluster ? EFFECTS.ofWhole : window.arbiterId ? EFFECTS.ofArbiter : EFFECTS.ofPart,
+  effect: window.arbiterId ? EFFECTS.ofArbiter : window.stopsCluster ? EFFECTS.ofWhole : EFFECTS.ofPart,
   // Umpire itself has written the reason of a window for a node.
   reason: window.haNode === null ? reasonFor(scope, window) : window.reason,
 });

@@ -12,7 +12,7 @@ import {
   UNKNOWN,
   type AlertsApp,
 } from '../alerts/alerts-app.ts';
-import { nodeDown } from '../alerts/troubled-votes.ts';
+import { nodeDown, stopped } from '../alerts/troubled-votes.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { putInstanceState } from '../vote-rows.ts';
 
@@ -75,9 +75,13 @@ describe('a cluster that is not ok in a maintenance window', () => {
     expect(await shown()).toMatchObject(ANNOUNCED);
   });
 
-  it('needs attention, and sends a message, if it loses a node while only its arbiter was announced', async () => {
-    await announce({ arbiterId: app.arbiterId });
-    await app.vote(nodeDown('duo'));
+  it.each([
+    ['a node', false, nodeDown('duo')],
+    ['a node', true, nodeDown('duo')],
+    ['quorum', true, stopped('duo')],
+  ])('sends a message if it loses %s in its arbiter’s window with stopsCluster %s', async (_, stopsCluster, vote) => {
+    await announce({ arbiterId: app.arbiterId, stopsCluster });
+    await app.vote(vote);
     expect(await shown()).toMatchObject(IN_TROUBLE);
     for (let step = 0; step < 6; step += 1) await app.pass(30);
     expect(app.incidentNotices.map(({ event }) => event)).toEqual(['incident.opened']);
@@ -120,6 +124,9 @@ describe('a cluster that is not ok in a maintenance window', () => {
     const { out } = await user.run('maintenance', 'duo', '2h', '--whole-cluster', '--allow-renewals');
     expect(out).toContain('Even a lost quorum');
     expect((await user.run('maintenance', 'list')).out).toContain('Maintenance (whole cluster) (allows renewals)');
+    const ofArbiter = await user.run('maintenance', 'north', '1h', '--whole-cluster');
+    expect(ofArbiter.out).toContain('A node that fails still does');
+    expect((await user.run('maintenance', 'north', '2h')).out).not.toContain('--whole-cluster');
   });
 
   it('needs none without quorum if the whole cluster was to stop, but still with two votes', async () => {

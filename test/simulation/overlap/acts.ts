@@ -12,6 +12,8 @@ export interface Maintenance extends Span {
   readonly announcedAt: number;
   readonly sites: readonly Site[];
   readonly stopsCluster: boolean;
+  /** It excuses no node that is away, and no stop. */
+  readonly isOfArbiter: boolean;
 }
 
 /** What Umpire was told, or went through, besides the state of the hosts. */
@@ -109,7 +111,15 @@ const announce = async (
   const from = announcedAt + fleet.world.arbiter.between(0, 60);
   const times = [`from=${new Date(from).toISOString()}`, `to=${new Date(from + ms).toISOString()}`];
   await fleet.api('POST', 'maintenance-windows', subject, ...times, 'reason=patching', `stopsCluster:=${stopsCluster}`);
-  diary.windows.push({ announcedAt, from, to: from + ms, sites, stopsCluster });
+  const isOfArbiter = subject.startsWith('arbiterId');
+  diary.windows.push({
+    announcedAt,
+    from,
+    to: from + ms,
+    sites,
+    stopsCluster: stopsCluster && !isOfArbiter,
+    isOfArbiter,
+  });
 };
 
 export const ACTS: Readonly<Record<KindName, Act>> = {

@@ -46,9 +46,14 @@ const whyNeedless = (claim: Claim, message: Message, observed: Observed): string
   const since = (trouble ?? claim.isTrue.findLast((span) => overlap(span, moment)))?.from ?? message.at;
   if (isKnown(claim, since, message, observed)) return undefined;
   const isStop = claim.topic === 'no quorum' || claim.topic === 'dark';
+  const isNodeAway = ['down', 'cut off', 'shut down'].includes(claim.topic);
   const window = observed.windows.find(
-    ({ sites, from, to, stopsCluster }) =>
-      (stopsCluster || !isStop) && sites.includes(claim.site) && from + 5_000 < message.at && message.at < to,
+    ({ sites, from, to, stopsCluster, isOfArbiter }) =>
+      (stopsCluster || !isStop) &&
+      !(isOfArbiter && isNodeAway) &&
+      sites.includes(claim.site) &&
+      from + 5_000 < message.at &&
+      message.at < to,
   );
   // Maintenance does not hold back what has become of a host that people have heard of.
   const isFollowUp = openAlarmsAt(message, observed).some(({ claims }) =>

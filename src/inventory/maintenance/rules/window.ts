@@ -14,14 +14,14 @@ export interface MaintenanceWindow {
 }
 
 /**
- * A window for one node's reboot must not hide that the cluster or its guests have stopped. One for an arbiter must not hide that a node
- * is away, because the arbiter's restart would then stop that cluster.
+ * A window for one node's reboot must not hide that the cluster or its guests have stopped. One for an arbiter never does, even
+ * with `stopsCluster`, nor that a node is away: the arbiter's restart stops only a cluster that has another fault (invariant 48).
  */
 export const excusing = <Window extends MaintenanceWindow>(
   windows: readonly Window[],
   { isStop, isNodeAway }: Readonly<Record<'isStop' | 'isNodeAway', boolean>>,
 ): readonly Window[] =>
-  windows.filter(({ stopsCluster, arbiterId }) => stopsCluster || !(isStop || (isNodeAway && arbiterId)));
+  windows.filter(({ stopsCluster, arbiterId }) => (arbiterId ? !isStop && !isNodeAway : stopsCluster || !isStop));
 
 /** What a window promises, as `excusing` and `countsFor` decide it. */
 export const EFFECTS = {
