@@ -453,7 +453,7 @@ export const operationsOn = (connection: Connection) => ({
     timeline: (id: Ref, options?: CallOptions) =>
       connection.json<T.Timeline>('GET', '/v1/incidents/{id}/timeline', { ...options, refs: [id] }),
     /** Take, mute or annotate an incident. Fields that you leave out keep their values. No notice is sent for this change. Needs the scope `operate`. */
-    update: (id: Ref, body: T.AlertChange = {}, options?: CallOptions) =>
+    update: (id: Ref, body: T.IncidentChange = {}, options?: CallOptions) =>
       connection.json<T.Incident>('PATCH', '/v1/incidents/{id}', { ...options, refs: [id], body }),
   },
   invitations: {

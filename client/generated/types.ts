@@ -2017,7 +2017,7 @@ export type NewMaintenanceWindow = {
      */
     reason: string;
     /**
-     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down. False by default.
+     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down. It has no effect for an arbiter. False by default.
      */
     stopsCluster?: boolean;
     /**
@@ -2053,7 +2053,7 @@ export type MaintenanceWindow = {
      */
     reason: string;
     /**
-     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down.
+     * The whole cluster stops. Only then is a lost quorum excused, or a guest that stays down. It has no effect for an arbiter.
      */
     stopsCluster: boolean;
     /**
@@ -3837,6 +3837,10 @@ export type RebootLockRelease = {
      * Replaces `reboots`, if the upgrade has turned out otherwise.
      */
     rebooted?: boolean;
+    /**
+     * The node was not patched. The lock keeps the finding `lock_withdrawn`.
+     */
+    withdrawn?: boolean;
 };
 
 export type NewCampaign = {
@@ -4809,7 +4813,7 @@ export type Diagnosis = {
     /**
      * A finer reason for the cause, if Umpire knows one.
      */
-    reason: 'device_not_installed' | 'lone_node_silent' | 'may_be_outdated' | 'named_by_finding' | 'packages_changing' | 'password_expired' | 'power_failed' | 'qnetd_fails' | 'qnetd_unreached' | 'redirect_missing' | 'renumbered' | 'waits_for_arbiter' | 'waits_for_lone_node' | 'waits_for_nodes' | 'windows_forbidden' | null;
+    reason: 'certificate_revoked' | 'device_not_installed' | 'lone_node_silent' | 'may_be_outdated' | 'named_by_finding' | 'packages_changing' | 'password_expired' | 'power_failed' | 'qnetd_fails' | 'qnetd_unreached' | 'redirect_missing' | 'renumbered' | 'waits_for_arbiter' | 'waits_for_lone_node' | 'waits_for_nodes' | 'windows_forbidden' | null;
     /**
      * The names of the hosts at fault; empty if no single host is.
      */
@@ -5079,7 +5083,7 @@ export type AlertChange = {
      */
     taken?: boolean;
     /**
-     * It is added to the incident’s `notes`; null removes yours. No customer reads the provider’s.
+     * It is added to the incident’s `notes`; null removes yours, and one without an author. No customer reads the provider’s.
      */
     note?: string | null;
     /**
@@ -5281,6 +5285,37 @@ export type Note = {
     actor: Actor | null;
     text: string;
     byCustomer: boolean;
+};
+
+export type IncidentChange = {
+    /**
+     * The ticket for this alert; null removes the link.
+     */
+    ticket?: {
+        system: string;
+        id: string;
+        /**
+         * As the ticket system has last reported it.
+         */
+        state?: 'open' | 'closed';
+        url?: string;
+    } | null;
+    /**
+     * true: you are working on it; false: nobody is.
+     */
+    taken?: boolean;
+    /**
+     * It is added to the incident’s `notes`; null removes yours, and one without an author. No customer reads the provider’s.
+     */
+    note?: string | null;
+    /**
+     * No update is sent before this. The notice that it is resolved is always sent.
+     */
+    mutedUntil?: string | null;
+    /**
+     * Removes the note with this `at`, also a colleague’s. The provider and the customer cannot remove each other’s.
+     */
+    removeNoteAt?: string;
 };
 
 export type NewWebhook = {
