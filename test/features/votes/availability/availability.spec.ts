@@ -111,9 +111,9 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
     await putTransition(app, app, at(-5), 'ok');
     const begin = app.clock.now();
     const period = { from: iso(begin), to: iso(plus(begin, HOUR_MS)), reason: 'All of it', stopsCluster: true };
-    const lost = async () => {
+    const lost = async (state: 'lost' | 'at-risk' = 'lost') => {
       app.clock.advance(MINUTE_MS);
-      await putTransition(app, app, app.clock.now(), 'lost');
+      await putTransition(app, app, app.clock.now(), state, { presence: 'absent' });
       app.clock.advance(MINUTE_MS);
       await putTransition(app, app, app.clock.now(), 'ok');
       await putState(app, app, 'ok');
@@ -127,7 +127,9 @@ onEachDatabase('the availability of a cluster’s vote', (start) => {
     });
     expect(await lost()).toBe(60);
     await created(app.admin, '/v1/maintenance-windows', { arbiterId: app.arbiterId, ...period });
-    expect(await lost()).toBe(120);
+    // An arbiter's window excuses the missing vote, but no stop.
+    expect(await lost()).toBe(60);
+    expect(await lost('at-risk')).toBe(120);
   });
 
   it('is the same however many changes there were', async () => {
