@@ -15,7 +15,7 @@ export const startDeviceByButton = async (admin: Visitor, clusterPage: string): 
     .waitFor();
   await admin.open(clusterPage);
   await admin.click('Announce a reboot');
-  await admin.sees('Its vote is not ok, so a reboot can stop the cluster.');
+  await admin.sees('A reboot can stop the cluster.');
   await admin.click('Close');
   await admin.page.locator('.advice .button').click();
   await admin.click('Start the device: hansen-pve');
