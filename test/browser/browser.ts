@@ -76,8 +76,9 @@ export class Visitor {
     return this.page.getByText(text).filter({ visible: true }).first().waitFor();
   }
 
-  /** Follows a link within the page, and waits for its content. */
+  /** Closes any dialog, follows a link within the page, and waits for its content. */
   async open(path: string): Promise<void> {
+    await this.page.evaluate(`document.querySelector('dialog .close')?.click()`);
     await this.page.evaluate(
       `history.pushState(null, '', ${JSON.stringify(path)}); dispatchEvent(new Event('popstate'))`,
     );

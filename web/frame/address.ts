@@ -16,9 +16,13 @@ export const link = (path: string, values: Query): string => {
 /** This page, with some values changed. */
 export const linkHere = (values: Query): string => link(address.value.pathname, { ...query(), ...values });
 
+/** Whether the address comes from the browser's Back or Forward, which one key or swipe can trigger. */
+export let isFromHistory = false;
+
 export const go = (to: string, how: 'pushState' | 'replaceState' = 'pushState'): void => {
   const before = location.pathname;
   history[how](null, '', to);
+  isFromHistory = false;
   address.value = new URL(location.href);
   if (location.pathname !== before) scrollTo(0, 0);
 };
@@ -28,7 +32,10 @@ export const setQuery = (values: Query): void => go(linkHere(values), 'replaceSt
 const OF_THE_SERVICE = /^\/(v1|docs|session|cli|manual)\b/;
 
 export const followLinks = (): void => {
-  addEventListener('popstate', () => (address.value = new URL(location.href)));
+  addEventListener('popstate', () => {
+    isFromHistory = true;
+    address.value = new URL(location.href);
+  });
   addEventListener('click', (event) => {
     const to = (event.target as Element).closest('a')?.getAttribute('href');
     const isPlainClick = !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey);
