@@ -63,7 +63,7 @@ abstract class DeliveriesOfTarget {
   }
 
   @Post(':id/deliveries/:deliveryId/redeliver')
-  @Operation('redeliver', 'Deliver a notice again', 'For a delivery that has ended, whether it succeeded or not.')
+  @Operation('redeliver', 'Deliver a notice again', 'For a delivery that has ended, or waits for a retry.')
   @Requires('admin')
   @Answers(202, 'The delivery, which is pending again.', deliverySchema)
   async again(

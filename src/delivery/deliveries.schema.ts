@@ -3,6 +3,7 @@ import { NOTICE_EVENTS } from '../kernel/notice.ts';
 import { iso, isoOrNull } from '../kernel/time.ts';
 import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { DeliveryWithLog } from './deliveries.ts';
+import { canRedeliver } from './rules/retry.ts';
 import { by } from '../platform/http/filters.ts';
 
 const state = z.enum(['pending', 'delivered', 'failed', 'cancelled']);
@@ -18,6 +19,7 @@ export const deliverySchema = resource('Delivery', {
   state,
   attempts: z.int().describe('Attempts since the delivery was created or last sent again.'),
   nextAttemptAt: time.nullable().describe('null during an attempt and after the delivery has ended.'),
+  canRedeliver: z.boolean().describe('Whether it has ended, or has failed and waits for a retry.'),
   createdAt: time,
   endedAt: time.nullable(),
   log: z.array(
@@ -35,6 +37,7 @@ export const deliveryPageSchema = pageOf(deliverySchema);
 export const presentDelivery = (delivery: DeliveryWithLog) => ({
   ...delivery,
   nextAttemptAt: delivery.claim === null ? isoOrNull(delivery.dueAt) : null,
+  canRedeliver: canRedeliver(delivery),
   createdAt: iso(delivery.createdAt),
   endedAt: isoOrNull(delivery.endedAt),
   log: delivery.log.map((attempt) => ({ ...attempt, at: iso(attempt.at) })),

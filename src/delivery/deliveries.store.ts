@@ -136,7 +136,7 @@ export class DeliveriesStore {
 
   async restart(tx: Transaction, { id }: Delivery, now: Instant, giveUpAt: Instant): Promise<void> {
     const change = { state: 'pending', attempts: 0, dueAt: now, giveUpAt, endedAt: null } as const;
-    await updateRow(tx, Delivery, { id }, change);
+    await tx.manager.update(Delivery, { id, claim: IsNull() }, change);
   }
 
   async cancelPending(tx: Transaction, targetId: string, now: Instant): Promise<void> {

@@ -18,7 +18,7 @@ import { MailRecipients } from './mail-recipients.ts';
 import { paceIdOf } from './pace.entity.ts';
 import { PacesStore } from './paces.store.ts';
 import { earliestAttempt } from './rules/pace.ts';
-import { TRIED_FOR_MS } from './rules/retry.ts';
+import { canRedeliver, TRIED_FOR_MS } from './rules/retry.ts';
 import { testNotice } from './rules/test-words.ts';
 import { auditOwnerOf, type WebhookWithUrl } from './webhook.entity.ts';
 import { auditedWebhook, Webhooks } from './webhooks.ts';
@@ -75,14 +75,14 @@ export class Deliveries {
 
   /**
    * Sends the same message again under the same `webhook-id`, and retries it for another 24 hours.
-   * @throws Refusal when there is no such delivery, or when it is still pending
+   * @throws Refusal when there is no such delivery, or when it is about to be sent anyway
    */
   async redeliver(caller: Caller, target: Target, id: string): Promise<DeliveryWithLog> {
     const subscriber = await this.subscriber(caller, target);
     await this.database.write(async (tx) => {
       const delivery = await this.deliveries.find(tx, target.id, id);
       if (!delivery) throw notFound('delivery');
-      if (delivery.state === 'pending') throw conflict('delivery_pending');
+      if (!canRedeliver(delivery)) throw conflict('delivery_pending');
       await this.countRequest(tx, caller, target);
       const now = this.clock.now();
       await this.deliveries.restart(tx, delivery, now, plus(now, TRIED_FOR_MS));

@@ -18,6 +18,8 @@ import { WebhookSecrets } from './webhook-secrets.ts';
 import { webhookValues, type NewWebhook, type WebhookChange } from './webhooks.schema.ts';
 import { WebhooksStore } from './webhooks.store.ts';
 import { ForgetReceiver } from './forget-receiver.ts';
+import { EnqueueNotice } from './enqueue-notice.ts';
+import { testNotice } from './rules/test-words.ts';
 import { ALARMS } from './rules/notice.ts';
 import { FORMATS } from './rules/receivers/formats.ts';
 import { isSameReceiver } from './receiver-settings.ts';
@@ -42,6 +44,7 @@ export class Webhooks {
     readonly check: CheckReceiver,
     private readonly secrets: WebhookSecrets,
     private readonly forgetReceiver: ForgetReceiver,
+    private readonly enqueue: EnqueueNotice,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -161,6 +164,9 @@ export class Webhooks {
       if (before.state === 'active' && state === 'disabled')
         await this.deliveries.cancelPending(tx, id, after.updatedAt);
       await this.record(tx, caller, 'webhook.changed', after, before);
+      const isCorrected =
+        receiver.url !== before.url || [change.credential, change.options, change.format].some(Boolean);
+      if (isCorrected && state === 'active') await this.retestIfFailing(tx, after);
       return after;
     });
   }
@@ -191,6 +197,13 @@ export class Webhooks {
       return after;
     });
     return { webhook, secret };
+  }
+
+  /** A failure with the old settings says nothing about the new ones. Only an attempt can show that they work (invariant 50). */
+  private async retestIfFailing(tx: Transaction, { id, customerId, updatedAt }: Webhook): Promise<void> {
+    if ((await this.deliveries.lastFailures(tx, [id])).size === 0) return;
+    await this.deliveries.retryBy(tx, id, updatedAt);
+    await this.enqueue.to(tx, testNotice(customerId, updatedAt), { channel: 'webhook', id });
   }
 
   private async requireRoom(tx: Transaction, { scope }: Caller, customerId: string): Promise<void> {

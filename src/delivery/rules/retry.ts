@@ -54,3 +54,7 @@ export const readRetryAfter = (header: string | undefined, now: Instant): number
   const at = Date.parse(text);
   return Number.isNaN(at) ? null : Math.max(0, at - now);
 };
+
+/** Whether a person can have it sent now: it has ended, or it has failed and waits for its next attempt. */
+export const canRedeliver = (delivery: { state: string; attempts: number; claim: string | null }): boolean =>
+  delivery.state !== 'pending' || (delivery.attempts > 0 && delivery.claim === null);

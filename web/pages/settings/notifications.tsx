@@ -20,7 +20,7 @@ import { language, LANGUAGES, t } from '../../words/translate.ts';
 import { sendTest, type Receivers } from './receiver-test.tsx';
 import { changeOf, receiverFields, RECEIVERS, requestOf, type ReceiverValues } from './receivers.ts';
 
-const EVENTS: Readonly<Record<string, string>> = {
+export const EVENTS: Readonly<Record<string, string>> = {
   'incident.opened': t('An incident opens'),
   'incident.updated': t('An incident changes'),
   'incident.resolved': t('An incident is resolved'),
@@ -79,10 +79,7 @@ const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
         step={10}
         isUnlogged
         columns={[
-          [
-            t('State'),
-            ({ state, log }) => <State is={state === 'pending' && log.at(-1)?.finding ? 'failed' : state} />,
-          ],
+          [t('State'), (one) => <State is={one.state === 'pending' && one.canRedeliver ? 'failed' : one.state} />],
           [
             t('Event'),
             ({ event, createdAt, log }) => (
@@ -94,10 +91,7 @@ const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
           ],
           [
             t('Actions'),
-            (delivery) =>
-              delivery.state !== 'pending' && (
-                <Action run={() => receivers.redeliver(id, delivery.id)}>{t('Send again')}</Action>
-              ),
+            (one) => one.canRedeliver && <Action run={() => receivers.redeliver(id, one.id)}>{t('Send again')}</Action>,
             'actions',
           ],
         ]}
