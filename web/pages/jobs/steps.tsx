@@ -4,7 +4,7 @@ import { PlannedTally } from '../../parts/tally.tsx';
 import type { Cluster, Node, Plan, PlannedStep, Step } from '../../service/umpire.ts';
 import { duration } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
-import { hostName, survives } from '../../words/vote-words.ts';
+import { survives } from '../../words/vote-words.ts';
 
 type AnyStep = PlannedStep & Partial<Step>;
 
@@ -59,7 +59,7 @@ export const Steps = ({ steps, nodes = [] }: { steps: readonly AnyStep[]; nodes?
     ) : (
       <td colSpan={Math.max(1, hosts.length)}>
         {row.map((step) => (
-          <Mark step={step} on={hostName({ nodes }, step.subject)} />
+          <Mark step={step} on={step.subjectName ?? step.subject} />
         ))}
       </td>
     );

@@ -22,7 +22,7 @@ export interface Advice {
 /** A step of a plan or a job. */
 interface Step {
   readonly subject: string;
-  subjectName: string | null;
+  subjectName?: string | null;
 }
 
 export interface PlacedAdvice extends AdviceSubject {
@@ -42,7 +42,7 @@ const isFields = (value: unknown): value is Fields =>
 const isAdvice = (value: Fields): value is Fields & Advice =>
   typeof value['code'] === 'string' && typeof value['subject'] === 'string' && ('message' in value || 'mend' in value);
 
-const isStep = (value: Fields): value is Fields & Step => 'stage' in value && 'subjectName' in value;
+const isStep = (value: Fields): value is Fields & Step => 'stage' in value && typeof value['subject'] === 'string';
 
 const ID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/.source;
 const ONLY_ID = new RegExp(`^${ID}$`);
@@ -70,7 +70,8 @@ export const partsOf = (
     return found;
   }
   if (isStep(value)) found.steps.push({ step: value, clusterId: outer.clusterId });
-  const place = placeIn(value, outer);
+  // An approval names its cluster only in its request.
+  const place = placeIn(value, placeIn(value['request'], outer));
   for (const inner of Object.values(value)) partsOf(inner, place, found);
   return found;
 };
