@@ -1,6 +1,7 @@
 import { customerOf, type Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Bound } from '../platform/database/prepared.ts';
+import { inMaintenanceAt } from '../reports/fleet/announced.store.ts';
 import { countsSince } from '../votes/rules/state-now.ts';
 import { MAY_BE_UNWELL } from '../votes/store/unwell-clusters.ts';
 import type { ClusterFilter } from './cluster-list.schema.ts';
@@ -21,10 +22,6 @@ const CONTAINS = {
   arbiter: `arbiter_id IN (SELECT id FROM arbiters WHERE LOWER(name) ${LIKE})`,
 };
 
-const OPEN_WINDOWS = 'FROM maintenance_windows WHERE +from_at <= ? AND to_at > ?';
-const IN_MAINTENANCE = `(id IN (SELECT cluster_id ${OPEN_WINDOWS}) OR arbiter_id IN (SELECT arbiter_id ${OPEN_WINDOWS})
-  OR customer_id IN (SELECT customer_id ${OPEN_WINDOWS} AND cluster_id IS NULL))`;
-
 /** That of one of its alerts or, if its vote is in trouble, of its incident. The dashboard shows it in place of the state. */
 const HAS_SEVERITY = `id IN (SELECT cluster_id FROM alerts
     WHERE state = 'open' AND cleared_at IS NULL AND cluster_id || '' IS NOT NULL AND severity || '' = ?)
@@ -39,7 +36,7 @@ const equal = (column: string, value: string | null | undefined): Condition[] =>
 
 const inState = (state: ClusterFilter['state'], now: Instant): Condition[] => {
   if (state === 'not-ok') return [[`vote NOT IN ('ok', 'none') AND id IN (${MAY_BE_UNWELL})`, countsSince(now)]];
-  if (state === 'in-maintenance') return [allAre(IN_MAINTENANCE, now)];
+  if (state === 'in-maintenance') return [inMaintenanceAt(now)];
   return equal(state === 'registered' || state === 'onboarded' ? 'state' : 'vote', state);
 };
 

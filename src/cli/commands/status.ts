@@ -33,11 +33,13 @@ const FOR_PEOPLE: Columns<ClusterWithVote> = {
   since: ({ vote }) => age(vote?.since),
 };
 
-const headlineText = ({ headline: { kind, count }, clusters: { onboarded, withoutVote } }: FleetSummary): string => {
+const headlineText = ({ headline: { kind, count }, clusters }: FleetSummary): string => {
+  const { onboarded, withoutVote, inMaintenance } = clusters;
   const some = `${count.toLocaleString('en')} of ${counted(onboarded, 'cluster')}`;
   const are = count === 1 ? 'is' : 'are';
   const down = `${counted(count, 'guest')} ${are} down.`;
-  const announced = `${onboarded === 1 ? 'The cluster' : some} ${are} in announced maintenance.`;
+  const covered = onboarded + withoutVote === 1 ? 'The cluster' : counted(inMaintenance, 'cluster');
+  const announced = `${covered} ${inMaintenance === 1 ? 'is' : 'are'} in announced maintenance.`;
   const all = onboarded === 1 ? 'The cluster' : `All ${counted(onboarded, 'cluster')}`;
   const ok = `${all}${withoutVote > 0 ? ' with the vote' : ''} ${onboarded === 1 ? 'is' : 'are'} ok.`;
   const others = `${counted(withoutVote, 'cluster')} ${withoutVote === 1 ? 'has' : 'have'} no vote. See "umpire clusters --state registered".`;

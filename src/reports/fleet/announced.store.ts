@@ -21,9 +21,25 @@ const WITHOUT_SERIOUS_ALERT = `id NOT IN (SELECT COALESCE(cluster_id, '') FROM a
 const UNWELL = `SELECT id, customer_id, arbiter_id FROM clusters WHERE id IN (${MAY_BE_UNWELL})
   AND state = 'onboarded' AND customer_id = COALESCE(?, customer_id) AND ${WITHOUT_SERIOUS_ALERT}`;
 
+const OPEN_WINDOWS = 'FROM maintenance_windows WHERE +from_at <= ? AND to_at > ?';
+
+/** The condition for clusters with an open window: their own, their arbiter's or their customer's. */
+export const inMaintenanceAt = (now: Instant): readonly [sql: string, ...values: Instant[]] => [
+  `(id IN (SELECT cluster_id ${OPEN_WINDOWS}) OR arbiter_id IN (SELECT arbiter_id ${OPEN_WINDOWS})
+    OR customer_id IN (SELECT customer_id ${OPEN_WINDOWS} AND cluster_id IS NULL))`,
+  ...Array<Instant>(6).fill(now),
+];
+
 /** Finds what is not ok, but needs no attention because a maintenance window has announced it. */
 @Injectable()
 export class AnnouncedStore {
+  /** Also counts those that are ok. */
+  async countInMaintenance(session: Session, scope: Scope, now: Instant): Promise<number> {
+    const [condition, ...values] = inMaintenanceAt(now);
+    const sql = `SELECT COUNT(*) AS n FROM clusters WHERE ${condition} AND customer_id = COALESCE(?, customer_id)`;
+    return Number((await plainRows(session, sql, [...values, customerOf(scope)]))[0]?.['n']);
+  }
+
   /** @returns their ids */
   async clusters(session: Session, scope: Scope, now: Instant): Promise<ReadonlySet<string>> {
     const windows = await this.openWindows(session, now);

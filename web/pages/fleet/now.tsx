@@ -20,11 +20,11 @@ import { OpenIncidents } from './open-incidents.tsx';
 const MOST_ROWS = 12;
 
 const wordsOf = ({ headline: { kind, count: n }, clusters }: FleetSummary) => {
-  const { onboarded, withoutVote, byState, announced } = clusters;
-  const inMaintenance = t('{n} cluster is in announced maintenance.|{n} clusters are in announced maintenance.', {
-    n: announced,
+  const { onboarded, withoutVote, byState, inMaintenance } = clusters;
+  const announced = t('{n} cluster is in announced maintenance.|{n} clusters are in announced maintenance.', {
+    n: inMaintenance,
   });
-  const besides = { title: t('Something besides the maintenance needs attention'), lead: inMaintenance };
+  const besides = { title: t('Something besides the maintenance needs attention'), lead: announced };
   const others = withoutVote > 0 ? t('{n} has none.|{n} have none.', { n: withoutVote }) : '';
   const haveVote = `${t('{n} cluster has the arbiter’s vote.|{n} clusters have the arbiter’s vote.', { n: onboarded })} ${others}`;
   const words: Record<Headline['kind'], { title: string; lead?: string | false }> = {
@@ -52,7 +52,7 @@ const wordsOf = ({ headline: { kind, count: n }, clusters }: FleetSummary) => {
     },
     guests_down_and_maintenance: besides,
     other_trouble_and_maintenance: besides,
-    maintenance: { title: t('Nothing needs attention'), lead: inMaintenance },
+    maintenance: { title: t('Nothing needs attention'), lead: announced },
     other_trouble: { title: t('The votes are ok, but something else needs attention'), lead: haveVote },
     ok: { title: t('Every cluster with the vote would keep its quorum after a failure'), lead: haveVote },
   };

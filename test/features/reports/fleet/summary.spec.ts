@@ -52,6 +52,7 @@ onEachDatabase('the fleet summary', (start) => {
       onboarded: 5,
       withoutVote: 0,
       announced: 0,
+      inMaintenance: 0,
       byState: { ok: 1, 'at-risk': 2, lost: 1, unknown: 1 },
       byPresence: { present: 1, degraded: 1, absent: 2, unknown: 1 },
     });
