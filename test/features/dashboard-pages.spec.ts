@@ -3,7 +3,7 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../src/inventory/clusters/cluster.entity.ts';
-import { HOUR_MS, plus } from '../../src/kernel/time.ts';
+import { HOUR_MS, iso, plus } from '../../src/kernel/time.ts';
 import { launchBrowser, PHONE, Visitor } from '../browser/browser.ts';
 import { HEALTHY, startAlertsApp, type AlertsApp } from './alerts/alerts-app.ts';
 import { found, nodeDown, reconnecting, silent, type Vote } from './alerts/troubled-votes.ts';
@@ -82,6 +82,20 @@ describe('the pages about a fleet', () => {
     await Promise.all([app.vote(HEALTHY), app.announce()]);
   });
 
+  it('count the clusters in maintenance as the list does', async () => {
+    const now = app.clock.now();
+    await app.announce({ from: now, to: plus(now, HOUR_MS), createdAt: now });
+    const window = { arbiterId: app.arbiterId, from: iso(now), to: iso(plus(now, HOUR_MS)), reason: 'Reboot' };
+    const { id } = (await app.admin.post('/v1/maintenance-windows').send(window).expect(201)).body;
+    await Promise.all([app.vote(nodeDown('duo')), putInstanceState(app, app, 'ok')]);
+    const { total } = (await app.admin.get('/v1/clusters?state=in-maintenance').expect(200)).body;
+    expect(total).toBeGreaterThan(1);
+    await load('/');
+    await admin.sees(`${total} clusters are in announced maintenance.`);
+    await app.admin.delete(`/v1/maintenance-windows/${id}`).set('If-Match', '*').expect(204);
+    await Promise.all([app.vote(HEALTHY), app.announce()]);
+  });
+
   it('begin each headline and row with the customer, also on a phone', async () => {
     await vote('pve', nodeDown('pve'));
     await loseLine('office');
@@ -157,9 +171,11 @@ describe('the pages about the past', () => {
     await admin.click('6 hours');
     await admin.sees('duo-2.example crashed');
     expect(await history().locator('tbody tr').allInnerTexts()).toEqual([
-      expect.stringMatching(/^The cluster lost quorum\.\s.* journals · no message was sent\s+68 sec/),
-      expect.stringMatching(/^The arbiter’s vote was missing\. The arbiter north .*\s.* a message was sent\s+300 sec/),
-      expect.stringMatching(/^duo-2.example crashed.* kept the cluster running\.\s.*\s+204 secs? to 212 sec/),
+      expect.stringMatching(/^The cluster lost quorum\.\s.* journals · no message was sent\s+1 min 8 sec/),
+      expect.stringMatching(/^The arbiter’s vote was missing\. The arbiter north .*\s.* a message was sent\s+5 mins?$/),
+      expect.stringMatching(
+        /^duo-2.example crashed.* kept the cluster running\.\s.*\s+3 mins? 24 secs? to 3 mins? 32 sec/,
+      ),
     ]);
     const lanes = [
       ['Arbiter’s vote', 'risk'],

@@ -16,6 +16,7 @@ export const day = dates({ dateStyle: 'medium' });
 export const utcDay = dates({ dateStyle: 'medium', timeZone: 'UTC' });
 export const dayIn = (timeZone: string) => dates({ dateStyle: 'medium', timeZone });
 export const shortDay = dates({ day: 'numeric', month: 'short' });
+export const weekday = dates({ weekday: 'long', timeZone: 'UTC' });
 export const month = dates({ month: 'short' });
 export const clock = dates({ timeStyle: 'short' });
 export const exactClock = dates({ timeStyle: 'medium' });
@@ -40,9 +41,13 @@ export const duration = (ms: number, decimals = 0): string => {
   return inUnit(ms, unit, size, decimals);
 };
 
-/** Below ten minutes in seconds, which decide whether HA has reset the nodes. */
-export const exactDuration = (ms: number): string =>
-  ms < 10 * UNITS.minute ? inUnit(ms, 'second', UNITS.second, 0) : duration(ms);
+/** Below ten minutes with the seconds, which decide whether HA has reset the nodes: "3 min 58 sec". */
+export const exactDuration = (ms: number): string => {
+  const seconds = Math.round(ms / UNITS.second);
+  if (seconds < 60 || seconds >= 600) return duration(ms);
+  const minutes = inUnit(Math.floor(seconds / 60), 'minute', 1, 0);
+  return seconds % 60 === 0 ? minutes : `${minutes} ${inUnit(seconds % 60, 'second', 1, 0)}`;
+};
 
 export const age = (time: Time): string => duration(serviceNow() - new Date(time).getTime());
 

@@ -197,9 +197,9 @@ export const VOTE_ARBITER = {
   },
   client_undecided: {
     message: (subject: string) =>
-      `The arbiter has not yet decided whether ${subject} gets its vote; it is waiting for a stable membership. If this lasts longer than a minute, compare the node lists and ring ids of all nodes.`,
+      `The arbiter has not yet decided whether ${subject} gets its vote; it is waiting for a stable membership. If this lasts longer than a minute, check the network between the nodes.`,
     remedy:
-      'The arbiter waits for the membership to settle. If it takes longer than a minute, compare node lists and ring ids.',
+      'The arbiter waits for the membership to settle. If it takes longer than a minute, check the network between the nodes.',
   },
   client_vote_refused: {
     message: (subject: string) =>

@@ -149,7 +149,7 @@ export const VOTES = {
   },
   ring_ids_differ: {
     message: (_subject: string, _params: { rings: readonly string[] }) =>
-      'The nodes and the arbiter report different ring ids. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
+      'The nodes and the arbiter disagree about which nodes are members. The cluster is split, or its membership is just changing. If this lasts longer than a few seconds, check the network between the nodes.',
     remedy: CHECK_AGAIN,
   },
   configured_nodes_differ: {
