@@ -48,7 +48,7 @@ export const customerNameField = (): Field => ({
 });
 
 /** The customer that this form has just added. It is not in the address, where a link from somebody else could name any. */
-let added: Customer | undefined;
+const added = () => JSON.parse(sessionStorage.getItem('added') ?? 'null') as Pick<Customer, 'id' | 'version'> | null;
 const CORRECTING = t('If you correct the name, Umpire deletes the customer that it has just added.');
 
 export const WhereStep = ({ way }: { way: ComponentChildren }) => {
@@ -59,7 +59,7 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
   if (!arbiters) return <Waiting error={error} />;
   if (Object.keys(arbiters).length === 0)
     return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
-  const mistakable = entered['customer'] && added?.id === givenId ? added : undefined;
+  const mistakable = entered['customer'] && added()?.id === givenId ? added() : undefined;
   const next = async ({ customer, arbiterId, address, sshPort, via }: Where): Promise<void> => {
     const nodes = [{ address: hostIn(address), sshPort, via }];
     const whose = customer === entered['customer'] || !isMsp() ? { customerId: givenId } : { customer };
@@ -67,7 +67,8 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
     const { id, customerId } = await umpire.onboardings.create({ ...whose, arbiterId, nodes });
     // The service refuses this if the customer has been changed, or has been given anything since.
     if (mistakable && mistakable.id !== customerId) await umpire.customers.delete(mistakable).catch(() => undefined);
-    if (isNew) added = await umpire.customers.get(customerId);
+    if (isNew)
+      sessionStorage.setItem('added', JSON.stringify(await umpire.customers.get(customerId), ['id', 'version']));
     go(link('/onboard', { id }));
   };
   return (
