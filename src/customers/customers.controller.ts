@@ -126,6 +126,7 @@ export class CustomersController {
 
   private async present(caller: Caller, customer: CustomerWithRefs) {
     const findingsOf = await this.customers.duplicates(caller, [customer]);
-    return presentCustomer(caller.scope, customer, findingsOf(customer));
+    const removability = await this.customers.removability(caller, customer);
+    return { ...presentCustomer(caller.scope, customer, findingsOf(customer)), ...removability };
   }
 }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Finding } from '../kernel/finding.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { iso } from '../kernel/time.ts';
-import { findingSchema, label, pageOf, resource, time, uuid, pageQuery } from '../platform/http/schemas.ts';
+import { canDelete, findingSchema, label, pageOf, resource, time, uuid, pageQuery } from '../platform/http/schemas.ts';
 import type { CustomerWithRefs } from './customers.store.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
 import { by } from '../platform/http/filters.ts';
@@ -53,6 +53,8 @@ export const customerSchema = resource('Customer', {
   requiresApproval,
   notes: z.string().nullable().describe('Always null for a customer’s token.'),
   findings: z.array(findingSchema).describe('Warnings about this entry, such as another customer with the same name.'),
+  canDelete: canDelete.describe('Whether it has nothing left, and needs no approvals. Not in lists and events.'),
+  canErase: canDelete.describe('The same, but only clusters and qnetds count.'),
   version: z.int(),
   createdAt: time,
   updatedAt: time,

@@ -9,9 +9,9 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isForeignKeyViolation, isUniqueViolation } from '../platform/database/constraint.ts';
-import { Database, type Transaction } from '../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { alreadyExists, createOnce, lockCreation, type Created } from '../platform/database/create-once.ts';
-import { belongingsOf } from './belongings.store.ts';
+import { belongingsOf, type Belongings } from './belongings.store.ts';
 import type { Customer } from './customer.entity.ts';
 import { customerValues, type CustomerChange, type NewCustomer } from './customers.schema.ts';
 import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
@@ -21,7 +21,7 @@ import { areOne } from './rules/same-customer.ts';
 
 type Identity = Pick<CustomerWithRefs, 'name' | 'externalRefs'>;
 type CleanUp = (tx: Transaction, actor: Actor, customerId: string) => Promise<void>;
-type FindRows = (tx: Transaction, customerId: string) => Promise<readonly { readonly id: string }[]>;
+type FindRows = (session: Session, customerId: string) => Promise<readonly { readonly id: string }[]>;
 
 const requireProvider = ({ scope }: Caller): void => {
   if (scope.kind === 'customer')
@@ -161,9 +161,19 @@ export class Customers {
     });
   }
 
+  async removability({ scope }: Caller, customer: Customer): Promise<Record<'canDelete' | 'canErase', boolean>> {
+    if (scope.kind !== 'all' || customer.requiresApproval) return { canDelete: false, canErase: false };
+    const left = await this.leftOf(this.database.read, customer.id);
+    return { canDelete: left.length === 0, canErase: !left.some(({ noun }) => ['clusters', 'qnetds'].includes(noun)) };
+  }
+
+  private async leftOf(session: Session, id: string): Promise<Belongings[]> {
+    const disposable = (await Array.fromAsync(this.disposables, (find) => find(session, id))).flat();
+    return belongingsOf(session, id, new Set(disposable.map((row) => row.id)));
+  }
+
   private async requireNothingLeft(tx: Transaction, id: string): Promise<void> {
-    const disposable = (await Array.fromAsync(this.disposables, (find) => find(tx, id))).flat();
-    const belongings = await belongingsOf(tx, id, new Set(disposable.map((row) => row.id)));
+    const belongings = await this.leftOf(tx, id);
     const findings = belongings.map(({ noun, ...left }) => error('customer_in_use', noun, left));
     if (findings.length === 0) return;
     throw conflict('customer_in_use', { left: findings.map(({ message }) => message) }).withFindings(findings);

@@ -125,9 +125,7 @@ export const CustomersPage = () => (
 
 const erase = (customer: Customer): void =>
   ask(t('Erase all data of {name}', { name: customer.name }), {
-    intro: t(
-      'Umpire deletes the customer’s history, keys and reports. Take the vote away from all its clusters first.',
-    ),
+    intro: t('Umpire deletes the customer’s history, keys and reports.'),
     fields: [typedConfirmation(customer.name)],
     button: t('Erase'),
     submit: () => umpire.customers.erase(customer, { name: customer.name }).then(() => go('/customers')),
@@ -139,7 +137,7 @@ const edit = (customer: Customer): void =>
     submit: (_, changed) => umpire.customers.update(customer, recordOf(changed)),
   });
 
-const HISTORY_STAYS = t('This works only once nothing belongs to the customer any more. Its history stays.');
+const HISTORY_STAYS = t('The customer’s history stays.');
 
 const requireApprovals = async (customer: Customer): Promise<void> => {
   const { hasApprover } = await umpire.me.get();
@@ -198,12 +196,8 @@ export const CustomerPage = ({ id: customerId }: { id: string }) => {
         <Action needs="operate" opens={() => chooseCustomerChange(customer)}>
           {t('Plan a job…')}
         </Action>
-        {may('admin') && isMsp() && !customer.requiresApproval && (
-          <>
-            <Delete name={customer.name} means={HISTORY_STAYS} run={remove} />
-            <Action opens={() => erase(customer)}>{t('Erase')}</Action>
-          </>
-        )}
+        {may('admin') && customer.canDelete && <Delete name={customer.name} means={HISTORY_STAYS} run={remove} />}
+        {may('admin') && customer.canErase && <Action opens={() => erase(customer)}>{t('Erase')}</Action>}
       </Heading>
       <Findings of={customer.findings} />
       <Notes of={customer} title={t('Notes')} />

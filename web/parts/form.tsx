@@ -114,9 +114,6 @@ export const typedConfirmation = (text: string): Field => ({
   mustBe: text,
 });
 
-export const askToDelete = (name: string, consequence: ComponentChildren, remove: () => Promise<unknown>): void =>
-  ask(t('Delete {name}?', { name }), { intro: consequence, button: t('Delete'), submit: remove });
-
 /** A customer's token has no choice. */
 export const customerField = (type: Field['type'] = 'customer'): Field | false =>
   isMsp() && { name: 'customerId', label: t('Only for this customer'), type, isOptional: true };

@@ -14,6 +14,8 @@ import {
 import { type Caller } from '../../kernel/caller.ts';
 import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
+import type { Scope } from '../../kernel/scope.ts';
+import type { Arbiter } from './arbiter.entity.ts';
 import {
   arbiterChange,
   arbiterPageSchema,
@@ -51,9 +53,9 @@ export class ArbitersController {
     @Body({ schema: newArbiter }) body: NewArbiter,
     @Res({ passthrough: true }) response: Response,
   ) {
-    const { arbiter, instances } = await this.arbiters.register(caller, body);
+    const { arbiter } = await this.arbiters.register(caller, body);
     response.status(statusOf(arbiter));
-    return presentArbiter(arbiter, instances);
+    return this.present(caller.scope, arbiter);
   }
 
   @Get()
@@ -62,11 +64,7 @@ export class ArbitersController {
   @Answers(200, 'The arbiters, newest first.', arbiterPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: arbiterQuery }) query: z.output<typeof arbiterQuery>) {
     const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
-    const items = await Promise.all(
-      page.items.map(async (arbiter) =>
-        presentArbiter(arbiter, await this.store.instancesOf(this.database.read, scope, arbiter.id)),
-      ),
-    );
+    const items = await Promise.all(page.items.map((arbiter) => this.present(scope, arbiter)));
     return presentPage({ items, next: page.next });
   }
 
@@ -77,7 +75,7 @@ export class ArbitersController {
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const arbiter = await this.store.find(this.database.read, scope, id);
     if (!arbiter) throw notFound('arbiter');
-    return presentArbiter(arbiter, await this.store.instancesOf(this.database.read, scope, id));
+    return this.present(scope, arbiter);
   }
 
   @Patch(':id')
@@ -95,7 +93,12 @@ export class ArbitersController {
     @Body({ schema: arbiterChange }) change: ArbiterChange,
   ) {
     const { arbiter, findings } = await this.arbiters.change(caller, id, ifMatch, change);
-    const instances = await this.store.instancesOf(this.database.read, caller.scope, id);
-    return { ...presentArbiter(arbiter, instances), findings };
+    return { ...(await this.present(caller.scope, arbiter)), findings };
+  }
+
+  private async present(scope: Scope, arbiter: Arbiter) {
+    const instances = await this.store.instancesOf(this.database.read, scope, arbiter.id);
+    const canDelete = !(await this.store.isInUse(this.database.read, arbiter.id));
+    return { ...presentArbiter(arbiter, instances), canDelete };
   }
 }

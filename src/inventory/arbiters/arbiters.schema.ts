@@ -2,7 +2,16 @@ import { z } from 'zod';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import { iso } from '../../kernel/time.ts';
 import { addressField, hostChange, sshAccess, viaField } from '../hosts/hosts.schema.ts';
-import { findingSchema, label, pageOf, resource, time, uuid, pageQuery } from '../../platform/http/schemas.ts';
+import {
+  canDelete,
+  findingSchema,
+  label,
+  pageOf,
+  resource,
+  time,
+  uuid,
+  pageQuery,
+} from '../../platform/http/schemas.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { isLoopback, votePortOf } from './rules/vote-address.ts';
 import { valuesAsShown } from '../../audit/rules/values.ts';
@@ -73,6 +82,7 @@ export const arbiterSchema = resource('Arbiter', {
   isolation: z.enum(['shared', 'per-customer']),
   standbyFor: uuid.nullable().describe('The arbiter that this host is kept ready to replace.'),
   instances: z.array(instanceSchema),
+  canDelete: canDelete.describe('False while it has clusters, a running qnetd or a standby.'),
   version: z.int(),
   createdAt: time,
 });

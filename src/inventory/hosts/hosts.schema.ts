@@ -1,7 +1,16 @@
 import { z } from 'zod';
 import { hostAddress, hostKeyFingerprint, userName, usualAddress } from '../../kernel/names.ts';
 import type { Result } from '../../kernel/finding.ts';
-import { findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
+import {
+  canDelete,
+  findingSchema,
+  label,
+  pageOf,
+  pageQuery,
+  resource,
+  time,
+  uuid,
+} from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { HostKey } from './host-key.entity.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
@@ -111,6 +120,7 @@ export const credentialSchema = resource('Credential', {
   publicKey: z.string().describe('For the authorized_keys file of that user.'),
   fingerprint: z.string(),
   rotation: rotationSchema.nullable().describe('null unless its key is being rotated.'),
+  canDelete,
   version: z.int(),
   createdAt: time,
 });

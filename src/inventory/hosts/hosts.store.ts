@@ -14,6 +14,10 @@ import { optional } from '../../platform/database/index-choice.ts';
 import { listPage } from '../../platform/database/list.ts';
 import type { ListFilter } from '../../kernel/list-filter.ts';
 
+/** Every table with a foreign key to credentials. */
+const CREDENTIAL_USERS = `SELECT id FROM nodes WHERE credential_id = ? UNION ALL SELECT id FROM arbiters WHERE credential_id = ?
+  UNION ALL SELECT id FROM jump_hosts WHERE credential_id = ? LIMIT 1`;
+
 type Confirmation = Pick<HostKey, 'fingerprint' | 'byCustomer'>;
 
 /** SSH credentials and host keys, each within a scope, and the id by which hosts know this installation. */
@@ -81,6 +85,10 @@ export class HostsStore {
     const values = { ...change, version: held.version + 1 };
     await updateRow(tx, SshCredential, { id: held.id }, values);
     return { ...held, ...values };
+  }
+
+  async isCredentialUsed(session: Session, id: string): Promise<boolean> {
+    return (await plainRows(session, CREDENTIAL_USERS, [id, id, id])).length > 0;
   }
 
   async deleteCredential(tx: Transaction, id: string): Promise<void> {

@@ -2,7 +2,6 @@ import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res 
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
-import { mapPage } from '../../platform/database/page.ts';
 import {
   Answers,
   AnswersRepeat,
@@ -29,6 +28,7 @@ import {
 } from './hosts.schema.ts';
 import type { NewCredential } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
+import type { SshCredential } from './ssh-credential.entity.ts';
 
 @Controller('v1/ssh-credentials')
 export class SshCredentialsController {
@@ -55,7 +55,7 @@ export class SshCredentialsController {
   ) {
     const credential = await this.credentials.create(caller, body);
     response.status(statusOf(credential));
-    return presentCredential(credential);
+    return this.present(credential);
   }
 
   @Post('default')
@@ -70,7 +70,7 @@ export class SshCredentialsController {
     @TheCaller() caller: Caller,
     @Body({ schema: defaultCredential }) { customerId, user }: DefaultCredential,
   ) {
-    return presentCredential(await this.credentials.defaultFor(caller, customerId, user));
+    return this.present(await this.credentials.defaultFor(caller, customerId, user));
   }
 
   @Get()
@@ -79,7 +79,8 @@ export class SshCredentialsController {
   @Answers(200, 'The SSH credentials, newest first.', credentialPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: credentialQuery }) query: z.output<typeof credentialQuery>) {
     const page = await this.hosts.pageOfCredentials(this.database.read, caller.scope, query, pageRequest(query));
-    return presentPage(mapPage(page, presentCredential));
+    const items = await Array.fromAsync(page.items, (credential) => this.present(credential));
+    return presentPage({ ...page, items });
   }
 
   @Get(':id')
@@ -89,7 +90,7 @@ export class SshCredentialsController {
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const credential = await this.hosts.findCredential(this.database.read, caller.scope, id);
     if (!credential) throw notFound('SSH credential');
-    return presentCredential(credential);
+    return this.present(credential);
   }
 
   @Patch(':id')
@@ -106,7 +107,7 @@ export class SshCredentialsController {
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: credentialChange }) change: CredentialChange,
   ) {
-    return presentCredential(await this.credentials.change(caller, id, ifMatch, change));
+    return this.present(await this.credentials.change(caller, id, ifMatch, change));
   }
 
   @Delete(':id')
@@ -119,5 +120,10 @@ export class SshCredentialsController {
     @Headers('if-match') ifMatch: string | undefined,
   ) {
     await this.credentials.delete(caller, id, ifMatch);
+  }
+
+  private async present(credential: SshCredential) {
+    const canDelete = !(await this.hosts.isCredentialUsed(this.database.read, credential.id));
+    return { ...presentCredential(credential), canDelete };
   }
 }

@@ -45,7 +45,7 @@ export class SshCredentials implements OnModuleInit {
   onModuleInit(): void {
     this.entries.beforeDelete(
       (tx, actor, customerId) => this.deleteAutomatic(tx, actor, customerId),
-      (tx, customerId) => this.automaticOf(tx, customerId),
+      (session, customerId) => this.automaticOf(session, customerId),
     );
   }
 
@@ -238,7 +238,7 @@ export class SshCredentials implements OnModuleInit {
     }
   }
 
-  private async automaticOf(tx: Transaction, customerId: string): Promise<SshCredential[]> {
-    return (await this.hosts.credentialsOf(tx, EVERYTHING, customerId)).filter(isAutomatic);
+  private async automaticOf(session: Session, customerId: string): Promise<SshCredential[]> {
+    return (await this.hosts.credentialsOf(session, EVERYTHING, customerId)).filter(isAutomatic);
   }
 }

@@ -2,7 +2,6 @@ import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } fro
 import type { z } from 'zod';
 import { type Caller } from '../../kernel/caller.ts';
 import { Database } from '../../platform/database/database.ts';
-import { mapPage } from '../../platform/database/page.ts';
 import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import {
@@ -42,7 +41,11 @@ export class JumpHostsController {
   @Answers(200, 'The jump hosts, newest first.', jumpHostPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: jumpHostQuery }) query: z.output<typeof jumpHostQuery>) {
     const page = await this.store.page(this.database.read, scope, query, pageRequest(query));
-    return presentPage(mapPage(page, presentJumpHost));
+    const items = await Array.fromAsync(page.items, async (jumpHost) => ({
+      ...presentJumpHost(jumpHost),
+      canDelete: (await this.store.anyUser(this.database.read, jumpHost.id)) === null,
+    }));
+    return presentPage({ ...page, items });
   }
 
   @Get(':id')

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
-import { label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
+import { canDelete, label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { addressField, hostChange, sshAccess } from '../hosts/hosts.schema.ts';
 import type { JumpHost } from './jump-host.entity.ts';
 import { valuesAsShown } from '../../audit/rules/values.ts';
@@ -35,6 +35,7 @@ export const jumpHostSchema = resource('JumpHost', {
   sshPort: z.int(),
   credentialId: uuid,
   hostKeyId: uuid,
+  canDelete,
   version: z.int(),
   createdAt: time,
 });

@@ -8,7 +8,6 @@ import { presentTunnel, tunnelPageSchema, tunnelQuery, tunnelSchema } from './tu
 import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels } from './tunnels.ts';
 import { pageMatching } from '../../platform/database/list.ts';
-import { mapPage } from '../../platform/database/page.ts';
 
 @Controller('v1/tunnels')
 export class TunnelsController {
@@ -28,7 +27,11 @@ export class TunnelsController {
       const { items, next } = await this.store.page(this.database.read, scope, filter, request);
       return { items: await this.tunnels.withStates(items), next };
     });
-    return presentPage(mapPage(page, presentTunnel));
+    const items = await Array.fromAsync(page.items, async (tunnel) => ({
+      ...presentTunnel(tunnel),
+      canDelete: !(await this.store.isInUse(this.database.read, tunnel.id)),
+    }));
+    return presentPage({ ...page, items });
   }
 
   @Get(':id')

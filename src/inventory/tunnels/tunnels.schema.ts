@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { DAY_MS, SECOND_MS } from '../../kernel/time.ts';
-import { label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
+import { canDelete, label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { Invitation } from './invitations.ts';
 import { MAX_INVITATION_MS } from './rules/enrolment.ts';
 import { INVITATION_STATES } from './rules/invitation-state.ts';
@@ -81,6 +81,7 @@ export const tunnelSchema = resource('Tunnel', {
   wasUsed: z.boolean().describe('Whether a registered node has had it as its route. This is set with a short delay.'),
   waits: z.boolean().describe('Whether it has used a reusable invitation, and its cluster has not been approved yet.'),
   suspended,
+  canDelete,
   version: z.int(),
   enrolledAt: time,
 });

@@ -152,3 +152,5 @@ export const presentPage = <T>(page: Page<T>): { items: readonly T[]; nextCursor
   items: page.items,
   nextCursor: page.next === null ? null : Buffer.from(page.next, 'latin1').toString('base64url'),
 });
+
+export const canDelete = z.boolean().optional().describe('False while it is in use. The list always has it.');

@@ -13,6 +13,8 @@ onEachDatabase('customers', (start) => {
     const refs = [{ system: 'tickets', id: 'T-1' }];
     const answer = await create({ name: '  Acme  ', externalRefs: refs }).expect(201);
     expect(answer.body).toEqual({
+      canDelete: true,
+      canErase: true,
       id: expect.stringMatching(/^[0-9a-f-]{36}$/) as string,
       name: 'Acme',
       findings: [],

@@ -4,7 +4,8 @@ import { JobChoices } from '../../parts/choices.tsx';
 import { show } from '../../parts/dialog.tsx';
 import type { Field } from '../../parts/field.tsx';
 import { Findings } from '../../parts/findings.tsx';
-import { ask, askToDelete } from '../../parts/form.tsx';
+import { askToDelete } from '../../parts/delete.tsx';
+import { ask } from '../../parts/form.tsx';
 import { askToForget, hostFields, Rehearsed } from '../../parts/host-forms.tsx';
 import { may } from '../../service/session.ts';
 import {

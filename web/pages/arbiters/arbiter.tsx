@@ -121,7 +121,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
           {t('Plan a job…')}
         </Action>
         {may('admin') && <Action opens={() => editArbiter(arbiter)}>{t('Edit')}</Action>}
-        {may('admin') && <Action opens={() => askToDeleteArbiter(arbiter)}>{t('Delete')}</Action>}
+        {may('admin') && arbiter.canDelete && <Action opens={() => askToDeleteArbiter(arbiter)}>{t('Delete')}</Action>}
       </Heading>
       <Windows of={windows} subjectId={id} />
       <div class="grid">

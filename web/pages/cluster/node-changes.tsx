@@ -1,5 +1,6 @@
+import { askToDelete } from '../../parts/delete.tsx';
 import { Findings } from '../../parts/findings.tsx';
-import { ask, askToDelete } from '../../parts/form.tsx';
+import { ask } from '../../parts/form.tsx';
 import { hostFields } from '../../parts/host-forms.tsx';
 import { umpire, type Cluster, type HostChange, type NewNode, type Node } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';

@@ -3,7 +3,8 @@ import { go, link, query } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
 import { Copyable, Terminal } from '../../parts/command.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
-import { askToDelete, Form } from '../../parts/form.tsx';
+import { askToDelete, Delete } from '../../parts/delete.tsx';
+import { Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Age, Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
@@ -153,7 +154,7 @@ const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: 
 
 const TUNNEL_IS_GONE = t('Umpire can then no longer reach this host. It needs a new invitation command.');
 
-/** For a line that was pasted on the wrong host. The service refuses to delete a tunnel that a cluster uses. */
+/** For a line that was pasted on the wrong host. */
 const Tunnels = ({ customerId }: { customerId: string }) => {
   const { value } = useLive(() => umpire.tunnels.list({ customerId }), [customerId], { isUnlogged: true });
   return (
@@ -161,9 +162,9 @@ const Tunnels = ({ customerId }: { customerId: string }) => {
       {value?.items.map((tunnel) => (
         <p class="row">
           {tunnel.hostname} ({tunnel.address})
-          <Action opens={() => askToDelete(tunnel.hostname, TUNNEL_IS_GONE, () => umpire.tunnels.delete(tunnel))}>
-            {t('Delete')}
-          </Action>
+          {tunnel.canDelete && (
+            <Delete name={tunnel.hostname} means={TUNNEL_IS_GONE} run={() => umpire.tunnels.delete(tunnel)} />
+          )}
         </p>
       ))}
     </Section>

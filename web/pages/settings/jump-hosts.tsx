@@ -13,7 +13,7 @@ import { hostLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { arbiterCredential, commandToAdd } from '../onboarding/host-keys.tsx';
 
-export const UNUSED = t('This works only if no host uses it.');
+export const UNUSED = t('No host uses it. Nothing changes on any host.');
 
 const fieldsOf = (jumpHost?: JumpHost): Field[] => [
   { name: 'name', label: t('Name'), value: jumpHost?.name },
@@ -81,7 +81,9 @@ export const JumpHosts = () => (
           (jumpHost) => (
             <>
               <Action opens={() => editJumpHost(jumpHost)}>{t('Edit')}</Action>
-              <Delete name={jumpHost.name} means={UNUSED} run={() => umpire.jumpHosts.delete(jumpHost)} />
+              {jumpHost.canDelete && (
+                <Delete name={jumpHost.name} means={UNUSED} run={() => umpire.jumpHosts.delete(jumpHost)} />
+              )}
             </>
           ),
           'actions',

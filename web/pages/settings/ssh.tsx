@@ -24,7 +24,7 @@ import { printedKeysIn, verdictOn } from '../onboarding/fingerprints.ts';
 import { ComparedHosts, PRINT_FINGERPRINTS } from '../onboarding/host-keys.tsx';
 import { UNUSED } from './jump-hosts.tsx';
 
-const credentialFields = (credential?: Credential): Field[] => [
+const credentialFields = (credential?: Credential): (Field | false)[] => [
   { name: 'name', label: t('Name'), value: credential?.name },
   { name: 'user', label: t('User'), value: credential?.user ?? 'root' },
   {
@@ -34,16 +34,13 @@ const credentialFields = (credential?: Credential): Field[] => [
     isOptional: true,
     hint: credential ? undefined : t('Leave it empty, and Umpire creates one.'),
   },
-  ...(isMsp() && !credential?.customerId
-    ? [
-        {
-          name: 'isShared',
-          label: t('Share it between all customers that have no key of their own'),
-          type: 'check' as const,
-          value: credential?.isShared,
-        },
-      ]
-    : []),
+  isMsp() &&
+    !credential?.customerId && {
+      name: 'isShared',
+      label: t('Share it between all customers that have no key of their own'),
+      type: 'check',
+      value: credential?.isShared,
+    },
 ];
 
 const addCredential = (): void =>
@@ -132,7 +129,9 @@ export const Credentials = () => (
                   ) : (
                     <Action opens={() => replaceKey(credential)}>{t('Replace')}</Action>
                   )}
-                  <Delete name={credential.name} means={UNUSED} run={() => umpire.credentials.delete(credential)} />
+                  {credential.canDelete && (
+                    <Delete name={credential.name} means={UNUSED} run={() => umpire.credentials.delete(credential)} />
+                  )}
                 </>
               )}
             </>
