@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
@@ -16,10 +16,12 @@ import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   newReportSchedule,
   presentReportSchedule,
+  reportScheduleChange,
   reportSchedulePageSchema,
   reportScheduleQuery,
   reportScheduleSchema,
   type NewReportSchedule,
+  type ReportScheduleChange,
 } from './report-schedules.schema.ts';
 import type { ReportSchedule } from './report.entity.ts';
 import { ReportReach } from './report-reach.ts';
@@ -70,6 +72,19 @@ export class ReportSchedulesController {
   @Answers(200, 'The schedule.', reportScheduleSchema)
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     return this.present(await this.schedules.get(caller, id));
+  }
+
+  @Patch(':id')
+  @Operation('reportSchedules.update', 'Change a report schedule', 'Fields that you leave out keep their values.')
+  @Requires('report')
+  @Answers(200, 'The schedule as it is now.', reportScheduleSchema)
+  async change(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+    @Body({ schema: reportScheduleChange }) change: ReportScheduleChange,
+  ) {
+    return this.present(await this.schedules.change(caller, id, ifMatch, change));
   }
 
   @Delete(':id')

@@ -36,6 +36,7 @@ export const newReportSchedule = z
     ...reportOptions,
     customerId: uuid.optional().describe('Only this customer. Default: all customers.'),
     ...fields,
+    cron: fields.cron.optional().describe(`${fields.cron.description} Default: at 06:00 after each period.`),
     deliver: deliver.default([]),
     forEachCustomer: forEachCustomer.default(false),
     provider: label
@@ -46,6 +47,19 @@ export const newReportSchedule = z
   })
   .meta({ id: 'NewReportSchedule' });
 export type NewReportSchedule = z.output<typeof newReportSchedule>;
+
+export const reportScheduleChange = z
+  .strictObject({
+    ...reportOptions,
+    language: reportOptions.language.unwrap(),
+    frameworks: reportOptions.frameworks.unwrap(),
+    ...fields,
+    cron: fields.cron.nullable().describe('null: the default, which follows `covers`.'),
+    deliver,
+  })
+  .partial()
+  .meta({ id: 'ReportScheduleChange', example: { covers: 'week' } });
+export type ReportScheduleChange = z.output<typeof reportScheduleChange>;
 
 export const reportScheduleQuery = pageQuery.extend(by.customer);
 
@@ -70,7 +84,7 @@ export const reportSchedulePageSchema = pageOf(reportScheduleSchema, {
 
 export const presentReportSchedule = ({ byWebhook, byMail, nextAt, createdAt, ...schedule }: ReportSchedule) => ({
   ...schedule,
-  deliver: [...(byWebhook ? ['webhook'] : []), ...(byMail ? ['mail'] : [])],
+  deliver: [...(byWebhook ? ['webhook' as const] : []), ...(byMail ? ['mail' as const] : [])],
   nextAt: nextAt === null ? null : iso(nextAt),
   createdAt: iso(createdAt),
 });

@@ -64,6 +64,11 @@ export class ReportSchedulesStore {
     await insertRows(tx, ReportSchedule, schedule);
   }
 
+  /** @returns false when the row no longer has the expected version */
+  async update(tx: Transaction, { id, ...values }: ReportSchedule, version: number): Promise<boolean> {
+    return (await tx.manager.update(ReportSchedule, { id, version }, values)).affected === 1;
+  }
+
   /** Sets the next date. @returns false when another process was faster or the schedule was deleted */
   async advance(tx: Transaction, { id, nextAt }: ReportSchedule, next: Instant | null): Promise<boolean> {
     const unchanged = nextAt === null ? { id } : { id, nextAt };

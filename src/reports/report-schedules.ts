@@ -12,14 +12,19 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { readRecurrence } from '../platform/clock/cron.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
-import { createOnce, type Created } from '../platform/database/create-once.ts';
+import { alreadyExists, createOnce, lockCreation, type Created } from '../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { formatFor } from './archive/check-request.ts';
 import type { ReportSchedule } from './report.entity.ts';
-import { presentReportSchedule, reportScheduleValues, type NewReportSchedule } from './report-schedules.schema.ts';
+import {
+  presentReportSchedule,
+  reportScheduleValues,
+  type NewReportSchedule,
+  type ReportScheduleChange,
+} from './report-schedules.schema.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { Reports } from './reports.ts';
-import { lastPeriod } from './rules/periods.ts';
+import { lastPeriod, USUAL_CRON } from './rules/periods.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 
 const BATCH = 100;
@@ -55,7 +60,7 @@ export class ReportSchedules {
     replacedIds: readonly string[] = [],
   ): Promise<Created<ReportSchedule>> {
     const { customerId: _, deliver, ...options } = asked;
-    const { recurrence, format, customerId } = this.check(caller, asked);
+    const { recurrence, cron, format, customerId } = this.check(caller, asked);
     const createdAt = this.clock.now();
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.schedules.find(tx, scope, id));
@@ -64,15 +69,15 @@ export class ReportSchedules {
       const schedule: ReportSchedule = {
         id: caller.newResourceId ?? randomUUIDv7(),
         ...options,
+        cron,
         format,
         customerId,
-        byWebhook: deliver.includes('webhook'),
-        byMail: deliver.includes('mail'),
+        ...channelsOf(deliver),
         nextAt: recurrence.next(createdAt),
         version: 1,
         createdAt,
       };
-      const { cron, timeZone, frameworks, provider } = options;
+      const { timeZone, frameworks, provider } = options;
       return createOnce(tx, {
         noun: 'report schedule',
         twins: async () => (await this.schedules.twinsOf(tx, schedule)).filter(({ id }) => !replacedIds.includes(id)),
@@ -85,7 +90,8 @@ export class ReportSchedules {
 
   /** @throws Refusal for an invalid schedule, or one without a date in the next year */
   check(caller: Caller, { customerId: asked, ...options }: NewReportSchedule) {
-    const recurrence = requireRecurrence(readRecurrence(options));
+    const { cron = USUAL_CRON[options.covers], timeZone } = options;
+    const recurrence = requireRecurrence(readRecurrence({ cron, timeZone }));
     requireRecurrence(opensWithinAYear(recurrence, this.clock.now()));
     const format = formatFor(caller, options);
     const customerId = ownerFor(caller, asked);
@@ -95,20 +101,64 @@ export class ReportSchedules {
       }).atField('forEachCustomer');
     if (options.provider !== undefined && caller.scope.kind !== 'all')
       throw invalid('invalid_request', { detail: 'provider needs a token for all customers.' });
-    if (caller.scope.kind !== 'all' && !isAtMostDaily(options.cron))
+    if (caller.scope.kind !== 'all' && !isAtMostDaily(cron))
       throw invalid('report_schedule_too_frequent').atField('cron');
-    return { recurrence, format, customerId };
+    return { recurrence, cron, format, customerId };
+  }
+
+  /** @throws Refusal as `check` does, and if another schedule makes the same files */
+  change(
+    caller: Caller,
+    id: string,
+    ifMatch: string | undefined,
+    change: ReportScheduleChange,
+  ): Promise<ReportSchedule> {
+    return this.database.write(async (tx) => {
+      await lockCreation(tx, 'report schedule');
+      const before = await this.get(caller, id, tx);
+      requireMatch(ifMatch, before.version);
+      const asked = askedAfter(before, change);
+      const { recurrence, cron, format } = this.check(caller, asked);
+      const { deliver, customerId: _, ...options } = asked;
+      // A report that is due must not be skipped.
+      const keepsDate = cron === before.cron && asked.timeZone === before.timeZone;
+      const nextAt = keepsDate ? before.nextAt : recurrence.next(this.clock.now());
+      const after = {
+        ...before,
+        ...options,
+        ...channelsOf(deliver),
+        cron,
+        format,
+        nextAt,
+        version: before.version + 1,
+      };
+      const twins = await this.schedules.twinsOf(tx, after);
+      // Duplicates that are stored already can still be edited.
+      if (twins[0] && twins.every((twin) => twin.id !== id)) throw alreadyExists('report schedule', twins[0], []);
+      requireWritten(await this.schedules.update(tx, after, before.version));
+      await this.record(tx, caller, 'changed', after, before);
+      return after;
+    });
   }
 
   private async insert(tx: Transaction, caller: Caller, schedule: ReportSchedule): Promise<ReportSchedule> {
     await this.requireRoom(tx, caller);
     await this.schedules.insert(tx, schedule);
-    await this.audit.record(tx, caller.actor, schedule.customerId, {
-      kind: 'report-schedule.created',
-      data: auditedSchedule(schedule),
-      values: reportScheduleValues(null, schedule),
-    });
+    await this.record(tx, caller, 'created', schedule);
     return schedule;
+  }
+
+  private record(
+    tx: Transaction,
+    { actor }: Caller,
+    what: 'created' | 'changed' | 'deleted',
+    schedule: ReportSchedule,
+    before: ReportSchedule | null = null,
+  ): Promise<void> {
+    const { id: scheduleId, customerId, kind: reportKind, format, cron, timeZone, forEachCustomer } = schedule;
+    const data = { scheduleId, reportKind, format, cron, timeZone, forEachCustomer };
+    const values = what === 'deleted' ? reportScheduleValues(schedule, null) : reportScheduleValues(before, schedule);
+    return this.audit.record(tx, actor, customerId, { kind: `report-schedule.${what}`, data, values });
   }
 
   /** The name that reports give for their provider. */
@@ -127,12 +177,7 @@ export class ReportSchedules {
       const schedule = await this.get(caller, id, tx);
       requireMatch(ifMatch, schedule.version);
       requireWritten(await this.schedules.delete(tx, schedule));
-      const data = auditedSchedule(schedule);
-      await this.audit.record(tx, caller.actor, schedule.customerId, {
-        kind: 'report-schedule.deleted',
-        data,
-        values: reportScheduleValues(schedule, null),
-      });
+      await this.record(tx, caller, 'deleted', schedule);
     });
   }
 
@@ -180,18 +225,16 @@ const requireRecurrence = (read: Result<Recurrence>): Recurrence => {
   throw invalid(read.findings).atField();
 };
 
-const auditedSchedule = ({
-  id: scheduleId,
-  kind: reportKind,
-  format,
-  cron,
-  timeZone,
-  forEachCustomer,
-}: ReportSchedule) => ({
-  scheduleId,
-  reportKind,
-  format,
-  cron,
-  timeZone,
-  forEachCustomer,
+const channelsOf = (deliver: NewReportSchedule['deliver']) => ({
+  byWebhook: deliver.includes('webhook'),
+  byMail: deliver.includes('mail'),
 });
+
+/** The usual time follows the period, and the format of an archive follows its kind. */
+const askedAfter = (before: ReportSchedule, change: ReportScheduleChange): NewReportSchedule => {
+  const { kind, language, frameworks, covers, timeZone, forEachCustomer, deliver } = presentReportSchedule(before);
+  const { cron = before.cron === USUAL_CRON[covers] ? null : before.cron } = change;
+  const format = [kind, change.kind].includes('audit') ? undefined : before.format;
+  const kept = { kind, format, language, frameworks: [...frameworks], covers, timeZone, forEachCustomer, deliver };
+  return { ...kept, ...change, cron: cron ?? undefined, customerId: before.customerId ?? undefined };
+};

@@ -12,31 +12,44 @@ import { isMsp, may } from '../service/session.ts';
 import { serviceNow } from '../service/time.ts';
 import { umpire, type NewReport, type NewReportSchedule, type Report, type ReportSchedule } from '../service/umpire.ts';
 import { dayIn, iso } from '../words/format.ts';
-import { REPORT_KINDS } from '../words/terms.ts';
 import { language, LANGUAGES, locale, t } from '../words/translate.ts';
 import { cronFields } from './settings/schedules.tsx';
+
+export const REPORT_KINDS = {
+  summary: t('Summary for the owner'),
+  availability: t('Availability'),
+  exposure: t('Next failure'),
+  certificates: t('Certificates'),
+  rotations: t('Certificate replacements'),
+  conformance: t('Conformance'),
+  changes: t('Changes'),
+  access: t('Access'),
+  audit: t('Archive for an auditor'),
+};
 
 /** The archive for an auditor has the audit log. */
 const mayHave = (kind: string): boolean => kind !== 'audit' || may('read');
 
 const kinds = () => Object.fromEntries(Object.entries(REPORT_KINDS).filter(([kind]) => mayHave(kind)));
 
-const reportFields = ({ customerId, kind }: Partial<NewReport> = {}): (Field | false)[] => [
-  { name: 'kind', label: t('Report'), options: kinds(), value: kind },
-  !customerId && customerField(may('read') ? 'customer' : 'reportCustomer'),
+const reportFields = (given: Partial<NewReport> | Partial<ReportSchedule> = {}): (Field | false)[] => [
+  { name: 'kind', label: t('Report'), options: kinds(), value: given.kind },
+  !('id' in given || given.customerId) && customerField(may('read') ? 'customer' : 'reportCustomer'),
   {
     name: 'format',
     label: t('Format'),
     options: { pdf: 'PDF', csv: 'CSV', json: 'JSON' },
+    value: given.format,
     hint: t('The archive for an auditor is always a ZIP file.'),
   },
-  { name: 'language', label: t('Language'), options: LANGUAGES, value: language },
+  { name: 'language', label: t('Language'), options: LANGUAGES, value: given.language ?? language },
   {
     name: 'frameworks',
     label: t('Map it to'),
     type: 'several',
     isOptional: true,
     options: { iso27001: 'ISO 27001', soc2: 'SOC 2', nis2: 'NIS 2' },
+    value: given.frameworks,
   },
 ];
 
@@ -77,9 +90,9 @@ const createReport = (given: Partial<NewReport>, next?: string): void =>
         .then(() => next && go(next)),
   });
 
-const COVERS = { month: t('the previous month'), week: t('the previous week'), day: t('the previous day') };
+export const COVERS = { month: t('monthly'), week: t('weekly'), day: t('daily') };
 
-const CHANNELS = { mail: t('E-mail'), webhook: t('Webhook') };
+export const CHANNELS = { mail: t('E-mail'), webhook: t('Webhook') };
 
 const UNDELIVERED: Readonly<Record<string, string>> = {
   'no-channel': t('it is sent neither by mail nor by webhook'),
@@ -103,20 +116,24 @@ const Undelivered = ({ of: { warning } }: { of: Pick<ReportSchedule, 'warning'> 
   );
 };
 
+const scheduleFields = ({ deliver = ['mail'], ...given }: Partial<ReportSchedule> = {}): (Field | false)[] => [
+  ...reportFields(given),
+  { name: 'covers', label: t('How often'), options: COVERS, value: given.covers },
+  { name: 'deliver', label: t('Send it by'), type: 'several', isOptional: true, options: CHANNELS, value: deliver },
+];
+
+const editSchedule = (schedule: ReportSchedule): void =>
+  ask<Omit<NewReportSchedule, 'customerId'>>(t('Regular reports'), {
+    fields: scheduleFields(schedule),
+    rarely: cronFields(schedule),
+    submit: ({ deliver = [], frameworks = [], ...all }, { cron }) =>
+      umpire.reportSchedules.update(schedule, { ...all, deliver, frameworks, cron, format: formatOf(all) }),
+  });
+
 const scheduleReport = (): void =>
   ask<NewReportSchedule>(t('Regular reports'), {
     fields: [
-      ...reportFields(),
-      { name: 'covers', label: t('Period'), options: COVERS },
-      ...cronFields('0 6 1 * *'),
-      {
-        name: 'deliver',
-        label: t('Send it by'),
-        type: 'several',
-        isOptional: true,
-        options: CHANNELS,
-        value: ['mail'],
-      },
+      ...scheduleFields(),
       isMsp() && {
         name: 'forEachCustomer',
         label: t('One for each customer, sent to its own recipients'),
@@ -128,19 +145,21 @@ const scheduleReport = (): void =>
         isOptional: true,
       },
     ],
+    rarely: cronFields(),
     submit: (schedule) => umpire.reportSchedules.create({ ...schedule, format: formatOf(schedule) }),
   });
 
 const whoseIs = ({ customerName, forEachCustomer }: ReportSchedule): string =>
   customerName ?? (forEachCustomer ? t('each customer') : t('all customers'));
 
-const DeleteSchedule = ({ of: schedule }: { of: ReportSchedule }) => (
+const scheduleActions = (schedule: ReportSchedule) => [
+  <Action opens={() => editSchedule(schedule)}>{t('Edit')}</Action>,
   <Delete
     name={`${REPORT_KINDS[schedule.kind]} (${whoseIs(schedule)})`}
     means={t('No more of these reports are made. The existing ones stay.')}
     run={() => umpire.reportSchedules.delete(schedule)}
-  />
-);
+  />,
+];
 
 const downloadsOf = (report: Report) => [
   report.format === 'pdf' && (
@@ -219,7 +238,7 @@ export const ReportsPage = () =>
             ],
             [t('Send it by'), ({ deliver }) => deliver.map((channel) => CHANNELS[channel]).join(', '), 'wide'],
             [t('Next'), ({ nextAt }) => <When at={nextAt} />, 'wide'],
-            [t('Actions'), (schedule) => <DeleteSchedule of={schedule} />, 'actions'],
+            [t('Actions'), scheduleActions, 'actions'],
           ]}
         />
       </Section>

@@ -147,18 +147,6 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   not_conformant: t('Configuration not conformant'),
 };
 
-export const REPORT_KINDS = {
-  summary: t('Summary for the owner'),
-  availability: t('Availability'),
-  exposure: t('Next failure'),
-  certificates: t('Certificates'),
-  rotations: t('Certificate replacements'),
-  conformance: t('Conformance'),
-  changes: t('Changes'),
-  access: t('Access'),
-  audit: t('Archive for an auditor'),
-};
-
 export const SCOPES = { read: t('read'), operate: t('operate'), report: t('create reports'), admin: t('administer') };
 
 export const FILTER_EXAMPLE = 'hansen at-risk arbiter:fra -customer:krüger';

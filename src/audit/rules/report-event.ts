@@ -10,7 +10,7 @@ export const REPORT_EVENTS = [
     format: string;
     scheduleId: string | null;
   }>(),
-  events('report-schedule.created', 'report-schedule.deleted').with<{
+  events('report-schedule.created', 'report-schedule.changed', 'report-schedule.deleted').with<{
     scheduleId: string;
     reportKind: string;
     format: string;

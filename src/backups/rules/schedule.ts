@@ -68,6 +68,7 @@ export const DECISIONS_TO_BACK_UP: readonly AuditEvent['kind'][] = [
   'webhook.deleted',
   'mail-recipient.changed',
   'mail-recipient.deleted',
+  'report-schedule.changed',
   'report-schedule.deleted',
   'maintenance.planned',
   'maintenance.ended',

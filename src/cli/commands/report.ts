@@ -91,7 +91,7 @@ export const addReport = (program: Command): void => {
 };
 
 /** Months are those of UTC, so the last one is over by then. */
-const MONTHLY = { covers: 'month', cron: '0 6 1 * *', timeZone: 'UTC' } as const;
+const MONTHLY = { covers: 'month', timeZone: 'UTC' } as const;
 
 interface AudienceFlags {
   readonly customer?: string;

@@ -21,6 +21,13 @@ export const reportPeriod = (from: string, to: string, now: Instant): Result<Per
 export const COVERED = ['day', 'week', 'month'] as const;
 export type Covered = (typeof COVERED)[number];
 
+/** At 06:00 after each period. */
+export const USUAL_CRON: Readonly<Record<Covered, string>> = {
+  day: '0 6 * * *',
+  week: '0 6 * * 1',
+  month: '0 6 1 * *',
+};
+
 /** The last day, week (from Monday) or month that has ended in a time zone at a given time. One that ends exactly then counts. */
 export const lastPeriod = (covered: Covered, at: Instant, timeZone: string): Period => {
   const today = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).toPlainDate();

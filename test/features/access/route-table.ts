@@ -37,6 +37,7 @@ const tool = { exitCode: 0, stdout: 'nothing that anybody understands', stderr: 
 const REPORT = { sequence: 1, sentAt: '2026-11-22T10:00:00.000Z', tools: { quorum: tool, device: tool } };
 
 const PERIOD = { kind: 'changes', format: 'json', from: '2026-10-01T00:00:00Z', to: '2026-11-01T00:00:00Z' };
+const reportSchedule = ({ reportScheduleId }: Things): string => `/v1/report-schedules/${reportScheduleId}`;
 const MONTHLY = {
   kind: 'changes',
   format: 'json',
@@ -389,10 +390,9 @@ export const ROUTES: Readonly<Record<string, Row>> = {
     naming: (_, { customerId }) => [{ ...MONTHLY, customerId }],
   }),
   'get /v1/report-schedules': report('/v1/report-schedules'),
-  'get /v1/report-schedules/{id}': report(({ reportScheduleId }) => `/v1/report-schedules/${reportScheduleId}`),
-  'delete /v1/report-schedules/{id}': report(({ reportScheduleId }) => `/v1/report-schedules/${reportScheduleId}`, {
-    own: 204,
-  }),
+  'get /v1/report-schedules/{id}': report(reportSchedule),
+  'patch /v1/report-schedules/{id}': report(reportSchedule, { body: () => ({ timeZone: 'Europe/Rome' }) }),
+  'delete /v1/report-schedules/{id}': report(reportSchedule, { own: 204 }),
   'get /v1/audit/check': read('/v1/audit/check'),
   'post /v1/audit/check': operate('/v1/audit/check', { own: 403, msp: 200 }),
   'get /v1/audit/key': read('/v1/audit/key'),

@@ -9,12 +9,15 @@ import { EndWindow } from '../../parts/window-bars.tsx';
 import { isMsp, may } from '../../service/session.ts';
 import { serviceNow } from '../../service/time.ts';
 import { umpire, type NewMaintenanceWindow, type NewRotationSchedule } from '../../service/umpire.ts';
-import { duration, HOUR_MS, iso, reasonOf } from '../../words/format.ts';
+import { DAY_MS, duration, HOUR_MS, iso, reasonOf, weekday } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
-export const cronFields = (value: string): Field[] => [
-  { name: 'cron', label: t('When, as a cron expression'), value, hint: t('minute, hour, day, month, weekday') },
-  { name: 'timeZone', label: t('Time zone'), value: Intl.DateTimeFormat().resolvedOptions().timeZone },
+const OWN_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+const CRON_HINT = t('For other times than those above: minute, hour, day, month, weekday.');
+
+export const cronFields = ({ cron = '', timeZone = OWN_ZONE } = {}): Field[] => [
+  { name: 'cron', label: t('Schedule (cron)'), value: cron, isOptional: true, hint: CRON_HINT },
+  { name: 'timeZone', label: t('Time zone'), value: timeZone },
 ];
 
 const subjectFields = (): (Field | false)[] => [
@@ -67,15 +70,20 @@ export const MaintenanceWindows = () => (
   </Section>
 );
 
+/** By their numbers in cron. 4 January 1970 was a Sunday. */
+const WEEKDAYS = Object.fromEntries([0, 1, 2, 3, 4, 5, 6].map((day) => [day, weekday((3 + day) * DAY_MS)]));
+
 const addRotationSchedule = (): void =>
-  ask<NewRotationSchedule>(t('Hours for renewals'), {
+  ask<Omit<NewRotationSchedule, 'cron'> & { cron?: string; day: string; hour: number }>(t('Hours for renewals'), {
     fields: [
       ...subjectFields(),
-      ...cronFields('0 3 * * 6'),
+      { name: 'day', label: t('Day of the week'), options: { ...WEEKDAYS, '*': t('daily') }, value: '6' },
+      { name: 'hour', label: t('Hour (0 to 23)'), type: 'number', value: 3 },
       { name: 'durationMinutes', label: t('Duration in minutes'), type: 'number', value: 120 },
       REASON,
     ],
-    submit: (schedule) => umpire.rotationSchedules.create(schedule),
+    rarely: cronFields(),
+    submit: ({ day, hour, ...rest }) => umpire.rotationSchedules.create({ cron: `0 ${hour} * * ${day}`, ...rest }),
   });
 
 const ANY_TIME = t('Without other hours, certificates are renewed at any time of day.');

@@ -171,6 +171,7 @@ const SETTINGS = [
       forEachCustomer: true,
     },
   }),
+  call('patch /v1/report-schedules/{id}', 'report-schedule.changed', '→ Europe/Rome'),
   call('delete /v1/report-schedules/{id}', 'report-schedule.deleted', 'format: csv'),
 ];
 
