@@ -42,6 +42,10 @@ export const actorSchema = z
   ])
   .meta({ id: 'Actor', description: 'A token, a job, or Umpire itself.' });
 
+const label = z
+  .object({ en: z.string(), de: z.string(), fr: z.string() })
+  .describe('The name of a changed field in the dashboard’s forms.');
+
 export const auditEventSchema = resource('AuditEvent', {
   id: uuid,
   seq: z.int().describe('Its position in the log: 0, 1, 2 … without gaps.'),
@@ -54,7 +58,7 @@ export const auditEventSchema = resource('AuditEvent', {
   actor: actorSchema,
   data: z.record(z.string(), z.unknown()),
   details: z
-    .array(z.object({ field: z.string(), text: z.string().nullable() }))
+    .array(z.object({ field: z.string(), text: z.string().nullable(), label: label.optional() }))
     .describe('`data` for people: each value, or `old → new`. `text` is null for a secret or a note that has changed.'),
 });
 

@@ -13,91 +13,67 @@ import { umpire, type Activity, type AuditEvent } from '../service/umpire.ts';
 import { dayAndTime, exactClock, fullNameOf } from '../words/format.ts';
 import { say } from '../words/service/say.ts';
 import STEP_TITLES from '../words/service/steps.json' with { type: 'json' };
-import { ALERT_TITLES, CHANGE_KINDS, STATES, type Tone } from '../words/terms.ts';
+import { ALERT_TITLES, CHANGE_KINDS } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
 import { EVENT_WORDS } from '../words/service/events.ts';
 import { ActiveFilter, auditFilter, changeFilter, type AuditFilter } from './audit-filter.tsx';
 import { LastCheck, saveSignedExport } from './audit-proof.tsx';
-
-const namesOf = <Entry,>(table: Readonly<Record<string, Entry>>, nameIn: (entry: Entry) => string) =>
-  new Map(Object.entries(table).map(([code, entry]) => [code, nameIn(entry)]));
-
-const STATE_NAMES = namesOf<readonly [Tone, string]>(STATES, ([, word]) => word);
+import { changesIn, STATE_NAMES } from './audit-values.ts';
 
 /** The fields that say what an event is about, and the words for their codes. */
-const DETAILS: Readonly<Record<string, ReadonlyMap<string, string>>> = {
-  rule: namesOf(ALERT_TITLES, String),
-  kind: namesOf(CHANGE_KINDS, String),
-  jobKind: namesOf(CHANGE_KINDS, String),
-  approvalKind: namesOf(CHANGE_KINDS, String),
+const DETAILS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  rule: ALERT_TITLES,
+  kind: CHANGE_KINDS,
+  jobKind: CHANGE_KINDS,
+  approvalKind: CHANGE_KINDS,
   state: STATE_NAMES,
   to: STATE_NAMES,
-  step: namesOf(STEP_TITLES, String),
+  step: STEP_TITLES,
 };
 
 const muteOf = (kind: AuditEvent['kind'], { until }: AuditEvent['data']): string =>
   kind.endsWith('.muted') && typeof until === 'string' ? t('muted until {time}', { time: dayAndTime(until) }) : '';
 
-const detailsOf = (kind: AuditEvent['kind'], data: AuditEvent['data']): string => {
-  const words = Object.entries(DETAILS).map(([field, names]) => say(names.get(String(data[field])) ?? ''));
+const detailsOf = ({ kind, data }: AuditEvent): string => {
+  const words = Object.entries(DETAILS).map(([field, names]) => say(names[String(data[field])] ?? ''));
   const texts = [data['name'], ...words, data['subject'], data['address'], data['ticket'], muteOf(kind, data)];
   return [...new Set(texts)].filter((text) => typeof text === 'string' && text !== '').join(', ');
 };
 
-const valuesOf = (details: AuditEvent['details']): string =>
-  details.map(({ field, text }) => `${field}: ${text ?? t('changed')}`).join('; ');
-
-const Summary = ({ event: { kind, data, details } }: { event: AuditEvent }) => (
-  <summary>
-    <Said text={EVENT_WORDS[kind]} code={kind} /> <span class="soft">{detailsOf(kind, data)}</span>
-    {'values' in data && (
-      <div class="soft">{valuesOf(details.filter(({ field }) => field in Object(data['values'])))}</div>
-    )}
-  </summary>
-);
-
 /** An event whose words are withheld from a customer has no request id, and no proof. */
-const Proof = ({ event: { id, data, actor } }: { event: AuditEvent }) => (
-  <>
-    <pre>{JSON.stringify(data, null, 2)}</pre>
-    {(actor.kind !== 'token' || actor.requestId !== '') && (
-      <Action run={async () => save(`proof-${id}.json`, await umpire.audit.proveInclusion({ eventId: id }))}>
-        {t('Download the proof')}
-      </Action>
-    )}
-  </>
-);
-
-const EventDetails = ({ event }: { event: AuditEvent }) => (
-  <details>
-    <Summary event={event} />
-    <Proof event={event} />
-  </details>
-);
-
-/** What a person did. Umpire's steps are read only when they are unfolded. */
-const ActivityDetails = ({ event }: { event: Activity }) => {
+const EventDetails = ({ event, jobId }: { event: AuditEvent; jobId?: string | null }) => {
   const [isOpen, setOpen] = useState(false);
-  const { jobId } = event;
+  const { id, kind, data, actor } = event;
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <Summary event={event} />
-      <Proof event={event} />
-      {isOpen && jobId && (
-        <div class="own-steps">
-          <List
-            read={(page) => umpire.audit.list({ jobId, ...page })}
-            empty={t('The job has not begun.')}
-            columns={[
-              [t('When'), ({ at }) => <When at={at} as={exactClock} />, 'wide'],
-              [t('What Umpire did'), (step) => <EventDetails event={step} />],
-            ]}
-          />
-        </div>
+      <summary>
+        <Said text={EVENT_WORDS[kind]} code={kind} /> <span class="soft">{detailsOf(event)}</span>
+        <div class="soft">{changesIn(event).join('; ')}</div>
+      </summary>
+      <pre>{JSON.stringify(data, null, 2)}</pre>
+      {(actor.kind !== 'token' || actor.requestId !== '') && (
+        <Action run={async () => save(`proof-${id}.json`, await umpire.audit.proveInclusion({ eventId: id }))}>
+          {t('Download the proof')}
+        </Action>
       )}
+      {isOpen && jobId && <OwnSteps jobId={jobId} />}
     </details>
   );
 };
+
+/** What Umpire did for a person's request. It is read only when it is unfolded. */
+const OwnSteps = ({ jobId }: { jobId: string }) => (
+  <div class="own-steps">
+    <List
+      read={(page) => umpire.audit.list({ jobId, ...page })}
+      empty={t('The job has not begun.')}
+      columns={[
+        [t('When'), ({ at }) => <When at={at} as={exactClock} />, 'wide'],
+        [t('What Umpire did'), (step) => <EventDetails event={step} />],
+      ]}
+    />
+  </div>
+);
 
 /** What belongs to no cluster, arbiter or customer is about Umpire itself. */
 const Where = ({ event }: { event: Activity }) => {
@@ -112,7 +88,7 @@ const People = ({ filter }: { filter: AuditFilter }) => (
     empty={t('No person has done anything that matches. Umpire’s own steps are under “Everything”.')}
     columns={[
       [t('Where'), (event) => <Where event={event} />],
-      [t('Event'), (event) => <ActivityDetails event={event} />],
+      [t('Event'), (event) => <EventDetails event={event} jobId={event.jobId} />],
       [t('Who'), ({ actor }) => fullNameOf(actor)],
       [t('When'), ({ at }) => <When at={at} />],
     ]}

@@ -1,3 +1,4 @@
+import { labelOf, type Label } from './field-labels.ts';
 import { flattened, type Change, type ChangedValues } from './values.ts';
 
 /** One field of an event, for people. */
@@ -5,6 +6,8 @@ export interface Detail {
   readonly field: string;
   /** Its value, or `old → new`; null if the log says only that it has changed. */
   readonly text: string | null;
+  /** Only for a changed value that is worth showing. */
+  readonly label?: Label | undefined;
 }
 
 /** Ids and digests mean nothing to a reader, except the number of a guest. */
@@ -35,6 +38,8 @@ export const detailsOf = (kind: string, { values, ...data }: Readonly<Record<str
     ...Object.entries(changes).map(([field, change]) => ({
       field,
       text: change === 'changed' ? null : changeText(change),
+      // A new URL has a new digest too.
+      label: field === 'urlDigest' && 'url' in changes ? undefined : labelOf(field),
     })),
   ];
 };

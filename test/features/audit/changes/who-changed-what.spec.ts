@@ -125,7 +125,7 @@ onEachDatabase('who changed what (invariants 51 and 54)', (start) => {
     const { body } = await stage.admin.get('/v1/audit/events?kind=node.changed').expect(200);
     expect((body.items as AuditEvent[]).at(-1)?.details).toEqual([
       { field: 'address', text: 'aurora-1.example' },
-      { field: 'sshPort', text: '22 → 2222' },
+      { field: 'sshPort', text: '22 → 2222', label: { en: 'SSH port', de: 'SSH-Port', fr: 'Port SSH' } },
     ]);
   });
 
