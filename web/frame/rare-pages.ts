@@ -9,6 +9,7 @@ export { chooseClusterChange, confirmGuest, removeCluster, renameCluster } from 
 export { addNode, changeRoute, deleteNode, editNode } from '../pages/cluster/node-changes.tsx';
 export { LockSection } from '../pages/cluster/reboot-lock.tsx';
 export { CustomerPage, CustomersPage } from '../pages/customers.tsx';
+export { AlertPage } from '../pages/incidents/alert-page.tsx';
 export { IncidentsPage } from '../pages/incidents/incidents.tsx';
 export { CampaignPage, planCampaign } from '../pages/jobs/campaign.tsx';
 export { JobPage } from '../pages/jobs/job.tsx';

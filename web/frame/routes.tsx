@@ -2,7 +2,6 @@ import type { ComponentType } from 'preact';
 import { ClusterPage } from '../pages/cluster/cluster.tsx';
 import { ClustersPage } from '../pages/fleet/clusters.tsx';
 import { NowPage } from '../pages/fleet/now.tsx';
-import { AlertPage } from '../pages/incidents/alerts.tsx';
 import { IncidentPage } from '../pages/incidents/incident.tsx';
 import { Waiting } from '../parts/findings.tsx';
 import { Heading } from '../parts/heading.tsx';
@@ -38,7 +37,7 @@ const ROUTES: Readonly<Record<string, ComponentType<{ id: string; kind: string }
   '/customers/*': rare('CustomerPage'),
   '/incidents': rare('IncidentsPage'),
   '/incidents/*': IncidentPage,
-  '/alerts/*': AlertPage,
+  '/alerts/*': rare('AlertPage'),
   '/jobs': rare('JobsPage'),
   '/jobs/*': rare('JobPage'),
   '/campaigns/*': rare('CampaignPage'),
