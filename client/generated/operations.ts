@@ -556,7 +556,7 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.MailRecipientsListData['query'], options?: CallOptions) =>
       connection.all<T.MailRecipientPage['items'][number]>('/v1/mail-recipients', { ...options, query }),
-    /** Deliver a notice again. For a delivery that has ended, whether it succeeded or not. Needs the scope `admin`. */
+    /** Deliver a notice again. For a delivery that has ended, or waits for a retry. Needs the scope `admin`. */
     redeliver: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('POST', '/v1/mail-recipients/{id}/deliveries/{deliveryId}/redeliver', { ...options, refs: [id, deliveryId] }),
     /** Send a test notice. It goes the same way as a real one. Needs the scope `admin`. */
@@ -719,6 +719,9 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.ReportSchedulesListData['query'], options?: CallOptions) =>
       connection.all<T.ReportSchedulePage['items'][number]>('/v1/report-schedules', { ...options, query }),
+    /** Change a report schedule. Fields that you leave out keep their values. Needs the scope `report`. */
+    update: (id: Ref, body: T.ReportScheduleChange = {}, options?: CallOptions) =>
+      connection.json<T.ReportSchedule>('PATCH', '/v1/report-schedules/{id}', { ...options, refs: [id], body }),
   },
   reports: {
     /** Make a report. Covers a past period, for one customer or for all. Needs the scope `report`. */
@@ -950,7 +953,7 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.WebhooksListData['query'], options?: CallOptions) =>
       connection.all<T.WebhookPage['items'][number]>('/v1/webhooks', { ...options, query }),
-    /** Deliver a notice again. For a delivery that has ended, whether it succeeded or not. Needs the scope `admin`. */
+    /** Deliver a notice again. For a delivery that has ended, or waits for a retry. Needs the scope `admin`. */
     redeliver: (id: Ref, deliveryId: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('POST', '/v1/webhooks/{id}/deliveries/{deliveryId}/redeliver', { ...options, refs: [id, deliveryId] }),
     /** Report the number or state of a ticket. For the receiver of a webhook. It needs no token: send the webhook’s secret as a bearer token, or sign the body with it in `X-Hub-Signature`. Needs no token. */

@@ -130,12 +130,15 @@ describe('the pages that change hosts', () => {
     await admin.page.getByText('Run it as root').waitFor({ state: 'detached' });
   });
 
-  it('let a mistyped customer be corrected', async () => {
+  it('let a mistyped customer be corrected, also after a reload', async () => {
     await admin.open('/onboard');
     await admin.fill('Customer', 'Typo Dentl');
     await admin.fill('Address of any one node', '127.0.0.1');
     await admin.fill('SSH port', String(await freePort()));
-    for (const name of ['Next: compare the host keys', 'Back']) await admin.click(name);
+    await admin.click('Next: compare the host keys');
+    await admin.heading('Typo Dentl');
+    await admin.page.reload();
+    await admin.click('Back');
     await admin.sees('If you correct the name');
     await admin.fill('Customer', 'Typo Dental');
     await admin.click('Next: compare the host keys');
@@ -172,6 +175,44 @@ describe('the pages that change hosts', () => {
     expect(await customer.page.locator('main .button').count()).toBe(0);
     await customer.open(`/clusters/${office.clusterId}/plan/reconcile`);
     expect([await customer.page.getByText('Move to this arbiter').count(), ...admin.faults]).toEqual([0]);
+  });
+
+  it('offer to delete or erase only what is not in use', async () => {
+    const { admin: api } = world.app;
+    const key = (name: string) => created(api, '/v1/ssh-credentials', { name, user: 'root', generate: true });
+    const [credentialId] = [await key('busy-key'), await key('spare-key')];
+    const host = { credentialId, hostKeyFingerprint: FINGERPRINT };
+    const via = await created(api, '/v1/jump-hosts', { ...host, name: 'busy-gate', address: '192.0.2.20' });
+    await created(api, '/v1/jump-hosts', { ...host, name: 'spare-gate', address: '192.0.2.21' });
+    await created(api, '/v1/arbiters', { ...host, name: 'east', address: '192.0.2.22', via });
+    await admin.open('/settings/ssh');
+    await admin.sees('spare-gate');
+    const deletable = admin.page.getByRole('row', { name: /(busy|spare)-.*Delete/ });
+    expect.soft(await deletable.allInnerTexts()).toEqual(Array(2).fill(expect.stringContaining('spare-')));
+    expect(await admin.inspect('in-use')).toEqual([]);
+    for (const page of [`/customers/${office.customerId}`, `/arbiters/${arbiterId}`]) {
+      await admin.open(page);
+      const buttons = await admin.page.locator('.heading button').allInnerTexts();
+      expect(buttons).toContain('Edit');
+      expect.soft(buttons.filter((name) => ['Delete', 'Erase'].includes(name))).toEqual([]);
+    }
+  });
+
+  it('name the nodes in the steps of an approval, and call an opened plan a draft', async () => {
+    const { clusterId, customerId } = await world.onboard(CLUSTERS.dental);
+    const { admin: api } = world.app;
+    await api.patch(`/v1/customers/${customerId}`).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
+    await api.post('/v1/jobs').send({ kind: 'offboard', clusterId }).expect(201);
+    const { nodes } = (await api.get(`/v1/clusters/${clusterId}`).expect(200)).body;
+    await admin.open(`/approvals/${(await itemsOf('approvals'))[0].id}`);
+    const steps = () => admin.page.locator('.steps').innerText();
+    await expect.poll(steps).toContain(nodes[0].name);
+    expect(await steps()).not.toMatch(/\d+\.\d+\.\d+\.\d+/);
+    expect(await admin.inspect('approval-steps')).toEqual([]);
+    await created(api, '/v1/onboardings', { customerId, arbiterId, invitation: {} });
+    await admin.open('/audit');
+    await admin.sees('Draft of an onboarding created');
+    expect(await admin.inspect('audit-changes')).toEqual([]);
   });
 
   it('name the node in the job that has revoked its certificate', async () => {
