@@ -48,13 +48,13 @@ export class ArbitersStore {
     return (await tx.manager.update(Arbiter, { id, version: expectedVersion }, values)).affected === 1;
   }
 
-  /** Its standby becomes an ordinary arbiter. */
   async isInUse(session: Session, id: string): Promise<boolean> {
     const sql = `SELECT id FROM clusters WHERE arbiter_id = ? UNION ALL SELECT id FROM arbiters WHERE standby_for = ?
       UNION ALL SELECT id FROM qnetd_instances WHERE arbiter_id = ? AND state = 'prepared' LIMIT 1`;
     return (await plainRows(session, sql, [id, id, id])).length > 0;
   }
 
+  /** Its standby becomes an ordinary arbiter. */
   async delete(tx: Transaction, id: string): Promise<void> {
     await tx.manager.update(Arbiter, { standbyFor: id }, { standbyFor: null });
     await tx.manager.delete(QnetdInstance, { arbiterId: id });
