@@ -86,7 +86,7 @@ const CHANGES: Readonly<Record<string, readonly [change: () => Promise<unknown>,
         cron: '7 6 * * *',
         timeZone: 'UTC',
       }),
-    /Changes, the previous day/,
+    /Changes, daily/,
   ],
   audit: [() => app.customer('Forge'), /Forge/],
   'settings-alerts': [
