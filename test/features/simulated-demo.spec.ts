@@ -126,6 +126,14 @@ it('has the auditor’s archive', async () => {
   const download = visitor.page.waitForEvent('download');
   await visitor.click('Get the auditor’s archive');
   expect(readFileSync(await (await download).path(), 'latin1')).toMatch(/^PK/);
+  const path = await visitor.page.getByRole('link', { name: 'Get the auditor’s archive' }).getAttribute('href');
+  await api()
+    .delete(path!.replace(/\/file$/, ''))
+    .set('If-Match', '*')
+    .expect(204);
+  await visitor.click('Get the auditor’s archive');
+  await visitor.heading('That is not possible now');
+  await visitor.click('Back to the dashboard');
 });
 
 it('records a short power cut with its real time', async () => {

@@ -114,8 +114,7 @@ export const API = {
     refusal: (missing: { what: string } | { reason: keyof typeof NOT_SERVED }) =>
       'what' in missing ? `There is no such ${missing.what}.` : NOT_SERVED[missing.reason],
     status: 404,
-    remedy:
-      'Check the name or the id, and that your token may see it. A process with the role `worker` only serves health checks.',
+    remedy: 'Check the name or the id, and that your token may see it.',
   },
   method_not_allowed: {
     refusal: detailAsRefusal,

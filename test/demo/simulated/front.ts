@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, request, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { text } from 'node:stream/consumers';
+import { json, text } from 'node:stream/consumers';
 import { BAR_PATH, barOf, refusalPage, STYLE, STYLE_PATH, type Links } from './bar.ts';
 import type { EventSource } from './event.ts';
 
@@ -41,6 +41,10 @@ const forward = async (asked: IncomingMessage, answer: ServerResponse, behind: B
   answer.on('close', () => onward.destroy());
   const [reply] = (await once(onward, 'response')) as [IncomingMessage];
   const { statusCode = 502 } = reply;
+  if (wantsPage && reply.headers['content-type']?.startsWith('application/problem+json')) {
+    const { detail } = (await json(reply)) as { detail: string };
+    return void answer.writeHead(statusCode, { 'content-type': 'text/html' }).end(refusalPage(detail));
+  }
   if (!wantsPage || !reply.headers['content-type']?.startsWith('text/html')) {
     answer.writeHead(statusCode, reply.headers).flushHeaders();
     return void reply.pipe(answer);
