@@ -14,7 +14,7 @@ export const startDeviceByButton = async (admin: Visitor, clusterPage: string): 
     .locator('.tally .weak')
     .waitFor();
   await admin.open(clusterPage);
-  await admin.click('Announce a reboot');
+  await admin.click(/^Announce a reboot/);
   await admin.sees('A reboot can stop the cluster.');
   await admin.click('Close');
   await admin.page.locator('.advice .button').click();
@@ -28,7 +28,7 @@ export const announceReboot = async (admin: Visitor, clusterPage: string, inspec
   await admin.open(clusterPage);
   await admin.heading(/^Bäckerei Hansen \/ hansen-pve ok/);
   await expect.poll(() => admin.page.title()).toMatch(/^Bäckerei Hansen · hansen-pve · ok/);
-  await admin.click('Announce a reboot');
+  await admin.click(/^Announce a reboot/);
   await admin.sees(/^Maintenance until .*: Reboot\./);
   await inspect('cluster-maintenance');
   await admin.open('/');

@@ -54,7 +54,7 @@ describeWorld('What happens to real hosts, as Umpire shows it', {}, (world) => {
 
   it('has a row for an announced reboot, and sends no message', LONG, async () => {
     const node = world().lab.host('duo-1');
-    await admin.click('Announce a reboot');
+    await admin.click(/^Announce a reboot/);
     await admin.sees(/^Maintenance until/);
     await shutDown([node]);
     await expect.poll(() => rowOf('duo-1'), PATIENCE).toContain('ongoing');

@@ -79,6 +79,8 @@ describe('the pages about a fleet', () => {
     await admin.sees('1 cluster is in announced maintenance.');
     await admin.page.getByRole('heading', { name: 'In maintenance' }).waitFor();
     expect(await admin.page.locator('main').innerText()).not.toContain('without an incident');
+    expect(await admin.page.locator('.needs .advice').count()).toBe(0);
+    await admin.sees('Now and in the next 7 days');
     await Promise.all([app.vote(HEALTHY), app.announce()]);
   });
 

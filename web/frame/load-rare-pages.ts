@@ -9,9 +9,6 @@ export const loadRarePages = async (): Promise<typeof Rare> => {
 
 /* These dialogs are loaded with the rare pages. */
 
-export const chooseClusterChange = async (...args: Parameters<typeof Rare.chooseClusterChange>): Promise<void> =>
-  (await loadRarePages()).chooseClusterChange(...args);
-
 export const planCampaign = async (...args: Parameters<typeof Rare.planCampaign>): Promise<void> =>
   (await loadRarePages()).planCampaign(...args);
 

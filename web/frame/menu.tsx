@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { isOpen } from '../pages/incidents/incident-state.ts';
-import { useFleet, useOpenIncidents } from '../service/fleet.tsx';
-import { useLive, useOnce } from '../service/live.ts';
+import { useAwaitedApprovals, useFleet, useOpenIncidents } from '../service/fleet.tsx';
+import { useOnce } from '../service/live.ts';
 import { isMsp, may, me } from '../service/session.ts';
 import { umpire } from '../service/umpire.ts';
 import { number } from '../words/format.ts';
@@ -25,7 +25,7 @@ const Entry = ({ to, name, count }: { to: string; name: string; count?: number |
 const FleetEntries = () => {
   const { value: fleet } = useFleet();
   const { value: incidents } = useOpenIncidents();
-  const approvals = useLive((options) => umpire.approvals.list({ state: 'awaiting' }, options), []);
+  const approvals = useAwaitedApprovals();
   return (
     <>
       <Entry to="/" name={t('Now')} count={incidents?.filter(isOpen).length} />
@@ -35,7 +35,7 @@ const FleetEntries = () => {
       <hr />
       <Entry to="/incidents" name={t('Incidents')} />
       <Entry to="/jobs" name={t('Jobs')} count={fleet && sum(fleet.jobs)} />
-      <Entry to="/approvals" name={t('Approvals')} count={approvals.value?.items.length} />
+      <Entry to="/approvals" name={t('Approvals')} count={approvals.length} />
       <Entry to="/certificates" name={t('Certificates')} />
       <hr />
     </>

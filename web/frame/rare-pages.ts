@@ -20,5 +20,6 @@ export { OnboardPage } from '../pages/onboarding/onboard.tsx';
 export { ReportsPage } from '../pages/reports.tsx';
 export { SettingsPage } from '../pages/settings/settings.tsx';
 export { showHelp } from './help.tsx';
+export { askToClose } from '../parts/close-access-window.tsx';
 export { Gone } from '../parts/gone.tsx';
 export { WindowBars } from '../parts/window-bars.tsx';

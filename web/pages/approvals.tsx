@@ -4,7 +4,7 @@ import { Terminal } from '../parts/command.tsx';
 import { Findings, Waiting } from '../parts/findings.tsx';
 import { ask, REASON } from '../parts/form.tsx';
 import { Heading } from '../parts/heading.tsx';
-import { withCustomer } from '../parts/links.tsx';
+import { ApprovalLink } from '../parts/links.tsx';
 import { Chips, Facts, Section, When } from '../parts/section.tsx';
 import { State } from '../parts/state.tsx';
 import { List, Table } from '../parts/table.tsx';
@@ -26,12 +26,7 @@ export const ApprovalsPage = () => (
         keys={[query()]}
         empty={t('No job is waiting for a second person.')}
         columns={[
-          [
-            t('Job'),
-            (one) => (
-              <a href={`/approvals/${one.id}`}>{`${withCustomer(one, one.subject)}: ${CHANGE_KINDS[one.kind]}`}</a>
-            ),
-          ],
+          [t('Job'), (one) => <ApprovalLink of={one} />],
           [t('State'), ({ state }) => <State is={state} />],
           [t('Who'), ({ askedBy }) => fullNameOf(askedBy), 'wide'],
           [t('When'), ({ askedAt }) => <When at={askedAt} />, 'wide'],
@@ -43,14 +38,12 @@ export const ApprovalsPage = () => (
 );
 
 const Decision = ({ approval }: { approval: Approval }) => {
+  const { obstacle, askedBy } = approval;
+  const isOwn = askedBy.tokenId === me.value?.id;
+  const button = isOwn ? t('Withdraw') : t('Reject');
   const reject = (): void =>
-    ask<Rejection>(t('Reject'), {
-      fields: [REASON],
-      button: t('Reject'),
-      submit: (body) => umpire.approvals.reject(approval, body),
-    });
-  const { obstacle } = approval;
-  const isForOthers = approval.askedBy.tokenId === me.value?.id || obstacle?.code === 'missing_scope';
+    ask<Rejection>(button, { fields: [REASON], button, submit: (body) => umpire.approvals.reject(approval, body) });
+  const isForOthers = isOwn || obstacle?.code === 'missing_scope';
   return (
     <div class="acts">
       {isForOthers && <p>{t('Somebody else has to approve this. Send them the address of this page.')}</p>}
@@ -61,7 +54,7 @@ const Decision = ({ approval }: { approval: Approval }) => {
         </Action>
       )}
       <Action needs="operate" opens={reject}>
-        {t('Reject')}
+        {button}
       </Action>
     </div>
   );

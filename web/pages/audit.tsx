@@ -10,7 +10,7 @@ import { Chips, When } from '../parts/section.tsx';
 import { List } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
 import { umpire, type Activity, type AuditEvent } from '../service/umpire.ts';
-import { dayAndTime, exactClock, fullNameOf } from '../words/format.ts';
+import { dayAndTime, exactClock, fullNameOf, reasonOf } from '../words/format.ts';
 import { say } from '../words/service/say.ts';
 import STEP_TITLES from '../words/service/steps.json' with { type: 'json' };
 import { ALERT_TITLES, CHANGE_KINDS } from '../words/terms.ts';
@@ -31,12 +31,15 @@ const DETAILS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   step: STEP_TITLES,
 };
 
-const muteOf = (kind: AuditEvent['kind'], { until }: AuditEvent['data']): string =>
-  kind.endsWith('.muted') && typeof until === 'string' ? t('muted until {time}', { time: dayAndTime(until) }) : '';
+const periodOf = (kind: AuditEvent['kind'], data: AuditEvent['data']): string => {
+  const { until, from, to, reason } = data as Record<'until' | 'from' | 'to' | 'reason', string>;
+  if (kind === 'maintenance.planned') return `${reasonOf({ reason })}, ${dayAndTime(from)} – ${dayAndTime(to)}`;
+  return kind.endsWith('.muted') && until ? t('muted until {time}', { time: dayAndTime(until) }) : '';
+};
 
 const detailsOf = ({ kind, data }: AuditEvent): string => {
   const words = Object.entries(DETAILS).map(([field, names]) => say(names[String(data[field])] ?? ''));
-  const texts = [data['name'], ...words, data['subject'], data['address'], data['ticket'], muteOf(kind, data)];
+  const texts = [data['name'], ...words, data['subject'], data['address'], data['ticket'], periodOf(kind, data)];
   return [...new Set(texts)].filter((text) => typeof text === 'string' && text !== '').join(', ');
 };
 

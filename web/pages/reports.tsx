@@ -130,10 +130,12 @@ const editSchedule = (schedule: ReportSchedule): void =>
       umpire.reportSchedules.update(schedule, { ...all, deliver, frameworks, cron, format: formatOf(all) }),
   });
 
-const scheduleReport = (): void =>
+const scheduleReport = async (): Promise<void> => {
+  const lacksMail = may('read') && (await umpire.fleet.summary()).notifications.hasMailServer === false;
   ask<NewReportSchedule>(t('Regular reports'), {
+    intro: lacksMail && t('There is no mail server. Send the reports by webhook, or download them here.'),
     fields: [
-      ...scheduleFields(),
+      ...scheduleFields(lacksMail ? { deliver: [] } : {}),
       isMsp() && {
         name: 'forEachCustomer',
         label: t('One for each customer, sent to its own recipients'),
@@ -148,6 +150,7 @@ const scheduleReport = (): void =>
     rarely: cronFields(),
     submit: (schedule) => umpire.reportSchedules.create({ ...schedule, format: formatOf(schedule) }),
   });
+};
 
 const whoseIs = ({ customerName, forEachCustomer }: ReportSchedule): string =>
   customerName ?? (forEachCustomer ? t('each customer') : t('all customers'));
@@ -217,11 +220,7 @@ export const ReportsPage = () =>
     <>
       <Heading title={t('Proof for customers and auditors')} lead={t('Every report is signed.')} />
       <Reports />
-      <Section
-        title={t('Regular reports')}
-        class="stacked"
-        actions={<Action opens={scheduleReport}>{t('Add')}</Action>}
-      >
+      <Section title={t('Regular reports')} class="stacked" actions={<Action run={scheduleReport}>{t('Add')}</Action>}>
         <List
           read={umpire.reportSchedules.list}
           empty={t('Add one to have a report made and sent regularly.')}

@@ -1,40 +1,13 @@
+import { loadRarePages } from '../frame/load-rare-pages.ts';
 import { useLive } from '../service/live.ts';
 import { isMsp, may } from '../service/session.ts';
 import { serviceNow } from '../service/time.ts';
-import { umpire, type AccessWindow, type ClosedWindows } from '../service/umpire.ts';
+import { umpire, type AccessWindow } from '../service/umpire.ts';
 import { dayAndTime } from '../words/format.ts';
 import { t } from '../words/translate.ts';
 import { Action } from './action.tsx';
-import { Findings } from './findings.tsx';
-import { ask } from './form.tsx';
 
 /* The page shows access windows and closes them. It never opens one, because that takes a person's own SSH key. */
-
-const Closed = ({ of: { findings, unconfirmed } }: { of: ClosedWindows }) => (
-  <>
-    <p>
-      {unconfirmed.length === 0
-        ? t('Closed.')
-        : t('Closed, but these nodes have not confirmed it. Each is told again with its next reading.')}
-    </p>
-    <Findings of={[...findings, ...unconfirmed.map(({ finding }) => finding)]} />
-  </>
-);
-
-const askToClose = (window: AccessWindow, onlyFor: string | undefined): void => {
-  const customerId = onlyFor ?? window.customerId ?? undefined;
-  const staysOpenForOthers = onlyFor !== undefined && window.customerId === null;
-  ask(t('Close the access window'), {
-    intro: (
-      <>
-        {staysOpenForOthers && <p>{t('This closes it only for this customer. Close it for all on the page “Now”.')}</p>}
-        <p>{t('A job that is running in it pauses, and continues when the next access window is opened.')}</p>
-      </>
-    ),
-    button: t('Close the access window'),
-    submit: async () => <Closed of={await umpire.restrictions.closeWindows({ customerId })} />,
-  });
-};
 
 const forWhom = ({ customerName, closedFor, until }: AccessWindow): string => {
   const time = dayAndTime(until);
@@ -62,7 +35,7 @@ export const AccessWindows = ({ customerId }: { customerId?: string }) => {
           {window.signerName && `${t('Signed by {name}.', { name: window.signerName })} `}
           {t('Until then, Umpire can run anything on the restricted nodes.')}
           {isMsp() && may('operate') && (
-            <Action class="end" opens={() => askToClose(window, customerId)}>
+            <Action class="end" run={async () => (await loadRarePages()).askToClose(window, customerId)}>
               {t('Close it')}
             </Action>
           )}

@@ -6,9 +6,13 @@ import { t } from '../words/translate.ts';
 import { NextStep } from './next-step.tsx';
 import { State } from './state.tsx';
 
+const ManualLink = ({ to }: { to: string }) => (
+  <a href={to}>{`${t('Manual')}: ${to.replace(/.*[/#]/, '').replaceAll('-', ' ')}`}</a>
+);
+
 /** The service refers to its manual by a path. */
 const withLinks = (text: string) =>
-  text.split(/(?<=[ (])(\/manual\/[\w/#-]*)/).map((part, at) => (at % 2 === 1 ? <a href={part}>{part}</a> : part));
+  text.split(/(?<=[ (])(\/manual\/[\w/#-]*)/).map((part, at) => (at % 2 === 1 ? <ManualLink to={part} /> : part));
 
 /** Shows what stands between backticks as code, and links to the manual. */
 export const Prose = ({ text }: { text: string }) => (

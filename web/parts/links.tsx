@@ -1,4 +1,6 @@
 import { isMsp } from '../service/session.ts';
+import type { Approval } from '../service/umpire.ts';
+import { CHANGE_KINDS } from '../words/terms.ts';
 
 type Maybe = string | null;
 
@@ -24,6 +26,10 @@ export const ClusterLink = ({ of }: { of: { clusterId: Maybe; clusterName: Maybe
 
 export const ArbiterLink = ({ of }: { of: { arbiterId: Maybe; arbiterName: Maybe; customerName?: Maybe } }) =>
   isMsp() ? <Link to="arbiters" id={of.arbiterId} name={of.arbiterName && withCustomer(of, of.arbiterName)} /> : null;
+
+export const ApprovalLink = ({ of }: { of: Approval }) => (
+  <Link to="approvals" id={of.id} name={`${withCustomer(of, of.subject)}: ${CHANGE_KINDS[of.kind]}`} />
+);
 
 type Subject = Record<`${'customer' | 'cluster' | 'arbiter'}${'Id' | 'Name'}`, Maybe>;
 

@@ -4,6 +4,7 @@ import { t } from '../words/translate.ts';
 import { Action } from './action.tsx';
 import { Said } from './findings.tsx';
 import { ask } from './form.tsx';
+import { ArbiterLink } from './links.tsx';
 import { hasBegun, type WindowsProps } from './maintenance.tsx';
 
 const headlineOf = (window: MaintenanceWindow): string => {
@@ -26,16 +27,18 @@ export const EndWindow = ({ of: window }: { of: MaintenanceWindow }) => {
   );
 };
 
-export const WindowBars = ({ of: windows, subjectId }: WindowsProps) => (
-  <>
-    {windows
-      .toSorted((a, b) => a.from.localeCompare(b.from))
-      .map((window) => (
-        <p key={window.id} class="sheet call busy bar">
-          <strong>{headlineOf(window)}</strong>
-          {(window.clusterId ?? window.arbiterId) === subjectId && <EndWindow of={window} />}
-          {hasBegun(window) && <Said text={window.effect} />}
-        </p>
-      ))}
-  </>
-);
+export const WindowBars = ({ of: windows, subjectId }: WindowsProps) =>
+  windows
+    .toSorted((a, b) => a.from.localeCompare(b.from))
+    .map((window) => (
+      <p key={window.id} class="sheet call busy bar">
+        {window.arbiterId && window.arbiterId !== subjectId && (
+          <span>
+            {t('Arbiter')} <ArbiterLink of={window} />
+          </span>
+        )}
+        <strong>{headlineOf(window)}</strong>
+        {(window.clusterId ?? window.arbiterId) === subjectId && <EndWindow of={window} />}
+        {hasBegun(window) && <Said text={window.effect} />}
+      </p>
+    ));

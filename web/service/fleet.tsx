@@ -2,7 +2,7 @@ import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { useLive, type Live } from './live.ts';
 import { staleSummary } from './stale.ts';
-import { firstOf, umpire, type FleetSummary, type Incident } from './umpire.ts';
+import { firstOf, umpire, type Approval, type FleetSummary, type Incident } from './umpire.ts';
 
 const UNREAD = { value: undefined, error: undefined, isStale: false };
 const Fleet = createContext<Live<FleetSummary>>(UNREAD);
@@ -26,5 +26,8 @@ export const WithFleet = ({ children }: { children: ComponentChildren }) => {
 };
 
 export const useFleet = (): Live<FleetSummary> => useContext(Fleet);
+
+export const useAwaitedApprovals = (): Approval[] =>
+  useLive((options) => umpire.approvals.list({ state: 'awaiting' }, options), []).value?.items ?? [];
 
 export const useOpenIncidents = (): Live<Incident[]> => useContext(Incidents);

@@ -39,7 +39,6 @@ const LABELS: Readonly<Record<string, Label>> = {
   notes: { en: 'Notes', de: 'Notizen', fr: 'Notes' },
   note: { en: 'Note', de: 'Notiz', fr: 'Note' },
   ticket: { en: 'Ticket', de: 'Ticket', fr: 'Ticket' },
-  taken: { en: 'Taken', de: 'Übernommen', fr: 'Pris en charge' },
   mutedUntil: { en: 'Muted until', de: 'Stumm bis', fr: 'En sourdine jusqu’au' },
   scopes: { en: 'May', de: 'Darf', fr: 'Peut' },
   expiresAt: { en: 'Expires', de: 'Läuft ab', fr: 'Expiration' },
@@ -82,9 +81,9 @@ const LABELS: Readonly<Record<string, Label>> = {
   },
 };
 
-/** They follow from another field, or only Umpire uses them. */
+/** They follow from another field or from the kind of event, or only Umpire uses them. */
 const INTERNAL =
-  /^(hasCredential|instanceId|invitationIds|origin|source|expired|suspended|keptBy|nodes\.\d+\.leftovers\..*)$/;
+  /^(hasCredential|instanceId|invitationIds|origin|source|expired|suspended|keptBy|taken|nodes\.\d+\.leftovers\..*)$/;
 
 /** A field without a label of its own, such as the option of a job, is split into its words. */
 const partIn = (language: Language, part: string): string =>

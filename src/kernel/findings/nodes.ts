@@ -16,8 +16,7 @@ import { describeDaemonHung, type FromTool } from './tool-failures.ts';
 
 export const NODES = {
   already_onboarded: {
-    message: (subject: string) =>
-      `"${subject}" is already onboarded. Run "umpire verify" to check its vote, or "umpire reconcile" if the cluster has changed.`,
+    message: (subject: string) => `"${subject}" is already onboarded.`,
     remedy:
       'Nothing to do: the cluster has its device. `umpire verify` checks its vote, and `umpire reconcile` repairs it.',
   },

@@ -51,6 +51,8 @@ it('keeps typed text through Esc, Back and a reload, until it is saved or discar
 it('schedules a report without a cron line, and keeps a custom one through an edit', async () => {
   await admin.open('/reports');
   await admin.click('Add');
+  await admin.sees('There is no mail server');
+  expect(await admin.page.locator('dialog').getByLabel('E-mail').isChecked()).toBe(false);
   await admin.page.getByLabel('How often').selectOption({ label: 'weekly' });
   expect(await admin.page.locator('dialog [name=cron]').isVisible()).toBe(false);
   expect(await admin.inspect('report-schedule')).toEqual([]);
@@ -90,7 +92,10 @@ it('sends a failed delivery again at once, and finds out by itself that a correc
   };
   await enqueue(app);
   await expect.poll(attempts).toBe(1);
+  await registerAt(app, server, { name: 'channel', format: 'slack' });
   await admin.open('/settings/notifications');
+  expect(await row('tickets').innerText()).toContain('New secret');
+  expect(await row('channel').innerText()).not.toContain('New secret');
   await clickIn('tickets', 'Deliveries');
   await admin.sees('An alert opens');
   expect(await admin.inspect('deliveries')).toEqual([]);

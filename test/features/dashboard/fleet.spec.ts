@@ -74,6 +74,8 @@ it('keeps the note that a colleague writes while somebody mutes', async () => {
   await patch(colleague, `/v1${incidentPath}`, { note: LONG_URL }).expect(200);
   await admin.page.goto(incidentPath);
   await admin.click('Mute');
+  await admin.sees('No updates are sent');
+  expect(await admin.page.locator('dialog h2').innerText()).toContain(`Mute: ${shownName}: `);
   expect(await admin.page.locator('dialog [name=note]').inputValue()).toBe('');
   await patch(colleague, `/v1${incidentPath}`, { note: 'Do not power it on' }).expect(200);
   await admin.fill(/^Note/, 'Parts are ordered');
@@ -111,6 +113,9 @@ it('refuses a ticket that would replace a colleague’s, and takes the incident 
   await admin.page.locator('.take[aria-disabled=false]').waitFor();
   await admin.page.keyboard.press('t');
   await admin.sees('taken by first admin token');
+  await admin.open('/audit');
+  await admin.sees('Incident taken');
+  expect(await admin.page.locator('tbody').innerText()).not.toContain('off → on');
 });
 
 it('finds a cluster by what the list shows', async () => {
@@ -126,4 +131,13 @@ it('finds a cluster by what the list shows', async () => {
   await german.signIn(ADMIN_TOKEN, '/go/Fehler');
   await german.page.getByRole('row', { name: shownName }).waitFor();
   expect([...admin.faults, ...german.faults]).toEqual([]);
+});
+
+it('no longer calls an incident muted once it is resolved', async () => {
+  app.power(true);
+  for (const minutes of [0.1, 0.5, 5, 10, 15]) await app.pass(minutes);
+  expect(await incident()).toMatchObject({ state: 'resolved', mutedUntil: expect.any(String) });
+  await admin.open('/incidents');
+  const row = admin.page.getByRole('row', { name: /taken by first admin token.*resolved/ });
+  expect(await row.innerText()).not.toContain('muted until');
 });

@@ -47,6 +47,11 @@ describe('the pages that change hosts', () => {
     admin.page.on('response', (answer) => answer.status() === 400 && invalid.push(admin.page.url()));
     for (const page of pages) await admin.open(page);
     expect(invalid).toEqual([]);
+    for (const page of [`/clusters/${office.clusterId}/plan/onboard`, `/onboard?clusterId=${office.clusterId}`]) {
+      await admin.open(page);
+      await admin.heading('Already done: Onboard');
+      expect((await text()).match(/umpire verify/g)).toHaveLength(1);
+    }
   });
 
   it('show the refusal of an option at its field', async () => {
@@ -88,6 +93,9 @@ describe('the pages that change hosts', () => {
     await admin.page.getByLabel('Used by').selectOption('host2');
     await admin.click('Show the plan');
     await admin.sees('host2 uses the certificate');
+    const help = admin.page.getByRole('link', { name: 'Manual: revoke one' }).first();
+    expect(await help.getAttribute('href')).toBe('/manual/how-to/certificates#revoke-one');
+    expect(await text()).not.toContain('/manual/');
     expect(await admin.inspect('revoke-plan')).toEqual([]);
     await admin.open('/certificates');
     await admin.page.getByRole('row', { name: /host2/ }).getByRole('link', { name: 'Revoke' }).click();
@@ -202,13 +210,24 @@ describe('the pages that change hosts', () => {
     const { clusterId, customerId } = await world.onboard(CLUSTERS.dental);
     const { admin: api } = world.app;
     await api.patch(`/v1/customers/${customerId}`).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
-    await api.post('/v1/jobs').send({ kind: 'offboard', clusterId }).expect(201);
-    const { nodes } = (await api.get(`/v1/clusters/${clusterId}`).expect(200)).body;
-    await admin.open(`/approvals/${(await itemsOf('approvals'))[0].id}`);
+    const { name, nodes } = (await api.get(`/v1/clusters/${clusterId}`).expect(200)).body;
+    await admin.open(`/clusters/${clusterId}/plan/offboard`);
+    await admin.sees('Nothing changes until a second person approves.');
+    await admin.fill('to confirm', name);
+    await admin.click(`Ask for approval: ${name}`);
+    await admin.sees('Somebody else has to approve this');
+    await admin.open('/');
+    await admin.sees('Waiting for approval');
+    expect(await admin.inspect('now-approval')).toEqual([]);
+    await admin.click(/: Take the vote away$/);
     const steps = () => admin.page.locator('.steps').innerText();
     await expect.poll(steps).toContain(nodes[0].name);
     expect(await steps()).not.toMatch(/\d+\.\d+\.\d+\.\d+/);
     expect(await admin.inspect('approval-steps')).toEqual([]);
+    await admin.click('Withdraw');
+    await admin.fill('Reason', 'They stay');
+    await admin.click('Withdraw');
+    await admin.heading('rejected');
     await created(api, '/v1/onboardings', { customerId, arbiterId, invitation: {} });
     await admin.open('/audit');
     await admin.sees('Draft of an onboarding created');

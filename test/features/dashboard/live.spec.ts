@@ -191,6 +191,20 @@ describe('maintenance', () => {
     expect(await watcher.inspect('maintenance')).toEqual([]);
     await end(id);
     await expect.poll(() => buttons('Announce a reboot'), WITHIN).toBe(1);
+    expect(await buttons('Silences new faults for 30 minutes')).toBe(1);
+
+    const ofArbiter = await announce({ arbiterId: app.arbiterId, reason: 'Kernel' });
+    await expect.poll(() => textOf(watcher), WITHIN).toMatch(/Arbiter \S+\s+Maintenance until .*: Kernel\./);
+    expect(await watcher.inspect('arbiter-maintenance')).toEqual([]);
+    await watcher.click(/^Announce a reboot/);
+    await watcher.sees('A reboot can stop the cluster.');
+    await watcher.open(`/arbiters/${app.arbiterId}`);
+    for (const name of ['Plan a job…', 'Plan maintenance']) await watcher.click(name);
+    await watcher.sees('Certificates may be renewed');
+    expect(await watcher.page.getByText('The whole cluster stops').count()).toBe(0);
+    await watcher.open('/audit');
+    await watcher.sees(/^Kernel, .*\d:\d\d.* – .*\d:\d\d/);
+    await end(ofArbiter);
   });
 });
 

@@ -29,7 +29,7 @@ it('a simulated node with a revoked certificate keeps its vote until it reboots,
   const admin = await Visitor.of(browser, installation.app.url);
   await admin.signIn(ADMIN_TOKEN, `/clusters/${clusterId}`);
   await admin.sees('The certificate of pve2 was revoked.');
-  await admin.click('Announce a reboot');
+  await admin.click(/^Announce a reboot/);
   await admin.sees('A reboot can stop the cluster. The certificate of pve2 was revoked.');
   await browser.close();
   site.switchOff(node, 'shutdown');

@@ -49,7 +49,7 @@ const Restart = ({ id, isAnnounced }: { id: string; isAnnounced: boolean }) => {
         state === 'ok' &&
         !isAnnounced && (
           <Action needs="operate" run={() => announceReboot({ arbiterId: id })}>
-            {t('Announce a reboot')}
+            {t('Announce a reboot')} <small>{t('Silences its missing vote for 30 minutes')}</small>
           </Action>
         )
       }

@@ -1,5 +1,5 @@
 import { link } from '../../frame/address.ts';
-import { chooseClusterChange, loadRarePages } from '../../frame/load-rare-pages.ts';
+import { loadRarePages } from '../../frame/load-rare-pages.ts';
 import { AboutCustomer } from '../../parts/about-customer.tsx';
 import { AccessWindows } from '../../parts/access-windows.tsx';
 import { Action } from '../../parts/action.tsx';
@@ -136,8 +136,8 @@ export const ClusterPage = ({ id }: { id: string }) => {
             {t('Plan the onboarding')}
           </Action>
         )}
-        {isOnboarded && !windows.some(hasBegun) && !lock.value && <AnnounceReboot cluster={cluster} vote={vote} />}
-        <Action needs="operate" run={() => chooseClusterChange(cluster, vote)}>
+        {isOnboarded && !lock.value && <AnnounceReboot cluster={cluster} vote={vote} open={windows.filter(hasBegun)} />}
+        <Action needs="operate" run={async () => (await loadRarePages()).chooseClusterChange(cluster, vote)}>
           {t('Plan a job…')}
         </Action>
       </Heading>

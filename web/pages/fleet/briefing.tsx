@@ -41,17 +41,13 @@ const Past = ({ days, notified, silent }: Briefing) => (
   </Section>
 );
 
-const Due = ({
-  days,
-  maintenance,
-  renewals: { due, failing },
-  supportFiles,
-  oldTunnelAddress,
-}: Briefing & Pick<FleetSummary, 'supportFiles' | 'oldTunnelAddress'>) => (
-  <Section title={t('Next {days} days', { days })}>
-    {failing > 0 && (
+type Props = { readonly of: Briefing; readonly summary: FleetSummary };
+
+const Due = ({ of: { days, maintenance, renewals }, summary: { supportFiles, oldTunnelAddress } }: Props) => (
+  <Section title={t('Now and in the next {days} days', { days })}>
+    {renewals.failing > 0 && (
       <a href="/certificates">
-        <State is="warning">{t('{n} renewal needs you|{n} renewals need you', { n: failing })}</State>
+        <State is="warning">{t('{n} renewal needs you|{n} renewals need you', { n: renewals.failing })}</State>
       </a>
     )}
     {maintenance.first.map((window) => (
@@ -65,25 +61,19 @@ const Due = ({
     {maintenance.total > maintenance.first.length && (
       <a href="/settings/maintenance">{t('Show all {n}', { n: maintenance.total })}</a>
     )}
-    {due > failing && (
+    {renewals.due > renewals.failing && (
       <a href="/certificates">
-        {t('{n} renewal runs by itself.|{n} renewals run by themselves.', { n: due - failing })}
+        {t('{n} renewal runs by itself.|{n} renewals run by themselves.', { n: renewals.due - renewals.failing })}
       </a>
     )}
     <Findings of={[supportFiles.finding, oldTunnelAddress]} />
-    {maintenance.total + due + failing + supportFiles.due === 0 && !oldTunnelAddress && (
+    {maintenance.total + renewals.due + renewals.failing + supportFiles.due === 0 && !oldTunnelAddress && (
       <p>{t('No maintenance or renewal is due.')}</p>
     )}
   </Section>
 );
 
-const Service = ({
-  backups,
-  watcher,
-  standbyCopy,
-  endOfLife,
-  sharedKeys,
-}: Briefing & Pick<FleetSummary, 'standbyCopy' | 'endOfLife' | 'sharedKeys'>) => {
+const Service = ({ of: { backups, watcher }, summary: { standbyCopy, endOfLife, sharedKeys } }: Props) => {
   if (!backups || !watcher) return null;
   const [state, sentence] = WATCHERS[watcher.state];
   const isWell = backups.state === 'ok' && state !== 'warning' && standbyCopy?.state !== 'failing';
@@ -114,13 +104,8 @@ export const WithBriefing = ({ children }: { children: ComponentChildren }) => {
       </div>
       {briefing && summary && (
         <div>
-          <Service
-            {...briefing}
-            standbyCopy={summary.standbyCopy}
-            endOfLife={summary.endOfLife}
-            sharedKeys={summary.sharedKeys}
-          />
-          <Due {...briefing} supportFiles={summary.supportFiles} oldTunnelAddress={summary.oldTunnelAddress} />
+          <Service of={briefing} summary={summary} />
+          <Due of={briefing} summary={summary} />
         </div>
       )}
     </div>

@@ -1,9 +1,10 @@
-import { useFleet } from '../../service/fleet.tsx';
+import { useAwaitedApprovals, useFleet } from '../../service/fleet.tsx';
 import { AccessWindows } from '../../parts/access-windows.tsx';
 import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
+import { ApprovalLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Tally } from '../../parts/tally.tsx';
 import type { FleetSummary, Headline } from '../../service/umpire.ts';
@@ -90,6 +91,7 @@ const Welcome = ({ summary }: { summary: FleetSummary }) => (
 
 export const NowPage = () => {
   const { value: summary, error, isStale } = useFleet();
+  const approvals = useAwaitedApprovals();
   if (!summary) return <Waiting error={error} />;
   const { onboarded, withoutVote, byState } = summary.clusters;
   return (
@@ -106,6 +108,11 @@ export const NowPage = () => {
       <AccessWindows />
       <OpenIncidents hasTrouble={byState.ok < onboarded} />
       <DownGuests of={summary} />
+      {approvals.map((approval) => (
+        <p class="sheet call busy bar">
+          <strong>{t('Waiting for approval')}</strong> <ApprovalLink of={approval} />
+        </p>
+      ))}
       {onboarded > 0 && (
         <WithBriefing>
           {onboarded > MOST_ROWS ? <FleetField /> : <FewClusters most={MOST_ROWS} />}

@@ -14,7 +14,7 @@ const NOT_OK = { state: 'not-ok', sort: 'trouble' } as const;
 /** @param clusters those whose diagnoses have the same key */
 const Line = ({ clusters: [first, ...others] }: { clusters: readonly ClusterWithVote[] }) => {
   if (!first?.vote?.diagnosis) return null;
-  const { state, since, diagnosis } = first.vote;
+  const { state, since, diagnosis, isAnnounced } = first.vote;
   const { what, meaning } = sentencesOf(diagnosis);
   return (
     <li data-row>
@@ -27,7 +27,7 @@ const Line = ({ clusters: [first, ...others] }: { clusters: readonly ClusterWith
         <p>
           <strong>{what}</strong> {meaning}
         </p>
-        <Advice of={diagnosis} />
+        {!isAnnounced && <Advice of={diagnosis} />}
       </div>
       <span class="soft">
         <Age of={since} />

@@ -6,6 +6,7 @@ import { serviceNow } from '../../service/time.ts';
 import { umpire, type Incident } from '../../service/umpire.ts';
 import { DAY_MS, duration, HOUR_MS, iso } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
+import { headlineOf } from './headline.ts';
 import { isMuted } from './incident-state.ts';
 
 const MUTES = { 1: duration(HOUR_MS), 4: duration(4 * HOUR_MS), 12: duration(12 * HOUR_MS), 72: duration(3 * DAY_MS) };
@@ -42,7 +43,8 @@ const askForTicket = (incident: Incident): void => {
 };
 
 const askToMute = (incident: Incident): void =>
-  ask<{ hours: string; note?: string }>(t('Mute'), {
+  ask<{ hours: string; note?: string }>(`${t('Mute')}: ${headlineOf(incident)}`, {
+    intro: t('No updates are sent about this incident, unless it gets worse or ends.'),
     fields: [
       { name: 'hours', label: t('Duration'), options: MUTES },
       { ...NOTE, isOptional: true },

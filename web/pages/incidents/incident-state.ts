@@ -19,8 +19,8 @@ export const useIncidentOf = (diagnosis: Diagnosis | null | undefined): Incident
   return isStale ? undefined : value?.find((one) => isOpen(one) && one.diagnosis.key === diagnosis?.key);
 };
 
-export const isMuted = ({ mutedUntil }: Incident): boolean =>
-  mutedUntil !== null && Date.parse(mutedUntil) > serviceNow();
+export const isMuted = ({ state, mutedUntil }: Incident): boolean =>
+  state === 'open' && mutedUntil !== null && Date.parse(mutedUntil) > serviceNow();
 
 const SEVERITIES = ['critical', 'error', 'warning', 'info'];
 

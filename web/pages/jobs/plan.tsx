@@ -6,6 +6,7 @@ import { Form, typedConfirmation } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import type { OfCustomer } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
+import { useOnce } from '../../service/live.ts';
 import { umpire, UmpireError, type Cluster, type Job, type NewJob, type Plan } from '../../service/umpire.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
@@ -16,6 +17,7 @@ import { Effects, rowsOf, Steps } from './steps.tsx';
 const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
 const ASKS_FIRST = ['revoke', 'trust-ca', 'distrust-ca'];
 const DANGEROUS = ['offboard', 'revoke', 'retire-instance', 'distrust-ca'];
+const APPROVED = ['offboard', 'retire-instance', 'trust-ca', 'distrust-ca'];
 
 type Options = Readonly<Record<string, Field['value']>>;
 
@@ -42,6 +44,7 @@ const titleOf = (plan: Plan | undefined, name: string, kind: NewJob['kind']): st
   if (errors.join() === 'window_needed') return t('Open an access window first: {change}', { change: JOB_KINDS[kind] });
   if (errors.join() === 'signature_needed')
     return t('Sign the allow-list first: {change}', { change: JOB_KINDS[kind] });
+  if (errors.join().startsWith('already_')) return t('Already done: {change}', { change: JOB_KINDS[kind] });
   if (plan && !plan.allowed) return t('Not possible yet: {change}', { change: JOB_KINDS[kind] });
   if (plan?.steps.length === 0) return t('{name} needs no change', { name });
   return before === n
@@ -95,6 +98,8 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
   const request = requestWith(options);
   const { plan, error, isCurrent, read } = usePlan(planner, options && request, round);
   const choose = (chosen: Options): Promise<void> => read(requestWith(chosen)).then(() => setOptions(chosen));
+  const ownerId = APPROVED.includes(bare.kind) && customer?.customerId;
+  const owner = useOnce(async () => (ownerId ? umpire.customers.get(ownerId) : null), [ownerId]).value;
   const [outdated, setOutdated] = useState<UmpireError>();
   const start = async (confirmed: Plan['outline']): Promise<void> => {
     try {
@@ -166,8 +171,9 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
           <Steps steps={plan?.steps ?? []} nodes={nodes} />
           {isCurrent && plan?.allowed && steps > 0 ? (
             <Form
+              intro={owner?.requiresApproval && t('Nothing changes until a second person approves.')}
               fields={[DANGEROUS.includes(bare.kind) && typedConfirmation(name)]}
-              button={`${JOB_KINDS[bare.kind]}: ${name}`}
+              button={`${owner?.requiresApproval ? t('Ask for approval') : JOB_KINDS[bare.kind]}: ${name}`}
               submit={() => start(plan.outline)}
             />
           ) : (

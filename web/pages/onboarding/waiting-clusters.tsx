@@ -68,7 +68,6 @@ export const WaitingClusters = () => {
       ))}
       {items.some(({ state }) => state !== 'ready') && (
         <div class="acts">
-          {' '}
           <Action needs="operate" run={() => umpire.waitingClusters.check()}>
             {t('Check again')}
           </Action>

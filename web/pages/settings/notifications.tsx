@@ -181,7 +181,7 @@ const WebhookActions = ({ of: webhook }: { of: Webhook }) => (
   <>
     <Action opens={() => showDeliveries(umpire.webhooks, webhook.id, webhook.name)}>{t('Deliveries')}</Action>
     <Action opens={() => editWebhook(webhook)}>{t('Edit')}</Action>
-    <Action opens={() => replaceSecret(webhook)}>{t('New secret')}</Action>
+    {RECEIVERS[webhook.format].usesSecret && <Action opens={() => replaceSecret(webhook)}>{t('New secret')}</Action>}
     <Delete name={webhook.name} means={NO_MESSAGES} run={() => umpire.webhooks.delete(webhook)} />
   </>
 );

@@ -14,6 +14,7 @@ import { t } from '../../words/translate.ts';
 
 const OWN_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const CRON_HINT = t('For other times than those above: minute, hour, day, month, weekday.');
+const STOPS_CLUSTER = t('The whole cluster stops: lost quorum raises no alert');
 
 export const cronFields = ({ cron = '', timeZone = OWN_ZONE } = {}): Field[] => [
   { name: 'cron', label: t('Schedule (cron)'), value: cron, isOptional: true, hint: CRON_HINT },
@@ -37,7 +38,7 @@ export const planMaintenance = (about?: Pick<NewMaintenanceWindow, 'clusterId' |
       { name: 'from', label: t('From'), type: 'datetime-local', value: localTime(serviceNow() + 60_000) },
       { name: 'to', label: t('Until'), type: 'datetime-local', value: localTime(serviceNow() + 2 * HOUR_MS) },
       REASON,
-      { name: 'stopsCluster', label: t('The whole cluster stops: lost quorum raises no alert'), type: 'check' },
+      !about?.arbiterId && { name: 'stopsCluster', label: STOPS_CLUSTER, type: 'check' },
       { name: 'allowsRenewals', label: t('Certificates may be renewed in this time'), type: 'check' },
     ],
     submit: (window) => umpire.maintenanceWindows.create({ ...about, ...window }),
