@@ -18,6 +18,7 @@ import { JobTools } from './engine/job-tools.ts';
 import { InstanceOfJob } from './engine/plan/instance-of-job.ts';
 import { JobLocks } from './engine/plan/job-locks.ts';
 import { JobContext } from './engine/plan/job-context.ts';
+import { LastChange } from './engine/plan/last-change.ts';
 import { RequestJob } from './engine/plan/request-job.ts';
 import { SubmitJob } from './engine/plan/submit-job.ts';
 import { ProofsStore } from './engine/proofs/proofs.store.ts';
@@ -106,6 +107,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     JobsInWindows,
     InstanceOfJob,
     JobContext,
+    LastChange,
     JobLocks,
     JobTools,
     Transcriber,

@@ -15,7 +15,8 @@ import { needsIn, offerAwaitedWindow, planInWindow } from '../permits/offer-wind
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { action } from '../command.ts';
-import { jobName, resultOf } from './job-name.ts';
+import { resultOf } from '../../kernel/job-result.ts';
+import { jobName } from './job-name.ts';
 import { askQuestions, type Alternative } from './plan-questions.ts';
 import { bootWaitOf, planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
 
@@ -183,7 +184,7 @@ export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string
   const words = {
     queued: `${theJob} has started. Follow it with "umpire watch ${name}"`,
     running: `${theJob} is running. Follow it with "umpire watch ${name}"`,
-    done: resultOf(job),
+    done: resultOf(job.kind, job.options),
     undone: `${theJob} failed, ${aftermath}`,
     cancelled: `${theJob} ${isGivenUp(job) ? 'was given up' : `was stopped, ${aftermath}`}`,
     frozen: `${theJob} is frozen`,

@@ -6,6 +6,10 @@ type OnboardedChange =
   | { readonly reason: 'rename' | 'delete'; readonly id: string }
   | { readonly reason: 'customer'; readonly name: string };
 
+type PlanChange =
+  | { readonly added: readonly string[]; readonly removed: readonly string[] }
+  | { readonly jobId: string; readonly who: string; readonly did: string };
+
 const MOST_NAMED = 10;
 
 const planLines = (lead: string, lines: readonly string[]): string[] => {
@@ -37,17 +41,17 @@ export const API_CONFLICTS = {
     remedy: 'Correct the reference, or first remove it from the customer that has it.',
   },
   plan_changed: {
-    message: (_subject: string, { added, removed }: { added: readonly string[]; removed: readonly string[] }) => {
-      const differences = [...planLines('No longer in it', removed), ...planLines('New in it', added)];
+    message: (subject: string, change: PlanChange) => {
+      if ('jobId' in change) return `The plan for ${subject} is out of date: meanwhile, ${change.who} ${change.did}.`;
+      const differences = [...planLines('No longer in it', change.removed), ...planLines('New in it', change.added)];
       return [
-        'The plan has changed since it was shown, so nothing was started.',
+        'The plan has changed since it was shown.',
         ...(differences.length > 0 ? differences : ['Its order is different.']),
-        'Review the new plan, and confirm that.',
       ].join(' ');
     },
-    refusal: () => 'The plan has changed since it was approved. Review it and request approval again.',
+    refusal: () => 'The plan has changed since approval was requested.',
     remedy:
-      'The plan has changed since it was shown, and nothing was started. Review the new plan, then confirm it or request approval again.',
+      'Nothing was started. Whoever wants the job must review a new plan, and confirm it or request approval again.',
   },
   ...sharing(
     {

@@ -55,6 +55,23 @@ describe('a job does what its confirmed plan said, or it does not start (invaria
     expect((await app.ended(body.id as string)).state).toBe('done');
   });
 
+  it('is refused if another job has changed the cluster since, and says who did what', async () => {
+    await app.ended(await app.onboard());
+    const anna = await app.tokenFor({ name: 'Anna', scopes: ['operate'] });
+    const send = (more: object, agent = app.admin) =>
+      agent.post('/v1/jobs').send({ kind: 'rotate', clusterId: app.clusterId, ...more });
+    const shown = async (): Promise<string[]> => (await send({ dryRun: true }).expect(200)).body.outline;
+    const confirmed = await shown();
+    await app.ended((await send({ kind: 'verify' }).expect(202)).body.id);
+    const { id: jobId } = await app.ended((await send({ confirmed }, anna.agent).expect(202)).body.id);
+    expect((await send({ confirmed }).expect(409)).body).toMatchObject({
+      code: 'plan_changed',
+      detail: expect.stringContaining('Anna replaced the certificates'),
+      findings: [{ params: { jobId } }],
+    });
+    await app.ended((await send({ confirmed: await shown() }).expect(202)).body.id);
+  });
+
   it('applies to a revocation and to the waves of a campaign', async () => {
     await app.ended(await app.onboard());
     const { items } = (await app.admin.get(`/v1/certificates?clusterId=${app.clusterId}`).expect(200)).body;

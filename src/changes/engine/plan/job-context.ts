@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../../audit/audit.store.ts';
 import type { JobKind, JobTarget } from '../job-kind.ts';
 import { JobLocks } from './job-locks.ts';
+import { LastChange } from './last-change.ts';
 import { InstanceOfJob } from './instance-of-job.ts';
 import { ProofsStore } from '../proofs/proofs.store.ts';
 import type { NewJob } from '../records/job-requests.schema.ts';
@@ -37,6 +38,7 @@ export class JobContext {
     private readonly freezes: FreezeStore,
     private readonly proofs: ProofsStore,
     private readonly locks: JobLocks,
+    private readonly lastChange: LastChange,
   ) {}
 
   /** @throws a refusal: 409 while the service is frozen */
@@ -129,7 +131,7 @@ export class JobContext {
 
   async insert(
     caller: Caller,
-    { kind, target }: { readonly kind: JobKind; readonly target: JobTarget },
+    { asked, kind, target }: { readonly asked: NewJob; readonly kind: JobKind; readonly target: JobTarget },
     job: Job,
     steps: readonly JobStep[],
     transcript: Write,
@@ -139,6 +141,8 @@ export class JobContext {
       await this.requireUnfrozen(tx);
       await first?.(tx);
       if (kind.changes) await this.occupy(tx, caller.scope, job, target);
+      // Another job may have begun and ended while this one was planned.
+      await this.lastChange.requireNoneSince(caller.scope, asked, target, tx);
       await this.locks.requireRoom(tx, kind, target, job.id);
       await this.requireSameStandby(tx, job);
       await this.jobs.insert(tx, job, steps);

@@ -5,6 +5,7 @@ import type { Plan, PlannedStep, QuorumForecast } from '../../rules/jobs/plan.ts
 import { configChangesIn } from '../config/config-diff.ts';
 
 const WARNING = 'warning ';
+const LAST_JOB = 'after job ';
 
 const stageLines = (steps: readonly PlannedStep[]): string[] =>
   [...Map.groupBy(steps, ({ stage, name, lasting }) => JSON.stringify([stage, name, lasting === true])).values()].map(
@@ -30,12 +31,19 @@ const warningLines = (findings: readonly Finding[]): string[] => [
  * What a plan says, one statement a line. The inputs of its steps are left out: they contain the job's id, and nobody is shown them. So is
  * the wording of findings, which may contain ages.
  */
-export const outlineOf = ({ steps, quorum, findings }: Plan): string[] => [
+export const outlineOf = ({ steps, quorum, findings, lastJobId }: Plan): string[] => [
   ...stageLines(steps),
   ...changeLines(steps),
   ...(quorum ? [quorumLine(quorum)] : []),
   ...warningLines(findings).toSorted(),
+  ...(lastJobId === undefined ? [] : [`${LAST_JOB}${lastJobId ?? 'none'}`]),
 ];
+
+/** Whether an outline was made before this job ended. One that was stored by an earlier release does not tell. */
+export const predates = (outline: readonly string[], jobId: string): boolean =>
+  outline.some((line) => line.startsWith(LAST_JOB) && line !== `${LAST_JOB}${jobId}`);
+
+const ownLines = (outline: readonly string[]): string[] => outline.filter((line) => !line.startsWith(LAST_JOB));
 
 /** For a request that confirms hundreds of plans: the warnings, and a digest of the rest. */
 export const shortOutline = (outline: readonly string[]): string[] => {
@@ -53,5 +61,5 @@ export const requireConfirmedOutline = (
   subject: string,
 ): void => {
   const stillRelevant = confirmed.filter((line) => !line.startsWith(WARNING) || outline.includes(line));
-  requireConfirmed(outline, stillRelevant, subject);
+  requireConfirmed(ownLines(outline), ownLines(stillRelevant), subject);
 };

@@ -21,7 +21,9 @@ import { planDigest } from './plan-digest.ts';
 import { outlineOf, requireConfirmedOutline } from './plan-outline.ts';
 import { planWithProof } from './plan-with-proof.ts';
 import { JobContext, type Write } from './job-context.ts';
+import { LastChange } from './last-change.ts';
 import { parseOptions } from './parse-options.ts';
+import { pendingSteps } from './pending-steps.ts';
 import { Transcriber, type HeldTranscript } from '../records/transcriber.ts';
 import { RUN_JOB } from '../waking.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
@@ -67,6 +69,7 @@ export class RequestJob {
     private readonly installation: Installation,
     private readonly leftovers: JobLeftovers,
     private readonly permits: JobPermits,
+    private readonly lastChange: LastChange,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -123,6 +126,7 @@ export class RequestJob {
     const busy = draft.kind.changes ? await this.stores.busy(caller.scope, kind, draft.target) : null;
     if (busy && !asked.dryRun) throw conflict(busy);
     if (busy) return { kind: 'plan', plan: refusal([busy]) };
+    await this.lastChange.requireNoneSince(caller.scope, asked, target);
     const taken = kind.changes ? await this.stores.hostsOfOthers(caller.scope, draft.target) : [];
     if (taken.length > 0) return refusedFor(asked, refusal(taken));
     const transcript = this.transcriber.held(draft.id);
@@ -173,7 +177,8 @@ export class RequestJob {
     const request = requestOf(draft, caller, connections, await this.installation.id());
     const { kind, target } = draft;
     const isReached = (hostId: string): boolean => connections.hosts.has(hostId);
-    let plan = requireAnswers(await planWithProof(kind, request), draft.asked.options);
+    const last = kind.changes && { lastJobId: (await this.lastChange.of(target))?.id ?? null };
+    let plan: Plan = { ...requireAnswers(await planWithProof(kind, request), draft.asked.options), ...last };
     if (target.cluster) {
       const reachedIds = target.cluster.nodes.map(({ id }) => id).filter(isReached);
       plan = await this.leftovers.cancelTimersFirst(plan, kind.name, target.cluster.id, reachedIds);
@@ -210,19 +215,7 @@ export class RequestJob {
       startedAt: null,
       endedAt: null,
     };
-    const steps = plan.steps.map((step, position) => ({
-      ...step,
-      lasting: step.lasting ?? false,
-      jobId: id,
-      position,
-      output: null,
-      state: 'pending' as const,
-      attempts: 0,
-      finding: null,
-      startedAt: null,
-      endedAt: null,
-    }));
-    return { job, steps };
+    return { job, steps: pendingSteps(id, plan) };
   }
 }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In, MoreThan, Raw } from 'typeorm';
+import { In, IsNull, MoreThan, Raw } from 'typeorm';
 import { withoutOutput, type CommandEvidence } from '../../rules/jobs/evidence.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
 import { entityRows, insertRows, rowsWhere, rowWhere, updateRow } from '../../../platform/database/rows.ts';
@@ -57,6 +57,19 @@ export class JobsStore {
   async cancelledIdsOf(session: Session, clusterId: string): Promise<string[]> {
     const where = { clusterId, state: 'cancelled' as const };
     return (await session.manager.find(Job, { select: { id: true }, where, order: { id: 'ASC' } })).map(({ id }) => id);
+  }
+
+  /** The job of these kinds that was done last on a cluster or, without one, on a qnetd. */
+  lastDone(
+    session: Session,
+    kinds: readonly string[],
+    { clusterId, arbiterId, instanceId }: { clusterId: string | null; arbiterId: string; instanceId: string },
+  ): Promise<Job | null> {
+    const target = clusterId === null ? { clusterId: IsNull(), arbiterId, instanceId } : { clusterId };
+    return session.manager.findOne(Job, {
+      where: { ...target, kind: In(kinds), state: 'done' },
+      order: { endedAt: 'DESC', id: 'DESC' },
+    });
   }
 
   /** The oldest jobs that have not ended. */

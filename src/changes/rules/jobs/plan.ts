@@ -62,6 +62,8 @@ export interface Plan {
   readonly nodes?: readonly FoundNode[];
   /** Set if the job needs a window on restricted nodes: how long that has to last. */
   readonly windowMinutes?: number;
+  /** The job that had last changed the target when this was planned; null if none had. */
+  readonly lastJobId?: string | null;
 }
 
 export const isAllowed = (plan: Plan): boolean => !hasError(plan.findings);
