@@ -10,7 +10,7 @@ import { State } from '../parts/state.tsx';
 import { List, Table } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
 import { me } from '../service/session.ts';
-import { umpire, type Approval, type Plan, type Rejection, type Waves } from '../service/umpire.ts';
+import { umpire, UmpireError, type Approval, type Plan, type Rejection, type Waves } from '../service/umpire.ts';
 import { fullNameOf, reasonOf } from '../words/format.ts';
 import { CHANGE_KINDS } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
@@ -44,12 +44,16 @@ const Decision = ({ approval }: { approval: Approval }) => {
   const reject = (): void =>
     ask<Rejection>(button, { fields: [REASON], button, submit: (body) => umpire.approvals.reject(approval, body) });
   const isForOthers = isOwn || obstacle?.code === 'missing_scope';
+  // The page is read again, and then shows any conflict itself.
+  const unlessConflict = (thrown: unknown): void => {
+    if (!(thrown instanceof UmpireError) || thrown.status !== 409) throw thrown;
+  };
   return (
     <div class="acts">
       {isForOthers && <p>{t('Somebody else has to approve this. Send them the address of this page.')}</p>}
       {!isForOthers && obstacle && <Findings of={[{ ...obstacle, severity: 'warning' }]} />}
       {!obstacle && (
-        <Action class="primary" run={() => umpire.approvals.approve(approval)}>
+        <Action class="primary" run={() => umpire.approvals.approve(approval).catch(unlessConflict)}>
           {t('Approve and start')}
         </Action>
       )}

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { ApprovedKind } from '../../kernel/approval.ts';
 import type { Caller } from '../../kernel/caller.ts';
+import type { Refusal } from '../../kernel/refusal.ts';
+import type { Scope } from '../../kernel/scope.ts';
 
 /** A kind of change that can begin after approval. Other rooms implement it. */
 export interface ApprovableChange {
@@ -11,6 +13,8 @@ export interface ApprovableChange {
    * @throws a problem: 409 `plan_changed`, or any other reason why it cannot begin
    */
   begin(caller: Caller, request: Readonly<Record<string, unknown>>, digest: string): Promise<void>;
+  /** Why `begin` would fail, as far as the records tell. @param reader who is shown the answer */
+  obstacle?(caller: Caller, request: Readonly<Record<string, unknown>>, reader: Scope): Promise<Refusal | null>;
   /** Whether the change has already begun, or has nothing left to do. @param caller as for `begin` */
   isBegun(caller: Caller, request: Readonly<Record<string, unknown>>): Promise<boolean>;
 }

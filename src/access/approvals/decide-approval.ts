@@ -43,15 +43,22 @@ export class DecideApproval {
     if (wasApproved && (await this.isBegun(asked))) return this.noteBegun(asked);
     this.requireOpen(wasApproved ? { ...asked, state: 'awaiting' } : asked);
     await this.requireRequester(asked.askedBy);
+    // One that was approved can no longer be rejected, so `begin` has to record its refusal.
+    const obstacle = wasApproved ? null : await this.obstacleOfChange(caller, asked);
+    if (obstacle) throw obstacle;
     const approved = wasApproved ? asked : await this.decide(caller, asked, 'approved', {});
     return this.begin(caller, approved);
   }
 
   /** What `approve` would answer this caller, as far as that is known without planning again. */
-  async obstacleFor({ bearer, scopes }: Caller, { askedBy }: Approval): Promise<Refusal | null> {
-    if (!mayDo(scopes, 'operate')) return forbidden('missing_scope', { scope: 'operate' });
-    if (!areTwoPeople(askedBy.bearer, bearer)) return forbidden('same_person');
-    return (await this.hasAccess(askedBy)) ? null : conflict('asker_gone');
+  async obstacleFor(caller: Caller, approval: Approval): Promise<Refusal | null> {
+    if (!mayDo(caller.scopes, 'operate')) return forbidden('missing_scope', { scope: 'operate' });
+    if (!areTwoPeople(approval.askedBy.bearer, caller.bearer)) return forbidden('same_person');
+    return (await this.hasAccess(approval.askedBy)) ? this.obstacleOfChange(caller, approval) : conflict('asker_gone');
+  }
+
+  private async obstacleOfChange({ scope }: Caller, approval: Approval): Promise<Refusal | null> {
+    return (await this.changes.named(approval.kind).obstacle?.(requesterOf(approval), approval.request, scope)) ?? null;
   }
 
   /** The person who requested the change can reject it as well. @throws a problem: 404; 409 if it was decided or has expired */

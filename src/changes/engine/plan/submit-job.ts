@@ -5,10 +5,12 @@ import { RequestApproval } from '../../../access/approvals/request-approval.ts';
 import type { OptionalKind } from '../../../kernel/approval.ts';
 import { isAllowed } from '../../rules/jobs/plan.ts';
 import type { Caller } from '../../../kernel/caller.ts';
-import { refused } from '../../../kernel/refusal.ts';
+import type { Scope } from '../../../kernel/scope.ts';
+import { Refusal, refused } from '../../../kernel/refusal.ts';
 import type { JobTarget } from '../job-kind.ts';
 import { JobKinds } from '../job-kinds.ts';
 import { JobContext } from './job-context.ts';
+import { LastChange } from './last-change.ts';
 import { presentPlan } from '../records/jobs.schema.ts';
 import { newJob, type NewJob } from '../records/job-requests.schema.ts';
 import { planDigest } from './plan-digest.ts';
@@ -28,6 +30,7 @@ export class SubmitJob implements ApprovableChange, OnModuleInit {
     private readonly requestJob: RequestJob,
     private readonly approvals: RequestApproval,
     private readonly works: ApprovableChanges,
+    private readonly lastChange: LastChange,
   ) {}
 
   onModuleInit(): void {
@@ -50,6 +53,18 @@ export class SubmitJob implements ApprovableChange, OnModuleInit {
   /** @throws what `RequestJob` throws, including 409 `plan_changed` */
   async begin(caller: Caller, request: Readonly<Record<string, unknown>>, digest: string): Promise<void> {
     await this.requestJob.run(caller, newJob.parse(request), digest);
+  }
+
+  async obstacle(caller: Caller, request: Readonly<Record<string, unknown>>, reader: Scope): Promise<Refusal | null> {
+    const asked = newJob.parse(request);
+    try {
+      const target = await this.context.target(caller, this.jobKinds.named(asked.kind), asked);
+      return await this.lastChange.obstacleTo(reader, asked, target);
+    } catch (thrown) {
+      // The target may have been deleted.
+      if (thrown instanceof Refusal) return thrown;
+      throw thrown;
+    }
   }
 
   async isBegun(caller: Caller): Promise<boolean> {

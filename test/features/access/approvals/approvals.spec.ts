@@ -158,6 +158,17 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     await approve(id).expect(409);
   });
 
+  it('is not offered once another job has changed the cluster, and is not recorded as approved', async () => {
+    const { id } = await asked();
+    const rotation = await app.admin.post('/v1/jobs').send({ kind: 'rotate', clusterId: app.clusterId }).expect(202);
+    await app.ended(rotation.body.id);
+    const { obstacle } = (await second.agent.get(`/v1/approvals/${id}`).expect(200)).body;
+    expect(obstacle).toMatchObject({ code: 'plan_changed', message: expect.stringContaining('replaced the cert') });
+    expect((await approve(id).expect(409)).body).toMatchObject({ code: 'plan_changed', detail: obstacle.message });
+    expect([await events('approval.approved'), await jobs()]).toEqual([[], 0]);
+    await approve((await asked()).id).expect(200);
+  });
+
   it('says what differs from the plan that was shown (invariant 36)', async () => {
     const { id } = await asked({ disarmHa: true });
     const haManager = told(JSON.stringify({ timestamp: Number.MAX_SAFE_INTEGER }));
