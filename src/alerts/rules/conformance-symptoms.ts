@@ -28,6 +28,10 @@ type OwnRule = keyof typeof OWN_RULES;
 /** A site may live with these for years. Their alert would never end, and would hide the next check that fails. */
 const WITHOUT_ALERT = new Set(['router_apart', 'tunnel_keys_only']);
 
+/** The alert about the certificate says this while the node is connected, and the one about the vote afterwards. */
+const isAboutRevocation = ({ code, evidence }: StoredCheck): boolean =>
+  code === 'client_certificate_valid' && evidence['revoked'] === true;
+
 /** More would not be read; GET …/conformance has them all. */
 const MAX_FINDINGS = 20;
 
@@ -71,10 +75,12 @@ const hadFailed = ({ result, known }: StoredCheck): boolean => result === 'unkno
  * unreachable, both are unclear. A check that was never judged keeps no alert open.
  */
 export const conformanceSymptom = ({ owner, checks: all, checkedAt }: JudgedConformance): Symptom => {
-  const checks = all.filter(
-    ({ code, isDue }) =>
-      !isDue && !WITHOUT_ALERT.has(code) && Object.values(OWN_RULES).every((own) => !own.checks.includes(code)),
-  );
+  const checks = all
+    .filter((check) => !isAboutRevocation(check))
+    .filter(
+      ({ code, isDue }) =>
+        !isDue && !WITHOUT_ALERT.has(code) && Object.values(OWN_RULES).every((own) => !own.checks.includes(code)),
+    );
   // The incident gives the cure of the first, which must fit the command that it offers.
   const failed = checks
     .filter(({ result }) => result === 'failed')
