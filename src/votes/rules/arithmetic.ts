@@ -13,7 +13,7 @@ export interface Device {
 /** Whether qnetd can be reached by the nodes. */
 export type ArbiterPresence = 'up' | 'down';
 
-/** The figures of a plan: votes with every node up, and how many nodes may then be lost. */
+/** The figures of a plan: the configured votes, and how many nodes may be lost. */
 export interface QuorumFigures {
   /** What votequorum expects at most: the nodes' votes and the device's, cast or not. */
   readonly expectedVotes: number;

@@ -1,5 +1,6 @@
 import { CLUSTER_GATES } from './cluster-gates.ts';
 import { CONFIG_GATES } from './config-gates.ts';
+import { figuresNow } from './figures-now.ts';
 import { NO_FINDINGS, withoutNulls, type Gate } from './gate.ts';
 import { gateFindings } from './gates.ts';
 import { hostFindings } from './host-gates.ts';
@@ -70,12 +71,12 @@ const configFindings = (situation: DeviceSituation): readonly Finding[] => {
   ];
 };
 
-/** The votes do not change. */
+/** The configured votes do not change, but a node that qnetd refuses gets its vote back. */
 export const forecastOf = ({ nodes, device }: DeviceSituation): QuorumForecast | null => {
   if (device === null || nodes.length === 0) return null;
   const shape = { nodeCount: nodes.length, device, twoNode: false };
-  const now = figures({ ...shape, arbiter: 'up' });
-  return { now, after: now, afterWithoutQdevice: figures({ ...shape, arbiter: 'down' }) };
+  const after = figures({ ...shape, arbiter: 'up' });
+  return { now: figuresNow(nodes, shape), after, afterWithoutQdevice: figures({ ...shape, arbiter: 'down' }) };
 };
 
 /** Why the NSS database of an arbiter's qnetd cannot be changed now. */

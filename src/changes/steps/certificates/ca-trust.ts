@@ -68,11 +68,13 @@ export class CaTrust {
     ]);
     const canTry = new Map(seenNodes(situation.nodes).map(({ id, facts }) => [id, facts.canTry]));
     const place = { database, flags, stage };
+    const forecast = forecastOf(situation);
     return {
       ca,
       hosts: standing.map((host) => ({ ...host, ...place, canTry: canTry.get(host.id) ?? false })),
       findings: once([...databaseFindings(situation), ...findings]),
-      quorum: forecastOf(situation),
+      // A change of trust brings no vote back.
+      quorum: forecast && { ...forecast, after: forecast.now },
       votes: votesWithoutDevices(situation),
     };
   }

@@ -1,5 +1,6 @@
 import { isBeingRenamed, OFFBOARDING_RULES, votesNeeded, type OffboardingSituation } from './rules.ts';
 import { CONFIG_GATES, decideConfig, type ReadConfig } from '../../../rules/gates/config-gates.ts';
+import { figuresNow } from '../../../rules/gates/figures-now.ts';
 import { withoutNulls } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { arbiterLeftBehind, notGone } from '../../../rules/gates/gone-arbiter.ts';
@@ -63,14 +64,14 @@ const edit = (situation: OffboardingSituation, { conf, view }: ReadConfig): Resu
   ]);
 };
 
-/** Assumes that all nodes are up, because absent ones may return. */
+/** The figures for afterwards assume that all nodes are up, because absent ones may return. */
 const forecastOf = ({ nodes, absent, device, setAside }: OffboardingSituation): QuorumForecast | null => {
   const nodeCount = nodes.length + absent.length;
   if (device === null || nodeCount === 0) return null;
   const twoNode = restoresTwoNode(setAside);
   const shape = (had: Device | null) => ({ nodeCount, device: had, twoNode: had === null && twoNode });
   const after = figures({ ...shape(null), arbiter: 'down' });
-  return { now: figures({ ...shape(device), arbiter: 'up' }), after, afterWithoutQdevice: after };
+  return { now: figuresNow(nodes, shape(device)), after, afterWithoutQdevice: after };
 };
 
 const leftBehind = (address: string): Finding => warning('node_left_behind', address);

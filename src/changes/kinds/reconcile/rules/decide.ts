@@ -1,6 +1,7 @@
 import { notRenamed, RECONCILE_RULES } from './rules.ts';
 import type { ReconcilingSituation } from './membership.ts';
 import { CONFIG_GATES, decideConfig } from '../../../rules/gates/config-gates.ts';
+import { figuresNow } from '../../../rules/gates/figures-now.ts';
 import { NO_FINDINGS } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
@@ -86,7 +87,7 @@ const adviceOn = (
 const forecastOf = ({ nodes, config: { view } }: ReconcilingSituation, device: Device): QuorumForecast => {
   const after = { nodeCount: nodes.length, device, twoNode: false };
   return {
-    now: figures({ nodeCount: view.nodes.length, device: deviceIn(view), twoNode: view.quorum.twoNode, arbiter: 'up' }),
+    now: figuresNow(nodes, { nodeCount: view.nodes.length, device: deviceIn(view), twoNode: view.quorum.twoNode }),
     after: figures({ ...after, arbiter: 'up' }),
     afterWithoutQdevice: figures({ ...after, arbiter: 'down' }),
   };
