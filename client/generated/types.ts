@@ -3090,6 +3090,10 @@ export type Plan = {
     } | null;
     allowed: boolean;
     /**
+     * True if requesting the job only asks a second person to approve it.
+     */
+    needsApproval?: boolean;
+    /**
      * What a person must decide first. The plan is refused until the request has the `options` of each.
      */
     questions: Array<PlanQuestion>;

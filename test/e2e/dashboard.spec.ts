@@ -409,7 +409,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.click('Plan a job…');
     await admin.click('Take the vote away');
     await admin.fill('to confirm', 'hansen-pve');
-    await admin.click('Take the vote away: hansen-pve');
+    await admin.click('Ask for approval: hansen-pve');
     await admin.sees('Somebody else has to approve this');
     await second.open('/approvals');
     await inspect('approvals', second);

@@ -6,7 +6,6 @@ import { Form, typedConfirmation } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import type { OfCustomer } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
-import { useOnce } from '../../service/live.ts';
 import { umpire, UmpireError, type Cluster, type Job, type NewJob, type Plan } from '../../service/umpire.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
@@ -17,7 +16,6 @@ import { Effects, rowsOf, Steps } from './steps.tsx';
 const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
 const ASKS_FIRST = ['revoke', 'trust-ca', 'distrust-ca'];
 const DANGEROUS = ['offboard', 'revoke', 'retire-instance', 'distrust-ca'];
-const APPROVED = ['offboard', 'retire-instance', 'trust-ca', 'distrust-ca'];
 
 type Options = Readonly<Record<string, Field['value']>>;
 
@@ -98,8 +96,6 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
   const request = requestWith(options);
   const { plan, error, isCurrent, read } = usePlan(planner, options && request, round);
   const choose = (chosen: Options): Promise<void> => read(requestWith(chosen)).then(() => setOptions(chosen));
-  const ownerId = APPROVED.includes(bare.kind) && customer?.customerId;
-  const owner = useOnce(async () => (ownerId ? umpire.customers.get(ownerId) : null), [ownerId]).value;
   const [outdated, setOutdated] = useState<UmpireError>();
   const start = async (confirmed: Plan['outline']): Promise<void> => {
     try {
@@ -171,9 +167,9 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
           <Steps steps={plan?.steps ?? []} nodes={nodes} />
           {isCurrent && plan?.allowed && steps > 0 ? (
             <Form
-              intro={owner?.requiresApproval && t('Nothing changes until a second person approves.')}
+              intro={plan.needsApproval && t('Nothing changes until a second person approves.')}
               fields={[DANGEROUS.includes(bare.kind) && typedConfirmation(name)]}
-              button={`${owner?.requiresApproval ? t('Ask for approval') : JOB_KINDS[bare.kind]}: ${name}`}
+              button={`${plan.needsApproval ? t('Ask for approval') : JOB_KINDS[bare.kind]}: ${name}`}
               submit={() => start(plan.outline)}
             />
           ) : (

@@ -40,11 +40,15 @@ export class SubmitJob implements ApprovableChange, OnModuleInit {
   /** A plan that is refused is not submitted for approval. @throws what `RequestJob` throws */
   async run(caller: Caller, asked: NewJob): Promise<Asked> {
     const kind = this.kinds.find((approved) => approved === asked.kind);
-    if (asked.dryRun || !kind) return this.requestJob.run(caller, asked);
-    const before = await this.approvals.askedBefore(caller);
+    if (!kind) return this.requestJob.run(caller, asked);
+    const before = !asked.dryRun && (await this.approvals.askedBefore(caller));
     if (before) return { kind: 'approval', approval: before };
     const target = await this.context.target(caller, this.jobKinds.named(kind), asked);
     if (!(await this.approvals.isNeeded(kind, concernedBy(target)))) return this.requestJob.run(caller, asked);
+    if (asked.dryRun) {
+      const planned = await this.requestJob.run(caller, asked);
+      return planned.kind === 'plan' ? { ...planned, plan: { ...planned.plan, needsApproval: true } } : planned;
+    }
     const { cluster, arbiter } = target;
     const about = { customerId: cluster?.customerId ?? null, subject: (cluster ?? arbiter).name };
     return this.ask(caller, { ...asked, kind }, about);

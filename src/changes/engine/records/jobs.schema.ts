@@ -86,6 +86,7 @@ export const planSchema = resource('Plan', {
   findings: z.array(findingSchema),
   quorum: z.object({ now: figures, after: figures, afterWithoutQdevice: figures }).nullable(),
   allowed: z.boolean(),
+  needsApproval: z.boolean().optional().describe('True if requesting the job only asks a second person to approve it.'),
   questions: z
     .array(question)
     .default([])
@@ -162,6 +163,7 @@ export const presentPlan = (plan: Plan) => ({
   steps: plan.steps.map((step) => ({ ...step, ...wordsFor(step.name), lasting: step.lasting === true })),
   changes: configChangesIn(plan.steps),
   allowed: isAllowed(plan),
+  needsApproval: plan.needsApproval,
   questions: openQuestionsIn(plan.findings),
   outline: outlineOf(plan),
 });

@@ -64,6 +64,7 @@ export interface Plan {
   readonly windowMinutes?: number;
   /** The job that had last changed the target when this was planned; null if none had. */
   readonly lastJobId?: string | null;
+  readonly needsApproval?: true;
 }
 
 export const isAllowed = (plan: Plan): boolean => !hasError(plan.findings);
