@@ -7,8 +7,7 @@ import { Refusal, unauthenticated, tooOften } from '../kernel/refusal.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { cookieIn, requireOwnSite, SESSION_COOKIE } from '../platform/http/cookies.ts';
 import { networkOf, remoteAddressOf } from '../platform/http/remote-address.ts';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, SECOND_MS } from '../kernel/time.ts';
 import { hashToken } from '../platform/crypto/token-hash.ts';
 import { AuthenticateAgent } from './authenticate-agent.ts';
 import { OidcTokens } from './oidc-tokens.ts';
@@ -35,7 +34,7 @@ export class Lockout {
   private readonly allowed: number;
 
   constructor(
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     @Inject(CONFIG) { access }: Config,
   ) {
     this.allowed = access.lockAfter;

@@ -1,8 +1,7 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Secret } from '../platform/crypto/secret.ts';
 import { hashToken } from '../platform/crypto/token-hash.ts';
 import { retryIfDuplicate } from '../platform/database/constraint.ts';
@@ -21,7 +20,7 @@ export class BootToken {
     private readonly tokens: TokensStore,
     private readonly issued: Tokens,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

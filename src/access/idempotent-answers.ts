@@ -1,6 +1,5 @@
-import { Inject, Injectable } from '@nestjs/common';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Injectable } from '@nestjs/common';
+import { Clock } from '../kernel/time.ts';
 import { Keyring, seal, unseal } from '../platform/crypto/sealing.ts';
 import { Secret } from '../platform/crypto/secret.ts';
 import { retryIfDuplicate } from '../platform/database/constraint.ts';
@@ -23,7 +22,7 @@ export class IdempotentAnswers {
     private readonly database: Database,
     private readonly store: IdempotencyStore,
     private readonly keyring: Keyring,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

@@ -4,9 +4,8 @@ import { areTwoPeople, type Bearer } from '../kernel/bearer.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { error } from '../kernel/finding.ts';
 import { customerOf } from '../kernel/scope.ts';
-import { isoOrNull, type Clock } from '../kernel/time.ts';
+import { Clock, isoOrNull } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, OpenToAll, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
@@ -57,7 +56,7 @@ export class MeController {
     private readonly database: Database,
     private readonly tokens: TokensStore,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Get('me')

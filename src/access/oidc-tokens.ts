@@ -1,8 +1,7 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { grantedBy } from '../kernel/group-mapping.ts';
 import { nameWithSubject, type Person } from '../kernel/actor.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { looksLikeJwt } from '../platform/config/oidc-config.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
@@ -32,7 +31,7 @@ export class OidcTokens {
     private readonly database: Database,
     private readonly refusedSubjects: RefusedSubjectsStore,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {
     this.verifier = config.oidc && new OidcVerifier(config.oidc, clock);
   }

@@ -1,6 +1,5 @@
-import { Inject, Injectable, Logger, type BeforeApplicationShutdown } from '@nestjs/common';
-import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Injectable, Logger, type BeforeApplicationShutdown } from '@nestjs/common';
+import { Clock, MINUTE_MS, type Instant } from '../kernel/time.ts';
 import { hashToken, isSameHash } from '../platform/crypto/token-hash.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING, onlyCustomer } from '../kernel/scope.ts';
@@ -23,7 +22,7 @@ export class OpaqueTokens implements BeforeApplicationShutdown {
     private readonly database: Database,
     private readonly tokens: TokensStore,
     private readonly agents: AuthenticateAgent,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

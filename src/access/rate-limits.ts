@@ -1,8 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
 import { take, type Bucket } from '../kernel/token-bucket.ts';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, SECOND_MS } from '../kernel/time.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { tooOften } from '../kernel/refusal.ts';
 import { setRateLimitHeaders } from '../platform/http/rate-limit-headers.ts';
@@ -20,7 +19,7 @@ export class RateLimits {
   private readonly perMinute: number;
 
   constructor(
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     @Inject(CONFIG) { access }: Config,
   ) {
     this.perMinute = access.requestsPerMinute;

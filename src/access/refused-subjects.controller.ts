@@ -1,10 +1,10 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { RefuseSubjects } from './refuse-subjects.ts';
 import {
@@ -57,7 +57,7 @@ export class RefusedSubjectsController {
   @Operation('refusedSubjects.get', 'Get a blocked user', 'Shows the reason that was given.')
   @Requires('admin')
   @Answers(200, 'The blocked user, and why they are blocked.', refusedSubjectSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     requireProvider(caller);
     const refused = await this.refusedSubjects.find(this.database.read, id);
     if (!refused) throw notFound('refused subject');
@@ -68,11 +68,7 @@ export class RefusedSubjectsController {
   @Operation('refusedSubjects.delete', 'Unblock a user', 'Their groups decide again what they may do.')
   @Requires('admin')
   @Answers(204, 'The user is no longer blocked.')
-  async takeBack(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async takeBack(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     requireProvider(caller);
     await this.refuseSubjects.takeBack(caller, id, ifMatch);
   }

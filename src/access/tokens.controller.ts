@@ -1,9 +1,9 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
 import {
   issuedTokenSchema,
@@ -50,7 +50,7 @@ export class TokensController {
   @Operation('tokens.get', 'Get a token', 'Shows its scopes and when it expires.')
   @Requires('admin')
   @Answers(200, 'The token, without its text.', tokenSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     const token = await this.store.find(this.database.read, caller.scope, id);
     if (!token) throw notFound('token');
     return presentToken(token);
@@ -64,11 +64,7 @@ export class TokensController {
   )
   @Requires('admin')
   @Answers(200, 'The token with a new secret, which is shown only this once.', issuedTokenSchema)
-  async rotate(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Body({ schema: tokenRotation }) body: TokenRotation,
-  ) {
+  async rotate(@TheCaller() caller: Caller, @Id() id: string, @Body({ schema: tokenRotation }) body: TokenRotation) {
     const { token, text } = await this.tokens.rotate(caller, id, body);
     return { ...presentToken(token), token: text.reveal() };
   }
@@ -77,11 +73,7 @@ export class TokensController {
   @Operation('tokens.delete', 'Revoke a token', 'It stops working at once. Its name stays in the audit log.')
   @Requires('admin')
   @Answers(204, 'The token was revoked. It is refused from now on.')
-  async revoke(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async revoke(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.tokens.revoke(caller, id, ifMatch);
   }
 }

@@ -7,8 +7,7 @@ import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.
 import { requireMatch } from '../kernel/expected-version.ts';
 import { error } from '../kernel/finding.ts';
 import { conflict, forbidden, invalid, notFound } from '../kernel/refusal.ts';
-import { iso, MINUTE_MS, parseInstant, plus, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, iso, MINUTE_MS, parseInstant, plus, type Instant } from '../kernel/time.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import type { Secret } from '../platform/crypto/secret.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
@@ -36,7 +35,7 @@ export class Tokens {
     private readonly customers: CustomersStore,
     private readonly hooks: RevocationHooks,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 

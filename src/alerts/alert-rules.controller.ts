@@ -1,7 +1,7 @@
-import { Body, Controller, Delete, Get, Headers, Param, Put, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Param, Put, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, IfMatch, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
@@ -57,7 +57,7 @@ export class AlertRulesController {
     @TheCaller() caller: Caller,
     @Param({ schema: ruleParam }) { rule }: RuleParam,
     @Query({ schema: ruleQuery }) { customerId }: RuleQuery,
-    @Headers('if-match') ifMatch: string | undefined,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: newRuleSettings }) settings: RuleSettings,
   ) {
     const owner = await this.rules.owner(caller, customerId);
@@ -73,7 +73,7 @@ export class AlertRulesController {
     @TheCaller() caller: Caller,
     @Param({ schema: ruleParam }) { rule }: RuleParam,
     @Query({ schema: ruleQuery }) { customerId }: RuleQuery,
-    @Headers('if-match') ifMatch: string | undefined,
+    @IfMatch() ifMatch: string | undefined,
   ): Promise<void> {
     await this.rules.reset(caller, rule, await this.rules.owner(caller, customerId), ifMatch);
   }

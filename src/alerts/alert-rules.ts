@@ -1,12 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { ownerFor, type Caller } from '../kernel/caller.ts';
 import { requireMatch } from '../kernel/expected-version.ts';
 import { forbidden, notFound, unprocessable } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
 import { ruleValues, type ShownRule } from './alert-rules.schema.ts';
@@ -25,7 +24,7 @@ export class AlertRules {
     private readonly customers: CustomersStore,
     private readonly watched: WatchedStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

@@ -1,10 +1,10 @@
-import { Body, Controller, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, Id, IfMatch, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   alertPageSchema,
   alertQuery,
@@ -37,7 +37,7 @@ export class AlertsController {
   @Operation('alerts.get', 'Get an alert', 'Its findings say what is wrong and what to do.')
   @Requires('read')
   @Answers(200, 'The alert.', alertSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return presentAlert(caller.scope, await this.alerts.get(caller, id));
   }
 
@@ -51,8 +51,8 @@ export class AlertsController {
   @Answers(200, 'The changed alert.', alertSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: alertNotes }) change: AlertNotes,
   ) {
     return presentAlert(caller.scope, await this.alerts.change(caller, id, ifMatch, change));
@@ -66,7 +66,7 @@ export class AlertsController {
   )
   @Requires('operate')
   @Answers(200, 'The resolved alert.', alertSchema)
-  async resolve(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async resolve(@TheCaller() caller: Caller, @Id() id: string) {
     return presentAlert(caller.scope, await this.alerts.resolve(caller, id));
   }
 }

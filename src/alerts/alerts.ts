@@ -14,8 +14,7 @@ import { ruleIs } from './rules/rule.ts';
 import { signsOfSplitBrain } from './rules/vote-symptoms.ts';
 import { KeepAlerts } from './keep-alerts.ts';
 import { WatchedStore } from './watched.store.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 
 type NotesListener = (tx: Transaction, alert: Alert, change: AlertNotes, caller: Caller) => Promise<void>;
 
@@ -32,7 +31,7 @@ export class Alerts implements OnModuleInit {
     private readonly audit: AuditStore,
     private readonly history: PruneHistory,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Resolved alerts are deleted together with the vote history that explains them. */

@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { MaintenanceStore, type WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
-import { earliestOf, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, earliestOf, type Instant } from '../kernel/time.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { AlertRulesStore } from './alert-rules.store.ts';
 import type { AlertSource, SubjectStatus } from './alert-source.ts';
@@ -27,7 +26,7 @@ export class EvaluateSubject {
     private readonly settings: AlertRulesStore,
     private readonly calendar: MaintenanceStore,
     private readonly keep: KeepAlerts,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Safe beside other workers: the slower one saves nothing, and the subject stays due. */

@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
-import { SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, SECOND_MS, type Instant } from '../kernel/time.ts';
 import type { TimerName } from '../platform/clock/loop-registry.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
@@ -22,7 +21,7 @@ export class WatchAlerts {
     @Inject(ALERT_SOURCES) sources: readonly AlertSource[],
     private readonly database: Database,
     private readonly evaluate: EvaluateSubject,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     private readonly loops: Loops,
   ) {
     for (const source of sources) this.watch(source);

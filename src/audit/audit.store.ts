@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Actor } from '../kernel/actor.ts';
 import type { AuditEvent } from './rules/event.ts';
 import { canonicalJson, hashedOf, leafText } from './rules/leaf.ts';
 import type { LeafRange } from './rules/merkle.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import { sha256Base64 } from '../platform/crypto/digest.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
@@ -57,7 +56,7 @@ export class AuditStore {
   private readonly pending = new WeakMap<Transaction, Pending[]>();
 
   constructor(
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     private readonly tree: AuditTreeStore,
   ) {}
 

@@ -1,8 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
-import { HOUR_MS, DAY_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, HOUR_MS, DAY_MS, type Instant } from '../kernel/time.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -51,7 +50,7 @@ export class RecheckLog {
     private readonly tree: AuditTreeStore,
     private readonly kept: CheckpointsStore,
     private readonly checkpoints: AuditCheckpoints,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**
@@ -144,7 +143,7 @@ export class KeepCheckpoints {
     private readonly files: CheckpointFiles,
     private readonly recheck: RecheckLog,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     loops.add('store-checkpoints', () => this.runAndReport());

@@ -1,8 +1,7 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { fromBase64 } from './rules/base64.ts';
 import { verifierKey, type VerifierKey } from './rules/signed-note.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import { sha256Bytes } from '../platform/crypto/digest.ts';
 import { generateEd25519, signEd25519 } from '../platform/crypto/ed25519.ts';
 import { Keyring, seal, unseal } from '../platform/crypto/sealing.ts';
@@ -23,7 +22,7 @@ export class LogKey implements OnModuleInit {
     private readonly database: Database,
     private readonly store: CheckpointsStore,
     private readonly keyring: Keyring,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async onModuleInit(): Promise<void> {

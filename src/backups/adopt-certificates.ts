@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
@@ -9,8 +9,7 @@ import type { SeenCertificate } from '../certificates/seen-certificates.ts';
 import { isIssuedBy } from '../certificates/x509/describe-certificate.ts';
 import { TrustFlags } from '../corosync/qnetd/nss.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { encodePem } from '../platform/crypto/pem.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
@@ -30,7 +29,7 @@ export class AdoptCertificates {
     private readonly certificates: CertificatesStore,
     private readonly generations: Generations,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns the record, and whether it had to change; null if no CA of the instance has signed the certificate */

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
@@ -14,8 +14,7 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { StoreStates } from '../votes/evaluate/store-states.ts';
 import { deviceFor } from '../votes/rules/arithmetic.ts';
@@ -39,7 +38,7 @@ export class AdoptCluster {
     private readonly dependencies: DependenciesStore,
     private readonly votes: StoreStates,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Each instance by its address and port, also by those of the hosts that it has left. */

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
 import { caKeyMissing, hasNoKey, readCaName } from '../certificates/rules/found-authority.ts';
@@ -15,8 +15,7 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { plainAddress } from '../votes/rules/addresses.ts';
@@ -34,7 +33,7 @@ export class AdoptInstances {
     private readonly store: CertificatesStore,
     private readonly certificates: AdoptCertificates,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Comes before the clusters, whose certificates need their CAs. */

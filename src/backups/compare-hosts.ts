@@ -1,11 +1,10 @@
-import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { LeaseKeeper } from '../changes/engine/hosts/lease-keeper.ts';
 import { Leases } from '../changes/engine/hosts/leases.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { WatchVotes } from '../votes/watch/watch-votes.ts';
@@ -34,7 +33,7 @@ export class CompareHosts implements OnApplicationBootstrap {
     private readonly leases: Leases,
     private readonly votes: WatchVotes,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('compare-restored-hosts', (stop) => this.compareIfDue(stop));

@@ -1,4 +1,4 @@
-import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import { Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { AbandonJob } from '../changes/engine/run/abandon-job.ts';
 import { FreezeSwitch } from '../changes/freeze/freeze-switch.ts';
@@ -6,8 +6,7 @@ import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { THE_SERVICE, type Actor } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { conflict } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { CampaignsStore } from '../campaigns/campaigns.store.ts';
@@ -36,7 +35,7 @@ export class NoticeRestore implements OnModuleInit {
     private readonly access: RestoredAccess,
     private readonly laterAccess: ApplyLaterAccess,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

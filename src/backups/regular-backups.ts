@@ -16,8 +16,7 @@ import type { Caller } from '../kernel/caller.ts';
 import { isTrusted } from '../kernel/clock-change.ts';
 import { conflict } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { HOUR_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, HOUR_MS, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
@@ -74,7 +73,7 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     private readonly installation: Installation,
     private readonly metrics: Metrics,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
     tunnelKeys: TunnelKeys,
   ) {

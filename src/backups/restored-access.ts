@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AgentTokensStore } from '../access/agent-tokens.store.ts';
 import type { Token } from '../access/token.entity.ts';
 import { TokensStore } from '../access/tokens.store.ts';
@@ -9,8 +9,7 @@ import { PermitsStore } from '../inventory/permits/permits.store.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { warning, type Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { RestoresStore, type Restore } from './restores.store.ts';
 import { kindsThatAre } from './rules/access.ts';
@@ -33,7 +32,7 @@ export class RestoredAccess {
     private readonly restores: RestoresStore,
     private readonly freezes: FreezeStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** The tunnels of nodes stay, because the comparison reads through them. */

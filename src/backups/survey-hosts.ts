@@ -23,8 +23,7 @@ import { TunnelAccess } from '../inventory/tunnels/tunnel-access.ts';
 import { TunnelsStore } from '../inventory/tunnels/tunnels.store.ts';
 import { fail, succeed, type CalledSubject, type Finding, type Result } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, SECOND_MS } from '../kernel/time.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { sideBySide } from '../platform/side-by-side.ts';
@@ -90,7 +89,7 @@ export class SurveyHosts implements OnModuleInit {
     private readonly tunnels: TunnelsStore,
     private readonly access: TunnelAccess,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

@@ -1,4 +1,4 @@
-import { Inject, Injectable, Logger, type BeforeApplicationShutdown } from '@nestjs/common';
+import { Injectable, Logger, type BeforeApplicationShutdown } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { instanceOptions } from '../changes/engine/plan/instance-of-job.ts';
 import type { NewJob } from '../changes/engine/records/job-requests.schema.ts';
@@ -8,8 +8,7 @@ import { THE_SERVICE } from '../kernel/actor.ts';
 import { theServiceAsCaller } from '../kernel/caller.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { Refusal } from '../kernel/refusal.ts';
-import { MINUTE_MS, plus, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, plus, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Campaign, CampaignMember, Rollover } from './campaign.entity.ts';
@@ -63,7 +62,7 @@ export class BeginMember implements BeforeApplicationShutdown {
     private readonly jobs: RequestJob,
     private readonly abandon: AbandonJob,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async beforeApplicationShutdown(): Promise<void> {

@@ -1,14 +1,13 @@
-import { Body, Controller, Get, Inject, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { approvalSchema, presentApproval } from '../access/approvals/approvals.schema.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, Id, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { presentCampaign, presentListed, presentMember, presentWaves } from './present-campaign.ts';
 import { RequestCampaign } from './request-campaign.ts';
@@ -35,7 +34,7 @@ export class CampaignsController {
     private readonly rollovers: RolloversStore,
     private readonly requestCampaign: RequestCampaign,
     private readonly changeCampaign: ChangeCampaign,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Post()
@@ -84,7 +83,7 @@ export class CampaignsController {
   @Operation('campaigns.get', 'Get a campaign', 'Includes an estimate of the remaining time.')
   @Requires('read')
   @Answers(200, 'The campaign and its progress.', campaignSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return await this.present(await this.require(caller, id));
   }
 
@@ -94,7 +93,7 @@ export class CampaignsController {
   @Answers(200, 'The clusters and arbiters that the campaign changes.', memberPageSchema)
   async members(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: memberQuery }) query: z.output<typeof memberQuery>,
   ) {
     await this.require(caller, id);
@@ -106,7 +105,7 @@ export class CampaignsController {
   @Operation('campaigns.pause', 'Pause a campaign', 'No further job begins until you resume it.')
   @Requires('operate')
   @Answers(200, 'The campaign is paused. Jobs under way are completed.', campaignSchema)
-  pause(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  pause(@TheCaller() caller: Caller, @Id() id: string) {
     return this.order(caller, id, 'pause');
   }
 
@@ -114,7 +113,7 @@ export class CampaignsController {
   @Operation('campaigns.resume', 'Resume a campaign', 'For one that was paused, has stopped, or has `leftToDo`.')
   @Requires('operate')
   @Answers(200, 'The campaign continues. Targets that failed or were refused are tried again.', campaignSchema)
-  resume(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  resume(@TheCaller() caller: Caller, @Id() id: string) {
     return this.order(caller, id, 'resume');
   }
 
@@ -122,7 +121,7 @@ export class CampaignsController {
   @Operation('campaigns.abort', 'Abort a campaign', 'What it has already changed stays changed.')
   @Requires('operate')
   @Answers(200, 'The campaign is over. Jobs under way are completed.', campaignSchema)
-  abort(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  abort(@TheCaller() caller: Caller, @Id() id: string) {
     return this.order(caller, id, 'abort');
   }
 

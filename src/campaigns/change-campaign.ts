@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { Generations } from '../certificates/generations.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { CampaignState } from './rules/campaign.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
@@ -32,7 +31,7 @@ export class ChangeCampaign {
     private readonly generations: Generations,
     private readonly audit: AuditStore,
     private readonly driver: DriveCampaigns,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

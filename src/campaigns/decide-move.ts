@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { isInFuture } from '../kernel/clock-change.ts';
 import { lossesBy } from './rules/losses.ts';
 import type { MemberFacts } from './rules/campaign.ts';
@@ -6,9 +6,8 @@ import { nextFailoverMove } from './rules/failover.ts';
 import { nextMove, type CampaignAction, type Situation } from './rules/next-move.ts';
 import { CheckPermits } from '../inventory/permits/check-permits.ts';
 import type { Finding } from '../kernel/finding.ts';
-import { instant, MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
+import { Clock, instant, MINUTE_MS, type Instant } from '../kernel/time.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Campaign, CampaignMember } from './campaign.entity.ts';
 import { CampaignsStore } from './campaigns.store.ts';
@@ -32,7 +31,7 @@ export class DecideMove {
     private readonly flights: FlightsStore,
     private readonly freezes: FreezeStore,
     private readonly permits: CheckPermits,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(campaign: Campaign, members: readonly CampaignMember[]): Promise<CampaignAction> {

@@ -1,10 +1,9 @@
-import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { error, type Finding } from '../kernel/finding.ts';
-import { instant, plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, instant, plus } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
@@ -32,7 +31,7 @@ export class AdvanceRollover {
     private readonly rollovers: RolloversStore,
     private readonly generations: Generations,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**
@@ -111,7 +110,7 @@ export class RecordOutcomes {
     private readonly campaigns: CampaignsStore,
     private readonly jobs: JobsStore,
     private readonly begin: BeginMember,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns all members, updated */
@@ -186,7 +185,7 @@ export class DriveCampaigns implements OnApplicationBootstrap {
     private readonly advance: AdvanceRollover,
     private readonly ends: JobEnds,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('drive-campaigns', () => this.run());

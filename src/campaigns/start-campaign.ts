@@ -1,11 +1,10 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import { requireProviderForTags } from '../inventory/clusters/rules/tags.ts';
 import { customerOf, EVERYTHING } from '../kernel/scope.ts';
-import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, type Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import type { Caller } from '../kernel/caller.ts';
@@ -60,7 +59,7 @@ export class StartCampaign {
     private readonly moves: PlanMove,
     private readonly audit: AuditStore,
     private readonly driver: DriveCampaigns,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**
@@ -139,7 +138,7 @@ export class StartRollover {
     private readonly authorities: Authorities,
     private readonly audit: AuditStore,
     private readonly driver: DriveCampaigns,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Which clusters are changed in which wave; the same in each phase that changes clusters. @throws as `run` does */

@@ -3,9 +3,8 @@ import { AuditStore } from '../audit/audit.store.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { caNickname } from '../corosync/qnetd/nss.ts';
 import { error, fail, succeed, type Result } from '../kernel/finding.ts';
-import { HOUR_MS, iso, type Clock } from '../kernel/time.ts';
+import { Clock, HOUR_MS, iso } from '../kernel/time.ts';
 import { HostRefusal } from '../inventory/hosts/host-session.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { decodePem } from '../platform/crypto/pem.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isUniqueViolation } from '../platform/database/constraint.ts';
@@ -120,7 +119,7 @@ export class Authorities {
     private readonly certificates: CertificatesStore,
     private readonly audit: AuditStore,
     private readonly keys: CaKeys,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** The CA that issues for an instance. If there is none yet, it is created: P-256, self-signed, with its key in the token or sealed. */

@@ -1,10 +1,10 @@
-import { Controller, Get, Param, Query } from '@nestjs/common';
+import { Controller, Get, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
 import {
   authorityPageSchema,
@@ -49,7 +49,7 @@ export class CertificatesController {
   @Answers(200, 'The certificates that were issued to one cluster, newest first.', certificatePageSchema)
   async ofCluster(
     @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: ofClusterQuery }) query: z.output<typeof ofClusterQuery>,
   ) {
     if (!(await this.clusters.find(this.database.read, scope, id))) throw notFound('cluster');

@@ -1,8 +1,7 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Actor } from '../kernel/actor.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import type { CertificateAuthority } from './certificate.entity.ts';
 import { CertificatesStore } from './certificates.store.ts';
@@ -19,7 +18,7 @@ export class Generations {
   constructor(
     private readonly certificates: CertificatesStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** The new generation begins to issue. By now, its arbiter and all nodes must trust it. */

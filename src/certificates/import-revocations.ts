@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { theJob, type Actor } from '../kernel/actor.ts';
 import {
@@ -9,9 +9,8 @@ import {
 import { reasonOf } from './rules/revocation.ts';
 import type { InstalledList } from './rules/installed-list.ts';
 import { error } from '../kernel/finding.ts';
-import type { Clock } from '../kernel/time.ts';
+import { Clock } from '../kernel/time.ts';
 import { HostRefusal } from '../inventory/hosts/host-session.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
 import { revocationListsIn } from '../platform/crypto/nss-lists.ts';
 import { encodePem } from '../platform/crypto/pem.ts';
@@ -48,7 +47,7 @@ export class ImportRevocations {
     private readonly lists: RevocationListsStore,
     private readonly authorities: Authorities,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

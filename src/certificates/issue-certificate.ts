@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { THE_SERVICE, theJob } from '../kernel/actor.ts';
 import type { SubjectKey } from './rules/order.ts';
@@ -7,8 +7,7 @@ import { parseSerialNumber, type SerialNumber } from './rules/serial.ts';
 import { clientCommonName, SERVER_COMMON_NAME } from './rules/subject.ts';
 import { clusterName } from '../kernel/names.ts';
 import { caNickname } from '../corosync/qnetd/nss.ts';
-import { iso, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, iso } from '../kernel/time.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
 import type { IssuedCertificate } from './x509/issue.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -77,7 +76,7 @@ export class IssueCertificate {
     private readonly authorities: Authorities,
     private readonly audit: AuditStore,
     private readonly policy: IssuingPolicy,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

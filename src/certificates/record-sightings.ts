@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { originOf, purposeOf } from './rules/origin.ts';
-import { DAY_MS, plus, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, DAY_MS, plus, type Instant } from '../kernel/time.ts';
 import { encodePem } from '../platform/crypto/pem.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
@@ -32,7 +31,7 @@ export class RecordSightings {
     private readonly certificates: CertificatesStore,
     private readonly sightings: SightingsStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(scanned: ScannedHost, seen: readonly SeenCertificate[]): Promise<void> {

@@ -1,8 +1,7 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { isBeingReplaced, refusalOf, type RefusedClient } from './rules/refusal.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { CertificatesStore } from './certificates.store.ts';
@@ -14,7 +13,7 @@ export class RefusedClients {
   constructor(
     private readonly certificates: CertificatesStore,
     private readonly sightings: SightingsStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** The nodes of these clusters that will be refused, even if they are still connected. */

@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { theJob, type Actor } from '../kernel/actor.ts';
 import { nextThisUpdate, revocationTime, type RevocationListOrder, type RevocationReason } from './rules/revocation.ts';
 import { parseSerialNumber } from './rules/serial.ts';
-import { instant, iso, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, instant, iso, type Instant } from '../kernel/time.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Authorities, unwrap } from './authorities.ts';
@@ -29,7 +28,7 @@ export class Revocations {
     private readonly lists: RevocationListsStore,
     private readonly authorities: Authorities,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Adds a certificate to all future lists of its CA. Repeating this has no effect. */

@@ -1,14 +1,13 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { DAY_MS, HOUR_MS, plus, type Clock } from '../kernel/time.ts';
+import { Clock, DAY_MS, HOUR_MS, plus } from '../kernel/time.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { HostRefusal, HostSession } from '../inventory/hosts/host-session.ts';
 import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
 import { CheckPermits } from '../inventory/permits/check-permits.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { SshFailure } from '../platform/ssh/ssh-failure.ts';
 import { FollowRestoredHosts, type Daemon } from './follow-restored-hosts.ts';
@@ -31,7 +30,7 @@ export class ScanHost {
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
     private readonly permits: CheckPermits,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** If the scan fails, the finding is stored with it, and no certificate is marked as removed. */

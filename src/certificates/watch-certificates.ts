@@ -1,6 +1,5 @@
-import { Inject, Injectable } from '@nestjs/common';
-import { iso, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Injectable } from '@nestjs/common';
+import { Clock, iso } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { AuditStore } from '../audit/audit.store.ts';
@@ -23,7 +22,7 @@ export class RecordExpiry {
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(): Promise<void> {
@@ -59,7 +58,7 @@ export class WatchCertificates {
     private readonly sightings: SightingsStore,
     private readonly scan: ScanHost,
     private readonly expiry: RecordExpiry,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('scan-certificates', (signal) => this.run(signal));

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { Action } from '../kernel/action.ts';
@@ -9,11 +9,10 @@ import { nodeInComment, type NamedKey } from './rules/authorized-keys.ts';
 import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
 import type { Found } from '../changes/rules/gates/situation.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
-import type { Clock } from '../kernel/time.ts';
+import { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import { gatherFacts } from '../changes/engine/hosts/gather-facts.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { fingerprintOfKey } from '../platform/crypto/ssh-keys.ts';
 import { Database } from '../platform/database/database.ts';
 import { ConformanceStore } from './conformance.store.ts';
@@ -32,7 +31,7 @@ export class CheckArbiter {
     private readonly tests: ArbiterTestsStore,
     private readonly standby: OwnStandby,
     private readonly instances: CheckInstance,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns no checks for an arbiter without a prepared instance */

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
 import { SUPPORT_DIGEST } from '../corosync/node-support.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
@@ -18,13 +18,12 @@ import { TUNNEL_KEYS_ONLY } from './rules/tunnel-check.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import { DatabaseDirectory, TrustFlags } from '../corosync/qnetd/nss.ts';
 import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
-import type { Clock } from '../kernel/time.ts';
+import { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS, UMPIRE_GATE } from '../corosync/scripts.ts';
 import { gatherFacts } from '../changes/engine/hosts/gather-facts.ts';
 import { AuthorizedKeys } from '../changes/steps/access/authorized-keys.ts';
 import { keysOf } from '../changes/steps/access/rules/keys-on-node.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 import { voteAddressOf, votePortOf } from '../inventory/arbiters/rules/vote-address.ts';
 import { HostsStore } from '../inventory/hosts/hosts.store.ts';
@@ -60,7 +59,7 @@ export class CheckCluster {
     private readonly authorized: AuthorizedKeys,
     private readonly hosts: HostsStore,
     private readonly installation: Installation,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { gatherFacts } from '../changes/engine/hosts/gather-facts.ts';
 import type { Found } from '../changes/rules/gates/situation.ts';
 import { qnetdArguments } from '../changes/steps/former-hosts/rules/needs.ts';
@@ -13,8 +13,7 @@ import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clus
 import { hostFailure, type HostSession } from '../inventory/hosts/host-session.ts';
 import { qnetdJob, reloadRedirect } from '../kernel/findings/actions.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { PortFirewalls } from '../votes/evaluate/port-firewalls.ts';
 import { foreignAddressesIn } from '../votes/rules/client-addresses.ts';
@@ -43,7 +42,7 @@ export class CheckInstance {
     private readonly views: NewestViews,
     private readonly votes: VotesStore,
     private readonly firewalls: PortFirewalls,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
 import { RevocationListsStore } from '../certificates/revocation-lists.store.ts';
@@ -9,8 +9,7 @@ import { SCRIPTS } from '../corosync/scripts.ts';
 import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, SECOND_MS } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 
 const READ_MS = 15 * SECOND_MS;
@@ -30,7 +29,7 @@ export class CompareRevocations {
     private readonly certificates: CertificatesStore,
     private readonly lists: RevocationListsStore,
     private readonly jobs: JobsStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Leaves out what an open job has revoked, because its undo may take that back. */

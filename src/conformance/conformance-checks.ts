@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
@@ -12,8 +12,7 @@ import type { Caller } from '../kernel/caller.ts';
 import { error } from '../kernel/finding.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { ConformanceStore, type ConformanceRow, type ConformanceSubject } from './conformance.store.ts';
 import type { ShownConformance } from './conformance.schema.ts';
@@ -63,7 +62,7 @@ export class ConformanceChecks {
     private readonly reach: ReachHosts,
     private readonly routes: Routes,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** The last stored result. @throws `notFound`; customers cannot see arbiters */

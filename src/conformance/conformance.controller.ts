@@ -1,7 +1,6 @@
-import { Controller, Get, Param, Post } from '@nestjs/common';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Controller, Get, Post } from '@nestjs/common';
+import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam } from '../platform/http/schemas.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { conformanceSchema, presentConformance } from './conformance.schema.ts';
 
@@ -13,7 +12,7 @@ export class ConformanceController {
   @Operation('conformance.ofArbiter', 'Get the conformance of an arbiter', 'Each failed check says how to fix it.')
   @Requires('read')
   @Answers(200, 'The last result of each check of an arbiter and its qnetds.', conformanceSchema)
-  async ofArbiter(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async ofArbiter(@TheCaller() caller: Caller, @Id() id: string) {
     return presentConformance(await this.checks.latest(caller, { kind: 'arbiter', id }));
   }
 
@@ -25,7 +24,7 @@ export class ConformanceController {
   )
   @Requires('operate')
   @Answers(200, 'Checks the arbiter now. Changes nothing on any host.', conformanceSchema)
-  async lookAtArbiter(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async lookAtArbiter(@TheCaller() caller: Caller, @Id() id: string) {
     return presentConformance(await this.checks.checkNow(caller, { kind: 'arbiter', id }));
   }
 
@@ -33,7 +32,7 @@ export class ConformanceController {
   @Operation('conformance.ofCluster', 'Get the conformance of a cluster', 'Each failed check says how to fix it.')
   @Requires('read')
   @Answers(200, 'The last result of each check of a cluster’s nodes and the qnetd that serves it.', conformanceSchema)
-  async ofCluster(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async ofCluster(@TheCaller() caller: Caller, @Id() id: string) {
     return presentConformance(await this.checks.latest(caller, { kind: 'cluster', id }));
   }
 
@@ -45,7 +44,7 @@ export class ConformanceController {
   )
   @Requires('operate')
   @Answers(200, 'Checks the nodes now; qnetd is shown as last checked. Changes nothing on any host.', conformanceSchema)
-  async lookAtCluster(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async lookAtCluster(@TheCaller() caller: Caller, @Id() id: string) {
     return presentConformance(await this.checks.checkNow(caller, { kind: 'cluster', id }));
   }
 }

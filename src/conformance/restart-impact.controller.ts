@@ -1,10 +1,9 @@
-import { Controller, Get, Param } from '@nestjs/common';
+import { Controller, Get } from '@nestjs/common';
 import { RefusedClients } from '../certificates/refused-clients.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam } from '../platform/http/schemas.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { ArbiterRisk } from '../votes/serve/risk/arbiter-risk.ts';
 import { presentRestartImpact, restartImpactSchema } from '../votes/serve/risk/risk.schema.ts';
 import { ConformanceStore } from './conformance.store.ts';
@@ -29,7 +28,7 @@ export class RestartImpactController {
   )
   @Requires('read')
   @Answers(200, 'Which clusters would lose quorum if qnetd stopped now.', restartImpactSchema)
-  async impact(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async impact(@TheCaller() caller: Caller, @Id() id: string) {
     const impact = await this.risk.restartImpact(caller, id);
     const session = this.database.read;
     const failing = await this.results.failingOn(session, caller.scope, id);

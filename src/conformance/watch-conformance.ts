@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, plus } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
@@ -30,7 +29,7 @@ export class WatchConformance {
     private readonly clusters: ClustersStore,
     private readonly watchers: Watchers,
     private readonly early: EarlyChecks,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('check-conformance', (signal) => this.run(signal));

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Approval } from '../access/approvals/approval.entity.ts';
 import { partyOf } from '../access/approvals/request-approval.ts';
 import { AuditStore } from '../audit/audit.store.ts';
@@ -8,8 +8,7 @@ import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { conflict, notFound, refused } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import type { ConfirmedWork, PlannedRequest } from './customer-removal.entity.ts';
@@ -27,7 +26,7 @@ export class BeginRemoval {
     private readonly planRemoval: PlanRemoval,
     private readonly freezes: FreezeStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

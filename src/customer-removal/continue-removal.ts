@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Approval } from '../access/approvals/approval.entity.ts';
 import { DecideApproval, requesterOf } from '../access/approvals/decide-approval.ts';
 import { WaiveApprovals } from '../access/approvals/waive-approvals.ts';
@@ -12,8 +12,7 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { error } from '../kernel/finding.ts';
 import { conflict, refused, Refusal } from '../kernel/refusal.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { RemoveCluster } from '../removal/remove-cluster.ts';
 import { CustomerAccess } from './customer-access.ts';
@@ -46,7 +45,7 @@ export class ContinueRemoval {
     private readonly decisions: DecideApproval,
     private readonly waiver: WaiveApprovals,
     private readonly freezes: FreezeStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws the refusal of a part, or why one of its jobs or approvals has failed */

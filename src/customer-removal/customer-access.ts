@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { Tokens } from '../access/tokens.ts';
 import { MailRecipients } from '../delivery/mail-recipients.ts';
 import { Webhooks } from '../delivery/webhooks.ts';
@@ -6,9 +6,8 @@ import { CloseWindows } from '../inventory/permits/close-windows.ts';
 import { Permits } from '../inventory/permits/permits.ts';
 import { openWindows } from '../inventory/permits/rules/windows.ts';
 import type { Caller } from '../kernel/caller.ts';
-import type { Clock } from '../kernel/time.ts';
+import { Clock } from '../kernel/time.ts';
 import { StatusPages } from '../overview/status/status-pages.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { RotationSchedules } from '../renewal/rotation-schedules.ts';
 import { ReportSchedules } from '../reports/report-schedules.ts';
@@ -30,7 +29,7 @@ export class CustomerAccess {
     private readonly rotationSchedules: RotationSchedules,
     private readonly webhooks: Webhooks,
     private readonly mailRecipients: MailRecipients,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** All that the customer has now, in the order of deletion. The tokens go early, because they could add more. */

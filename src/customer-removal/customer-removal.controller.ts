@@ -1,15 +1,13 @@
-import { Body, Controller, Get, Inject, Param, Post, Res } from '@nestjs/common';
+import { Body, Controller, Get, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import { presentApproval } from '../access/approvals/approvals.schema.ts';
 import { presentJobHead } from '../changes/engine/records/jobs.schema.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { covers } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam } from '../platform/http/schemas.ts';
+import { Answers, Id, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { BeginRemoval } from './begin-removal.ts';
 import { isAwaited } from './continue-removal.ts';
 import {
@@ -36,7 +34,7 @@ export class CustomerRemovalController {
     private readonly planRemoval: PlanRemoval,
     private readonly beginRemoval: BeginRemoval,
     private readonly removals: WatchRemovals,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Post(':id/removal')
@@ -55,7 +53,7 @@ export class CustomerRemovalController {
   @MayAlsoAnswer(200, 'With dryRun: the plan; nothing was changed.', customerPlanSchema)
   async remove(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: removeCustomer }) asked: RemovalRequest,
     @Res({ passthrough: true }) response: Response,
   ) {
@@ -67,14 +65,14 @@ export class CustomerRemovalController {
     await this.beginRemoval.run(caller, id, asked);
     this.removals.wake();
     response.setHeader('Location', `/v1/customers/${id}/removal`);
-    return this.one(caller, { id });
+    return this.one(caller, id);
   }
 
   @Get(':id/removal')
   @Operation('customers.removal', 'Follow the removal of a customer', 'It can be read until the customer is erased.')
   @Requires('read')
   @Answers(200, 'The latest removal.', customerRemovalSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     requireProvider(caller, id);
     const removal = await this.store.find(this.database.read, id);
     if (!removal) throw notFound('removal');

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { SshCredentials } from '../inventory/hosts/ssh-credentials.ts';
 import { JumpHosts } from '../inventory/jump-hosts/jump-hosts.ts';
 import { InvitationsStore } from '../inventory/tunnels/invitations.store.ts';
@@ -7,9 +7,8 @@ import { TunnelsStore } from '../inventory/tunnels/tunnels.store.ts';
 import { Tunnels } from '../inventory/tunnels/tunnels.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { leftOnHost } from '../kernel/guarded-commands.ts';
-import type { Clock } from '../kernel/time.ts';
+import { Clock } from '../kernel/time.ts';
 import { Onboardings } from '../onboardings/onboardings.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { CustomerRemovalsStore } from './customer-removals.store.ts';
 
@@ -41,7 +40,7 @@ export class HostAccess {
     private readonly tunnels: Tunnels,
     private readonly jumpHosts: JumpHosts,
     private readonly credentials: SshCredentials,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** In the order of deletion: an invitation makes tunnels, and tunnels and jump hosts use SSH keys. */

@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Param, Patch, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
@@ -6,6 +6,8 @@ import { mapPage } from '../platform/database/page.ts';
 import {
   Answers,
   AnswersRepeat,
+  Id,
+  IfMatch,
   LocatedIn,
   Operation,
   Requires,
@@ -13,7 +15,7 @@ import {
   TheCaller,
 } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
 import {
   customerChange,
@@ -85,7 +87,7 @@ export class CustomersController {
   @Operation('customers.get', 'Get a customer', 'Includes its references in other systems.')
   @Requires('read')
   @Answers(200, 'The customer.', customerSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     const customer = await this.store.find(this.database.read, caller.scope, id);
     if (!customer) throw notFound('customer');
     return this.present(caller, customer);
@@ -101,8 +103,8 @@ export class CustomersController {
   @Answers(200, 'The customer as it is now.', customerSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: customerChange }) change: CustomerChange,
   ) {
     return this.present(caller, await this.customers.change(caller, id, ifMatch, change));
@@ -116,11 +118,7 @@ export class CustomersController {
   )
   @Requires('admin')
   @Answers(204, 'The customer was deleted. Its history stays until you erase it with POST …/erasure.')
-  async remove(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async remove(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.customers.delete(caller, id, ifMatch);
   }
 

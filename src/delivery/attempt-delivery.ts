@@ -1,11 +1,10 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Injectable, Logger } from '@nestjs/common';
 import { isTrusted } from '../kernel/clock-change.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { error, type Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import { randomFraction, randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { unanswered, type AttemptOutcome } from './attempt-outcome.ts';
@@ -38,7 +37,7 @@ export class AttemptDelivery {
     private readonly audit: AuditStore,
     private readonly outcomes: DeliveryOutcomes,
     private readonly metrics: DeliveryMetrics,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns null if the target was deleted */

@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { error, succeed, type Finding, type Result } from '../kernel/finding.ts';
 import { parseJson } from '../kernel/json.ts';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
+import { Clock, SECOND_MS } from '../kernel/time.ts';
 import { webhookUrl } from '../kernel/webhook-url.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { WebhookSender, type WebhookAnswer } from '../platform/webhook/webhook-sender.ts';
 import { WebhookTargets } from '../platform/webhook/webhook-target.ts';
 import type { TicketNews } from './tickets/rules/ticket.ts';
@@ -33,7 +32,7 @@ export class CallWebhook {
     private readonly secrets: WebhookSecrets,
     private readonly targets: WebhookTargets,
     private readonly sender: WebhookSender,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @param id the `webhook-id` */

@@ -4,8 +4,8 @@ import type { Response } from 'express';
 import type { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   deliveryPageSchema,
   deliveryParams,
@@ -28,11 +28,7 @@ abstract class DeliveriesOfTarget {
   @Operation('test', 'Send a test notice', 'It goes the same way as a real one.')
   @Requires('admin')
   @Answers(202, 'The test delivery. Its log shows the outcome.', deliverySchema)
-  async test(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async test(@TheCaller() caller: Caller, @Id() id: string, @Res({ passthrough: true }) response: Response) {
     const delivery = await this.deliveries.sendTest(caller, { channel: this.channel, id });
     response.setHeader('Location', `/${this.path}/${id}/deliveries/${delivery.id}`);
     return presentDelivery({ ...delivery, log: [] });
@@ -44,7 +40,7 @@ abstract class DeliveriesOfTarget {
   @Answers(200, 'The deliveries, newest first; kept for 30 days.', deliveryPageSchema)
   async list(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: deliveryQuery }) query: z.output<typeof deliveryQuery>,
   ) {
     const page = await this.deliveries.page(caller, { channel: this.channel, id }, query, pageRequest(query));

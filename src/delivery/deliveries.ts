@@ -1,11 +1,10 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import type { Caller } from '../kernel/caller.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
-import { plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, plus } from '../kernel/time.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { mapPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { DeliverNotices } from './deliver-notices.ts';
@@ -44,7 +43,7 @@ export class Deliveries {
     private readonly enqueue: EnqueueNotice,
     private readonly audit: AuditStore,
     private readonly deliverer: DeliverNotices,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Adds to each receiver of a page why its last attempt has failed. */

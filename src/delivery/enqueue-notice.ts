@@ -4,8 +4,7 @@ import type { Notice } from '../kernel/notice.ts';
 import { DeliverNotices } from './deliver-notices.ts';
 import { concernsAll, isFor, NOT_URGENT, withLink, type Addressed } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
-import { plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, plus } from '../kernel/time.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
@@ -30,7 +29,7 @@ export class EnqueueNotice implements NoticeQueue {
     private readonly recipients: MailRecipientsStore,
     private readonly deliveries: DeliveriesStore,
     private readonly deliverer: DeliverNotices,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
     outbox: Outbox,
   ) {

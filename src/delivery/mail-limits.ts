@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Caller } from '../kernel/caller.ts';
 import { error, type Finding } from '../kernel/finding.ts';
 import { tooOften } from '../kernel/refusal.ts';
-import { DAY_MS, iso, plus, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, DAY_MS, iso, plus, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { MailUsageStore } from './mail-usage.store.ts';
 import { currentUsage, DAILY_LIMITS, type UsageKind } from './rules/mail-limits.ts';
@@ -14,7 +13,7 @@ export class MailLimits {
   constructor(
     private readonly database: Database,
     private readonly usage: MailUsageStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Counts a request of a customer's token. The provider's tokens have no limit. @throws Refusal when the limit is used up */

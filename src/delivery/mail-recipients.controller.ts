@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Patch, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
@@ -6,6 +6,8 @@ import { mapPage } from '../platform/database/page.ts';
 import {
   Answers,
   AnswersRepeat,
+  Id,
+  IfMatch,
   LocatedIn,
   Operation,
   Requires,
@@ -13,7 +15,7 @@ import {
   TheCaller,
 } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   mailRecipientChange,
   mailRecipientPageSchema,
@@ -71,7 +73,7 @@ export class MailRecipientsController {
   @Get(':id')
   @Operation('mailRecipients.get', 'Get a mail recipient', 'Shows which events are sent to it.')
   @Answers(200, 'The recipient.', mailRecipientSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return presentMailRecipient(await this.recipients.get(caller, id));
   }
 
@@ -80,8 +82,8 @@ export class MailRecipientsController {
   @Answers(200, 'The changed recipient.', mailRecipientSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: mailRecipientChange }) change: MailRecipientChange,
   ) {
     return presentMailRecipient(await this.recipients.change(caller, id, ifMatch, change));
@@ -90,11 +92,7 @@ export class MailRecipientsController {
   @Delete(':id')
   @Operation('mailRecipients.delete', 'Delete a mail recipient', 'Pending mails are not sent.')
   @Answers(204, 'The recipient and its deliveries are deleted.')
-  async remove(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async remove(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.recipients.delete(caller, id, ifMatch);
   }
 }

@@ -1,11 +1,10 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { createOnce, type Created } from '../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
@@ -32,7 +31,7 @@ export class MailRecipients {
     private readonly mailer: Mailer,
     private readonly limits: MailLimits,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws Refusal when there is no such recipient within the caller's scope */

@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { hasElapsed, isTrusted } from '../kernel/clock-change.ts';
-import { DAY_MS, HOUR_MS, plus, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, DAY_MS, HOUR_MS, plus, type Instant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 
@@ -16,7 +15,7 @@ export class PruneNotices {
   constructor(
     private readonly database: Database,
     private readonly deliveries: DeliveriesStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Deletes old notices at most once an hour, or again at once while there are more. */

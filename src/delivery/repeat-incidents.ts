@@ -1,7 +1,6 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { isAboutOutage } from '../incidents/rules/outages.ts';
-import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, plus } from '../kernel/time.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
@@ -32,7 +31,7 @@ export class RepeatIncidents {
     private readonly webhooks: WebhooksStore,
     private readonly send: SendToWebhook,
     private readonly paces: PacesStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
     loops: Loops,
   ) {

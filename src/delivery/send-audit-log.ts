@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, plus } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { AuditFeed } from './audit-feed.ts';
@@ -23,7 +22,7 @@ export class SendAuditLog {
     private readonly deliveries: DeliveriesStore,
     private readonly feed: AuditFeed,
     private readonly enqueueNotice: EnqueueNotice,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.loop = loops.add('send-audit-log', async () => {

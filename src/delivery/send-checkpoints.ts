@@ -1,7 +1,6 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { KeepCheckpoints } from '../audit/keep-checkpoints.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { EnqueueNotice } from './enqueue-notice.ts';
 
 /** Sends each audit checkpoint to those who subscribe: with copies elsewhere, nobody can rewrite the log unnoticed. Also reports a log that was changed. */
@@ -10,7 +9,7 @@ export class SendCheckpoints implements OnModuleInit {
   constructor(
     private readonly checkpoints: KeepCheckpoints,
     private readonly enqueueNotice: EnqueueNotice,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

@@ -1,7 +1,6 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Injectable, Logger } from '@nestjs/common';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import { KeepTickets } from './tickets/keep-tickets.ts';
@@ -32,7 +31,7 @@ export class SendToWebhook {
     private readonly tickets: TicketsStore,
     private readonly keepTickets: KeepTickets,
     private readonly feed: AuditFeed,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns null when the webhook was deleted */

@@ -1,4 +1,4 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ApprovalsStore } from '../access/approvals/approvals.store.ts';
 import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
 import { AuditStore } from '../audit/audit.store.ts';
@@ -12,9 +12,8 @@ import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
 import { isJobOfLock } from '../inventory/reboot-locks/rules/jobs.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
+import { Clock } from '../kernel/time.ts';
 import { ReadOnboarding } from '../onboardings/read-onboarding.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { EnqueueNotice } from './enqueue-notice.ts';
 import {
@@ -42,7 +41,7 @@ export class SendWorkNotices implements OnModuleInit {
     private readonly locks: RebootLocksStore,
     private readonly names: SendAlertNotice,
     private readonly outbox: EnqueueNotice,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

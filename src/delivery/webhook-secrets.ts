@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { succeed, type Result } from '../kernel/finding.ts';
-import { HOUR_MS, plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, HOUR_MS, plus } from '../kernel/time.ts';
 import { Keyring, seal, unseal, type SealedField } from '../platform/crypto/sealing.ts';
 import { Secret } from '../platform/crypto/secret.ts';
 import type { Webhook, WebhookWithUrl } from './webhook.entity.ts';
@@ -13,7 +12,7 @@ type SecretColumns = Pick<Webhook, 'sealedSecret' | 'sealedOldSecret' | 'oldSecr
 export class WebhookSecrets {
   constructor(
     private readonly keyring: Keyring,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   first(id: string, secret: Secret): SecretColumns {

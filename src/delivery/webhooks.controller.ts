@@ -1,10 +1,12 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Patch, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
 import {
   Answers,
   AnswersRepeat,
+  Id,
+  IfMatch,
   LocatedIn,
   Operation,
   Requires,
@@ -12,7 +14,7 @@ import {
   TheCaller,
 } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { Deliveries } from './deliveries.ts';
 import {
   newWebhook,
@@ -69,7 +71,7 @@ export class WebhooksController {
   @Get(':id')
   @Operation('webhooks.get', 'Get a webhook', 'If it was disabled automatically, `disabledBy` says why.')
   @Answers(200, 'The webhook, without its secret.', webhookSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return presentWebhook(await this.webhooks.get(caller, id));
   }
 
@@ -78,8 +80,8 @@ export class WebhooksController {
   @Answers(200, 'The changed webhook.', webhookSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: webhookChange }) change: WebhookChange,
   ) {
     return presentWebhook(await this.webhooks.change(caller, id, ifMatch, change));
@@ -88,11 +90,7 @@ export class WebhooksController {
   @Delete(':id')
   @Operation('webhooks.delete', 'Delete a webhook', 'Pending deliveries are not sent.')
   @Answers(204, 'The webhook and its deliveries are deleted.')
-  async remove(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async remove(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.webhooks.delete(caller, id, ifMatch);
   }
 
@@ -105,7 +103,7 @@ export class WebhooksController {
   @Answers(200, 'The webhook with its new secret, which is shown only once.', webhookWithSecretSchema)
   async rotate(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: secretRotation }) { overlapHours }: SecretRotation,
   ) {
     const { webhook, secret } = await this.webhooks.rotateSecret(caller, id, overlapHours);

@@ -1,11 +1,10 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7, randomWebhookSecret } from '../platform/crypto/random.ts';
 import type { Secret } from '../platform/crypto/secret.ts';
 import { alreadyExists, createOnce, lockCreation, type Created } from '../platform/database/create-once.ts';
@@ -46,7 +45,7 @@ export class Webhooks {
     private readonly forgetReceiver: ForgetReceiver,
     private readonly enqueue: EnqueueNotice,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws Refusal when there is no such webhook within the caller's scope */

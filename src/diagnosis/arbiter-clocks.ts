@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, plus } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
 import { DiagnosisStore, type CertificateOwner } from './diagnosis.store.ts';
@@ -19,7 +18,7 @@ export class ArbiterClocks {
     private readonly store: DiagnosisStore,
     private readonly arbiters: ArbitersStore,
     private readonly views: NewestViews,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   refusesCluster({ id, arbiterId, instanceId }: Cluster): Promise<boolean> {

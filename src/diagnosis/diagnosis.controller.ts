@@ -1,11 +1,10 @@
-import { Controller, Get, Param } from '@nestjs/common';
+import { Controller, Get } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam } from '../platform/http/schemas.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { RefreshNodes } from '../votes/watch/refresh-nodes.ts';
 import { Assess } from './assess.ts';
 import { DiagnoseVote } from './diagnose-vote.ts';
@@ -34,7 +33,7 @@ export class DiagnosisController {
     'Whether the external vote is present, and whether the cluster would keep its quorum after another failure.',
     diagnosedVoteSchema,
   )
-  async vote(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async vote(@TheCaller() { scope }: Caller, @Id() id: string) {
     return this.votes.of(scope, await this.clusters.require(this.database.read, scope, id));
   }
 
@@ -46,7 +45,7 @@ export class DiagnosisController {
   )
   @Requires('read')
   @Answers(200, 'The vote as in `votes.get`, whose readings of the nodes may be a minute old.', diagnosedVoteSchema)
-  async freshVote(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async freshVote(@TheCaller() { scope }: Caller, @Id() id: string) {
     const cluster = await this.clusters.require(this.database.read, scope, id);
     await this.nodes.run(cluster);
     return this.votes.of(scope, cluster);
@@ -56,7 +55,7 @@ export class DiagnosisController {
   @Operation('arbiters.diagnosis', 'Get the diagnosis of an arbiter', 'It covers all qnetds of the arbiter.')
   @Requires('read')
   @Answers(200, 'What is broken, what that means, and what to do next.', arbiterDiagnosisSchema)
-  async arbiter(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async arbiter(@TheCaller() { scope }: Caller, @Id() id: string) {
     const arbiter = await this.arbiters.find(this.database.read, scope, id);
     if (!arbiter) throw notFound('arbiter');
     return { diagnosis: presentDiagnosis(await this.assess.arbiter(arbiter), scope) };

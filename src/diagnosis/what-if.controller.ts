@@ -1,11 +1,10 @@
-import { Controller, Get, Param, Query } from '@nestjs/common';
+import { Controller, Get, Query } from '@nestjs/common';
 import { presentGuests } from '../guests/guests.schema.ts';
 import { PredictGuests } from '../guests/predict-guests.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam } from '../platform/http/schemas.ts';
 import { AnswerWhatIf } from '../votes/serve/risk/answer-what-if.ts';
 import { failureIn, presentWhatIf, whatIfQuery, type WhatIfQuery } from '../votes/serve/risk/what-if.schema.ts';
 import { whatIfWithGuestsSchema } from './diagnosis.schema.ts';
@@ -31,11 +30,7 @@ export class WhatIfController {
     'Who would stay quorate, and why, and which guests would restart. This is calculated from the newest readings.',
     whatIfWithGuestsSchema,
   )
-  async answer(
-    @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Query({ schema: whatIfQuery }) query: WhatIfQuery,
-  ) {
+  async answer(@TheCaller() { scope }: Caller, @Id() id: string, @Query({ schema: whatIfQuery }) query: WhatIfQuery) {
     const cluster = await this.clusters.require(this.database.read, scope, id);
     const answer = await this.whatIf.run(cluster, query);
     const guests = await this.guests.afterFailure(cluster, answer, failureIn(cluster, query).down ?? []);

@@ -1,4 +1,4 @@
-import { Body, Controller, Get, Inject, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { ProofsStore } from '../changes/engine/proofs/proofs.store.ts';
@@ -6,11 +6,10 @@ import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
-import { DAY_MS, plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, DAY_MS, plus } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam, presentPage } from '../platform/http/schemas.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { presentPage } from '../platform/http/schemas.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import {
   presentTests,
@@ -38,7 +37,7 @@ export class FailoverController {
     private readonly tests: ArbiterTestsStore,
     private readonly replace: ReplaceHost,
     private readonly proofs: ProofsStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Post('rebuild')
@@ -52,7 +51,7 @@ export class FailoverController {
   @Answers(200, 'With `dryRun`: the plan.', replacementSchema)
   async rebuild(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: rebuild }) body: Rebuild,
     @Res({ passthrough: true }) response: Response,
   ) {
@@ -70,7 +69,7 @@ export class FailoverController {
   @Answers(200, 'With `dryRun`: the plan.', replacementSchema)
   async promote(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: promotion }) body: Promotion,
     @Res({ passthrough: true }) response: Response,
   ) {
@@ -85,7 +84,7 @@ export class FailoverController {
   )
   @Requires('read')
   @Answers(200, 'The latest proof of each qnetd, and whether the standby would work.', testsSchema)
-  async results(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async results(@TheCaller() { scope }: Caller, @Id() id: string) {
     const session = this.database.read;
     if (!(await this.arbiters.find(session, scope, id))) throw notFound('arbiter');
     const prepared = await this.arbiters.preparedOf(session, id);
@@ -102,7 +101,7 @@ export class FailoverController {
   @Answers(200, 'The proofs of its qnetds and the tests of its standby, newest first.', proofPageSchema)
   async listProofs(
     @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: proofQuery }) { limit, cursor, ...period }: z.output<typeof proofQuery>,
   ) {
     const session = this.database.read;

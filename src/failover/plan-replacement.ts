@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { stillNeeded } from '../changes/steps/former-hosts/rules/needs.ts';
 import { arbiterHostFindings } from '../changes/rules/gates/arbiter-gates.ts';
 import { probeArbiter } from '../changes/engine/hosts/probe-hosts.ts';
@@ -11,8 +11,7 @@ import type { HostReplacement, SshAccess } from '../inventory/arbiters/rules/for
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { CheckPermits } from '../inventory/permits/check-permits.ts';
 import { fail, hasError, succeed, type Finding, type Result } from '../kernel/finding.ts';
-import { MINUTE_MS, SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, SECOND_MS } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { REBUILD_PACE } from '../campaigns/rules/campaign.ts';
 import { minutesForMoving } from '../campaigns/rules/window.ts';
@@ -57,7 +56,7 @@ export class PlanReplacement {
     private readonly tests: ArbiterTestsStore,
     private readonly hosts: ReadHosts,
     private readonly permits: CheckPermits,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

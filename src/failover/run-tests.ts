@@ -10,8 +10,7 @@ import { theServiceAsCaller } from '../kernel/caller.ts';
 import { isInFuture } from '../kernel/clock-change.ts';
 import { Refusal } from '../kernel/refusal.ts';
 import type { Recurrence } from '../kernel/schedule.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import { localRecurrence } from '../platform/clock/cron.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -58,7 +57,7 @@ export class RunTests {
     private readonly contents: InstanceContents,
     private readonly views: NewestViews,
     @Inject(CONFIG) config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {
     this.schedule = config.arbiterTestsCron === null ? null : localRecurrence(config.arbiterTestsCron);
     this.startedAt = clock.now();

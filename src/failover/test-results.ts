@@ -1,11 +1,10 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { isTestKind } from '../changes/rules/jobs/proof.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { ArbiterTestsStore, type ArbiterTest } from './arbiter-tests.store.ts';
 import { testedOn } from './rules/test-result.ts';
@@ -20,7 +19,7 @@ export class TestResults {
     private readonly tests: ArbiterTestsStore,
     private readonly arbiters: ArbitersStore,
     private readonly jobs: JobsStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Listeners hear which arbiter has a changed result in this process. */

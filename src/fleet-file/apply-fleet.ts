@@ -1,12 +1,11 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { mayDo } from '../access/rules/permission.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { error, type Finding } from '../kernel/finding.ts';
 import { inOneLine } from '../kernel/one-line.ts';
 import { conflict, forbidden, Refusal, unauthenticated } from '../kernel/refusal.ts';
 import { customerOf } from '../kernel/scope.ts';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, SECOND_MS } from '../kernel/time.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { FleetToApply } from './apply.schema.ts';
 import { compareFleet } from './compare-fleet.ts';
@@ -47,7 +46,7 @@ export class ApplyFleet {
     private readonly state: ReadFleetState,
     private readonly use: UseCases,
     private readonly listJobs: ListJobs,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws a refusal: 400 for the file, 403 for a missing scope and 409 `fleet_changed`, all before any change; or that of a change */

@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { mayDo } from '../access/rules/permission.ts';
 import type { WebhookWithUrl } from '../delivery/webhook.entity.ts';
 import { Webhooks } from '../delivery/webhooks.ts';
 import type { Caller } from '../kernel/caller.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { FleetStateStore } from './fleet-state.store.ts';
 import { FleetState } from './fleet-state.ts';
@@ -15,7 +14,7 @@ export class ReadFleetState {
     private readonly database: Database,
     private readonly store: FleetStateStore,
     private readonly webhooks: Webhooks,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(caller: Caller): Promise<FleetState> {

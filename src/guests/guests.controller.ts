@@ -3,8 +3,7 @@ import type { z } from 'zod';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam } from '../platform/http/schemas.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { guestParam, guestsQuery, guestsSchema, presentAnyLoss } from './guests.schema.ts';
 import { MarkGuest } from './mark-guest.ts';
 import { PredictGuests } from './predict-guests.ts';
@@ -32,7 +31,7 @@ export class GuestsController {
   @Answers(200, 'The guests that run or should run, each with its outcome and the reasons.', guestsSchema)
   async get(
     @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: guestsQuery }) { refresh }: z.output<typeof guestsQuery>,
   ) {
     const cluster = await this.clusters.require(this.database.read, scope, id);

@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
 import { GuestsStore } from './guests.store.ts';
@@ -29,7 +28,7 @@ export class MarkGuest {
     private readonly guests: GuestsStore,
     private readonly votes: EvaluateVotes,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async asNeeded(caller: Caller, clusterId: string, guestId: number, isNeeded: boolean): Promise<void> {

@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
 import type { GuestRecovery } from '../votes/rules/events/guest-recovery.ts';
@@ -45,7 +44,7 @@ export class PredictGuests {
     private readonly guests: GuestsStore,
     private readonly events: ClusterEventsStore,
     private readonly votes: EvaluateVotes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** For each guest, the worst that the loss of any one node would do to it. */

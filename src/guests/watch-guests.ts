@@ -3,8 +3,7 @@ import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clus
 import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, SECOND_MS } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
@@ -127,7 +126,7 @@ export class ReadGuests {
     private readonly views: NewestViews,
     private readonly votes: EvaluateVotes,
     private readonly watchers: Watchers,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(cluster: ClusterWithNodes): Promise<Reading> {
@@ -168,7 +167,7 @@ export class WatchGuests {
     private readonly read: ReadGuests,
     private readonly store: StoreReadings,
     private readonly watchers: Watchers,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('read-guests', () => this.run());

@@ -2,10 +2,9 @@ import { readFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { Controller, Get, Header, Inject, Req, StreamableFile } from '@nestjs/common';
 import { z } from 'zod';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
+import { Clock } from '../kernel/time.ts';
 import {
   Answers,
   AnswersWithFile,
@@ -35,7 +34,7 @@ export class HealthController {
   constructor(
     private readonly readiness: Readiness,
     private readonly metrics: Metrics,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     @Inject(CONFIG) { access }: Config,
   ) {
     this.scrapers = new AllowedRanges(access.metricsAllow);

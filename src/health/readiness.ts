@@ -7,8 +7,7 @@ import { isDatabaseFull } from '../platform/database/database-space.ts';
 import { troubleOf } from '../platform/database/trouble.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
 import { FindSilence } from '../delivery/silence/find-silence.ts';
-import { plus, type Clock, type Period } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, plus, type Period } from '../kernel/time.ts';
 import { PATIENCE_MS } from '../platform/clock/evidence.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -30,7 +29,7 @@ export class AlarmPath {
     private readonly store: WorkersStore,
     private readonly silence: FindSilence,
     private readonly loops: Loops,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {
     this.id = database.isShared ? randomUUIDv7() : '';

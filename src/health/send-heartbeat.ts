@@ -8,8 +8,7 @@ import {
 import { PacesStore } from '../delivery/paces.store.ts';
 import { afterAttempts, allowedAttempts } from '../delivery/rules/pace.ts';
 import type { Finding } from '../kernel/finding.ts';
-import { SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { withinMs } from '../platform/clock/within.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
@@ -43,7 +42,7 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
     private readonly database: Database,
     private readonly paces: PacesStore,
     private readonly readiness: Readiness,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
     private readonly loops: Loops,
   ) {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AlertRulesStore } from '../alerts/alert-rules.store.ts';
 import { rulesInForce } from '../alerts/rules/settings.ts';
 import { Assess, type ClusterAndVote } from '../diagnosis/assess.ts';
@@ -6,8 +6,7 @@ import { DiagnosisStore } from '../diagnosis/diagnosis.store.ts';
 import { KEYS, causeIs, type Assessment } from '../diagnosis/rules/cause.ts';
 import { MaintenanceStore } from '../inventory/maintenance/maintenance.store.ts';
 import { isInFuture } from '../kernel/clock-change.ts';
-import { instant, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, instant, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import { concernsAnyCluster, showsQuorumProblem } from '../diagnosis/rules/assess-cluster.ts';
@@ -52,7 +51,7 @@ export class GatherEvidence {
     private readonly names: NamesStore,
     private readonly states: DiagnosisStore,
     private readonly assess: Assess,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Includes the arbiters that these clusters blame. @param alerts the open ones, by the id of their subject */
@@ -166,7 +165,7 @@ export class GatherFacts {
     private readonly calendar: MaintenanceStore,
     private readonly evidence: GatherEvidence,
     private readonly assess: Assess,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {
     this.startedAt = clock.now();
   }

@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Headers, Param, Patch, Query } from '@nestjs/common';
+import { Body, Controller, Get, Patch, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { Answers, Id, IfMatch, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   incidentChange,
   incidentPageSchema,
@@ -41,7 +41,7 @@ export class IncidentsController {
   @Operation('incidents.get', 'Get an incident', 'A customer’s token sees only that customer’s part.')
   @Requires('read')
   @Answers(200, 'The incident.', incidentSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return await this.incidents.present(caller.scope, await this.incidents.get(caller, id));
   }
 
@@ -55,8 +55,8 @@ export class IncidentsController {
   @Answers(200, 'The changed incident.', incidentSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: incidentChange }) change: IncidentChange,
   ) {
     const changed = await this.incidents.change(caller, id, ifMatch, change);

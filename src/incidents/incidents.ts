@@ -9,8 +9,7 @@ import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { covers, customerOf, EVERYTHING, type Scope } from '../kernel/scope.ts';
-import { earliestOf, iso, isoOrNull, parseInstant, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, earliestOf, iso, isoOrNull, parseInstant, type Instant } from '../kernel/time.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { presentRecoveries } from '../votes/serve/events/cluster-events.schema.ts';
@@ -63,7 +62,7 @@ export class Incidents implements OnModuleInit {
     private readonly audit: AuditStore,
     private readonly history: PruneHistory,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Resolved incidents are deleted together with their alerts. */

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AlertRulesStore } from '../alerts/alert-rules.store.ts';
 import { ignoreOvertaken } from '../alerts/keep-alerts.ts';
 import { alertRule } from '../alerts/rules/rule.ts';
@@ -7,8 +7,7 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { MaintenanceStore } from '../inventory/maintenance/maintenance.store.ts';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Clock, type Instant, type Period } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant, type Period } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import { completeUntil } from '../votes/rules/events/cursor.ts';
@@ -49,7 +48,7 @@ export class ReportOutages {
     private readonly calendar: MaintenanceStore,
     private readonly digest: DigestStore,
     private readonly store: StoreOutage,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.checkedAt = plus(clock.now(), -AFTER_DOWNTIME_MS);

@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { ignoreOvertaken, Overtaken } from '../alerts/keep-alerts.ts';
 import { Outbox } from '../alerts/outbox.ts';
 import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
-import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, plus } from '../kernel/time.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
@@ -22,7 +21,7 @@ export class SendDigest {
     private readonly events: ClusterEventsStore,
     private readonly alerts: SendAlertNotice,
     private readonly outbox: Outbox,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     loops.add('send-digest', () => this.run());

@@ -2,8 +2,8 @@
 export type Instant = number & { readonly __brand: 'Instant' };
 
 /** Code that needs the current time takes a clock as an argument. */
-export interface Clock {
-  now(): Instant;
+export abstract class Clock {
+  abstract now(): Instant;
   /** Whether it has run for a while without a jump. A clock that a test sets need not tell. */
   isSteady?(): boolean;
   /** The time from which it has run without a jump. */

@@ -9,8 +9,7 @@ import type { Actor } from '../kernel/actor.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { conflict } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 
@@ -38,7 +37,7 @@ export class InvitedNodes {
     private readonly store: TunnelsStore,
     private readonly lines: InvitationsStore,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   requireTunnels(): void {

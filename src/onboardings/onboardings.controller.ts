@@ -1,9 +1,9 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { ContinueOnboarding } from './continue-onboarding.ts';
 import {
   furtherLines,
@@ -81,7 +81,7 @@ export class OnboardingsController {
   @Operation('onboardings.get', 'Get an onboarding', 'Its `stage` says what it waits for. No host is contacted.')
   @Requires('read')
   @Answers(200, 'The onboarding.', onboardingSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return await this.present(caller, id);
   }
 
@@ -95,7 +95,7 @@ export class OnboardingsController {
   @Answers(200, 'The onboarding, with what it waits for next. No cluster was changed.', onboardingSchema)
   async continue(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: onboardingInput }) body: OnboardingInput | undefined,
   ) {
     await this.onboardings.addInput(caller, id, body ?? {});
@@ -113,7 +113,7 @@ export class OnboardingsController {
   @Answers(200, 'The onboarding, with one command for each node that has not run one.', onboardingSchema)
   async invite(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: furtherLines }) body: FurtherLines | undefined,
   ) {
     const { lines } = await this.onboardings.invite(caller, id, body ?? {});
@@ -130,7 +130,7 @@ export class OnboardingsController {
   @Answers(200, 'The onboarding, with the id of its job.', onboardingSchema)
   async approve(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: onboardingApproval }) { confirmed }: z.output<typeof onboardingApproval>,
   ) {
     await this.next.approve(caller, id, confirmed);
@@ -145,11 +145,7 @@ export class OnboardingsController {
   )
   @Requires('operate')
   @Answers(204, 'The onboarding was deleted.')
-  async remove(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async remove(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.onboardings.delete(caller, id, ifMatch);
   }
 

@@ -1,4 +1,4 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { Customers } from '../customers/customers.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
@@ -6,8 +6,7 @@ import { isSameEndpoint, type SshEndpoint } from '../inventory/hosts/rules/ssh-e
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { requireMatch } from '../kernel/expected-version.ts';
 import { conflict } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { ChooseDefaults } from './choose-defaults.ts';
@@ -45,7 +44,7 @@ export class Onboardings implements OnModuleInit {
     private readonly clusters: ClustersStore,
     private readonly customers: Customers,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

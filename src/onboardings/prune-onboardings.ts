@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { isTrusted } from '../kernel/clock-change.ts';
-import { DAY_MS, plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, DAY_MS, plus } from '../kernel/time.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
@@ -16,7 +15,7 @@ export class PruneOnboardings {
     private readonly database: Database,
     private readonly store: OnboardingsStore,
     private readonly read: ReadOnboarding,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     loops.add('prune-onboardings', () => this.run());

@@ -1,11 +1,10 @@
-import { Controller, Get, Inject, Query } from '@nestjs/common';
+import { Controller, Get, Query } from '@nestjs/common';
 import { DiagnoseVote } from '../diagnosis/diagnose-vote.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { exactHits } from '../kernel/exact-hits.ts';
 import { notFound } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { AnnouncedStore } from '../reports/fleet/announced.store.ts';
@@ -21,7 +20,7 @@ export class FindVoteController {
     private readonly clusters: ClustersStore,
     private readonly votes: DiagnoseVote,
     private readonly announced: AnnouncedStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Get('search/vote')

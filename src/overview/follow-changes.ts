@@ -1,11 +1,10 @@
 import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { AuditEventRow } from '../audit/audit-event.entity.ts';
 import { presentAuditEvent } from '../audit/audit.schema.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, SECOND_MS } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { WatchClosely } from '../votes/watch/watch-closely.ts';
 import { presentApproval } from '../access/approvals/approvals.schema.ts';
@@ -65,7 +64,7 @@ export class ReadThings {
     private readonly approvals: ApprovalsStore,
     private readonly freezes: FreezeStore,
     private readonly locks: RebootLocksStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** A thing as its own route shows it now; null if it does not exist within the scope. */
@@ -127,7 +126,7 @@ export class FollowChanges {
     private readonly changes: ChangesStore,
     private readonly things: ReadThings,
     private readonly watch: WatchClosely,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Ends when the token is no longer valid. @throws AbortError when the signal is aborted */

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { Assess } from '../diagnosis/assess.ts';
 import { presentDiagnosis } from '../diagnosis/diagnosis.schema.ts';
 import { voteNow } from '../diagnosis/stored-vote.ts';
@@ -9,8 +9,7 @@ import { NamesStore } from '../names/names.store.ts';
 import { chunksOf } from '../kernel/chunks.ts';
 import { notFound } from '../kernel/refusal.ts';
 import type { Scope } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { Database } from '../platform/database/database.ts';
 import { AnnouncedStore } from '../reports/fleet/announced.store.ts';
@@ -28,7 +27,7 @@ export class ListClusters {
     private readonly names: NamesStore,
     private readonly assess: Assess,
     private readonly announced: AnnouncedStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async page(scope: Scope, query: ClusterQuery) {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { RequestJob } from '../changes/engine/plan/request-job.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
@@ -14,8 +14,7 @@ import { theServiceAsCaller } from '../kernel/caller.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { Refusal } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
@@ -41,7 +40,7 @@ export class ContinueLocks {
     private readonly votes: VotesStore,
     private readonly jobs: JobsStore,
     private readonly requestJob: RequestJob,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     ends: JobEnds,
     loops: Loops,
   ) {

@@ -1,4 +1,4 @@
-import { Body, Controller, Get, HttpCode, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { planSchema, presentPlan } from '../changes/engine/records/jobs.schema.ts';
@@ -6,8 +6,8 @@ import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.t
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, LocatedIn, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { Answers, Id, LocatedIn, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { EndLock } from './end-lock.ts';
 import {
   lockPageSchema,
@@ -67,7 +67,7 @@ export class RebootLocksController {
   )
   @Requires('read')
   @Answers(200, 'The lock, with what it waits for.', lockSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() { scope }: Caller, @Id() id: string) {
     return presentLock(await this.locks.require(this.database.read, scope, id));
   }
 
@@ -80,11 +80,7 @@ export class RebootLocksController {
   )
   @Requires('operate')
   @Answers(202, 'The lock. The next node may go once it is `released`.', lockSchema)
-  async release(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Body({ schema: lockRelease }) asked: LockRelease,
-  ) {
+  async release(@TheCaller() caller: Caller, @Id() id: string, @Body({ schema: lockRelease }) asked: LockRelease) {
     return presentLock(await this.endLock.release(caller, id, asked));
   }
 
@@ -97,7 +93,7 @@ export class RebootLocksController {
   )
   @Requires('operate')
   @Answers(200, 'The lock. Its findings say what is left to do.', lockSchema)
-  async break(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async break(@TheCaller() caller: Caller, @Id() id: string) {
     return presentLock(await this.endLock.break(caller, id));
   }
 }

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { partyOf } from '../access/approvals/request-approval.ts';
 import { RequestJob } from '../changes/engine/plan/request-job.ts';
 import type { NewJob } from '../changes/engine/records/job-requests.schema.ts';
@@ -14,8 +14,7 @@ import { isOwner, lockHeld } from '../inventory/reboot-locks/rules/owner.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { error, type Finding } from '../kernel/finding.ts';
 import { refused } from '../kernel/refusal.ts';
-import { iso, MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, iso, MINUTE_MS, plus } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import type { NewLock } from './reboot-locks.schema.ts';
@@ -41,7 +40,7 @@ export class TakeLock {
     private readonly changeLock: ChangeLock,
     private readonly requestJob: RequestJob,
     private readonly permits: CheckPermits,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws a refusal: 404; 409 with every reason */

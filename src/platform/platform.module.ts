@@ -1,6 +1,5 @@
 import { Global, Module, type DynamicModule } from '@nestjs/common';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from './clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Loops } from './clock/loops.ts';
 import { CONFIG, type Config } from './config/config.ts';
 import { Keyring } from './crypto/sealing.ts';
@@ -38,7 +37,7 @@ export class PlatformModule {
       providers: [
         { provide: Database, useValue: database },
         { provide: CONFIG, useValue: config },
-        { provide: CLOCK, useValue: clock },
+        { provide: Clock, useValue: clock },
         { provide: Loops, useValue: loops },
         { provide: NETWORK, useValue: network },
         { provide: Keyring, useValue: keyring },
@@ -53,7 +52,7 @@ export class PlatformModule {
       exports: [
         Database,
         CONFIG,
-        CLOCK,
+        Clock,
         NETWORK,
         Keyring,
         SSH,

@@ -1,13 +1,11 @@
-import { Body, Controller, Delete, Headers, Inject, Param, Post, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Param, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import { approvalSchema, presentApproval } from '../access/approvals/approvals.schema.ts';
 import { nodeParams } from '../inventory/clusters/clusters.schema.ts';
 import type { NodePath } from '../inventory/clusters/nodes.ts';
 import type { Caller } from '../kernel/caller.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
-import { Answers, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { idParam } from '../platform/http/schemas.ts';
+import { Clock } from '../kernel/time.ts';
+import { Answers, Id, IfMatch, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { DeleteNode } from './delete-node.ts';
 import {
   forgetArbiter,
@@ -27,7 +25,7 @@ export class ForgetController {
     private readonly forget: Forget,
     private readonly deleteNode: DeleteNode,
     private readonly removal: RemoveCluster,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Post('clusters/:id/removal')
@@ -44,7 +42,7 @@ export class ForgetController {
   )
   removeCluster(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: removeCluster.optional() }) options: RemoveOptions | undefined,
   ) {
     return this.removal.run(caller, id, options);
@@ -61,7 +59,7 @@ export class ForgetController {
   @MayAlsoAnswer(201, 'A second person must approve; nothing was changed yet.', approvalSchema)
   cluster(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: forgetCluster.optional() }) options: ForgetOptions | undefined,
     @Res({ passthrough: true }) response: Response,
   ) {
@@ -75,7 +73,7 @@ export class ForgetController {
   @MayAlsoAnswer(201, 'A second person must approve; nothing was changed yet.', approvalSchema)
   arbiter(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: forgetArbiter.optional() }) options: ForgetOptions | undefined,
     @Res({ passthrough: true }) response: Response,
   ) {
@@ -90,11 +88,7 @@ export class ForgetController {
   )
   @Requires('admin')
   @Answers(204, 'The arbiter was deleted here. The host was not changed.')
-  async removeArbiter(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ) {
+  async removeArbiter(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined) {
     await this.forget.deleteArbiter(caller, id, ifMatch);
   }
 
@@ -109,7 +103,7 @@ export class ForgetController {
   removeNode(
     @TheCaller() caller: Caller,
     @Param({ schema: nodeParams }) path: NodePath,
-    @Headers('if-match') ifMatch: string | undefined,
+    @IfMatch() ifMatch: string | undefined,
   ) {
     return this.deleteNode.run(caller, path, ifMatch);
   }

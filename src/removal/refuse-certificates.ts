@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Certificate } from '../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
@@ -7,8 +7,7 @@ import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { THE_SERVICE, type Actor } from '../kernel/actor.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { HostWork, type Visit } from '../changes/engine/hosts/host-work.ts';
@@ -29,7 +28,7 @@ export class RefuseCertificates {
     private readonly arbiters: ArbitersStore,
     private readonly work: HostWork,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('revoke-deleted-nodes', (signal) => this.run(signal));

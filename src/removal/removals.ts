@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../certificates/certificate.entity.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { Departure } from '../changes/steps/access/departure.ts';
@@ -9,8 +9,7 @@ import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clus
 import { requireWritten } from '../kernel/expected-version.ts';
 import { notFound } from '../kernel/refusal.ts';
 import type { Scope } from '../kernel/scope.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { ConnectedNodes } from '../renewal/connected-nodes.ts';
 import { isCurrent } from '../votes/rules/state-now.ts';
@@ -40,7 +39,7 @@ export class Removals {
     private readonly clusters: ClustersStore,
     private readonly connected: ConnectedNodes,
     private readonly departure: Departure,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async find(session: Session, scope: Scope, { about, id }: RemovalTarget): Promise<RemovedRows> {

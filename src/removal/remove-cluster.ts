@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { KeepAlerts } from '../alerts/keep-alerts.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import { leaveHost } from '../changes/engine/hosts/fence-hosts.ts';
@@ -15,8 +15,7 @@ import type { Actor } from '../kernel/actor.ts';
 import type { Caller } from '../kernel/caller.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { conflict, refused } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import type { RemovalReport, RemoveOptions } from './forget.schema.ts';
 
@@ -35,7 +34,7 @@ export class RemoveCluster {
     private readonly freezes: FreezeStore,
     private readonly audit: AuditStore,
     private readonly alerts: KeepAlerts,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws a refusal: 404; 409 while the cluster is onboarded, or a job or another removal is changing it, or it needs a window */

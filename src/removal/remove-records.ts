@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { KeepAlerts } from '../alerts/keep-alerts.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import { Generations } from '../certificates/generations.ts';
@@ -11,8 +11,7 @@ import { Arbiters } from '../inventory/arbiters/arbiters.ts';
 import { Clusters } from '../inventory/clusters/clusters.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { requireWritten } from '../kernel/expected-version.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { StoreStates } from '../votes/evaluate/store-states.ts';
 import { ForgetStore } from './forget.store.ts';
@@ -34,7 +33,7 @@ export class RemoveRecords {
     private readonly votes: StoreStates,
     private readonly alerts: KeepAlerts,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws a refusal: 412 if a cluster was changed, or a job began or was resumed, since the rows were read */

@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
 
@@ -11,7 +10,7 @@ export class ConnectedNodes {
   constructor(
     private readonly views: NewestViews,
     private readonly judge: EvaluateVotes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns whether each node (by its id in the inventory) is connected; null if unknown */

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { RolloversStore } from '../campaigns/rollovers.store.ts';
 import type { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import { SERVER_COMMON_NAME } from '../certificates/rules/subject.ts';
@@ -7,14 +7,13 @@ import { warning, type Finding } from '../kernel/finding.ts';
 import { rankOf } from './rules/choose.ts';
 import { afterFailure, judgeRenewal, type Due, type Remembered, type Resting } from './rules/progress.ts';
 import { needOfTarget, type TargetNeed } from './rules/target.ts';
-import { DAY_MS, MINUTE_MS, plus, type Clock, type Instant } from '../kernel/time.ts';
+import { Clock, DAY_MS, MINUTE_MS, plus, type Instant } from '../kernel/time.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { PLANNED_WITHIN_MS } from '../changes/engine/plan/request-job.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { subjectsOf } from '../inventory/clusters/rules/node-subject.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { Database, type Session } from '../platform/database/database.ts';
 import { CertificatesInUseStore } from './certificates-in-use.store.ts';
 import { ConnectedNodes } from './connected-nodes.ts';
@@ -63,7 +62,7 @@ export class EvaluateRenewal {
     private readonly schedules: RotationSchedules,
     private readonly connections: ConnectedNodes,
     private readonly rollovers: RolloversStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns null when the target no longer needs renewal, or was changed in the meantime */

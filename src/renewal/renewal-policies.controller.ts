@@ -1,7 +1,7 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Put, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Param, Patch, Put, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, IfMatch, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
 import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { RenewalPolicies } from './renewal-policies.ts';
@@ -61,7 +61,7 @@ export class RenewalPoliciesController {
     @TheCaller() caller: Caller,
     @Param({ schema: policyParam }) { certificates }: PolicyParam,
     @Query({ schema: policyQuery }) { customerId }: PolicyQuery,
-    @Headers('if-match') ifMatch: string | undefined,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: newPolicy }) settings: z.output<typeof newPolicy>,
   ) {
     const owner = await this.policies.owner(caller, customerId);
@@ -77,7 +77,7 @@ export class RenewalPoliciesController {
     @TheCaller() caller: Caller,
     @Param({ schema: policyParam }) { certificates }: PolicyParam,
     @Query({ schema: policyQuery }) { customerId }: PolicyQuery,
-    @Headers('if-match') ifMatch: string | undefined,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: policyChange }) change: PolicyChange,
   ) {
     const owner = await this.policies.owner(caller, customerId);
@@ -97,7 +97,7 @@ export class RenewalPoliciesController {
     @TheCaller() caller: Caller,
     @Param({ schema: policyParam }) { certificates }: PolicyParam,
     @Query({ schema: policyQuery }) { customerId }: PolicyQuery,
-    @Headers('if-match') ifMatch: string | undefined,
+    @IfMatch() ifMatch: string | undefined,
   ): Promise<void> {
     const owner = await this.policies.owner(caller, customerId);
     await this.policies.reset(caller, { kind: certificates, customerId: owner }, ifMatch);

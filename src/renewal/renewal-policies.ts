@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { IssuingPolicy } from '../certificates/issuing-policy.ts';
 import type { Profile } from '../certificates/rules/profile.ts';
@@ -6,8 +6,7 @@ import { CustomersStore } from '../customers/customers.store.ts';
 import { ownerFor, type Caller } from '../kernel/caller.ts';
 import { requireMatch } from '../kernel/expected-version.ts';
 import { invalid, notFound, unprocessable } from '../kernel/refusal.ts';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
 import { RenewalPoliciesStore, ownerKey, type RenewalPolicyRow } from './renewal-policies.store.ts';
@@ -52,7 +51,7 @@ export class RenewalPolicies extends IssuingPolicy {
     private readonly renewals: RenewalsStore,
     private readonly customers: CustomersStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {
     super();
   }

@@ -1,11 +1,10 @@
-import { Controller, Get, Param, Query } from '@nestjs/common';
+import { Controller, Get, Query } from '@nestjs/common';
 import { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import type { Caller } from '../kernel/caller.ts';
 import {
-  idParam,
   pageRequest,
   presentPage,
   findingSchema,
@@ -117,7 +116,7 @@ export class RenewalsController {
   @Operation('renewals.get', 'Get a renewal', 'Says what the renewal waits for, if it is due.')
   @Requires('read')
   @Answers(200, 'The renewal of one cluster or qnetd.', renewalSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() { scope }: Caller, @Id() id: string) {
     const renewal = await this.renewals.find(this.database.read, scope, id);
     if (!renewal) throw notFound('renewal');
     return presentRenewal(renewal);

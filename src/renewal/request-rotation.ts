@@ -6,11 +6,10 @@ import { CheckPermits } from '../inventory/permits/check-permits.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { error, type Finding } from '../kernel/finding.ts';
 import { afterFailure, type Due } from './rules/progress.ts';
-import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
+import { Clock, MINUTE_MS, plus } from '../kernel/time.ts';
 import { instanceOptions } from '../changes/engine/plan/instance-of-job.ts';
 import type { NewJob } from '../changes/engine/records/job-requests.schema.ts';
 import { RequestJob } from '../changes/engine/plan/request-job.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import { theServiceAsCaller } from '../kernel/caller.ts';
@@ -46,7 +45,7 @@ export class RequestRotation implements OnModuleInit {
     private readonly permits: CheckPermits,
     private readonly inUse: CertificatesInUseStore,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

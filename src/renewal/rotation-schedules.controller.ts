@@ -1,13 +1,14 @@
-import { Body, Controller, Delete, Get, Headers, Inject, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
-import type { Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import {
   Answers,
   AnswersRepeat,
+  Id,
+  IfMatch,
   LocatedIn,
   Operation,
   Requires,
@@ -15,7 +16,7 @@ import {
   TheCaller,
 } from '../platform/http/decorators.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { RotationSchedules } from './rotation-schedules.ts';
 import { RotationSchedulesStore } from './rotation-schedules.store.ts';
@@ -34,7 +35,7 @@ export class RotationSchedulesController {
     private readonly database: Database,
     private readonly store: RotationSchedulesStore,
     private readonly schedules: RotationSchedules,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Post()
@@ -74,7 +75,7 @@ export class RotationSchedulesController {
   @Operation('rotationSchedules.get', 'Get a rotation schedule', 'Includes the time at which it next opens.')
   @Requires('read')
   @Answers(200, 'The schedule.', scheduleSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() { scope }: Caller, @Id() id: string) {
     const schedule = await this.store.find(this.database.read, scope, id);
     if (!schedule) throw notFound('rotation schedule');
     return presentSchedule(scope, schedule, this.clock.now());
@@ -88,11 +89,7 @@ export class RotationSchedulesController {
   )
   @Requires('operate')
   @Answers(204, 'The schedule was deleted. Rotations under way continue.')
-  async delete(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async delete(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.schedules.delete(caller, id, ifMatch);
   }
 }

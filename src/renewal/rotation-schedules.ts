@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import { appliesTo } from '../inventory/maintenance/rules/window.ts';
@@ -8,8 +8,7 @@ import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { invalid, notFound } from '../kernel/refusal.ts';
 import { opensWithinAYear, type OpenHours } from '../kernel/schedule.ts';
-import { type Clock, DAY_MS, plus } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, DAY_MS, plus } from '../kernel/time.ts';
 import { readSchedule } from '../platform/clock/cron.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { createOnce, type Created } from '../platform/database/create-once.ts';
@@ -33,7 +32,7 @@ export class RotationSchedules {
     private readonly windows: MaintenanceStore,
     private readonly findSubject: FindSubject,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

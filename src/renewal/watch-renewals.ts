@@ -1,13 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Inject, Injectable, Logger, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
+import { Injectable, Logger, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { FollowRestoredHosts } from '../certificates/follow-restored-hosts.ts';
 import { isInFuture } from '../kernel/clock-change.ts';
 import { NOTHING_REMEMBERED } from './rules/progress.ts';
-import { DAY_MS, MINUTE_MS, plus, type Clock, type Instant } from '../kernel/time.ts';
+import { Clock, DAY_MS, MINUTE_MS, plus, type Instant } from '../kernel/time.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
@@ -60,7 +59,7 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
     private readonly restored: FollowRestoredHosts,
     private readonly audit: AuditStore,
     private readonly queue: WorkQueue,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     private readonly loops: Loops,
   ) {
     this.retiringSince = plus(clock.now(), -DAY_MS);

@@ -7,9 +7,8 @@ import { jsonOf } from './rules/json.ts';
 import { reportDocument } from './rules/report-document.ts';
 import type { ReportKind } from './rules/report-kind.ts';
 import { wordsIn } from './rules/words/words.ts';
-import type { Clock } from '../kernel/time.ts';
+import { Clock } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
 import { localTimeZone } from '../platform/clock/cron.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
@@ -48,7 +47,7 @@ export class MakeReport {
     private readonly schedules: ReportSchedules,
     private readonly checkpoints: AuditCheckpoints,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws ReportFailure, or what the signal was aborted with */

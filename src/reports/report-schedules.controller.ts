@@ -1,10 +1,12 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Patch, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import {
   Answers,
   AnswersRepeat,
+  Id,
+  IfMatch,
   LocatedIn,
   Operation,
   Requires,
@@ -12,7 +14,7 @@ import {
   TheCaller,
 } from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   newReportSchedule,
   presentReportSchedule,
@@ -70,7 +72,7 @@ export class ReportSchedulesController {
   @Operation('reportSchedules.get', 'Get a report schedule', 'Includes the time of its next run.')
   @Requires('report')
   @Answers(200, 'The schedule.', reportScheduleSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return this.present(await this.schedules.get(caller, id));
   }
 
@@ -80,8 +82,8 @@ export class ReportSchedulesController {
   @Answers(200, 'The schedule as it is now.', reportScheduleSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: reportScheduleChange }) change: ReportScheduleChange,
   ) {
     return this.present(await this.schedules.change(caller, id, ifMatch, change));
@@ -91,11 +93,7 @@ export class ReportSchedulesController {
   @Operation('reportSchedules.delete', 'Delete a report schedule', 'No further report is made.')
   @Requires('report')
   @Answers(204, 'The schedule is deleted. Its reports stay.')
-  async delete(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async delete(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.schedules.delete(caller, id, ifMatch);
   }
 

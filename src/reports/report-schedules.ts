@@ -7,8 +7,7 @@ import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import type { Result } from '../kernel/finding.ts';
 import { conflict, invalid, notFound } from '../kernel/refusal.ts';
 import { isAtMostDaily, opensWithinAYear, type Recurrence } from '../kernel/schedule.ts';
-import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, plus } from '../kernel/time.ts';
 import { readRecurrence } from '../platform/clock/cron.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -40,7 +39,7 @@ export class ReportSchedules {
     private readonly customers: CustomersStore,
     private readonly audit: AuditStore,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @throws Refusal when there is no such schedule within the caller's scope */

@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res, StreamableFile } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Post, Query, Res, StreamableFile } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { customerQuery } from '../customers/customers.schema.ts';
@@ -6,9 +6,18 @@ import { CustomersStore } from '../customers/customers.store.ts';
 import { MEDIA_TYPES } from './rules/report-kind.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
-import { Answers, AnswersWithFile, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import {
+  Answers,
+  AnswersWithFile,
+  Id,
+  IfMatch,
+  LocatedIn,
+  Operation,
+  Requires,
+  TheCaller,
+} from '../platform/http/decorators.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import {
   fileQuery,
   newReport,
@@ -71,7 +80,7 @@ export class ReportsController {
   @Operation('reports.get', 'Get a report', 'Its file is ready when the state is `done`.')
   @Requires('report')
   @Answers(200, 'The report and its state.', reportSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() { scope }: Caller, @Id() id: string) {
     return presentReport(await this.reports.get(scope, id));
   }
 
@@ -87,7 +96,7 @@ export class ReportsController {
   )
   async file(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: fileQuery }) { disposition }: z.output<typeof fileQuery>,
     @Res({ passthrough: true }) response: Response,
   ) {
@@ -109,7 +118,7 @@ export class ReportsController {
   )
   @Requires('report')
   @Answers(200, 'The signature of the file by the key of the audit log.', signatureSchema)
-  async signature(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async signature(@TheCaller() { scope }: Caller, @Id() id: string) {
     return presentSignature(await this.reports.getFinished(scope, id));
   }
 
@@ -117,11 +126,7 @@ export class ReportsController {
   @Operation('reports.delete', 'Delete a report', 'Old reports are also deleted automatically.')
   @Requires('report')
   @Answers(204, 'The report and its file are deleted.')
-  async delete(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async delete(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.reports.delete(caller, id, ifMatch);
   }
 }

@@ -7,8 +7,7 @@ import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, invalid, notFound } from '../kernel/refusal.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
-import { iso, type Clock, type Instant, type Period } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, iso, type Instant, type Period } from '../kernel/time.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
@@ -42,7 +41,7 @@ export class Reports implements OnModuleInit {
     private readonly audit: AuditStore,
     private readonly history: PruneHistory,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

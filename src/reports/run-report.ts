@@ -1,7 +1,6 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Injectable, Logger } from '@nestjs/common';
 import { error, type Finding } from '../kernel/finding.ts';
-import { MINUTE_MS, plus, SECOND_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, plus, SECOND_MS } from '../kernel/time.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
@@ -34,7 +33,7 @@ export class RunReport {
     private readonly makeArchive: MakeArchive,
     private readonly checkpoints: AuditCheckpoints,
     private readonly sendNotice: SendReportNotice,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @param signal when aborted, releases the report for another run */

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { RegularBackups } from '../backups/regular-backups.ts';
 import { HostWork } from '../changes/engine/hosts/host-work.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
@@ -12,8 +12,7 @@ import { Installation } from '../inventory/hosts/installation.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { error } from '../kernel/finding.ts';
 import { refused } from '../kernel/refusal.ts';
-import { MINUTE_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { VERSION } from '../platform/version.ts';
 import type { NewStandby } from './standby.schema.ts';
@@ -35,7 +34,7 @@ export class BeginCopy {
     private readonly results: ArbiterTestsStore,
     private readonly update: UpdateCopy,
     private readonly tests: TestArbiters,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async stopUmpireOn(asked: Omit<NewStandby, 'copiesKey'>, arbiter: Arbiter): Promise<void> {

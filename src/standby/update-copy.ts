@@ -12,8 +12,7 @@ import { HostRefusal } from '../inventory/hosts/host-session.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { error, warning, type Finding } from '../kernel/finding.ts';
 import type { Recurrence } from '../kernel/schedule.ts';
-import { MINUTE_MS, type Clock } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, MINUTE_MS } from '../kernel/time.ts';
 import { localRecurrence } from '../platform/clock/cron.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
@@ -47,7 +46,7 @@ export class UpdateCopy {
     private readonly freezes: FreezeStore,
     private readonly results: TestResults,
     @Inject(CONFIG) config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('update-standby-copy', (stop) => this.run(stop));

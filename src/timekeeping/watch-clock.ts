@@ -1,13 +1,6 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Injectable, Logger, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
-import { instant, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
-import { CLOCK } from '../platform/clock/clock.ts';
+import { Clock, instant, MINUTE_MS, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { ReportSchedules } from '../reports/report-schedules.ts';
@@ -32,7 +25,7 @@ export class WatchClock implements OnApplicationBootstrap, BeforeApplicationShut
     private readonly database: Database,
     private readonly times: StoredTimesStore,
     private readonly reportSchedules: ReportSchedules,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('correct-times', () => this.run());

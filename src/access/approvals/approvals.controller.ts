@@ -1,12 +1,11 @@
-import { Body, Controller, Get, Inject, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { approvalPageSchema, approvalQuery, approvalSchema, presentApproval, rejection } from './approvals.schema.ts';
 import { ApprovalsStore } from './approvals.store.ts';
@@ -18,7 +17,7 @@ export class ApprovalsController {
     private readonly database: Database,
     private readonly approvals: ApprovalsStore,
     private readonly decideApproval: DecideApproval,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Get()
@@ -35,7 +34,7 @@ export class ApprovalsController {
   @Operation('approvals.get', 'Get an approval', 'Shows who asked for what, and the plan that would run.')
   @Requires('read')
   @Answers(200, 'The approval with its plan.', approvalSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     const approval = await this.approvals.find(this.database.read, caller.scope, id);
     if (!approval) throw notFound('approval');
     const shown = presentApproval(caller.scope, approval, this.clock.now());
@@ -51,7 +50,7 @@ export class ApprovalsController {
     'The job was approved and has begun. 403 if you requested it yourself; 409 `plan_changed` if the plan has changed, and then nothing is done.',
     approvalSchema,
   )
-  async approve(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async approve(@TheCaller() caller: Caller, @Id() id: string) {
     return presentApproval(caller.scope, await this.decideApproval.approve(caller, id), this.clock.now());
   }
 
@@ -61,7 +60,7 @@ export class ApprovalsController {
   @Answers(200, 'The job was rejected. The person who requested it can also reject it.', approvalSchema)
   async reject(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: rejection }) { reason }: z.output<typeof rejection>,
   ) {
     return presentApproval(caller.scope, await this.decideApproval.reject(caller, id, reason), this.clock.now());

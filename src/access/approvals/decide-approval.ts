@@ -1,12 +1,11 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { RefusedSubjectsStore } from '../refused-subjects.store.ts';
 import { mayDo } from '../rules/permission.ts';
 import { TokensStore } from '../tokens.store.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { areTwoPeople } from '../../kernel/bearer.ts';
 import { stateAt, type ApprovalState } from '../../kernel/approval.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
 import type { Caller } from '../../kernel/caller.ts';
@@ -28,7 +27,7 @@ export class DecideApproval {
     private readonly tokens: TokensStore,
     private readonly refusedSubjects: RefusedSubjectsStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

@@ -2,9 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { TOPIC_OF, type OptionalKind } from '../../kernel/approval.ts';
-import { DAY_MS, plus, type Clock } from '../../kernel/time.ts';
+import { Clock, DAY_MS, plus } from '../../kernel/time.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { lockCreation } from '../../platform/database/create-once.ts';
@@ -28,7 +27,7 @@ export class RequestApproval {
     private readonly approvals: ApprovalsStore,
     private readonly customers: CustomersStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 

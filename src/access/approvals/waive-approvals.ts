@@ -1,9 +1,8 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { z } from 'zod';
 import { AuditStore } from '../../audit/audit.store.ts';
-import type { Clock } from '../../kernel/time.ts';
+import { Clock } from '../../kernel/time.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
@@ -30,7 +29,7 @@ export class WaiveApprovals implements ApprovableChange, OnModuleInit {
     private readonly approvals: RequestApproval,
     private readonly changes: ApprovableChanges,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

@@ -1,9 +1,7 @@
-import { Controller, Inject, Param, Post } from '@nestjs/common';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Controller, Post } from '@nestjs/common';
+import { Clock } from '../../kernel/time.ts';
+import { Answers, Id, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam } from '../../platform/http/schemas.ts';
 import { approvalSchema, presentApproval } from './approvals.schema.ts';
 import { WaiveApprovals } from './waive-approvals.ts';
 
@@ -11,7 +9,7 @@ import { WaiveApprovals } from './waive-approvals.ts';
 export class WaiverController {
   constructor(
     private readonly waiveApprovals: WaiveApprovals,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Post(':id/waive-approvals')
@@ -27,7 +25,7 @@ export class WaiverController {
     approvalSchema,
   )
   @LocatedIn('/v1/approvals')
-  async waive(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async waive(@TheCaller() caller: Caller, @Id() id: string) {
     const approval = await this.waiveApprovals.ask(caller, id);
     return presentApproval(caller.scope, approval, this.clock.now());
   }

@@ -1,7 +1,6 @@
 import { hostname } from 'node:os';
-import { Inject, Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
-import { MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
+import { Clock, MINUTE_MS, plus } from '../../kernel/time.ts';
 import { Loops, type Repeat } from '../../platform/clock/loops.ts';
 import { Keyring } from '../../platform/crypto/sealing.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
@@ -21,7 +20,7 @@ export class SharedKeys implements OnApplicationBootstrap, BeforeApplicationShut
     private readonly database: Database,
     private readonly processes: SealingProcessesStore,
     private readonly keyring: Keyring,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('record-sealing-keys', () => this.record());

@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Caller, Identity } from '../../kernel/caller.ts';
 import { unauthenticated } from '../../kernel/refusal.ts';
 import { customerOf } from '../../kernel/scope.ts';
-import { HOUR_MS, instant, MINUTE_MS, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, HOUR_MS, instant, MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import { randomTokenSecret } from '../../platform/crypto/random.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
 import { hashToken } from '../../platform/crypto/token-hash.ts';
@@ -41,7 +40,7 @@ export class Sessions {
     private readonly opaque: OpaqueTokens,
     private readonly oidc: OidcTokens,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @param token one that has just been accepted */

@@ -1,15 +1,14 @@
-import { Body, Controller, Get, Headers, Inject, Param, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, Headers, Post, Query, Res } from '@nestjs/common';
 import { ApiHeader } from '@nestjs/swagger';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { approvalSchema, presentApproval } from '../../access/approvals/approvals.schema.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, MayAlsoAnswer, Operation, Requires, Streams, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, Id, MayAlsoAnswer, Operation, Requires, Streams, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { AdviceInterceptor, NOWHERE } from '../advice/advice.interceptor.ts';
 import { SubmitJob } from '../engine/plan/submit-job.ts';
@@ -42,7 +41,7 @@ export class JobsController {
     private readonly database: Database,
     private readonly jobs: JobsStore,
     private readonly submitJob: SubmitJob,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     private readonly control: JobControl,
     private readonly stream: JobStream,
     private readonly records: JobRecords,
@@ -97,7 +96,7 @@ export class JobsController {
   @Operation('jobs.get', 'Get a job', 'If it did not end as `done`, `finding` says why.')
   @Requires('read')
   @Answers(200, 'The job with its steps.', jobSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     const job = await this.require(caller, id);
     return presentJob(job, await this.jobs.stepsOf(this.database.read, id));
   }
@@ -112,7 +111,7 @@ export class JobsController {
   )
   async events(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Headers('last-event-id') lastEventId: string | undefined,
     @Res() response: Response,
   ) {
@@ -134,7 +133,7 @@ export class JobsController {
   )
   async transcript(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: transcriptQuery }) query: z.output<typeof transcriptQuery>,
   ) {
     const page = await this.records.transcript(caller, await this.require(caller, id), pageRequest(query));
@@ -153,7 +152,7 @@ export class JobsController {
     'Every remote command with its login and digests of its output, and who requested and approved the job.',
     evidenceSchema,
   )
-  async evidence(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async evidence(@TheCaller() caller: Caller, @Id() id: string) {
     return presentEvidence(await this.records.evidence(await this.require(caller, id)));
   }
 
@@ -165,7 +164,7 @@ export class JobsController {
     'A queued job is cancelled at once. A running one stops after the current step and undoes what it did.',
     jobSchema,
   )
-  async cancel(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async cancel(@TheCaller() caller: Caller, @Id() id: string) {
     const { job, steps } = await this.control.cancel(caller, id);
     return presentJob(job, steps);
   }
@@ -174,7 +173,7 @@ export class JobsController {
   @Operation('jobs.retry', 'Continue a frozen job', 'Fix what its finding says first.')
   @Requires('operate')
   @Answers(202, 'The frozen job continues where it stopped, in the same direction.', jobSchema)
-  async retry(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async retry(@TheCaller() caller: Caller, @Id() id: string) {
     const { job, steps } = await this.control.retry(caller, id);
     return presentJob(job, steps);
   }
@@ -183,7 +182,7 @@ export class JobsController {
   @Operation('jobs.undo', 'Undo a frozen job', 'Fix what its finding says first.')
   @Requires('operate')
   @Answers(202, 'The frozen job undoes its changes and ends `undone`.', jobSchema)
-  async undo(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async undo(@TheCaller() caller: Caller, @Id() id: string) {
     const { job, steps } = await this.control.undo(caller, id);
     return presentJob(job, steps);
   }
@@ -200,7 +199,7 @@ export class JobsController {
     'The job has ended `cancelled`. Its `finding` says what may be left, and which job repairs that.',
     jobSchema,
   )
-  async abandon(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async abandon(@TheCaller() caller: Caller, @Id() id: string) {
     const { job, steps } = await this.control.abandon(caller, id);
     return presentJob(job, steps);
   }

@@ -1,4 +1,4 @@
-import { Body, Controller, Param, Post, Res } from '@nestjs/common';
+import { Body, Controller, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
@@ -8,8 +8,8 @@ import type { Caller } from '../../kernel/caller.ts';
 import { error } from '../../kernel/finding.ts';
 import { notFound, refused } from '../../kernel/refusal.ts';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, MayAlsoAnswer, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { idParam, confirmed } from '../../platform/http/schemas.ts';
+import { Answers, Id, MayAlsoAnswer, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { confirmed } from '../../platform/http/schemas.ts';
 import { dryRun } from '../engine/records/job-requests.schema.ts';
 import { revocationOptions } from '../kinds/revoke/revocation-options.ts';
 
@@ -44,7 +44,7 @@ export class RevokeCertificateController {
   @MayAlsoAnswer(200, 'With dryRun: the plan; nothing was changed.', planSchema)
   async revoke(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: newRevocation }) { dryRun, confirmed, ...options }: z.output<typeof newRevocation>,
     @Res({ passthrough: true }) response: Response,
   ) {

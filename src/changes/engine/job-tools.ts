@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { JobBell } from './records/job-stream.ts';
 import { JobsStore } from './records/jobs.store.ts';
@@ -16,6 +15,6 @@ export class JobTools {
     readonly leases: Leases,
     readonly audit: AuditStore,
     readonly bell: JobBell,
-    @Inject(CLOCK) readonly clock: Clock,
+    readonly clock: Clock,
   ) {}
 }

@@ -2,8 +2,6 @@ import type { InstancePlace } from '../../corosync/qnetd/instance-place.ts';
 import type { HostSession } from '../../inventory/hosts/host-session.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { StepWords, UnstagedStep } from '../rules/jobs/plan.ts';
-import type { Clock } from '../../kernel/time.ts';
-import type { CLOCK } from '../../platform/clock/clock.ts';
 import type { Job } from './records/job.entity.ts';
 
 /** What a step has to work with. */
@@ -85,10 +83,10 @@ export class StepFailure extends Error {
 type ClassOf<Service> = abstract new (...services: never[]) => Service;
 
 /** The injection tokens of the services that a step needs, by the names under which it gets them. */
-export type Tokens = Readonly<Record<string, ClassOf<unknown> | typeof CLOCK>>;
+export type Tokens = Readonly<Record<string, ClassOf<unknown>>>;
 
 export type ServicesOf<Uses> = {
-  readonly [Name in keyof Uses]: Uses[Name] extends ClassOf<infer Service> ? Service : Clock;
+  readonly [Name in keyof Uses]: Uses[Name] extends ClassOf<infer Service> ? Service : never;
 };
 
 /** Everything about a step. */

@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { requireMatch } from '../../kernel/expected-version.ts';
 import { forbidden } from '../../kernel/refusal.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import type { Freeze } from './freeze.entity.ts';
 import { FreezeStore } from './freeze.store.ts';
@@ -26,7 +25,7 @@ export class FreezeSwitch {
     private readonly freezes: FreezeStore,
     private readonly watch: FreezeWatch,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Stops this process at once and the others within a second. If the service is already frozen, the first reason stays. */

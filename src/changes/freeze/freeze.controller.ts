@@ -1,6 +1,6 @@
-import { Body, Controller, Delete, Get, Headers, Post } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Post } from '@nestjs/common';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, IfMatch, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { freezeSchema, newFreeze, presentFreeze, type NewFreeze } from './freeze.schema.ts';
 import { FreezeStore } from './freeze.store.ts';
@@ -41,7 +41,7 @@ export class FreezeController {
     204,
     'It has ended: queued jobs continue by themselves; frozen jobs continue when they are retried or undone.',
   )
-  async release(@TheCaller() caller: Caller, @Headers('if-match') ifMatch: string | undefined): Promise<void> {
+  async release(@TheCaller() caller: Caller, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.freezeSwitch.release(caller, ifMatch);
   }
 }

@@ -1,8 +1,7 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { CHOSEN_EVENTS } from '../../kernel/notice.ts';
 import type { Scope } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { Mailer } from '../../platform/mail/mailer.ts';
 import type { Target } from '../enqueue-notice.ts';
@@ -29,7 +28,7 @@ export class FindSilence {
   constructor(
     private readonly store: SilenceStore,
     private readonly mailer: Mailer,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** A customer learns nothing about the provider's receivers. */

@@ -1,8 +1,7 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { DAY_MS, HOUR_MS, plus, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, DAY_MS, HOUR_MS, plus, type Instant } from '../../kernel/time.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { DeliveriesStore } from '../deliveries.store.ts';
@@ -26,7 +25,7 @@ export class TestReceivers {
     private readonly deliveries: DeliveriesStore,
     private readonly enqueue: EnqueueNotice,
     private readonly silence: FindSilence,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     webhooks: WebhooksStore,
     recipients: MailRecipientsStore,
     loops: Loops,

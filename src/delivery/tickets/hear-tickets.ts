@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { noticeFor, type Notice } from '../../kernel/notice.ts';
 import { invalid, unauthenticated } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import type { Clock, Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, type Instant } from '../../kernel/time.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { knowsSecret, type SecretProof } from '../../platform/webhook/sign.ts';
 import type { Alert } from '../../alerts/alert.entity.ts';
@@ -31,7 +30,7 @@ export class HearTickets {
     private readonly notices: SendAlertNotice,
     private readonly incidentNotices: SendIncidentNotice,
     private readonly outbox: EnqueueNotice,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Ignores tickets that are not Umpire's, because ticket systems report all of theirs. @throws Refusal */

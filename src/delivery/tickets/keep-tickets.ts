@@ -1,10 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { covers, EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import type { Transaction } from '../../platform/database/database.ts';
 import type { Alert } from '../../alerts/alert.entity.ts';
 import { AlertsStore } from '../../alerts/alerts.store.ts';
@@ -31,7 +30,7 @@ export class KeepTickets {
     private readonly incidents: IncidentsStore,
     private readonly members: MembersStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns the problem if this has closed its ticket; null otherwise, and if the webhook may not see the problem */

@@ -1,8 +1,7 @@
-import { Body, Controller, Param, Post, Req } from '@nestjs/common';
+import { Body, Controller, Post, Req } from '@nestjs/common';
 import { z } from 'zod';
-import { Answers, OpenToAll, Operation, problemAnswer } from '../../platform/http/decorators.ts';
+import { Answers, Id, OpenToAll, Operation, problemAnswer } from '../../platform/http/decorators.ts';
 import type { WithSignedBody } from '../../platform/http/body.ts';
-import { idParam } from '../../platform/http/schemas.ts';
 import { HearTickets } from './hear-tickets.ts';
 
 const name = z.union([z.string(), z.number()]);
@@ -37,7 +36,7 @@ export class TicketsController {
   @problemAnswer(401, 'The secret is wrong, or there is no such active webhook.')
   @Answers(204, 'The ticket is recorded, or is not one of Umpire’s.')
   hear(
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: ticketReport }) body: z.output<typeof ticketReport>,
     @Req() request: WithSignedBody,
   ): Promise<void> {

@@ -1,10 +1,12 @@
-import { Body, Controller, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, Patch, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import {
   Answers,
   AnswersRepeat,
+  Id,
+  IfMatch,
   LocatedIn,
   Operation,
   Requires,
@@ -12,7 +14,7 @@ import {
   TheCaller,
 } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import type { Arbiter } from './arbiter.entity.ts';
@@ -72,7 +74,7 @@ export class ArbitersController {
   @Operation('arbiters.get', 'Get an arbiter', 'Includes its qnetds and their ports.')
   @Requires('read')
   @Answers(200, 'The arbiter.', arbiterSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() { scope }: Caller, @Id() id: string) {
     const arbiter = await this.store.find(this.database.read, scope, id);
     if (!arbiter) throw notFound('arbiter');
     return this.present(scope, arbiter);
@@ -88,8 +90,8 @@ export class ArbitersController {
   @Answers(200, 'The arbiter as it is now, and what is left to do. No host was changed.', changedArbiterSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: arbiterChange }) change: ArbiterChange,
   ) {
     const { arbiter, findings } = await this.arbiters.change(caller, id, ifMatch, change);

@@ -1,15 +1,14 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
 import { QNETD_PORT } from '../../corosync/qnetd/nss.ts';
 import type { Actor } from '../../kernel/actor.ts';
-import type { Clock } from '../../kernel/time.ts';
+import { Clock } from '../../kernel/time.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import { Routes } from '../hosts/routes.ts';
 import { isSameEndpoint } from '../hosts/rules/ssh-endpoint.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
 import { createOnce, type Created } from '../../platform/database/create-once.ts';
@@ -41,7 +40,7 @@ export class Arbiters {
     private readonly replacement: RecordReplacement,
     private readonly voteAddresses: CheckVoteAddress,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Only adds the entry. A `prepare-arbiter` job sets up the host. */

@@ -1,9 +1,8 @@
-import { Body, Controller, Get, Headers, Param, Patch, Post } from '@nestjs/common';
+import { Body, Controller, Get, Param, Patch, Post } from '@nestjs/common';
 import type { Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam } from '../../platform/http/schemas.ts';
 import { hostChange, type HostChange } from '../hosts/hosts.schema.ts';
 import {
   clusterChange,
@@ -54,7 +53,7 @@ export class ClustersController {
   @Operation('clusters.get', 'Get a cluster', 'Includes its nodes. For its vote, use `votes.get`.')
   @Requires('read')
   @Answers(200, 'The cluster.', clusterSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return this.present(caller, await this.store.require(this.database.read, caller.scope, id));
   }
 
@@ -68,8 +67,8 @@ export class ClustersController {
   @Answers(200, 'The cluster as it is now.', clusterSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: clusterChange }) change: ClusterChange,
   ) {
     return this.present(caller, await this.clusters.change(caller, id, ifMatch, change));
@@ -98,11 +97,7 @@ export class ClustersController {
   )
   @Requires('operate')
   @Answers(201, 'The cluster, with the new node last. No host was changed.', clusterSchema)
-  async addNode(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Body({ schema: newNode }) body: NewNode,
-  ) {
+  async addNode(@TheCaller() caller: Caller, @Id() id: string, @Body({ schema: newNode }) body: NewNode) {
     return this.present(caller, await this.nodes.add(caller, id, body));
   }
 
@@ -117,7 +112,7 @@ export class ClustersController {
   async changeNode(
     @TheCaller() caller: Caller,
     @Param({ schema: nodeParams }) path: NodePath,
-    @Headers('if-match') ifMatch: string | undefined,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: hostChange }) change: HostChange,
   ) {
     return this.present(caller, await this.nodes.change(caller, path, ifMatch, change));

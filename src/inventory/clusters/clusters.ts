@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
@@ -7,8 +7,7 @@ import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { error, hasError, type Finding } from '../../kernel/finding.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { conflict, refused } from '../../kernel/refusal.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
@@ -37,7 +36,7 @@ export class Clusters {
     private readonly agents: RevokeAgentTokens,
     private readonly instances: DeleteUnusedInstance,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns with the warnings of the discovery, if the request has only one node's address */

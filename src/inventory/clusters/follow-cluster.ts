@@ -1,11 +1,10 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import type { Transaction } from '../../platform/database/session.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
@@ -22,7 +21,7 @@ export class FollowCluster {
     private readonly hostKeys: HostKeys,
     private readonly agents: RevokeAgentTokens,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** The caller's job must hold the cluster. @returns the nodes that have left */

@@ -1,12 +1,11 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { Choosers } from '../hosts/choosers.ts';
@@ -48,7 +47,7 @@ export class Nodes {
     private readonly routes: Routes,
     private readonly agents: RevokeAgentTokens,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async add(caller: Caller, id: string, asked: NewNode): Promise<ClusterWithNodes> {

@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import type { Transaction } from '../../platform/database/database.ts';
 import { PermitsStore } from '../permits/permits.store.ts';
 import { outdatedParts, type Restriction } from '../permits/rules/restriction.ts';
@@ -19,7 +18,7 @@ export class Restrictions {
     private readonly clusters: ClustersStore,
     private readonly permits: PermitsStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @param restriction null if it was lifted @returns whether the record has changed */

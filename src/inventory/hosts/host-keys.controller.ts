@@ -1,10 +1,10 @@
-import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { customerOf } from '../../kernel/scope.ts';
 import { Choosers } from './choosers.ts';
@@ -44,7 +44,7 @@ export class HostKeysController {
   @Operation('hostKeys.get', 'Get an SSH host key', 'Compare its fingerprint with `ssh-keygen -lf` on the host.')
   @Requires('read')
   @Answers(200, 'The SSH host key.', hostKeySchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     const hostKey = await this.hosts.findHostKey(this.database.read, caller.scope, id);
     if (!hostKey) throw notFound('host key');
     return presentHostKey(hostKey);
@@ -78,7 +78,7 @@ export class HostKeysController {
   @Answers(200, 'The confirmed host key. Umpire can now run commands on the host.', hostKeySchema)
   async confirm(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: confirmation }) body: z.output<typeof confirmation>,
   ) {
     return presentHostKey(await this.hostKeys.confirm(caller, id, body?.fingerprint));

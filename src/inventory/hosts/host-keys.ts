@@ -8,8 +8,7 @@ import { error, fail, succeed, type Finding, type Result } from '../../kernel/fi
 import type { HostAddress, HostKeyFingerprint } from '../../kernel/names.ts';
 import { conflict, forbidden, notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { SSH, type Ssh } from '../../platform/ssh/ssh.ts';
@@ -54,7 +53,7 @@ export class HostKeys {
     private readonly routes: Routes,
     private readonly choosers: Choosers,
     @Inject(SSH) private readonly ssh: Ssh,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

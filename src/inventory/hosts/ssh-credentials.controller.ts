@@ -1,10 +1,12 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Patch, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import {
   Answers,
   AnswersRepeat,
+  Id,
+  IfMatch,
   LocatedIn,
   Operation,
   Requires,
@@ -12,7 +14,7 @@ import {
   TheCaller,
 } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { SshCredentials } from './ssh-credentials.ts';
 import {
@@ -87,7 +89,7 @@ export class SshCredentialsController {
   @Operation('credentials.get', 'Get an SSH credential', 'Includes the progress of a key rotation.')
   @Requires('read')
   @Answers(200, 'The SSH credential.', credentialSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     const credential = await this.hosts.findCredential(this.database.read, caller.scope, id);
     if (!credential) throw notFound('SSH credential');
     return this.present(credential);
@@ -103,8 +105,8 @@ export class SshCredentialsController {
   @Answers(200, 'The credential as it is now. No host was changed: POST …/rotation does that.', credentialSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: credentialChange }) change: CredentialChange,
   ) {
     return this.present(await this.credentials.change(caller, id, ifMatch, change));
@@ -114,11 +116,7 @@ export class SshCredentialsController {
   @Operation('credentials.delete', 'Delete an SSH credential', 'Refused while a host uses it.')
   @Requires('admin')
   @Answers(204, 'The credential and its private key were deleted.')
-  async remove(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ) {
+  async remove(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined) {
     await this.credentials.delete(caller, id, ifMatch);
   }
 

@@ -1,12 +1,11 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { Customers } from '../../customers/customers.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { requireMatch } from '../../kernel/expected-version.ts';
 import { nameKey } from '../../kernel/folded.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Keyring, seal } from '../../platform/crypto/sealing.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { generateSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
@@ -39,7 +38,7 @@ export class SshCredentials implements OnModuleInit {
     private readonly audit: AuditStore,
     private readonly keyring: Keyring,
     private readonly reach: ReachHosts,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

@@ -1,9 +1,9 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { type Caller } from '../../kernel/caller.ts';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import {
   jumpHostChange,
   jumpHostPageSchema,
@@ -52,7 +52,7 @@ export class JumpHostsController {
   @Operation('jumpHosts.get', 'Get a jump host', 'For its SSH host key, use `hostKeys.get`.')
   @Requires('read')
   @Answers(200, 'The jump host.', jumpHostSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() { scope }: Caller, @Id() id: string) {
     return presentJumpHost(await this.jumpHosts.require(this.database.read, scope, id));
   }
 
@@ -62,8 +62,8 @@ export class JumpHostsController {
   @Answers(200, 'The jump host as it is now. No host was changed.', jumpHostSchema)
   async change(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
     @Body({ schema: jumpHostChange }) change: JumpHostChange,
   ) {
     return presentJumpHost(await this.jumpHosts.change(caller, id, ifMatch, change));
@@ -73,11 +73,7 @@ export class JumpHostsController {
   @Operation('jumpHosts.delete', 'Delete a jump host', 'Refused while a host is reached through it.')
   @Requires('admin')
   @Answers(204, 'The jump host was deleted here. Umpire’s key is still in its `authorized_keys`.')
-  async remove(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ) {
+  async remove(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined) {
     await this.jumpHosts.delete(caller, id, ifMatch);
   }
 }

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
@@ -7,8 +7,7 @@ import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { error } from '../../kernel/finding.ts';
 import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { Choosers } from '../hosts/choosers.ts';
@@ -29,7 +28,7 @@ export class JumpHosts {
     private readonly hostKeys: HostKeys,
     private readonly choosers: Choosers,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async require(session: Session, scope: Scope, id: string): Promise<JumpHost> {

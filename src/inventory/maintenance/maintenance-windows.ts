@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { invalid, notFound } from '../../kernel/refusal.ts';
-import { iso, parseInstant, type Clock, type Instant, type Period } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, iso, parseInstant, type Instant, type Period } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { FindSubject } from './find-subject.ts';
@@ -24,7 +23,7 @@ export class MaintenanceWindows {
     private readonly haWindows: HaWindowsStore,
     private readonly findSubject: FindSubject,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

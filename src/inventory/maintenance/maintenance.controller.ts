@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res, Inject } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Post, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
@@ -6,6 +6,8 @@ import { mapPage } from '../../platform/database/page.ts';
 import {
   Answers,
   AnswersRepeat,
+  Id,
+  IfMatch,
   LocatedIn,
   Operation,
   Requires,
@@ -13,7 +15,7 @@ import {
   TheCaller,
 } from '../../platform/http/decorators.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { MaintenanceWindows } from './maintenance-windows.ts';
 import {
@@ -25,8 +27,7 @@ import {
   type NewWindow,
 } from './maintenance.schema.ts';
 import { MaintenanceStore } from './maintenance.store.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 
 @Controller('v1/maintenance-windows')
 export class MaintenanceController {
@@ -34,7 +35,7 @@ export class MaintenanceController {
     private readonly database: Database,
     private readonly store: MaintenanceStore,
     private readonly windows: MaintenanceWindows,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Post()
@@ -74,7 +75,7 @@ export class MaintenanceController {
   @Operation('maintenanceWindows.get', 'Get a maintenance window', 'It covers one customer, cluster or arbiter.')
   @Requires('read')
   @Answers(200, 'The maintenance window.', windowSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() { scope }: Caller, @Id() id: string) {
     const window = await this.store.find(this.database.read, scope, id);
     if (!window) throw notFound('maintenance window');
     return presentWindow(scope, window);
@@ -88,11 +89,7 @@ export class MaintenanceController {
   )
   @Requires('operate')
   @Answers(204, 'The maintenance window has ended, now or earlier, or was deleted if it had not begun.')
-  async end(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async end(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.windows.end(caller, id, ifMatch);
   }
 }

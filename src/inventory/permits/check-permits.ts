@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { error, type Finding } from '../../kernel/finding.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
 import type { Script } from '../../platform/ssh/script.ts';
 import { Permits } from './permits.ts';
@@ -22,7 +21,7 @@ export const BRIEF_WORK_MINUTES = 5;
 export class CheckPermits {
   constructor(
     private readonly permits: Permits,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** For work that is not routine. @returns nothing if the restricted ones have a window that lasts that long */

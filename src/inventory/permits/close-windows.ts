@@ -1,13 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { addAbortListener } from 'node:events';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { notFound } from '../../kernel/refusal.ts';
-import { iso, SECOND_MS, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, iso, SECOND_MS } from '../../kernel/time.ts';
 import { randomUUIDv7, randomNonceText } from '../../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import type { HostAddress } from '../../kernel/names.ts';
@@ -48,7 +47,7 @@ export class CloseWindows {
     private readonly permits: Permits,
     private readonly customers: CustomersStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   consider(findUses: FindUses): void {
@@ -114,7 +113,7 @@ export class DeliverClosing {
     private readonly permits: Permits,
     private readonly clusters: ClustersStore,
     private readonly reach: ReachHosts,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(scope: Scope): Promise<{ confirmed: number; unconfirmed: Unconfirmed[] }> {

@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { ROUTINE_DIGESTS, UMPIRE_GATE } from '../../corosync/scripts.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { onlyCustomer } from '../../kernel/scope.ts';
-import { SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
 import type { GatePermits } from '../../platform/ssh/gate-request.ts';
 import type { Signer } from './permit.entity.ts';
@@ -23,7 +22,7 @@ export class Permits {
   constructor(
     private readonly database: Database,
     private readonly store: PermitsStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   signers(): Promise<Signer[]> {

@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { isTrusted } from '../../kernel/clock-change.ts';
-import { plus, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, plus } from '../../kernel/time.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { PermitsStore } from './permits.store.ts';
@@ -13,7 +12,7 @@ export class PruneWindows {
   constructor(
     private readonly database: Database,
     private readonly store: PermitsStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     loops.add('prune-windows', () => this.run());

@@ -1,12 +1,11 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { ROUTINE_DIGESTS } from '../../corosync/scripts.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { customerLabel } from '../../kernel/permit.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING, onlyCustomer, type Scope } from '../../kernel/scope.ts';
-import { isoOrNull, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, isoOrNull } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Installation } from '../hosts/installation.ts';
 import type { DraftQuery } from './permits.schema.ts';
@@ -25,7 +24,7 @@ export class ReadRestrictions {
     private readonly permits: Permits,
     private readonly customers: CustomersStore,
     private readonly installation: Installation,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   state(scope: Scope) {

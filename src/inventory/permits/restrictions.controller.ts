@@ -1,11 +1,10 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Post, Query } from '@nestjs/common';
 import type { Caller } from '../../kernel/caller.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { SignedPermit } from '../../kernel/permit.ts';
 import { EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
 import { isoOrNull } from '../../kernel/time.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { idParam } from '../../platform/http/schemas.ts';
+import { Answers, Id, IfMatch, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { forbidden } from '../../kernel/refusal.ts';
 import { CloseWindows, DeliverClosing } from './close-windows.ts';
 import {
@@ -77,8 +76,8 @@ export class RestrictionsController {
   @Answers(204, 'Removed.')
   async removeSigner(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
+    @Id() id: string,
+    @IfMatch() ifMatch: string | undefined,
   ): Promise<void> {
     requireProvider(caller);
     await this.signers.remove(caller, id, ifMatch);

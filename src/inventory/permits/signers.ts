@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
@@ -6,8 +6,7 @@ import { requireMatch } from '../../kernel/expected-version.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { conflict, notFound, unprocessable, type Refusal } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { inspectPublicKey } from '../../platform/crypto/ssh-keygen.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
@@ -48,7 +47,7 @@ export class Signers {
     private readonly permits: Permits,
     private readonly closeWindows: CloseWindows,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async add({ actor, newResourceId }: Caller, { name, publicKey }: NewSigner): Promise<Signer> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Injectable, Logger } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { ROUTINE_DIGESTS } from '../../corosync/scripts.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
@@ -6,8 +6,7 @@ import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import type { Permit, SignedPermit } from '../../kernel/permit.ts';
 import { notFound, unprocessable } from '../../kernel/refusal.ts';
-import { isoOrNull, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, isoOrNull } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { verifyPermit } from '../../platform/crypto/ssh-keygen.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
@@ -33,7 +32,7 @@ export class StorePermit {
     private readonly customers: CustomersStore,
     private readonly installation: Installation,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** A repeated request returns what the first one has stored. */

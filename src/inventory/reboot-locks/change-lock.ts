@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { requireWritten } from '../../kernel/expected-version.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import type { Transaction } from '../../platform/database/database.ts';
 import type { RebootLock } from './reboot-lock.entity.ts';
 import { RebootLocksStore } from './reboot-locks.store.ts';
@@ -15,7 +14,7 @@ export class ChangeLock {
   constructor(
     private readonly locks: RebootLocksStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async insert(tx: Transaction, actor: Actor, lock: RebootLock): Promise<void> {

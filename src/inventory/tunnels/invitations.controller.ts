@@ -1,9 +1,9 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { asOneWord } from './enrolment-texts.ts';
 import { Invitations, type NewInvitation } from './invitations.ts';
 import {
@@ -57,7 +57,7 @@ export class InvitationsController {
   @Operation('invitations.get', 'Get an invitation', 'Shows which nodes have connected.')
   @Requires('read')
   @Answers(200, 'The invitation, without its commands.', invitationSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() { scope }: Caller, @Id() id: string) {
     return presentInvitation(await this.invitations.get(scope, id));
   }
 
@@ -69,11 +69,7 @@ export class InvitationsController {
   )
   @Requires('operate')
   @Answers(204, 'No further host can enrol with its commands.')
-  async delete(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async delete(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.invitations.revoke(caller, id, ifMatch);
   }
 }

@@ -8,8 +8,7 @@ import { requireMatch } from '../../kernel/expected-version.ts';
 import { error } from '../../kernel/finding.ts';
 import { conflict, invalid, notFound, unauthenticated } from '../../kernel/refusal.ts';
 import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
-import { iso, plus, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, iso, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { randomNonceText, randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Secret } from '../../platform/crypto/secret.ts';
@@ -79,7 +78,7 @@ export class Invitations {
     private readonly revocation: RevokeInvitations,
     private readonly audit: AuditStore,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

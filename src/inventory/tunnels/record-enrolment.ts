@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import type { Endpoint } from '../../platform/config/tunnel-config.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { retryIfDuplicate } from '../../platform/database/constraint.ts';
@@ -101,7 +100,7 @@ export class RecordEnrolment {
     private readonly credentials: SshCredentials,
     private readonly customers: CustomersStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Why this host cannot use the line, as far as its key tells; null if it can. */

@@ -1,9 +1,8 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { RevocationHooks } from '../../access/revocation-hooks.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import type { Transaction } from '../../platform/database/database.ts';
 import { InvitationsStore, type LinesToRevoke } from './invitations.store.ts';
 
@@ -16,7 +15,7 @@ export class RevokeInvitations implements OnModuleInit {
     private readonly store: InvitationsStore,
     private readonly hooks: RevocationHooks,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

@@ -1,7 +1,6 @@
-import { Inject, Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
+import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { THE_SERVICE } from '../../kernel/actor.ts';
-import { plus, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, plus, type Instant } from '../../kernel/time.ts';
 import { Loops, type Repeat } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { InvitationsStore } from './invitations.store.ts';
@@ -24,7 +23,7 @@ export class SweepTunnels implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly invitations: InvitationsStore,
     private readonly tunnels: Tunnels,
     private readonly access: TunnelAccess,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('sweep-tunnels', () => this.run());

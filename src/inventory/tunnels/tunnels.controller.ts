@@ -1,9 +1,9 @@
-import { Controller, Delete, Get, Headers, Param, Query } from '@nestjs/common';
+import { Controller, Delete, Get, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { Answers, Id, IfMatch, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { presentTunnel, tunnelPageSchema, tunnelQuery, tunnelSchema } from './tunnels.schema.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels } from './tunnels.ts';
@@ -38,7 +38,7 @@ export class TunnelsController {
   @Operation('tunnels.get', 'Get a tunnel', 'It leads to one node, whatever its address.')
   @Requires('read')
   @Answers(200, 'The tunnel.', tunnelSchema)
-  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() { scope }: Caller, @Id() id: string) {
     return presentTunnel(await this.tunnels.get(scope, id));
   }
 
@@ -46,11 +46,7 @@ export class TunnelsController {
   @Operation('tunnels.delete', 'Delete a tunnel', 'Only if no node uses it. Nothing is changed on the host.')
   @Requires('operate')
   @Answers(204, 'The host can no longer connect.')
-  async delete(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ): Promise<void> {
+  async delete(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined): Promise<void> {
     await this.tunnels.delete(caller, id, ifMatch);
   }
 }

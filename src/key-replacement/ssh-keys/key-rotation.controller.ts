@@ -1,9 +1,9 @@
-import { Controller, Delete, Headers, Param, Post } from '@nestjs/common';
+import { Controller, Delete, Post } from '@nestjs/common';
 import { z } from 'zod';
 import { credentialSchema, presentCredential } from '../../inventory/hosts/hosts.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { Answers, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { findingSchema, idParam, resource } from '../../platform/http/schemas.ts';
+import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { findingSchema, resource } from '../../platform/http/schemas.ts';
 import { KeyRotations } from './key-rotations.ts';
 import { SeparateKeys } from './separate-keys.ts';
 
@@ -45,7 +45,7 @@ export class KeyRotationController {
     credentialSchema,
   )
   @LocatedIn('/v1/ssh-credentials')
-  async begin(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async begin(@TheCaller() caller: Caller, @Id() id: string) {
     const credential = await this.rotations.begin(caller, id);
     return presentCredential(credential);
   }
@@ -58,11 +58,7 @@ export class KeyRotationController {
   )
   @Requires('admin')
   @Answers(202, 'The old key stays in use, and the new one is being removed from the hosts.', credentialSchema)
-  async cancel(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Headers('if-match') ifMatch: string | undefined,
-  ) {
+  async cancel(@TheCaller() caller: Caller, @Id() id: string, @IfMatch() ifMatch: string | undefined) {
     return presentCredential(await this.rotations.cancel(caller, id, ifMatch));
   }
 }

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
@@ -11,8 +11,7 @@ import type { Caller } from '../../kernel/caller.ts';
 import { requireMatch } from '../../kernel/expected-version.ts';
 import { conflict } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, plus } from '../../kernel/time.ts';
 import { Loops, type Repeat } from '../../platform/clock/loops.ts';
 import { generateSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
@@ -42,7 +41,7 @@ export class KeyRotations {
     private readonly work: HostWork,
     private readonly exchange: ExchangeKeys,
     private readonly freezes: FreezeStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('rotate-ssh-keys', (signal) => this.continueAll(signal));

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Visit } from '../../changes/engine/hosts/host-work.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
@@ -10,8 +10,7 @@ import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
 import { Tunnels, type TunnelWithState } from '../../inventory/tunnels/tunnels.ts';
 import { THE_SERVICE, type Actor } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { endpointText, tunnelAddress, type Endpoint } from '../../platform/config/tunnel-config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { TrustedKeysStore } from './trusted-keys.store.ts';
@@ -31,7 +30,7 @@ export class AddressChange {
     private readonly nodes: UpdateNode,
     private readonly freezes: FreezeStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** The tunnels that are not known to call this address. */

@@ -7,8 +7,7 @@ import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { Refusal } from '../../kernel/refusal.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Loops, type Repeat } from '../../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { endpointText } from '../../platform/config/tunnel-config.ts';
@@ -38,7 +37,7 @@ export class ContinueReplacement {
     private readonly work: HostWork,
     private readonly installation: Installation,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     this.repeat = loops.add('replace-tunnel-keys', (signal) => this.run(signal));

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
 import { RevokeInvitations } from '../../inventory/tunnels/revoke-invitations.ts';
@@ -7,8 +7,7 @@ import { TunnelKeys, type KeyPairs, type KeySet } from '../../inventory/tunnels/
 import { Tunnels, type TunnelWithState } from '../../inventory/tunnels/tunnels.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { conflict } from '../../kernel/refusal.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { generateSshKey } from '../../platform/crypto/ssh-keys.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { TrustedKeysStore, type OpenInvitation } from './trusted-keys.store.ts';
@@ -38,7 +37,7 @@ export class KeyReplacement {
     private readonly revocation: RevokeInvitations,
     private readonly freezes: FreezeStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async progress(): Promise<ReplacementProgress> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Visit } from '../../changes/engine/hosts/host-work.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
@@ -14,8 +14,7 @@ import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { TrustedKeysStore } from './trusted-keys.store.ts';
 
@@ -32,7 +31,7 @@ export class UpdateNode {
     private readonly clusters: ClustersStore,
     private readonly permits: CheckPermits,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(visit: Visit, tunnel: Tunnel, keys: KeySet): Promise<void> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
 import { JobsStore } from '../../changes/engine/records/jobs.store.ts';
@@ -14,8 +14,7 @@ import { Tunnels } from '../../inventory/tunnels/tunnels.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { isTrustedSince } from '../../kernel/clock-change.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { WaitingStore, type NodeOnRecord } from './waiting.store.ts';
@@ -34,7 +33,7 @@ export class DropWaitingHosts {
     private readonly work: HostWork,
     private readonly installation: Installation,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     loops.add('drop-waiting-hosts', (signal) => this.run(signal));

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
 import { readCluster } from '../../inventory/clusters/read-cluster.ts';
 import type { ListedCluster } from '../../inventory/clusters/rules/discovery.ts';
@@ -10,8 +10,7 @@ import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
 import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
 import { fail } from '../../kernel/finding.ts';
 import { EVERYTHING, onlyCustomer, type Scope } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { sideBySide } from '../../platform/side-by-side.ts';
@@ -51,7 +50,7 @@ export class ReadWaitingHosts {
     private readonly tunnels: TunnelsStore,
     private readonly work: HostWork,
     private readonly installation: Installation,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     loops.add('read-waiting-hosts', (signal) => this.readDue(signal));

@@ -1,12 +1,11 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { InvitationsStore } from '../../inventory/tunnels/invitations.store.ts';
 import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
 import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
 import { Tunnels } from '../../inventory/tunnels/tunnels.ts';
 import { conflict, notFound, refused } from '../../kernel/refusal.ts';
 import { onlyCustomer, type Scope } from '../../kernel/scope.ts';
-import type { Clock, Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, type Instant } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Onboarding } from '../onboarding.entity.ts';
 import { presentOnboarding, type NewOnboarding } from '../onboardings.schema.ts';
@@ -37,7 +36,7 @@ export class WaitingClusters {
     private readonly invitations: InvitationsStore,
     private readonly onboardings: OnboardingsStore,
     private readonly read: ReadOnboarding,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async all(scope: Scope): Promise<WaitingCluster[]> {

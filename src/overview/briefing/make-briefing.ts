@@ -5,8 +5,7 @@ import { presentBackups } from '../../backups/backups.controller.ts';
 import { RegularBackups } from '../../backups/regular-backups.ts';
 import { presentWindow } from '../../inventory/maintenance/maintenance.schema.ts';
 import type { Scope } from '../../kernel/scope.ts';
-import { DAY_MS, plus, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
@@ -27,7 +26,7 @@ export class MakeBriefing {
     private readonly heartbeat: SendHeartbeat,
     private readonly metrics: Metrics,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(scope: Scope) {

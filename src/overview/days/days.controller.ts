@@ -1,9 +1,8 @@
-import { Controller, Get, Inject, Query } from '@nestjs/common';
+import { Controller, Get, Query } from '@nestjs/common';
 import { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
 import { notFound } from '../../kernel/refusal.ts';
-import { DAY_MS, iso, plus, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, DAY_MS, iso, plus } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { idList, resource, time, uuid } from '../../platform/http/schemas.ts';
@@ -30,7 +29,7 @@ export class DaysController {
   constructor(
     private readonly database: Database,
     private readonly days: DaysStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Get()

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { Assess } from '../../diagnosis/assess.ts';
 import { presentDiagnosis } from '../../diagnosis/diagnosis.schema.ts';
 import { voteNow } from '../../diagnosis/stored-vote.ts';
@@ -6,8 +6,7 @@ import { Readiness } from '../../health/readiness.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { chunksOf } from '../../kernel/chunks.ts';
 import type { Scope } from '../../kernel/scope.ts';
-import type { Clock, Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, type Instant } from '../../kernel/time.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { Database } from '../../platform/database/database.ts';
 import { AnnouncedStore } from '../../reports/fleet/announced.store.ts';
@@ -28,7 +27,7 @@ export class CheckFleet {
     private readonly announced: AnnouncedStore,
     private readonly incidents: OpenIncidents,
     private readonly readiness: Readiness,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(scope: Scope, query: ChecksQuery) {

@@ -1,12 +1,11 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { RebootLocksStore } from '../../inventory/reboot-locks/reboot-locks.store.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
-import type { Clock, Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, type Instant } from '../../kernel/time.ts';
 import { randomTokenSecret } from '../../platform/crypto/random.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
 import { hashToken } from '../../platform/crypto/token-hash.ts';
@@ -30,7 +29,7 @@ export class StatusPages {
     private readonly locks: RebootLocksStore,
     private readonly announced: AnnouncedStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns null if it has none */

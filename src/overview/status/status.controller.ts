@@ -1,4 +1,4 @@
-import { Controller, Delete, Get, Inject, Param, Post, Query, Req, Res } from '@nestjs/common';
+import { Controller, Delete, Get, Inject, Post, Query, Req, Res } from '@nestjs/common';
 import { ApiExcludeEndpoint } from '@nestjs/swagger';
 import type { Request, Response } from 'express';
 import { z } from 'zod';
@@ -7,8 +7,8 @@ import { Refusal } from '../../kernel/refusal.ts';
 import { isoOrNull } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { sha256Base64 } from '../../platform/crypto/digest.ts';
-import { Answers, OpenToAll, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { idParam, time } from '../../platform/http/schemas.ts';
+import { Answers, Id, OpenToAll, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { time } from '../../platform/http/schemas.ts';
 import { REPORT_LANGUAGES } from '../../reports/rules/report-kind.ts';
 import { badgeOf, gonePageOf, pageOf, REFRESH_SECONDS, STYLE } from './rules/draw-status.ts';
 import { StatusPages } from './status-pages.ts';
@@ -61,11 +61,7 @@ export class StatusController {
   )
   @Requires('admin')
   @Answers(201, 'The links, which are shown only once.', links)
-  async share(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Req() request: Request,
-  ) {
+  async share(@TheCaller() caller: Caller, @Id() id: string, @Req() request: Request) {
     const key = (await this.pages.share(caller, id)).reveal();
     const base = `${this.config.publicUrl ?? `${request.protocol}://${request.host}`}/status`;
     return { pageUrl: `${base}?key=${key}`, badgeUrl: `${base}/badge.svg?key=${key}` };
@@ -75,7 +71,7 @@ export class StatusController {
   @Operation('customers.statusPage', 'Ask whether a customer has a status page', 'Its links cannot be shown again.')
   @Requires('read')
   @Answers(200, 'Since when it has one.', sharing)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return { sharedAt: isoOrNull(await this.pages.sharedAt(caller, id)) };
   }
 
@@ -87,7 +83,7 @@ export class StatusController {
   )
   @Requires('admin')
   @Answers(204, 'The customer has no status page.')
-  withdraw(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }): Promise<void> {
+  withdraw(@TheCaller() caller: Caller, @Id() id: string): Promise<void> {
     return this.pages.withdraw(caller, id);
   }
 

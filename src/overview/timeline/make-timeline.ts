@@ -1,11 +1,10 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Incident } from '../../incidents/incident.entity.ts';
 import { endedAt } from '../../incidents/rules/event-links.ts';
 import { isBy, notesReadIn } from '../../incidents/rules/written-notes.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { covers, customerOf } from '../../kernel/scope.ts';
-import { instant, iso, MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, instant, iso, MINUTE_MS, plus } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { presentClusterEvent } from '../../votes/serve/events/cluster-events.schema.ts';
 import { incidentEntries, inOrder, startAndEnd, voteEntries, type Entry } from './rules/entries.ts';
@@ -23,7 +22,7 @@ export class MakeTimeline {
   constructor(
     private readonly database: Database,
     private readonly store: TimelineStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run({ scope, scopes }: Caller, incident: Incident) {

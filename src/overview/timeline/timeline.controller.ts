@@ -1,9 +1,9 @@
-import { Controller, Get, Param } from '@nestjs/common';
+import { Controller, Get } from '@nestjs/common';
 import { z } from 'zod';
 import { Incidents } from '../../incidents/incidents.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { idParam, findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
 import { ruleName } from '../../alerts/alerts.schema.ts';
 import { actorSchema } from '../../audit/audit.schema.ts';
 import { jobSchema } from '../../changes/engine/records/jobs.schema.ts';
@@ -58,7 +58,7 @@ export class TimelineController {
   )
   @Requires('read')
   @Answers(200, 'What changed on the hosts, which messages were sent, what people did, and the jobs.', timelineSchema)
-  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+  async one(@TheCaller() caller: Caller, @Id() id: string) {
     return await this.timeline.run(caller, await this.incidents.get(caller, id));
   }
 }

@@ -40,6 +40,3 @@ export class SystemClock implements Clock {
     return elapsedMs - this.#jumpedAt;
   }
 }
-
-/** Injection token: `@Inject(CLOCK) clock: Clock`. */
-export const CLOCK = Symbol('Clock');

@@ -1,4 +1,12 @@
-import { applyDecorators, HttpCode, SetMetadata, createParamDecorator, type ExecutionContext } from '@nestjs/common';
+import {
+  applyDecorators,
+  Headers,
+  HttpCode,
+  Param,
+  SetMetadata,
+  createParamDecorator,
+  type ExecutionContext,
+} from '@nestjs/common';
 import { ApiOperation, ApiProduces, ApiResponse, ApiBearerAuth, ApiExtension, ApiSecurity } from '@nestjs/swagger';
 import type { ZodType } from 'zod';
 import type { Request } from 'express';
@@ -6,6 +14,7 @@ import type { TokenScope } from '../../kernel/token-scopes.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { unauthenticated } from '../../kernel/refusal.ts';
 import type { Agent } from '../../kernel/agent.ts';
+import { idParam } from './schemas.ts';
 
 /* How a route declares what it answers, who may call it, and that it needs its caller. */
 
@@ -133,6 +142,12 @@ export const TheCaller = createParamDecorator((_: unknown, context: ExecutionCon
   if (!caller) throw unauthenticated('unauthorized', { reason: 'no-token' });
   return caller;
 });
+
+/** The `:id` of the path, which must be a UUID. */
+export const Id = (): ParameterDecorator => Param({ schema: idParam.transform(({ id }) => id) });
+
+/** The version that the caller has seen. */
+export const IfMatch = (): ParameterDecorator => Headers('if-match');
 
 export type FromAgent = Request & { umpireAgent?: Agent };
 

@@ -1,9 +1,8 @@
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
-import type { Clock, Instant } from '../../kernel/time.ts';
+import { Clock, type Instant } from '../../kernel/time.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { covers, EVERYTHING } from '../../kernel/scope.ts';
 import type { Caller } from '../../kernel/caller.ts';
@@ -42,7 +41,7 @@ export class EraseCustomer {
     private readonly customers: CustomersStore,
     private readonly erasure: ErasureStore,
     private readonly audit: AuditStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

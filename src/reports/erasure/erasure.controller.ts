@@ -1,11 +1,11 @@
-import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
+import { Body, Controller, HttpCode, Post } from '@nestjs/common';
 import { z } from 'zod';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { requireApprovalsWaived } from '../../customers/requires-approval.ts';
 import { Database } from '../../platform/database/database.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { idParam, resource, time, uuid } from '../../platform/http/schemas.ts';
+import { resource, time, uuid } from '../../platform/http/schemas.ts';
 import { iso } from '../../kernel/time.ts';
 import { EraseCustomer, type Erased } from './erase-customer.ts';
 import { ERASURE_RULES } from './rules/erasure-rules.ts';
@@ -62,7 +62,7 @@ export class ErasureController {
   @Answers(200, 'What was erased and what is kept. This cannot be undone.', erasureSchema)
   async erase(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Body({ schema: erasureRequest }) { name }: ErasureRequest,
   ) {
     const customer = await this.customers.find(this.database.read, caller.scope, id);

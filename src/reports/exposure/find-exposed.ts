@@ -1,9 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { StoredCheck } from '../../conformance/rules/judge.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Scope } from '../../kernel/scope.ts';
-import { instant, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, instant, type Instant } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
 import { ExposureStore, type CandidateRow } from './exposure.store.ts';
@@ -43,7 +42,7 @@ export class FindExposed {
   constructor(
     private readonly database: Database,
     private readonly store: ExposureStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns the most urgent first, and among those the cheapest to fix */

@@ -1,10 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { GuestsStore, type StoredTally } from '../../guests/guests.store.ts';
 import { NO_GUESTS, tallyNow, type Tally } from '../../guests/rules/protection.ts';
 import type { Scope } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { FindExposed } from './find-exposed.ts';
 
@@ -20,7 +19,7 @@ export class FindGuestExposure {
     private readonly database: Database,
     private readonly exposed: FindExposed,
     private readonly guests: GuestsStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns in the order of their ids */

@@ -1,7 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
-import type { Clock, Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import { Clock, type Instant } from '../../kernel/time.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
@@ -26,7 +25,7 @@ export class FleetMetrics implements OnModuleInit {
     private readonly announced: AnnouncedStore,
     private readonly guests: FindGuestExposure,
     private readonly metrics: Metrics,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

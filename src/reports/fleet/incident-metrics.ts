@@ -1,8 +1,7 @@
-import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import { Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import type { Scope } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
+import { Clock } from '../../kernel/time.ts';
 import { NamesStore } from '../../names/names.store.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { GaugeFamily, labelText } from '../../platform/metrics/exposition.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
@@ -18,7 +17,7 @@ export class IncidentMetrics implements OnModuleInit {
     private readonly incidents: OpenIncidents,
     private readonly names: NamesStore,
     private readonly metrics: Metrics,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { hasElapsed, isInFuture } from '../../kernel/clock-change.ts';
 import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
 import type { ClusterAtInstance } from '../../inventory/clusters/clusters-at-instance.ts';
@@ -8,9 +8,8 @@ import { foreignAddressesIn } from '../rules/client-addresses.ts';
 import type { RegisteredCluster } from '../rules/imposters.ts';
 import { instanceState, type ArbiterViewContent } from '../rules/instance-state.ts';
 import { foldedName } from '../rules/changed-clusters.ts';
-import { MINUTE_MS, type Clock, type Instant } from '../../kernel/time.ts';
+import { Clock, MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import { findingsKey } from '../../kernel/finding.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
@@ -36,7 +35,7 @@ export class EvaluateInstances {
     private readonly views: NewestViews,
     private readonly stopped: StoppedUnits,
     private readonly votes: VotesStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns the rows that have changed; `evaluateAt` is null if no alert can have (see `VotesStore.putInstanceStates`) */

@@ -11,8 +11,7 @@ import { isFresh, type Inventory, type ClusterViews } from '../rules/views.ts';
 import { voteState } from '../rules/evaluate-vote.ts';
 import { hasRepairCommand } from '../rules/repair.ts';
 import type { VoteState } from '../rules/vote-state.ts';
-import type { Clock, Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
@@ -50,7 +49,7 @@ export class EvaluateVotes {
     private readonly views: NewestViews,
     private readonly firewalls: PortFirewalls,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(cluster: ClusterWithNodes): Promise<Evaluation> {

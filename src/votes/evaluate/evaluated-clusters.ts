@@ -1,8 +1,7 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
-import { MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { inventoryOf, type Evaluation } from './evaluate-votes.ts';
 import { hasTwoVotes } from '../rules/split-brain.ts';
 import type { VoteState } from '../rules/vote-state.ts';
@@ -65,7 +64,7 @@ export class EvaluatedClusters {
   private unhealthyCount = 0;
   private granted = { second: 0, checks: 0 };
 
-  constructor(@Inject(CLOCK) private readonly clock: Clock) {}
+  constructor(private readonly clock: Clock) {}
 
   /** @param since when the cluster entered its state; for a cluster that is new to this process, that is not now */
   note({ cluster, vote, sources, views, at }: Evaluation, since: Instant = at, storedAt: Instant = at): void {

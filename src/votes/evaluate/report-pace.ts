@@ -1,7 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { take, type Bucket } from '../../kernel/token-bucket.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 
 /** How often reports alone can have a cluster evaluated again. A full minute's quota may be used at once, for example when all nodes report one fault. */
 const PER_MINUTE = 6;
@@ -15,7 +14,7 @@ export class ReportPace {
   private readonly buckets = new Map<string, Bucket>();
   private waiting = new Set<string>();
 
-  constructor(@Inject(CLOCK) private readonly clock: Clock) {}
+  constructor(private readonly clock: Clock) {}
 
   /** @returns the clusters to evaluate now; the others follow with `due` */
   admit(clusterIds: Iterable<string>): string[] {

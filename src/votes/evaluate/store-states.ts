@@ -2,8 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { isInFuture } from '../../kernel/clock-change.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
-import type { Clock, Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import type { Transaction } from '../../platform/database/database.ts';
 import { ExtendStates } from '../store/extend-states.ts';
@@ -40,7 +39,7 @@ export class StoreStates {
     private readonly haMaintenance: FollowHaMaintenance,
     @Inject(Watchers) private readonly watchers: Pick<Watchers, 'owns'>,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(tx: Transaction, evaluations: readonly Evaluation[]): Promise<void> {

@@ -1,10 +1,9 @@
-import { Inject, Injectable, Scope, type OnApplicationShutdown } from '@nestjs/common';
+import { Injectable, Scope, type OnApplicationShutdown } from '@nestjs/common';
 import type { HostSession } from '../../inventory/hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../../inventory/hosts/reach-hosts.ts';
 import { ReadHosts } from '../../inventory/hosts/read-hosts.ts';
 import type { Result } from '../../kernel/finding.ts';
-import { MINUTE_MS, type Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, MINUTE_MS } from '../../kernel/time.ts';
 import { ConnectionPool } from './connection-pool.ts';
 
 /** For a loop that visits hosts about once a minute. Each class that injects it gets connections of its own. */
@@ -13,7 +12,7 @@ export class KeptConnections extends ConnectionPool implements OnApplicationShut
   constructor(
     private readonly hosts: ReadHosts,
     reach: ReachHosts,
-    @Inject(CLOCK) clock: Clock,
+    clock: Clock,
   ) {
     super((host) => reach.connections([host]), clock, MINUTE_MS);
   }

@@ -1,12 +1,11 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { answer } from '../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { journalIn, uptimeIn, type JournalBoot } from '../../corosync/tools/journal.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { hostFailure } from '../../inventory/hosts/host-session.ts';
-import { SECOND_MS, type Clock, type Instant, type Period } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { CorrectRecord } from '../evaluate/correct-record.ts';
 import { sourcesOf } from '../evaluate/evaluate-votes.ts';
@@ -70,7 +69,7 @@ export class ReadJournals {
     private readonly cursors: JournalCursorsStore,
     private readonly evaluated: EvaluatedClusters,
     private readonly correct: CorrectRecord,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Call it after each round of readings of a cluster's nodes. */

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
@@ -15,12 +15,11 @@ import {
 import type { Device } from '../rules/arithmetic.ts';
 import type { ClusterViews } from '../rules/views.ts';
 import type { VoteState } from '../rules/vote-state.ts';
-import { SECOND_MS, type Clock } from '../../kernel/time.ts';
+import { Clock, SECOND_MS } from '../../kernel/time.ts';
 import { HostRefusal, type HostSession, type ReadOptions } from '../../inventory/hosts/host-session.ts';
 import { StorePermit } from '../../inventory/permits/store-permit.ts';
 import { listingAll } from '../../corosync/compose-scripts.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
 import { SshFailure, type SshFailureCode } from '../../platform/ssh/ssh-failure.ts';
 import type { Script } from '../../platform/ssh/script.ts';
 import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
@@ -82,7 +81,7 @@ export class ReadVotes {
     private readonly evaluate: EvaluateVotes,
     private readonly evaluated: EvaluatedClusters,
     private readonly storePermit: StorePermit,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Listeners hear each cluster with a node whose sshd has started anew, as it does when the node was restored from a backup. */

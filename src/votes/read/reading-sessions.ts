@@ -1,8 +1,7 @@
 import { Inject, Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { HostSession, type ReadOptions } from '../../inventory/hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../../inventory/hosts/reach-hosts.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import type { Sections } from '../../corosync/facts/sections.ts';
 import type { HostConnections } from '../../platform/ssh/host-connections.ts';
@@ -43,7 +42,7 @@ export class ReadingSessions implements OnApplicationShutdown {
   private readonly connections: ConnectionPool;
   private readonly stopping = new AbortController();
 
-  constructor(reach: ReachHosts, @Inject(CONFIG) config: Config, @Inject(CLOCK) clock: Clock) {
+  constructor(reach: ReachHosts, @Inject(CONFIG) config: Config, clock: Clock) {
     this.connections = new ConnectionPool((host) => reach.connections([host]), clock, config.cadence.nodesEveryMs);
   }
 

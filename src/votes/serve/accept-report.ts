@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { AgentTokensStore } from '../../access/agent-tokens.store.ts';
 import { AuthenticateAgent } from '../../access/authenticate-agent.ts';
@@ -6,8 +6,7 @@ import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import type { Agent } from '../../kernel/agent.ts';
 import { notFound, unauthenticated } from '../../kernel/refusal.ts';
 import { onlyCustomer } from '../../kernel/scope.ts';
-import { MINUTE_MS, parseInstant, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, parseInstant, type Instant } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
@@ -35,7 +34,7 @@ export class AcceptReport {
     private readonly evaluated: EvaluatedClusters,
     private readonly watch: WatchVotes,
     metrics: Metrics,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {
     const counter = metrics.counter({
       name: 'umpire_reports_total',

@@ -1,7 +1,6 @@
-import { Body, Controller, Param, Post } from '@nestjs/common';
-import { Answers, Operation, RequiresAgent, TheAgent } from '../../platform/http/decorators.ts';
+import { Body, Controller, Post } from '@nestjs/common';
+import { Answers, Id, Operation, RequiresAgent, TheAgent } from '../../platform/http/decorators.ts';
 import { type Agent } from '../../kernel/agent.ts';
-import { idParam } from '../../platform/http/schemas.ts';
 import { report, type AgentReport } from './reports.schema.ts';
 import { AcceptReport } from './accept-report.ts';
 
@@ -17,11 +16,7 @@ export class ReportsController {
   )
   @RequiresAgent()
   @Answers(204, 'The report is stored. A repeated report changes nothing.')
-  async take(
-    @TheAgent() agent: Agent,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Body({ schema: report }) body: AgentReport,
-  ): Promise<void> {
+  async take(@TheAgent() agent: Agent, @Id() id: string, @Body({ schema: report }) body: AgentReport): Promise<void> {
     await this.takeReport.run(agent, id, body);
   }
 }

@@ -1,12 +1,12 @@
-import { Controller, Get, Param, Query } from '@nestjs/common';
+import { Controller, Get, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { idParam, pageRequest, presentPage } from '../../platform/http/schemas.ts';
+import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { ClusterEventsStore } from '../store/events/cluster-events.store.ts';
 import { historyQuery, historySchema, outageQuery, outagesSchema, presentTransition } from './votes.schema.ts';
@@ -31,7 +31,7 @@ export class VotesController {
   @Answers(200, 'The changes of the vote state with their reasons, newest first.', historySchema)
   async history(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: historyQuery }) query: z.output<typeof historyQuery>,
   ) {
     await this.require(caller, id);
@@ -46,7 +46,7 @@ export class VotesController {
   @Answers(200, 'The times in which a node was out of the cluster, newest first.', outagesSchema)
   async outagesOf(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: outageQuery }) query: z.output<typeof outageQuery>,
   ) {
     await this.require(caller, id);

@@ -1,8 +1,7 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { ArbiterViewContent } from '../rules/instance-state.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
-import { instant, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, instant, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { NewestView, type ViewContent, type StoredReading } from './newest-view.ts';
 import { parseArbiterReading, parseNodeReading, rawOf, type NodeViewContent, type RawReading } from './raw-reading.ts';
@@ -56,7 +55,7 @@ export class NewestViews {
     private readonly database: Database,
     private readonly votes: VotesStore,
     private readonly times: SharedTimes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {
     this.startedAt = clock.now();
   }

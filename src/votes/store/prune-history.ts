@@ -1,8 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable, type BeforeApplicationShutdown } from '@nestjs/common';
 import { isTrusted } from '../../kernel/clock-change.ts';
-import { DAY_MS, plus, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { ClusterEventsStore } from './events/cluster-events.store.ts';
@@ -31,7 +30,7 @@ export class PruneHistory implements BeforeApplicationShutdown {
     private readonly events: ClusterEventsStore,
     private readonly sharedTimes: SharedTimesStore,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Registers rows of another room that are kept for this many days. */

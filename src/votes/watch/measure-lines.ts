@@ -1,8 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
-import { MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -42,7 +41,7 @@ export class MeasureLines {
     private readonly store: LinesStore,
     private readonly reader: ReadLines,
     @Inject(CONFIG) { cadence }: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {
     this.everyMs = Math.min(MINUTE_MS, cadence.nodesEveryMs);
   }

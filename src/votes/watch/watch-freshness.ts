@@ -1,6 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
+import { Clock } from '../../kernel/time.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
@@ -32,7 +31,7 @@ export class WatchFreshness {
     private readonly times: SharedTimes,
     private readonly extend: ExtendStates,
     @Inject(Watchers) private readonly watchers: Pick<Watchers, 'processId'>,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
     loops: Loops,
   ) {
     loops.add('expire-views', () => this.run());

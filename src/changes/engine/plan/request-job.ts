@@ -1,11 +1,10 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { isAllowed, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { isOnlyTest } from '../../rules/jobs/proof.ts';
 import { requireAnswers } from '../../rules/jobs/questions.ts';
-import { MINUTE_MS, type Clock } from '../../../kernel/time.ts';
+import { Clock, MINUTE_MS } from '../../../kernel/time.ts';
 import { HostSession, type InstallationId } from '../../../inventory/hosts/host-session.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
 import type { Caller } from '../../../kernel/caller.ts';
 import { conflict, refused } from '../../../kernel/refusal.ts';
@@ -70,7 +69,7 @@ export class RequestJob {
     private readonly leftovers: JobLeftovers,
     private readonly permits: JobPermits,
     private readonly lastChange: LastChange,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

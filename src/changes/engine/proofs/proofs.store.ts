@@ -1,12 +1,11 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { leaseSubject } from '../hosts/leases.ts';
 import { instanceIdOf } from '../job-kind.ts';
 import { Proof } from './proof.entity.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';
 import type { JobState } from '../../rules/jobs/progress.ts';
 import { addUp, causeOf, isTestKind, NO_PROOFS, type ProofSummary, type TestKind } from '../../rules/jobs/proof.ts';
-import { DAY_MS, instant, type Clock, type Period } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock, DAY_MS, instant, type Period } from '../../../kernel/time.ts';
 import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
 import { insertRows, plainRows, updateRow, type PlainRow } from '../../../platform/database/rows.ts';
@@ -38,7 +37,7 @@ const COUNTED_AT_ONCE_MS = 7 * DAY_MS;
 /** Proofs are about arbiters, which belong to the MSP. Callers have checked the scope. */
 @Injectable()
 export class ProofsStore {
-  constructor(@Inject(CLOCK) private readonly clock: Clock) {}
+  constructor(private readonly clock: Clock) {}
 
   start(tx: Transaction, job: Job, serial: string): Promise<void> {
     return insertRows(tx, Proof, { ...rowOf(job), serial });

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { distrustObstacles } from '../../../certificates/rules/rollover-authority.ts';
@@ -10,8 +10,7 @@ import { proveHandshake } from '../../steps/certificates/prove-handshake.ts';
 import { trialOf } from '../../steps/certificates/try-certificate.ts';
 import { TrustFlags } from '../../../corosync/qnetd/nss.ts';
 import { hasError, warning, type Finding } from '../../../kernel/finding.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { Authorities } from '../../../certificates/authorities.ts';
 import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
@@ -32,7 +31,7 @@ export class DistrustCa implements JobKind<CaOptions> {
     private readonly trust: CaTrust,
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: PlanRequest<CaOptions>): Promise<Plan> {

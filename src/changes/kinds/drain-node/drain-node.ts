@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { answer } from '../../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
@@ -15,8 +15,7 @@ import type { DrainedGuest } from '../../../inventory/reboot-locks/rules/known-l
 import { RebootLocksStore } from '../../../inventory/reboot-locks/reboot-locks.store.ts';
 import { lockHeld } from '../../../inventory/reboot-locks/rules/owner.ts';
 import { error, hasError, info, type Finding } from '../../../kernel/finding.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
@@ -54,7 +53,7 @@ export class DrainNode implements JobKind<Options> {
     private readonly locks: RebootLocksStore,
     private readonly guests: GuestsStore,
     private readonly read: ReadNodes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   withNodeIds(cluster: ClusterWithNodes, given: Options): Options {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
@@ -13,8 +13,7 @@ import { MAX_NAMED, ranges } from '../../steps/port/ranges.ts';
 import type { FirewallDecision, FirewallSituation } from '../../steps/port/rules/decide-firewall.ts';
 import { error, hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
 import { standardRanges } from '../../../kernel/ip-range.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { PortFirewalls } from '../../../votes/evaluate/port-firewalls.ts';
 import { findTranslation } from '../../../votes/rules/firewall/port-firewall.ts';
 
@@ -39,7 +38,7 @@ export class Firewall implements JobKind<Options> {
   constructor(
     private readonly admitted: DecideAdmitted,
     private readonly firewalls: PortFirewalls,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: PlanRequest<Options>): Promise<Plan> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { AgentTokensStore } from '../../../access/agent-tokens.store.ts';
 import { probeNodes } from '../../engine/hosts/probe-hosts.ts';
@@ -10,8 +10,7 @@ import { checkPackages, forgetPackages, installPackages } from '../../steps/inst
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { error, hasError, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { readingsUrl, reportTarget, type ReportTarget } from '../../../votes/rules/report-target.ts';
 import { GrantAgentToken } from '../../../access/grant-agent-token.ts';
@@ -43,7 +42,7 @@ export class InstallAgentKind implements JobKind<Options> {
   constructor(
     private readonly database: Database,
     private readonly tokens: AgentTokensStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: PlanRequest<Options>): Promise<Plan> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
@@ -21,8 +21,7 @@ import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { info } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { deviceFor } from '../../../votes/rules/arithmetic.ts';
 
@@ -59,7 +58,7 @@ export class Move implements JobKind<Options> {
     private readonly certificates: CertificatesStore,
     private readonly port: CheckArbiterPort,
     private readonly firewall: LeaveFirewall,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: PlanRequest<Options>): Promise<Plan> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { AgentTokensStore } from '../../../access/agent-tokens.store.ts';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
@@ -36,8 +36,7 @@ import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { error, hasError } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
 import { nodeName } from '../../../inventory/clusters/clusters.schema.ts';
@@ -92,7 +91,7 @@ export class Offboard implements JobKind<Options> {
     private readonly agents: AgentTokensStore,
     private readonly departure: Departure,
     private readonly firewall: LeaveFirewall,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   withNodeIds(cluster: ClusterWithNodes, given: Options): Options {

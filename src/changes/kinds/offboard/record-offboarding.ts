@@ -9,11 +9,11 @@ import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Leftovers } from '../../../inventory/clusters/rules/leftovers.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database, type Transaction } from '../../../platform/database/database.ts';
 import { StoreStates } from '../../../votes/evaluate/store-states.ts';
 import type { Device } from '../../../votes/rules/arithmetic.ts';
 import { WatchRegistered } from '../../../votes/watch/watch-registered.ts';
+import { Clock } from '../../../kernel/time.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -36,7 +36,7 @@ const USES = {
   audit: AuditStore,
   votes: StoreStates,
   registered: WatchRegistered,
-  clock: CLOCK,
+  clock: Clock,
 } as const;
 type Services = ServicesOf<typeof USES>;
 

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { restoreAfterSeconds } from '../../engine/config/config-change.ts';
 import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
@@ -14,8 +14,7 @@ import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../s
 import { noteDevices } from '../../steps/note-unit.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { error, hasError, info, type Finding } from '../../../kernel/finding.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 
 const options = z.strictObject({ acceptOddNodeRisk, restoreAfterSeconds, ...watchdogOptions });
 type Options = z.output<typeof options>;
@@ -31,7 +30,7 @@ export class Onboard implements JobKind<Options> {
 
   constructor(
     private readonly port: CheckArbiterPort,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: PlanRequest<Options>): Promise<Plan> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import { builderOf, TrustFlags } from '../../../corosync/qnetd/nss.ts';
@@ -7,8 +7,7 @@ import { DependenciesStore } from '../../../inventory/arbiters/dependencies.stor
 import { awaitsNewHost } from '../../../inventory/arbiters/rules/former-host.ts';
 import { fail, succeed, type Result } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import type { PlanRequest } from '../../engine/job-kind.ts';
 import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
@@ -37,7 +36,7 @@ export class PlanNewHost {
     private readonly dependencies: DependenciesStore,
     private readonly contents: InstanceContents,
     private readonly servers: ServerCertificates,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Fails if the machine still serves clusters of another arbiter, or if the host that it replaces cannot be stopped. */

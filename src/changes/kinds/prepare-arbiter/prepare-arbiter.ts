@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
 import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
@@ -27,8 +27,7 @@ import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { awaitsNewHost } from '../../../inventory/arbiters/rules/former-host.ts';
 import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 
 const options = z.strictObject(customerOption);
@@ -48,7 +47,7 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     private readonly contents: InstanceContents,
     private readonly arbiters: ArbitersStore,
     private readonly newHost: PlanNewHost,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: Request): Promise<Plan> {

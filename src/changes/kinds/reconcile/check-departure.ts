@@ -1,10 +1,9 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { isLeftBehind } from '../../../inventory/arbiters/rules/dependency.ts';
 import { awaitsNewHost } from '../../../inventory/arbiters/rules/former-host.ts';
 import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 import type { Finding } from '../../../kernel/finding.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import type { Destination } from '../../engine/job-kind.ts';
 import { departureFindings, type ServingHost } from '../../steps/former-hosts/rules/departure.ts';
 import { qnetdArguments } from '../../steps/former-hosts/rules/needs.ts';
@@ -16,7 +15,7 @@ import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts
 export class CheckDeparture {
   constructor(
     private readonly servers: ServerCertificates,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(cluster: Cluster, { arbiter, instance }: Destination, oldHostIsOff: boolean): Promise<Finding[]> {

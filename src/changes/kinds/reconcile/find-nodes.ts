@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { ConfNode } from '../../../corosync/conf/read-nodes.ts';
 import { nodeFacts } from '../../../corosync/facts/node-facts.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
@@ -19,8 +19,7 @@ import { chooserOf } from '../../../inventory/hosts/rules/chooser.ts';
 import { endpointKey } from '../../../inventory/hosts/rules/ssh-endpoint.ts';
 import { error, fail, succeed, type Finding, type Result } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
@@ -58,7 +57,7 @@ export class FindNodes {
     private readonly hosts: HostsStore,
     private readonly hostKeys: HostKeys,
     private readonly routes: Routes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(request: Request, cluster: ClusterWithNodes): Promise<Result<Census>> {

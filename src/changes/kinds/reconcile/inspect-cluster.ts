@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { seenCertificates } from '../../../certificates/seen-certificates.ts';
@@ -13,8 +13,7 @@ import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
 import { fail, succeed, warning, type Finding, type Result } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import { clusterOf, type Destination, type PlanRequest } from '../../engine/job-kind.ts';
@@ -61,7 +60,7 @@ export class InspectCluster {
     private readonly dependencies: DependenciesStore,
     private readonly certificates: CertificatesStore,
     private readonly nodes: FindNodes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async run(request: PlanRequest<ReconcileOptions>, to: Destination): Promise<Result<Inspection>> {

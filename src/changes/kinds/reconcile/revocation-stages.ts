@@ -14,8 +14,8 @@ import { recordBrought } from '../../steps/install-packages.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
+import { Clock } from '../../../kernel/time.ts';
 
 export interface Revocation {
   readonly certificates: readonly Certificate[];
@@ -39,7 +39,7 @@ const USES = {
   clusters: ClustersStore,
   certificates: CertificatesStore,
   audit: AuditStore,
-  clock: CLOCK,
+  clock: Clock,
 } as const;
 type Services = ServicesOf<typeof USES>;
 

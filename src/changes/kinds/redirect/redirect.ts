@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { probeArbiter, probeNodes } from '../../engine/hosts/probe-hosts.ts';
 import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
@@ -17,8 +17,7 @@ import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 import { error, hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
 import { standardRanges } from '../../../kernel/ip-range.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { SECOND_MS, type Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock, SECOND_MS } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { AuditStore } from '../../../audit/audit.store.ts';
 import { jobStep, StepFailure, type ServicesOf, type StepWork } from '../../engine/step.ts';
@@ -58,7 +57,7 @@ export class RedirectKind implements JobKind<Options> {
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: Request): Promise<Plan> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
 import { arbiterGone, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
@@ -13,8 +13,7 @@ import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
 import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { hasError } from '../../../kernel/finding.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 
 const options = z.strictObject({
@@ -35,7 +34,7 @@ export class RetireInstance implements JobKind<Options> {
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
     private readonly dependencies: DependenciesStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan({ target, options: asked, openHost }: PlanRequest<Options>): Promise<Plan> {

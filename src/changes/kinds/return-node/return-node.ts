@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { titleOf } from '../../../guests/rules/evidence/evidence.ts';
@@ -11,8 +11,7 @@ import type { DrainedGuest } from '../../../inventory/reboot-locks/rules/known-l
 import { RebootLocksStore } from '../../../inventory/reboot-locks/reboot-locks.store.ts';
 import { lastStateOf } from '../../../inventory/reboot-locks/rules/states.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
@@ -105,7 +104,7 @@ export class ReturnNode implements JobKind<Options> {
     private readonly database: Database,
     private readonly locks: RebootLocksStore,
     private readonly read: ReadNodes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   withNodeIds(cluster: ClusterWithNodes, given: Options): Options {

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { z } from 'zod';
 import type { Certificate, CertificateState } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
@@ -16,8 +16,7 @@ import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.stor
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
 import { error, hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { quorumOf } from '../../../votes/rules/arithmetic.ts';
 import {
@@ -61,7 +60,7 @@ export class Revoke implements JobKind<Options> {
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
     private readonly permits: CheckPermits,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Without `now`, only the arbiter is changed, and nothing about the nodes may hold that up. */

@@ -1,11 +1,10 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { inStages, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { PlanRequest } from '../../engine/job-kind.ts';
@@ -75,7 +74,7 @@ export class PlanClusterRotation {
   constructor(
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: Request, cluster: ClusterWithNodes): Promise<Plan> {
@@ -122,7 +121,7 @@ interface ProofInput extends TrialInput {
   readonly votes: number;
 }
 
-const USES = { clock: CLOCK } as const;
+const USES = { clock: Clock } as const;
 type Services = ServicesOf<typeof USES>;
 
 /**

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { SERVER_COMMON_NAME } from '../../../certificates/rules/subject.ts';
 import { hasError, error, warning, type Finding } from '../../../kernel/finding.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
@@ -12,8 +12,7 @@ import {
 } from '../../steps/qnetd/rules/clients.ts';
 import { allowsHandOver } from '../../steps/qnetd/rules/restart.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import type { PlanRequest } from '../../engine/job-kind.ts';
 import { probeClients, ConnectedClients } from '../../steps/qnetd/connected-clients.ts';
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
@@ -42,7 +41,7 @@ type Request = PlanRequest<RotateOptions>;
 export class PlanServerRotation {
   constructor(
     private readonly clients: ConnectedClients,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: Request): Promise<Plan> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { probeNodes } from '../../engine/hosts/probe-hosts.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
@@ -6,8 +6,7 @@ import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { isNeeded } from '../../../inventory/arbiters/rules/dependency.ts';
 import { error } from '../../../kernel/finding.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { hostStep, passedOn, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { VOTE_S } from '../../steps/device/qdevice.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
@@ -63,7 +62,7 @@ export class StartDevice implements JobKind<Options> {
   readonly rebootLock = 'ignores';
   readonly options = options;
 
-  constructor(@Inject(CLOCK) private readonly clock: Clock) {}
+  constructor(private readonly clock: Clock) {}
 
   async plan({ target, openHost, options: { otherNodesAreOff } }: PlanRequest<Options>): Promise<Plan> {
     const cluster = clusterOf(target);

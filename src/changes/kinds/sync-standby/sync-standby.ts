@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
 import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
@@ -20,8 +20,7 @@ import { DependenciesStore } from '../../../inventory/arbiters/dependencies.stor
 import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { error, hasError, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 
 const options = z.strictObject(customerOption);
@@ -41,7 +40,7 @@ export class SyncStandby implements JobKind<z.output<typeof options>> {
     private readonly arbiters: ArbitersStore,
     private readonly dependencies: DependenciesStore,
     private readonly contents: InstanceContents,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async plan(request: Request): Promise<Plan> {

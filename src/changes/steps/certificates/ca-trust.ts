@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import type { CertificateAuthority } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
@@ -12,8 +12,7 @@ import type { QuorumForecast } from '../../rules/jobs/plan.ts';
 import { instancePlace, nodePlace } from './host-certificate.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import type { Finding } from '../../../kernel/finding.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 
 export const caOptions = z.strictObject({
@@ -47,7 +46,7 @@ export class CaTrust {
   constructor(
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async inspect(request: PlanRequest<CaOptions>): Promise<TrustSituation> {

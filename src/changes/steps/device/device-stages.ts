@@ -30,13 +30,13 @@ import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { confirmVote } from './confirm-vote.ts';
 import { supportStage } from './install-support.ts';
 import { holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
 import type { ConfigEdit, DeviceWork } from './rules/device-work.ts';
 import { valuesOf } from '../../../audit/rules/values.ts';
+import { Clock } from '../../../kernel/time.ts';
 
 /** The cluster and the instance that is to serve it. */
 export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: number }> {
@@ -178,7 +178,7 @@ const USES = {
   clusters: ClustersStore,
   arbiters: ArbitersStore,
   audit: AuditStore,
-  clock: CLOCK,
+  clock: Clock,
 } as const;
 type Services = ServicesOf<typeof USES>;
 

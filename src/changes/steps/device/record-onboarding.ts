@@ -9,10 +9,10 @@ import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { ProcessReadings } from '../../../votes/evaluate/process-readings.ts';
 import type { Device } from '../../../votes/rules/arithmetic.ts';
+import { Clock } from '../../../kernel/time.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -34,7 +34,7 @@ export const recordOnboarding = jobStep({
     certificates: CertificatesStore,
     audit: AuditStore,
     readings: ProcessReadings,
-    clock: CLOCK,
+    clock: Clock,
   },
 
   async do(

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
@@ -7,8 +7,7 @@ import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database, type Transaction } from '../../../platform/database/database.ts';
 
 /** Running this twice has the same result as running it once. */
@@ -31,7 +30,7 @@ export class ServerCertificates {
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
     private readonly issuer: IssueCertificate,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

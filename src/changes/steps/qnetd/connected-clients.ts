@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { RefusedClients } from '../../../certificates/refused-clients.ts';
 import type { RefusedClient } from '../../../certificates/rules/refusal.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
@@ -22,8 +22,7 @@ import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { sha256 } from '../../../platform/crypto/digest.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { sideBySide } from '../../../platform/side-by-side.ts';
@@ -94,7 +93,7 @@ export class ConnectedClients {
     private readonly arbiters: ArbitersStore,
     private readonly refusedClients: RefusedClients,
     private readonly permits: CheckPermits,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Asks qnetd who is connected now, and checks all nodes of those clusters. */

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { Revocations } from '../../../certificates/revocations.ts';
@@ -20,8 +20,7 @@ import { builderOf } from '../../../corosync/qnetd/nss.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { sha256 } from '../../../platform/crypto/digest.ts';
 import { Database } from '../../../platform/database/database.ts';
 
@@ -45,7 +44,7 @@ export class InstanceContents {
     private readonly clusters: ClustersStore,
     private readonly jobs: JobsStore,
     private readonly admitted: DecideAdmitted,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** Changes whenever a copy of the instance has to. */

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { ChangeLock } from '../../../inventory/reboot-locks/change-lock.ts';
 import type { RebootLock } from '../../../inventory/reboot-locks/reboot-lock.entity.ts';
 import { RebootLocksStore } from '../../../inventory/reboot-locks/reboot-locks.store.ts';
@@ -7,8 +7,7 @@ import type { LockChange } from '../../../inventory/reboot-locks/rules/states.ts
 import { theJob } from '../../../kernel/actor.ts';
 import { error, findingsKey, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { MINUTE_MS, SECOND_MS, type Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock, MINUTE_MS, SECOND_MS } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { clusterIdOf } from '../../engine/job-kind.ts';
 import { JobContext } from '../../engine/plan/job-context.ts';
@@ -41,7 +40,7 @@ export class LockWork {
     private readonly changeLock: ChangeLock,
     private readonly context: JobContext,
     private readonly read: ReadNodes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** @returns null once the lock has ended */

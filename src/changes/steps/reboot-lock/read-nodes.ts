@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { drainFacts } from '../../../corosync/facts/drain-facts.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
@@ -7,8 +7,7 @@ import { RebootLocksStore } from '../../../inventory/reboot-locks/reboot-locks.s
 import { isHeld } from '../../../inventory/reboot-locks/rules/states.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { ReadVotes } from '../../../votes/read/read-votes.ts';
 import { deviceFor, figures } from '../../../votes/rules/arithmetic.ts';
@@ -44,7 +43,7 @@ export class ReadNodes {
     private readonly database: Database,
     private readonly locks: RebootLocksStore,
     private readonly votes: ReadVotes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** One small script on each node, for a step that waits. */

@@ -1,9 +1,7 @@
-import { Controller, Get, Inject, Param, Query } from '@nestjs/common';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../../platform/http/decorators.ts';
+import { Controller, Get, Query } from '@nestjs/common';
+import { Clock } from '../../../kernel/time.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../../../platform/http/decorators.ts';
 import { type Caller } from '../../../kernel/caller.ts';
-import { idParam } from '../../../platform/http/schemas.ts';
 import {
   availabilityQuery,
   availabilitySchema,
@@ -17,7 +15,7 @@ import { ReportAvailability } from './report-availability.ts';
 export class AvailabilityController {
   constructor(
     private readonly report: ReportAvailability,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Get()
@@ -30,7 +28,7 @@ export class AvailabilityController {
   )
   async one(
     @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
+    @Id() id: string,
     @Query({ schema: availabilityQuery }) query: AvailabilityQuery,
   ) {
     return presentAvailability(await this.report.run(caller, id, periodIn(query, this.clock.now())));

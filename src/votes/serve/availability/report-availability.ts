@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import { AvailabilityTally, type Availability, type AvailabilityQuestion } from '../../rules/availability.ts';
@@ -6,9 +6,8 @@ import type { ClusterEvent } from '../../rules/events/event.ts';
 import type { Interruption } from '../../rules/interruptions.ts';
 import { JUDGING_MS } from '../../rules/state-now.ts';
 import { Stretches, type Stretch } from '../../rules/stretches.ts';
-import { type Clock, type Instant, type Period } from '../../../kernel/time.ts';
+import { Clock, type Instant, type Period } from '../../../kernel/time.ts';
 import { MaintenanceStore } from '../../../inventory/maintenance/maintenance.store.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { onlyCustomer } from '../../../kernel/scope.ts';
 import type { Caller } from '../../../kernel/caller.ts';
@@ -61,7 +60,7 @@ export class ReportAvailability {
     private readonly history: HistoryStore,
     private readonly events: ClusterEventsStore,
     private readonly windows: MaintenanceStore,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /**

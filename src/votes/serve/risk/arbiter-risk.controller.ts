@@ -1,9 +1,7 @@
-import { Controller, Get, Inject, Param, Query } from '@nestjs/common';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
-import { Answers, Operation, Requires, TheCaller } from '../../../platform/http/decorators.ts';
+import { Controller, Get, Query } from '@nestjs/common';
+import { Clock } from '../../../kernel/time.ts';
+import { Answers, Id, Operation, Requires, TheCaller } from '../../../platform/http/decorators.ts';
 import { type Caller } from '../../../kernel/caller.ts';
-import { idParam } from '../../../platform/http/schemas.ts';
 import { clientPageSchema, clientQuery, presentClients, type ClientQuery } from './risk.schema.ts';
 import { ArbiterRisk } from './arbiter-risk.ts';
 
@@ -11,7 +9,7 @@ import { ArbiterRisk } from './arbiter-risk.ts';
 export class ArbiterRiskController {
   constructor(
     private readonly risk: ArbiterRisk,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   @Get('clients')
@@ -22,11 +20,7 @@ export class ArbiterRiskController {
   )
   @Requires('read')
   @Answers(200, 'The clients connected to qnetd when it was last read, by cluster and node id.', clientPageSchema)
-  async clients(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Query({ schema: clientQuery }) query: ClientQuery,
-  ) {
+  async clients(@TheCaller() caller: Caller, @Id() id: string, @Query({ schema: clientQuery }) query: ClientQuery) {
     return presentClients(await this.risk.clients(caller, id), query, this.clock.now());
   }
 }

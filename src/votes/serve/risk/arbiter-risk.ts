@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { QnetdClient } from '../../../corosync/tools/qnetd-tool.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
 import type { RebootLock } from '../../../inventory/reboot-locks/reboot-lock.entity.ts';
@@ -9,8 +9,7 @@ import type { Caller } from '../../../kernel/caller.ts';
 import { warning, type Finding } from '../../../kernel/finding.ts';
 import { notFound } from '../../../kernel/refusal.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Clock, Instant } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock, type Instant } from '../../../kernel/time.ts';
 import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { EvaluateVotes } from '../../evaluate/evaluate-votes.ts';
@@ -88,7 +87,7 @@ export class InstanceViews {
   constructor(
     private readonly newest: NewestViews,
     private readonly evaluate: EvaluateVotes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   async ofInstance(instance: QnetdInstance): Promise<InstanceView> {
@@ -115,7 +114,7 @@ export class ArbiterRisk {
     private readonly views: InstanceViews,
     private readonly locks: RebootLocksStore,
     private readonly evaluate: EvaluateVotes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {}
 
   /** The clients that were connected when qnetd was last read. */

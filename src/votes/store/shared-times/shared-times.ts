@@ -1,7 +1,6 @@
 import { Inject, Injectable, type BeforeApplicationShutdown, type OnModuleInit } from '@nestjs/common';
 import { hasElapsed } from '../../../kernel/clock-change.ts';
-import { instant, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Clock, instant, MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import { withinMs } from '../../../platform/clock/within.ts';
 import { CONFIG, type Config } from '../../../platform/config/config.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
@@ -36,7 +35,7 @@ export class SharedTimes implements OnModuleInit, BeforeApplicationShutdown {
     private readonly database: Database,
     private readonly store: SharedTimesStore,
     @Inject(CONFIG) private readonly config: Config,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly clock: Clock,
   ) {
     this.arbiters = this.create('readings');
     this.nodes = this.create('readings');
