@@ -7,6 +7,7 @@ import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { AddStandby } from './add-standby.ts';
+import { AskStandby } from './ask-standby.ts';
 import { BeginCopy } from './begin-copy.ts';
 import { RecordTakeOver } from './record-take-over.ts';
 import { SendCopy } from './send-copy.ts';
@@ -17,6 +18,6 @@ import { UpdateCopy } from './update-copy.ts';
 @Module({
   imports: [HostsModule, ArbitersModule, VotesModule, FreezeModule, JobsModule, FailoverModule, BackupsModule],
   controllers: [StandbyController],
-  providers: [SettingsFiles, SendCopy, UpdateCopy, BeginCopy, AddStandby, RecordTakeOver],
+  providers: [SettingsFiles, SendCopy, AskStandby, UpdateCopy, BeginCopy, AddStandby, RecordTakeOver],
 })
 export class StandbyModule {}

@@ -4,12 +4,11 @@ import { readBackupName } from '../backups/stored-backups.ts';
 import { HostWork, type SessionOf } from '../changes/engine/hosts/host-work.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { answer } from '../corosync/facts/sections.ts';
-import { ASK_STANDBY, SCRIPTS } from '../corosync/scripts.ts';
+import { SCRIPTS } from '../corosync/scripts.ts';
 import { OwnStandby, type ServerPair } from '../failover/own-standby.ts';
 import { StandbyCopiesStore, type StandbyCopy } from '../failover/standby-copies.store.ts';
 import { TestResults } from '../failover/test-results.ts';
 import { HostRefusal } from '../inventory/hosts/host-session.ts';
-import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { error, warning, type Finding } from '../kernel/finding.ts';
 import type { Recurrence } from '../kernel/schedule.ts';
 import { Clock, MINUTE_MS } from '../kernel/time.ts';
@@ -21,6 +20,7 @@ import { Database } from '../platform/database/database.ts';
 import { SshFailure } from '../platform/ssh/ssh-failure.ts';
 import { VERSION } from '../platform/version.ts';
 import { KeptConnections } from '../votes/read/kept-connections.ts';
+import { AskStandby } from './ask-standby.ts';
 import { isTestDue } from './rules/due.ts';
 import { SendCopy } from './send-copy.ts';
 
@@ -40,7 +40,7 @@ export class UpdateCopy {
     private readonly own: OwnStandby,
     private readonly copies: StandbyCopiesStore,
     private readonly send: SendCopy,
-    private readonly hosts: ReadHosts,
+    private readonly ask: AskStandby,
     private readonly connections: KeptConnections,
     private readonly work: HostWork,
     private readonly freezes: FreezeStore,
@@ -101,9 +101,8 @@ export class UpdateCopy {
     return (await this.work.together('standby', standby.id, [arbiter, standby], send, stop)) ?? {};
   }
 
-  /** It was only cut off, or could not ask at its boot. Neither a change freeze nor a lease may delay this (invariant 32). */
-  private async stopThisServer({ arbiter }: ServerPair, stop: AbortSignal): Promise<Outcome> {
-    const stopped = await this.hosts.one(arbiter, stop, (host) => host.wait(ASK_STANDBY, ['replaced'], MINUTE_MS));
+  private async stopThisServer(pair: ServerPair, stop: AbortSignal): Promise<Outcome> {
+    const stopped = await this.ask.stopThisServer(pair, stop);
     return stopped.ok ? {} : this.failed(stopped.findings[0]);
   }
 

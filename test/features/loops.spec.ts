@@ -45,6 +45,7 @@ const IN_WORKERS = {
   'continue-removals': 5,
   'watch-backups': 60,
   'compare-restored-hosts': 10,
+  'ask-standby': 60,
   'update-standby-copy': 60,
   'sweep-jobs': 60,
   'deliver-notices': 1,

@@ -74,6 +74,7 @@ export const WORKER_LOOPS = {
   'continue-removals': { stage: null, every: 5 * SECOND_MS, runsIn: workers, log: 'removal' },
   'watch-backups': { stage: 'alerts', every: MINUTE_MS, runsIn: workers, log: 'backups' },
   'compare-restored-hosts': { stage: null, every: 10 * SECOND_MS, runsIn: workers, log: 'backups' },
+  'ask-standby': { stage: null, every: MINUTE_MS, runsIn: workers, log: 'standby' },
   'update-standby-copy': { stage: null, every: MINUTE_MS, runsIn: workers, log: 'standby' },
 } as const satisfies Record<string, TimerEntry>;
 

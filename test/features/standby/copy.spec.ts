@@ -229,4 +229,26 @@ onEachDatabase('The copy of Umpire on a standby', (start) => {
     expect(await round()).toEqual(['look-copy.sh', 'ask-standby.sh']);
     expect(first.commands()).toContain('systemctl stop --no-block umpire-qnetd@* umpire.service');
   });
+
+  it('stops this server while a backup is stuck on its way to the standby (invariant 32)', async () => {
+    const [isSending, isSent] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    await add();
+    app.hosts.before(SCRIPTS.putBackup.name, async ({ args, payload }) => {
+      isSending.resolve();
+      await isSent.promise;
+      return second.run(SCRIPTS.putBackup, args, payload);
+    });
+    app.clock.advance(MINUTE_MS);
+    await request().expect(202);
+    const sending = round();
+    await isSending.promise;
+    await app.tick('ask-standby');
+    expect(first.commands()).not.toContain('systemctl stop --no-block umpire-qnetd@* umpire.service');
+    const [server] = readdirSync(second.path('/var/lib/umpire-standby/answers'));
+    second.write(`/var/lib/umpire-standby/answers/${server}`, 'took-over\n');
+    await app.tick('ask-standby');
+    expect(first.commands()).toContain('systemctl stop --no-block umpire-qnetd@* umpire.service');
+    isSent.resolve();
+    await sending;
+  });
 });
