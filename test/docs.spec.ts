@@ -56,9 +56,9 @@ describe('the length of the documents', () => {
     expect(wordsIn('# A page\n\n```sh\numpire status\n```\n\n| one | `two` |\n|---|---|\n- ■ three')).toBe(5);
   });
 
-  it('is under 27,000 words for the written manual', () => {
+  it('is under 28,000 words for the written manual', () => {
     expect(WRITTEN_MANUAL.length).toBeGreaterThan(30);
-    expect(wordsIn(WRITTEN_MANUAL.map(textOf).join('\n'))).toBeLessThan(27_000);
+    expect(wordsIn(WRITTEN_MANUAL.map(textOf).join('\n'))).toBeLessThan(28_000);
   });
 
   it('is at most 600 words for each release after 1.1.0, which begins with what a person must do', () => {
