@@ -41,7 +41,7 @@ export const freeTextFields = ({ paths, components }: Document): string[] =>
 export const NOT_PRIVATE: Readonly<Record<string, RegExp>> = {
   'the address, user or host key of a host, which has a syntax':
     /[ .](address|voteAddress|oldHostAddress|proxy|user|fingerprint|hostKeyFingerprint|hostKeys)$/,
-  'a time, which has a syntax': /^post \/v1\/((rotation|report)-schedules (cron|timeZone)|reports period)$/,
+  'a time, which has a syntax': /^(post|patch) \/v1\/((rotation|report)-schedules\S* (cron|timeZone)|reports period)$/,
   'lines of a plan that Umpire has written': / confirmed$/,
   'the addresses and nodes of a job, and the options of a job that is requested later':
     /^post \/v1\/(jobs options\.(admit|alsoAdmit|sources|deadNodes|absentNodes|node|nodeId|addresses|reportTo)|(campaigns|onboardings(\/preview|\/\{id\}\/continue)?) options)$/,
