@@ -233,6 +233,8 @@ back_up() {
 
 upgrade() {
   older=$(readlink "$BASE/current")
+  # Only the running version knows that.
+  if has_local_scraper; then was_scraped=yes; fi
   systemctl stop umpire
   back_up "$older" || { start || :; fail 'The backup failed, so nothing was upgraded.'; }
   point previous "$older"

@@ -15,7 +15,52 @@ has_new_support_files() {
 
 has_outdated_gates() { as_admin restrict --json 2>/dev/null | grep -Eq '^ *"gate",?$'; }
 
+# Version 1 showed all clusters to this machine without a token. It counts its requests, but does not say which had a token.
+has_local_scraper() {
+  ! has_setting UMPIRE_METRICS_ALLOW && "$node" --eval '
+    fetch(process.argv[1], { signal: AbortSignal.timeout(30000) })
+      .then((answer) => answer.text())
+      .then((text) => process.exit(/route=.\/metrics/.test(text) ? 0 : 1), () => process.exit(1))' "$url/metrics"
+}
+
+# Arguments: the name, and optionally a pattern for a part of its value.
+has_setting() { grep -aqiE "^[[:space:]]*(export[[:space:]]+)?$1[[:space:]]*=.*${2:-}" "$SETTINGS"; }
+
+# Arguments: a path of the API, and a pattern for a line of its answer.
+answers_with() { as_admin api GET "$1" 2>/dev/null | grep -Eq "$2"; }
+
+print_steps_after_version_1() {
+  if [ -n "${was_scraped:-}" ]; then
+    echo 'Something reads /metrics. If it runs on this machine without a token, it now sees no clusters.'
+    echo 'Give it a token with the scope "read". Or, unless a proxy runs on this machine:'
+    echo '  sudo umpire set UMPIRE_METRICS_ALLOW=127.0.0.1/32,::1/128'
+  fi
+  if answers_with fleet/summary '"customers_share_key"'; then
+    echo 'Some customers share an SSH key. Give each its own:'
+    echo '  umpire keys separate'
+  fi
+  if has_setting UMPIRE_SMTP_URL 'office365\.com' && ! has_setting UMPIRE_SMTP_OAUTH_URL; then
+    echo "Microsoft 365 takes no passwords for mail. Switch to OAuth: $url/manual/how-to/alerts#send-mail"
+  fi
+  if has_setting UMPIRE_OIDC_ISSUER; then
+    echo 'Test single sign-on: the answers of your provider are now checked more strictly.'
+  fi
+  if answers_with webhooks '"format": "teams"'; then
+    echo 'Let Umpire test each receiver for Teams every month:'
+    echo '  umpire notify monthly-test NAME on'
+  fi
+  if answers_with tunnels '"id"'; then
+    echo 'The sshd of a node behind a tunnel must refuse passwords. Check each such cluster:'
+    echo '  umpire conformance NAME --now'
+  fi
+  if as_admin maintenance list --json 2>/dev/null | grep -q '"stopsCluster": false'; then
+    echo 'If a whole cluster stops in one of these windows, announce it again with --whole-cluster:'
+    echo '  umpire maintenance list'
+  fi
+}
+
 print_what_is_left() {
+  [ -z "${older:-}" ] || case $(version_of "$older") in 1.*) print_steps_after_version_1 ;; esac
   mention_signature
   if has_outdated_gates; then
     echo 'This version has a new gate for the restricted nodes. It needs an access window, so run this where your SSH key is:'

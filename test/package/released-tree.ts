@@ -2,8 +2,13 @@ import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtOnce } from './built-once.ts';
 
-/** The last one was published without a version of its own, and calls itself 1.1.0. */
-export const COMMITS = { '1.0.0': '607f04f0', '1.1.0': '5db87614', 'after-1.1.0': '22b5fcb4' } as const;
+/** `after-1.1.0` was published without a version of its own, and calls itself 1.1.0. */
+export const COMMITS = {
+  '1.0.0': '607f04f0',
+  '1.1.0': '5db87614',
+  'after-1.1.0': '22b5fcb4',
+  '1.2.0': 'f0b7ad28',
+} as const;
 export type ReleasedVersion = keyof typeof COMMITS;
 export type PackagedVersion = Exclude<ReleasedVersion, '1.0.0'>;
 

@@ -90,4 +90,10 @@ export const MANUAL: Worlds = {
   },
   'upgrade-from-1.1': { ...UPGRADE, prepare: () => releasedPackage('1.1.0').then(debianPackage) },
   'upgrade-from-after-1.1': { ...UPGRADE, prepare: () => releasedPackage('after-1.1.0').then(debianPackage) },
+  'upgrade-from-1.2': {
+    ...UPGRADE,
+    otherHosts: ['second'],
+    prepare: () => releasedPackage('1.2.0').then(debianPackage),
+    minutes: 13,
+  },
 };
