@@ -69,12 +69,11 @@ export class Assess {
     const isUmpireCutOff = await this.isUmpireCutOff();
     const reasons = new Set(unwell.flatMap(({ vote }) => vote.findings.map(reasonOf)));
     const isTunnelPortBlocked = reasons.has('tunnel_absent') && (await this.isTunnelPortBlocked());
-    const jumpHosts = await this.store.jumpHostsOf(
-      session,
-      [...reasons].some(isJumpHostFailure) ? idsIn('arbiterId') : [],
-    );
+    const behindJumpHosts = [...reasons].some(isJumpHostFailure) ? idsIn('arbiterId') : [];
+    const jumpHosts = await this.store.jumpHostsOf(session, behindJumpHosts);
     const strangers = [...reasons].some(isUnrecognised) ? idsIn('arbiterId') : [];
-    const withoutVotes = await this.givingNoVotes(strangers);
+    const withoutVotes = new Set<string>();
+    for (const id of strangers) if (await this.store.givesNoVotes(session, id)) withoutVotes.add(id);
     const standbys = await this.store.standbysInPlaceOf(session, strangers);
     const locks = new Map((await this.locks.held(session)).map((lock) => [lock.clusterId, lock]));
     for (const { cluster, vote } of unwell) {
@@ -115,10 +114,8 @@ export class Assess {
     const states = await this.store.failingInstances(session, id);
     const hasWrongClock = await this.clocks.refusesAnyCluster(id);
     if (states.length === 0 && !hasWrongClock) return null;
-    const instances = await this.store.instances(
-      session,
-      states.map(({ instanceId }) => instanceId),
-    );
+    const instanceIds = states.map(({ instanceId }) => instanceId);
+    const instances = await this.store.instances(session, instanceIds);
     const ownerIds = states
       .filter(({ findings }) => findings.some((one) => startFailureIn(one).failure))
       .flatMap(({ instanceId }) => instances.get(instanceId)?.customerId ?? []);
@@ -162,12 +159,6 @@ export class Assess {
   private async isUnknownFleet(rule: (fleet: Reachability) => boolean): Promise<boolean> {
     const session = this.database.read;
     return !(await this.store.hasKnownCluster(session)) && rule(await this.store.reachability(session));
-  }
-
-  private async givingNoVotes(arbiterIds: readonly string[]): Promise<ReadonlySet<string>> {
-    const found = new Set<string>();
-    for (const id of arbiterIds) if (await this.store.givesNoVotes(this.database.read, id)) found.add(id);
-    return found;
   }
 
   /** The tunnels of a single customer are more likely stopped at its own site. */

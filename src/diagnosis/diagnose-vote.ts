@@ -43,13 +43,8 @@ export class DiagnoseVote {
     const since = known?.state === vote.state ? known.since : null;
     const lines = evaluateLines(cluster.nodes, known?.lines);
     const notReady = unreadyNodes(evidenceIn(views));
-    return {
-      ...presentVote(vote, since),
-      notReady,
-      lines,
-      guests,
-      diagnosis: await this.diagnose(cluster, vote, scope),
-    };
+    const diagnosis = await this.diagnose(cluster, vote, scope);
+    return { ...presentVote(vote, since), notReady, lines, guests, diagnosis };
   }
 
   private async diagnose(cluster: ClusterWithNodes, vote: VoteState, scope: Scope): Promise<Diagnosis | null> {

@@ -2,13 +2,11 @@ import { onHosts, umpireCommand } from '../../kernel/action.ts';
 import { isGateFailure } from '../../kernel/findings/ssh.ts';
 import { authorizeKey, isJumpHostFailure, isTunnelMissing, isUnanswered } from './access.ts';
 import { KEYS, type Cause } from './cause.ts';
-import { clonedNodes, clones } from './clones.ts';
 import {
   findingsOf,
   has,
   namesOf,
   nodesBehind,
-  nodesIn,
   nodesWith,
   ofCluster,
   ofNodes,
@@ -16,11 +14,12 @@ import {
   reasonOf,
   unreachableBecause,
   without,
+  nodesWhere,
   type CauseRule,
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
-import { invitation, missingTunnels, tunnelsWithoutSshd } from './tunnel-causes.ts';
+import { clonedNodes, clones, invitation, missingTunnels, tunnelsWithoutSshd } from './tunnel-causes.ts';
 
 /** Whether SSH gets through to no node. If the arbiter has lost only some, those are down, and the site is not at fault. */
 const isSilent = (facts: ClusterFacts): boolean =>
@@ -55,9 +54,6 @@ const refusedLogins = (facts: ClusterFacts, nodes: readonly KnownNode[], key: st
   return ofNodes(facts, code, nodes, { key, action });
 };
 
-const expiredPasswords = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] =>
-  ofNodes(facts, 'password_expired', nodes, { key, detail: nodes[0]?.login?.user ?? 'root' });
-
 const closedGates = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {
   const missing = unreachableBecause(facts, (code) => code === 'gate_missing');
   const refusing = without(nodes, missing);
@@ -70,20 +66,17 @@ const closedGates = (facts: ClusterFacts, nodes: readonly KnownNode[], key: stri
 
 /** A device without a connection does not answer while it waits for its next attempt, which is not a fault of its own. */
 const pausingDevices = (facts: ClusterFacts): KnownNode[] => {
-  const unanswered = findingsOf(facts, 'qdevice_unreadable').filter((finding) =>
+  const unanswered = nodesWhere(facts, 'qdevice_unreadable', (finding) =>
     ['qdevice_hung', 'handshake_failed'].includes(reasonOf(finding)),
   );
   const mayAllBeCutOff = has(facts, 'cluster_absent_at_arbiter', 'qnetd_down', 'arbiter_unreadable');
   const disconnected = mayAllBeCutOff ? facts.nodes : nodesWith(facts, 'client_absent');
-  return nodesIn(facts, unanswered).filter((node) => disconnected.includes(node));
+  return unanswered.filter((node) => disconnected.includes(node));
 };
 
 /** Their absence is a cause of its own. A peer that has just started does not know yet whether they are absent. */
 const missedNodes = (facts: ClusterFacts): KnownNode[] =>
-  nodesIn(
-    facts,
-    findingsOf(facts, 'node_offline').filter(({ params }) => !params['isStarting'] || 'reason' in params),
-  );
+  nodesWhere(facts, 'node_offline', ({ params }) => !params['isStarting'] || 'reason' in params);
 
 /** Why Umpire cannot see nodes that may be fine. */
 export const unseenHosts: CauseRule = (facts) => {
@@ -95,36 +88,22 @@ export const unseenHosts: CauseRule = (facts) => {
     facts.nodes.some(({ isTunnelOpen }) => isTunnelOpen) ||
     findingsOf(facts, 'node_unreachable').some(({ params }) => 'calls' in params);
   const renumbered = nodesWith(facts, 'client_at_new_address');
-  if (
-    isSilent(facts) &&
-    !isCalling &&
-    renumbered.length === 0 &&
-    (routed.length === 0 || has(facts, 'cluster_absent_at_arbiter'))
-  )
-    return [silentSite(facts)];
+  const isRouteToBlame = routed.length > 0 && !has(facts, 'cluster_absent_at_arbiter');
+  if (isSilent(facts) && !isCalling && renumbered.length === 0 && !isRouteToBlame) return [silentSite(facts)];
   const key = KEYS.access(facts.id);
-  const changed = without(
-    unreachableBecause(facts, (code) => code === 'host_key_mismatch'),
-    renumbered,
-  );
-  const refusing = unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
-  const expired = unreachableBecause(facts, (code) => code === 'ssh_password_expired');
+  const failingWith = (reason: string): KnownNode[] => unreachableBecause(facts, (code) => code === reason);
+  const changed = without(failingWith('host_key_mismatch'), renumbered);
+  const refusing = failingWith('ssh_authentication_failed');
+  const expired = failingWith('ssh_password_expired');
   const gated = unreachableBecause(facts, isGateFailure);
-  const explained = [
-    ...routed,
-    ...gated,
-    ...clonedNodes(facts),
-    ...changed,
-    ...refusing,
-    ...expired,
-    ...renumbered,
-    ...missedNodes(facts),
-  ];
-  const closed = unreachableBecause(facts, (code) => code === 'ssh_connection_refused');
+  const lockedOut = [...gated, ...changed, ...refusing, ...expired];
+  const explained = [...routed, ...lockedOut, ...clonedNodes(facts), ...renumbered, ...missedNodes(facts)];
+  const closed = failingWith('ssh_connection_refused');
   // A node whose tunnel is open is running, even if it has left its cluster.
   const calling = closed.filter(({ isTunnelOpen }) => isTunnelOpen);
   const stopped = without(closed, [...calling, ...explained]);
   const confirm = umpireCommand(['keys', 'confirm', pathOf(facts), '--from', '-']);
+  const unreachable = without(nodesWith(facts, 'node_unreachable'), [...explained, ...closed]);
   const unreadable = without(nodesWith(facts, 'node_unreadable', 'qdevice_unreadable'), [
     ...explained,
     ...nodesWith(facts, 'device_not_alive'),
@@ -138,13 +117,11 @@ export const unseenHosts: CauseRule = (facts) => {
     ...missingTunnels(facts, uncalled, isSilent(facts) ? KEYS.site(facts.customer.id) : key),
     ...ofNodes(facts, 'host_key_changed', changed, { key, action: confirm }),
     ...refusedLogins(facts, refusing, key),
-    ...expiredPasswords(facts, expired, key),
+    ...ofNodes(facts, 'password_expired', expired, { key, detail: expired[0]?.login?.user ?? 'root' }),
     ...closedGates(facts, gated, key),
     ...tunnelsWithoutSshd(facts, calling, key),
     ...ofNodes(facts, 'ssh_refused', stopped, { key, action: onHosts(namesOf(stopped), 'systemctl start ssh') }),
-    ...ofNodes(facts, 'node_unreachable', without(nodesWith(facts, 'node_unreachable'), [...explained, ...closed]), {
-      key,
-    }),
+    ...ofNodes(facts, 'node_unreachable', unreachable, { key }),
     ...ofNodes(facts, 'node_unreadable', unreadable, { key }),
   ];
 };

@@ -50,11 +50,9 @@ export interface ArbiterFacts extends KnownArbiter {
   readonly hasWrongClock?: boolean;
 }
 
-export const ofArbiter = (
-  { id, name }: Pick<KnownArbiter, 'id' | 'name'>,
-  code: CauseCode,
-  rest: Partial<Cause> = {},
-): Cause => ({
+type NamedArbiter = Pick<KnownArbiter, 'id' | 'name'>;
+
+export const ofArbiter = ({ id, name }: NamedArbiter, code: CauseCode, rest: Partial<Cause> = {}): Cause => ({
   code,
   key: KEYS.arbiter(id),
   culprits: [name],
@@ -118,7 +116,7 @@ export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFai
   return [ofArbiter(arbiter, wasRead ? 'arbiter_misconfigured' : 'arbiter_unreadable')];
 };
 
-export const unknownClientAt = (arbiter: Pick<KnownArbiter, 'id' | 'name'>): Cause =>
+export const unknownClientAt = (arbiter: NamedArbiter): Cause =>
   ofArbiter(arbiter, 'unknown_client', { key: KEYS.clients(arbiter.id), culprits: [] });
 
 const meaningOf = ({ isVoteMissing }: ArbiterFacts, { code }: Cause): Meaning => {

@@ -118,11 +118,10 @@ export const showsQuorumProblem = (vote: Vote): boolean => vote.state === 'lost'
 
 /** @returns null if its vote is ok */
 export const assessCluster = (facts: ClusterFacts): Assessment | null => {
-  const { state } = facts.vote;
-  if (state === 'ok') return null;
-  const isAboutQuorum = showsQuorumProblem(facts.vote);
-  if (facts.isUmpireCutOff && state === 'unknown' && !isAboutQuorum) return CUT_OFF;
   const { job, vote } = facts;
+  if (vote.state === 'ok') return null;
+  const isAboutQuorum = showsQuorumProblem(vote);
+  if (facts.isUmpireCutOff && vote.state === 'unknown' && !isAboutQuorum) return CUT_OFF;
   const named = causesIn(facts);
   const lock = job?.isOnCluster ? { action: job.isFrozen ? continueJob(facts, job) : null } : null;
   const conditions = { ...facts, findings: vote.findings, lock };

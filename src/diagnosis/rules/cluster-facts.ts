@@ -3,11 +3,13 @@ import type { Redirect } from '../../inventory/arbiters/rules/vote-address.ts';
 import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import { jobRequest, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import type { ArbiterVote, Presence, State } from '../../votes/rules/vote-state.ts';
+import { allowWindows, SIGN_SCRIPTS, windowCommand } from '../../kernel/findings/actions.ts';
+import { isForbiddenByOwner } from '../../kernel/permit.ts';
 import type { VoteFindingCode } from '../../votes/rules/vote-finding.ts';
+import type { ArbiterVote, Presence, State } from '../../votes/rules/vote-state.ts';
 import type { LoginFacts } from './access.ts';
+import type { KnownArbiter } from './arbiter-causes.ts';
 import { KEYS, type Cause, type CauseCode } from './cause.ts';
-import { forbiddenWindows, signForJob } from './restricted.ts';
 
 export interface Vote {
   readonly state: State;
@@ -40,12 +42,7 @@ export interface ClusterFacts {
   readonly customer: { readonly id: string; readonly name: string };
   readonly nodes: readonly KnownNode[];
   readonly isRestricted?: boolean;
-  readonly arbiter: {
-    readonly id: string;
-    readonly name: string;
-    readonly jumpHost?: string;
-    readonly givesNoVotes?: boolean;
-    readonly standbyInPlace?: string;
+  readonly arbiter: Omit<KnownArbiter, 'login'> & {
     /** Whether its clock makes it refuse certificates of this cluster; only known while a node is not connected. */
     readonly hasWrongClock?: boolean;
   };
@@ -91,6 +88,10 @@ export const nodesIn = ({ nodes }: ClusterFacts, findings: readonly Finding[]): 
 export const nodesWith = (facts: ClusterFacts, ...codes: readonly VoteFindingCode[]): KnownNode[] =>
   nodesIn(facts, findingsOf(facts, ...codes));
 
+/** The nodes with a finding of this code that passes the test. */
+export const nodesWhere = (facts: ClusterFacts, code: VoteFindingCode, test: (one: Finding) => boolean): KnownNode[] =>
+  nodesIn(facts, findingsOf(facts, code).filter(test));
+
 export const nodesBehind = (facts: ClusterFacts, obstacle: Obstacle): KnownNode[] =>
   nodesIn(
     facts,
@@ -105,10 +106,7 @@ export const namesOf = (nodes: readonly KnownNode[]): string[] => nodes.map(({ n
 export const reasonOf = ({ params }: Finding): string => String(params['reason']);
 
 export const unreachableBecause = (facts: ClusterFacts, isReason: (code: string) => boolean): KnownNode[] =>
-  nodesIn(
-    facts,
-    findingsOf(facts, 'node_unreachable').filter((finding) => isReason(reasonOf(finding))),
-  );
+  nodesWhere(facts, 'node_unreachable', (finding) => isReason(reasonOf(finding)));
 
 /** What the `umpire` command calls the cluster. Another customer may have one of the same name. */
 export const pathOf = ({ customer, name }: Pick<ClusterFacts, 'customer' | 'name'>): string =>
@@ -116,6 +114,24 @@ export const pathOf = ({ customer, name }: Pick<ClusterFacts, 'customer' | 'name
 
 export const retry = (name: string, jobId: string): Action =>
   umpireCommand(['retry', name], { method: 'POST', path: `/v1/jobs/${jobId}/retry`, body: {} });
+
+/** @param frozen the finding of a frozen job @returns null unless the job only waits for a permit */
+export const signForJob = (frozen: Finding | null | undefined, customerName: string | null): Action | null => {
+  const { permits, cause, minutes = 0 } = frozen?.params ?? {};
+  if (permits === undefined) return null;
+  return cause === 'signature_needed' ? SIGN_SCRIPTS : windowCommand(customerName, Number(minutes));
+};
+
+/** @param frozen the finding of a frozen job @returns null unless the job waits for the owner of a node to allow windows again */
+export const forbiddenWindows = (
+  frozen: Finding | null | undefined,
+  nodes: readonly { readonly address: string; readonly name: string | null }[],
+): Pick<Cause, 'code' | 'culprits' | 'action'> | null => {
+  if (!frozen || !isForbiddenByOwner(frozen.params['refusal'])) return null;
+  const [node, another] = nodes.filter(({ address }) => address === frozen.subject);
+  const name = (another ? null : node?.name) ?? frozen.subject;
+  return { code: 'windows_forbidden', culprits: [name], action: allowWindows(name) };
+};
 
 /** Nothing has failed in a job that a person has stopped. @param finding that of the frozen job */
 export const causeOfFrozenJob = (finding: Finding | null | undefined): CauseCode => {

@@ -1,11 +1,10 @@
 import { STOCK_INSTANCE } from '../../corosync/qnetd/instance-place.ts';
-import { startFailureIn } from '../../votes/rules/view-rules.ts';
 import { umpireCommand, jobRequest, type Action } from '../../kernel/action.ts';
 import { reloadRedirect } from '../../kernel/findings/actions.ts';
+import { startFailureIn } from '../../votes/rules/view-rules.ts';
 import { isTunnelMissing, isUnanswered } from './access.ts';
 import { arbiterCauses, ofArbiter } from './arbiter-causes.ts';
 import { causeIs, KEYS, type Cause } from './cause.ts';
-import { areClientsClones } from './clones.ts';
 import {
   findingsOf,
   has,
@@ -19,12 +18,14 @@ import {
   repair,
   unreachableBecause,
   without,
+  nodesWhere,
   type CauseRule,
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
 import { membersWithoutDevice, unseenNodes } from './node-causes.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
+import { areClientsClones } from './tunnel-causes.ts';
 
 /** Every device that can be asked says so. */
 const reachesNoQnetd = (facts: ClusterFacts): boolean => {
@@ -122,8 +123,8 @@ const redirectCause = (facts: ClusterFacts): Cause | null => {
 const reasonForDisconnection = (facts: ClusterFacts, nodes: readonly KnownNode[]): Pick<Cause, 'code' | 'detail'> => {
   const change = facts.vote.findings.find(({ code }) => code === 'site_address_changed');
   if (change) return { code: 'address_changed', detail: String(change.params['address']) };
-  const failures = findingsOf(facts, 'device_not_connected').filter((one) => reasonOf(one) === 'connect_failed');
-  const isBlocked = nodesIn(facts, failures).some((node) => nodes.includes(node));
+  const failing = nodesWhere(facts, 'device_not_connected', (one) => reasonOf(one) === 'connect_failed');
+  const isBlocked = failing.some((node) => nodes.includes(node));
   return isBlocked ? { code: 'port_blocked', detail: String(dialledPort(facts)) } : { code: 'device_disconnected' };
 };
 

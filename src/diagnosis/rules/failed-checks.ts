@@ -1,7 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { CheckCode } from '../../kernel/findings/conformance.ts';
 import type { Language } from '../../kernel/language.ts';
-import type { Values } from './causes/declaration.ts';
 import { CHECK_NAMES } from './words/checks.ts';
 import { CURES, OTHER_CURES } from './words/cures.ts';
 
@@ -58,21 +57,33 @@ const listed = (label: string, codes: readonly CheckCode[], language: Language):
   return codes.length === 0 ? [] : [`${label} ${new Intl.ListFormat(language).format([...titles, ...rest])}.`];
 };
 
-/** Names the checks after the opening sentence, and gives the cure of the first. The detail may be empty: customers get none of an arbiter. */
-export const withChecks = (opening: string, { detail }: Values, language: Language): { what: string; next: string } => {
+/** Reads what `checksIn` has written. The detail may be empty: customers get none of an arbiter. */
+const readChecks = (detail: string) => {
   const checks = detail.split(' ').flatMap((word) => {
     const [code = '', obstacle] = word.split(':');
     return isCheck(code) ? [{ code, obstacle }] : [];
   });
   const failed = [...new Set(checks.flatMap(({ code, obstacle }) => (obstacle === 'unknown' ? [] : code)))];
   const uncheckable = checks.map(({ code }) => code).filter((code) => !failed.includes(code));
+  const file = FILE_OBSTACLES.find((one) => checks.some(({ obstacle }) => obstacle === one));
+  return { failed, uncheckable, file };
+};
+
+/** Names the checks after the opening sentence. */
+export const withChecks = (opening: string, detail: string, language: Language): string => {
+  const { failed, uncheckable, file } = readChecks(detail);
   const phrases = PHRASES[language];
-  const lists = [
+  return [
+    opening,
+    ...(file && file !== 'file' ? [phrases.replaced] : []),
     ...listed(phrases.failed(failed.length), failed, language),
     ...listed(phrases.uncheckable, uncheckable, language),
-  ];
-  const usual = failed[0] ? CURES[failed[0]] : OTHER_CURES[uncheckable.length > 0 ? 'uncheckable' : 'unnamed'];
-  const file = FILE_OBSTACLES.find((one) => checks.some(({ obstacle }) => obstacle === one));
-  const happened = file && file !== 'file' ? [phrases.replaced] : [];
-  return { what: [opening, ...happened, ...lists].join(' '), next: (file ? OTHER_CURES[file] : usual)[language] };
+  ].join(' ');
+};
+
+/** That of the first failed check, unless the file is in the way. */
+export const cureOf = (detail: string): Readonly<Record<Language, string>> => {
+  const { failed, uncheckable, file } = readChecks(detail);
+  if (file) return OTHER_CURES[file];
+  return failed[0] ? CURES[failed[0]] : OTHER_CURES[uncheckable.length > 0 ? 'uncheckable' : 'unnamed'];
 };

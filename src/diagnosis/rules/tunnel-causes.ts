@@ -3,20 +3,21 @@ import { quoted } from '../../kernel/shell-word.ts';
 import { isTunnelMissing } from './access.ts';
 import { KEYS, type Cause, type CauseCode } from './cause.ts';
 import {
-  findingsOf,
   has,
   namesOf,
-  nodesIn,
   nodesWith,
   ofCluster,
   ofNodes,
   pathOf,
   unreachableBecause,
   without,
+  nodesWhere,
   type CauseRule,
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
+import { DISABLE_CLONE } from '../../kernel/guarded-commands.ts';
+import { unauthorisedClientsIn } from './strangers.ts';
 
 export const invitation = (facts: ClusterFacts, nodes = 1): Action =>
   umpireCommand(['invite', '--cluster', pathOf(facts), ...(nodes > 1 ? ['--nodes', String(nodes)] : [])]);
@@ -68,10 +69,7 @@ const unexplainedTunnels = (facts: ClusterFacts, nodes: readonly KnownNode[], ke
 };
 
 const nodesWhoseCalls = (facts: ClusterFacts, failure: 'unknown-key' | 'stalls'): KnownNode[] =>
-  nodesIn(
-    facts,
-    findingsOf(facts, 'node_unreachable').filter(({ params }) => params['calls'] === failure),
-  );
+  nodesWhere(facts, 'node_unreachable', ({ params }) => params['calls'] === failure);
 
 /**
  * @param nodes those whose tunnel is missing
@@ -84,5 +82,25 @@ export const missingTunnels = (facts: ClusterFacts, nodes: readonly KnownNode[],
     ...ofNodes(facts, 'tunnel_key_unknown', refused, { key, action: invitation(facts) }),
     ...ofNodes(facts, 'tunnel_stalls', stalling, { key }),
     ...unexplainedTunnels(facts, without(nodes, [...refused, ...stalling]), key),
+  ];
+};
+
+export const clonedNodes = (facts: ClusterFacts): KnownNode[] =>
+  unreachableBecause(facts, (code) => code === 'tunnel_contested');
+
+/** Whether there are unknown clients, and each has the id of a node whose tunnel is contested. */
+export const areClientsClones = (facts: ClusterFacts): boolean => {
+  const clients = unauthorisedClientsIn(facts.vote.findings);
+  const subjects = clonedNodes(facts).map(({ subject }) => subject);
+  return clients.length > 0 && clients.every(({ subject }) => subjects.includes(subject));
+};
+
+/** The action names no host, because the clone has the name of the real node. */
+export const clones = (facts: ClusterFacts): Cause[] => {
+  const key = KEYS.access(facts.id);
+  const action = { command: DISABLE_CLONE, hosts: [], request: null };
+  return [
+    ...ofNodes(facts, 'tunnel_contested', clonedNodes(facts), { key, action }),
+    ...(areClientsClones(facts) ? [ofCluster(facts, 'unknown_client', { key })] : []),
   ];
 };

@@ -5,6 +5,7 @@ import {
   namesOf,
   nodesIn,
   ofNodes,
+  nodesWhere,
   type CauseRule,
   type ClusterFacts,
   type KnownNode,
@@ -14,10 +15,7 @@ const waitsIn = (facts: ClusterFacts, waitsFor: DeviceWait['waitsFor']): Finding
   findingsOf(facts, 'qdevice_down').filter(({ params }) => params['waitsFor'] === waitsFor);
 
 export const nodesThatWait = (facts: ClusterFacts): KnownNode[] =>
-  nodesIn(
-    facts,
-    findingsOf(facts, 'qdevice_down').filter(({ params }) => 'waitsFor' in params),
-  );
+  nodesWhere(facts, 'qdevice_down', ({ params }) => 'waitsFor' in params);
 
 /** The silent nodes, if another node waits for one that was running alone. Nobody may take them for down. */
 export const silentLoneNodes = (facts: ClusterFacts): KnownNode[] => {
@@ -43,9 +41,6 @@ export const waitingDevices: CauseRule = (facts) => {
 /** Only adds a sentence to the absence of the other nodes. */
 export const outdatedNodes: CauseRule = (facts) => {
   const names = findingsOf(facts, 'node_offline').flatMap(({ params }) => params['mayBeNewerThan'] ?? []);
-  return ofNodes(
-    facts,
-    'may_be_outdated',
-    facts.nodes.filter(({ name }) => names.includes(name)),
-  );
+  const outdated = facts.nodes.filter(({ name }) => names.includes(name));
+  return ofNodes(facts, 'may_be_outdated', outdated);
 };

@@ -40,8 +40,8 @@ describe('advice names what the dashboard shows', () => {
   ] as const)('where an incident says to reconcile, as do the button and the reports, in %s', (language, verb) => {
     const values = { hosts: 'pve-1', isPlural: false, subject: 'duo', detail: '' };
     const advice = Object.values(CAUSES)
-      .filter(({ en }) => /reconcile the cluster/i.test(en(values).next))
-      .map((cause) => cause[language](values).next);
+      .filter(({ next }) => /reconcile the cluster/i.test(next(values).en))
+      .map(({ next }) => next(values)[language]);
     const [, english = ''] = /\breconcile: t\('(.+)'\)/.exec(read('web/words/terms.ts')) ?? [];
     const button = DICTIONARIES[language][english] ?? '';
 

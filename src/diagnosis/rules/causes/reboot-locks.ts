@@ -9,8 +9,8 @@ const stateIn = (lock: Values['lock'], byState: Readonly<Record<string, string>>
 export const REBOOT_LOCKS = {
   lock_overdue: {
     gracePeriod: 'none',
-    en: ({ subject, hosts, lock, alternative }) => ({
-      what: sentences(
+    what: ({ subject, hosts, lock }) => ({
+      en: sentences(
         `${subject} has an overdue reboot lock for ${hosts}.`,
         lock?.holder && `It belongs to ${lock.holder}.`,
         stateIn(lock, {
@@ -20,10 +20,7 @@ export const REBOOT_LOCKS = {
         }),
         lock?.awaited,
       ),
-      next: `Let its owner finish, or fix what it waits for. As the last resort, make sure that nobody will reboot ${hosts} any more, and run "${alternative}".`,
-    }),
-    de: ({ subject, hosts, lock, alternative }) => ({
-      what: sentences(
+      de: sentences(
         `${subject} hat eine überfällige Neustartsperre für ${hosts}.`,
         lock?.holder && `Sie gehört ${lock.holder}.`,
         stateIn(lock, {
@@ -33,10 +30,7 @@ export const REBOOT_LOCKS = {
         }),
         lock?.awaited,
       ),
-      next: `Lassen Sie ihren Inhaber fertig werden, oder beheben Sie, worauf sie wartet. Als letztes Mittel stellen Sie sicher, dass niemand ${hosts} mehr neu startet, und führen "${alternative}" aus.`,
-    }),
-    fr: ({ subject, hosts, lock, alternative }) => ({
-      what: sentences(
+      fr: sentences(
         `${subject} a un verrou de redémarrage en retard pour ${hosts}.`,
         lock?.holder && `Il appartient à ${lock.holder}.`,
         stateIn(lock, {
@@ -46,7 +40,11 @@ export const REBOOT_LOCKS = {
         }),
         lock?.awaited,
       ),
-      next: `Laissez son détenteur terminer, ou corrigez ce qu’il attend. En dernier recours, assurez-vous que personne ne redémarrera plus ${hosts}, et lancez "${alternative}".`,
+    }),
+    next: ({ hosts, alternative }) => ({
+      en: `Let its owner finish, or fix what it waits for. As the last resort, make sure that nobody will reboot ${hosts} any more, and run "${alternative}".`,
+      de: `Lassen Sie ihren Inhaber fertig werden, oder beheben Sie, worauf sie wartet. Als letztes Mittel stellen Sie sicher, dass niemand ${hosts} mehr neu startet, und führen "${alternative}" aus.`,
+      fr: `Laissez son détenteur terminer, ou corrigez ce qu’il attend. En dernier recours, assurez-vous que personne ne redémarrera plus ${hosts}, et lancez "${alternative}".`,
     }),
   },
 } satisfies Causes;

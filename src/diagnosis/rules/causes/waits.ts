@@ -17,81 +17,71 @@ export const WAITS = {
   waits_for_nodes: {
     gracePeriod: 'interruption',
     traits: ['beginsAtBoot', 'endsWhenConnected'],
-    en: ({ hosts, isPlural, detail }) => ({
-      what: `${hosts} ${isPlural ? 'have booted, and wait' : 'has booted, and waits'} up to ${detail} min more for the other nodes, which may have newer data.`,
-      next: `Switch the other nodes on, and check the network between the nodes. ${END_WAIT.en(hosts)}`,
+    what: ({ hosts, isPlural, detail }) => ({
+      en: `${hosts} ${isPlural ? 'have booted, and wait' : 'has booted, and waits'} up to ${detail} min more for the other nodes, which may have newer data.`,
+      de: `${hosts} ${isPlural ? 'warten' : 'wartet'} nach dem Start noch bis zu ${detail} min auf die anderen Knoten, die neuere Daten haben können.`,
+      fr: `Après le démarrage, ${hosts} ${isPlural ? 'attendent' : 'attend'} encore ${detail} min au plus les autres nœuds, dont les données peuvent être plus récentes.`,
     }),
-    de: ({ hosts, isPlural, detail }) => ({
-      what: `${hosts} ${isPlural ? 'warten' : 'wartet'} nach dem Start noch bis zu ${detail} min auf die anderen Knoten, die neuere Daten haben können.`,
-      next: `Schalten Sie die anderen Knoten ein, und prüfen Sie das Netz zwischen den Knoten. ${END_WAIT.de(hosts)}`,
-    }),
-    fr: ({ hosts, isPlural, detail }) => ({
-      what: `Après le démarrage, ${hosts} ${isPlural ? 'attendent' : 'attend'} encore ${detail} min au plus les autres nœuds, dont les données peuvent être plus récentes.`,
-      next: `Allumez les autres nœuds, et vérifiez le réseau entre les nœuds. ${END_WAIT.fr(hosts)}`,
+    next: ({ hosts }) => ({
+      en: `Switch the other nodes on, and check the network between the nodes. ${END_WAIT.en(hosts)}`,
+      de: `Schalten Sie die anderen Knoten ein, und prüfen Sie das Netz zwischen den Knoten. ${END_WAIT.de(hosts)}`,
+      fr: `Allumez les autres nœuds, et vérifiez le réseau entre les nœuds. ${END_WAIT.fr(hosts)}`,
     }),
   },
   waits_for_arbiter: {
     gracePeriod: 'interruption',
     traits: ['beginsAtBoot', 'endsWhenConnected'],
-    en: ({ hosts, isPlural }) => ({
-      what: `${hosts} ${isPlural ? 'have booted, and wait' : 'has booted, and waits'} until the arbiter has answered for 30 seconds, in case another node runs alone.`,
-      next: `If that takes longer, check the connection from the site to the arbiter. ${END_WAIT.en(hosts)}`,
+    what: ({ hosts, isPlural }) => ({
+      en: `${hosts} ${isPlural ? 'have booted, and wait' : 'has booted, and waits'} until the arbiter has answered for 30 seconds, in case another node runs alone.`,
+      de: `${hosts} ${isPlural ? 'warten' : 'wartet'} nach dem Start, bis der Arbiter 30 Sekunden lang geantwortet hat, falls ein anderer Knoten allein läuft.`,
+      fr: `Après le démarrage, ${hosts} ${isPlural ? 'attendent' : 'attend'} que l’arbitre ait répondu pendant 30 secondes, au cas où un autre nœud fonctionnerait seul.`,
     }),
-    de: ({ hosts, isPlural }) => ({
-      what: `${hosts} ${isPlural ? 'warten' : 'wartet'} nach dem Start, bis der Arbiter 30 Sekunden lang geantwortet hat, falls ein anderer Knoten allein läuft.`,
-      next: `Dauert das länger, prüfen Sie die Verbindung vom Standort zum Arbiter. ${END_WAIT.de(hosts)}`,
-    }),
-    fr: ({ hosts, isPlural }) => ({
-      what: `Après le démarrage, ${hosts} ${isPlural ? 'attendent' : 'attend'} que l’arbitre ait répondu pendant 30 secondes, au cas où un autre nœud fonctionnerait seul.`,
-      next: `Si cela dure, vérifiez la connexion entre le site et l’arbitre. ${END_WAIT.fr(hosts)}`,
+    next: ({ hosts }) => ({
+      en: `If that takes longer, check the connection from the site to the arbiter. ${END_WAIT.en(hosts)}`,
+      de: `Dauert das länger, prüfen Sie die Verbindung vom Standort zum Arbiter. ${END_WAIT.de(hosts)}`,
+      fr: `Si cela dure, vérifiez la connexion entre le site et l’arbitre. ${END_WAIT.fr(hosts)}`,
     }),
   },
   waits_for_lone_node: {
     gracePeriod: 'interruption',
     traits: ['beginsAtBoot', 'endsWhenConnected'],
-    en: ({ hosts }) => ({
-      what: `The quorum device stays off on ${hosts} until the nodes have joined.`,
-      next: `Repair the network between the nodes. ${END_WAIT.en(hosts)}`,
+    what: ({ hosts }) => ({
+      en: `The quorum device stays off on ${hosts} until the nodes have joined.`,
+      de: `Das Quorum-Device bleibt auf ${hosts} aus, bis die Knoten wieder verbunden sind.`,
+      fr: `Le dispositif de quorum reste arrêté sur ${hosts} jusqu’à ce que les nœuds se soient rejoints.`,
     }),
-    de: ({ hosts }) => ({
-      what: `Das Quorum-Device bleibt auf ${hosts} aus, bis die Knoten wieder verbunden sind.`,
-      next: `Reparieren Sie das Netz zwischen den Knoten. ${END_WAIT.de(hosts)}`,
-    }),
-    fr: ({ hosts }) => ({
-      what: `Le dispositif de quorum reste arrêté sur ${hosts} jusqu’à ce que les nœuds se soient rejoints.`,
-      next: `Réparez le réseau entre les nœuds. ${END_WAIT.fr(hosts)}`,
+    next: ({ hosts }) => ({
+      en: `Repair the network between the nodes. ${END_WAIT.en(hosts)}`,
+      de: `Reparieren Sie das Netz zwischen den Knoten. ${END_WAIT.de(hosts)}`,
+      fr: `Réparez le réseau entre les nœuds. ${END_WAIT.fr(hosts)}`,
     }),
   },
   lone_node_silent: {
     gracePeriod: 'none',
     traits: ['hostAway'],
-    en: ({ hosts, isPlural, detail }) => ({
-      what: `${hosts} ${isPlural ? 'do not answer. One of them' : 'does not answer. It'} was running alone, and may still be.`,
-      next: `Have somebody on site look at ${hosts}. If a node runs there, repair the network between the nodes. ${END_WAIT.en(detail)}`,
+    what: ({ hosts, isPlural }) => ({
+      en: `${hosts} ${isPlural ? 'do not answer. One of them' : 'does not answer. It'} was running alone, and may still be.`,
+      de: `${hosts} ${isPlural ? 'antworten nicht. Einer davon' : 'antwortet nicht. Der Knoten'} lief allein und läuft vielleicht noch.`,
+      fr: `${hosts} ${isPlural ? 'ne répondent pas. L’un d’eux' : 'ne répond pas. Ce nœud'} fonctionnait seul, et fonctionne peut-être encore.`,
     }),
-    de: ({ hosts, isPlural, detail }) => ({
-      what: `${hosts} ${isPlural ? 'antworten nicht. Einer davon' : 'antwortet nicht. Der Knoten'} lief allein und läuft vielleicht noch.`,
-      next: `Lassen Sie jemanden vor Ort nach ${hosts} sehen. Läuft dort ein Knoten, reparieren Sie das Netz zwischen den Knoten. ${END_WAIT.de(detail)}`,
-    }),
-    fr: ({ hosts, isPlural, detail }) => ({
-      what: `${hosts} ${isPlural ? 'ne répondent pas. L’un d’eux' : 'ne répond pas. Ce nœud'} fonctionnait seul, et fonctionne peut-être encore.`,
-      next: `Faites vérifier ${hosts} sur place. Si un nœud y fonctionne, réparez le réseau entre les nœuds. ${END_WAIT.fr(detail)}`,
+    next: ({ hosts, detail }) => ({
+      en: `Have somebody on site look at ${hosts}. If a node runs there, repair the network between the nodes. ${END_WAIT.en(detail)}`,
+      de: `Lassen Sie jemanden vor Ort nach ${hosts} sehen. Läuft dort ein Knoten, reparieren Sie das Netz zwischen den Knoten. ${END_WAIT.de(detail)}`,
+      fr: `Faites vérifier ${hosts} sur place. Si un nœud y fonctionne, réparez le réseau entre les nœuds. ${END_WAIT.fr(detail)}`,
     }),
   },
   may_be_outdated: {
     gracePeriod: 'planned',
     traits: ['addsSentence'],
-    en: ({ hosts }) => ({
-      what: `The wait for the other nodes has ended without them, so the data on ${hosts} may be outdated.`,
-      next: 'Check that the guests and their settings are up to date.',
+    what: ({ hosts }) => ({
+      en: `The wait for the other nodes has ended without them, so the data on ${hosts} may be outdated.`,
+      de: `Das Warten auf die anderen Knoten ist ohne sie zu Ende gegangen. Die Daten auf ${hosts} können also veraltet sein.`,
+      fr: `L’attente des autres nœuds a pris fin sans eux : les données de ${hosts} peuvent donc être périmées.`,
     }),
-    de: ({ hosts }) => ({
-      what: `Das Warten auf die anderen Knoten ist ohne sie zu Ende gegangen. Die Daten auf ${hosts} können also veraltet sein.`,
-      next: 'Prüfen Sie, ob die Gäste und ihre Einstellungen aktuell sind.',
-    }),
-    fr: ({ hosts }) => ({
-      what: `L’attente des autres nœuds a pris fin sans eux : les données de ${hosts} peuvent donc être périmées.`,
-      next: 'Vérifiez que les invités et leurs réglages sont à jour.',
+    next: () => ({
+      en: 'Check that the guests and their settings are up to date.',
+      de: 'Prüfen Sie, ob die Gäste und ihre Einstellungen aktuell sind.',
+      fr: 'Vérifiez que les invités et leurs réglages sont à jour.',
     }),
   },
 } satisfies Causes;
