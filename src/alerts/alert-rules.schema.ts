@@ -60,7 +60,7 @@ export const presentRule = ({ inForce, byDefault, set }: ShownRule) => ({
   about: [...inForce.about],
   default: settingsOf(byDefault),
   version: set?.version ?? 0,
-  updatedAt: set === null ? null : iso(set.updatedAt),
+  updatedAt: set && iso(set.updatedAt),
 });
 
 export const ruleValues = valuesAsShown(alertRuleSchema, (inForce: ShownRule['inForce']) => inForce);

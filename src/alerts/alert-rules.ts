@@ -73,11 +73,8 @@ export class AlertRules {
       const values = await this.valuesOfChange(tx, rule, customerId, () =>
         this.settings.put(tx, { rule, whose: ownerKey(customerId), customerId, ...asked, version, updatedAt }),
       );
-      await this.audit.record(tx, caller.actor, customerId, {
-        kind: 'alert-rule.set',
-        data: { rule, ...asked },
-        values,
-      });
+      const data = { rule, ...asked };
+      await this.audit.record(tx, caller.actor, customerId, { kind: 'alert-rule.set', data, values });
       await this.watched.evaluateAgain(tx, customerId, updatedAt);
     });
   }
@@ -107,8 +104,7 @@ export class AlertRules {
     customerId: string | null,
     change: () => Promise<unknown>,
   ): Promise<ChangedValues> {
-    const inForce = async () =>
-      rulesInForce(await this.settings.setFor(tx, customerId), customerId).find(({ name }) => name === rule) ?? null;
+    const inForce = async () => (await this.settings.inForce(tx, customerId)).find(({ name }) => name === rule) ?? null;
     const before = await inForce();
     await change();
     return ruleValues(before, await inForce());

@@ -1,14 +1,10 @@
 import type { AlertRuleName } from './rules/rule.ts';
-import type { AlertSubject, Symptom } from './rules/symptom.ts';
+import type { AlertSubject, Symptom, Owner } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 
 /** The current symptoms of one subject, and whom it belongs to. */
-export interface SubjectStatus {
-  readonly customerId: string | null;
-  readonly clusterId: string | null;
-  /** null for the service itself. */
-  readonly arbiterId: string | null;
+export interface SubjectStatus extends Owner {
   readonly jobId: string | null;
   /** One for each rule of the source. */
   readonly symptoms: readonly Symptom[];

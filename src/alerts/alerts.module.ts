@@ -7,9 +7,9 @@ import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
 import { GuestsModule } from '../guests/guests.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
-import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { NamesModule } from '../names/names.module.ts';
 import { RenewalModule } from '../renewal/renewal.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
@@ -20,19 +20,15 @@ import { ALERT_SOURCES, type AlertSource } from './alert-source.ts';
 import { AlertsController } from './alerts.controller.ts';
 import { AlertsStore } from './alerts.store.ts';
 import { Alerts } from './alerts.ts';
-import { EvaluateSubject } from './evaluate-subject.ts';
 import { KeepAlerts } from './keep-alerts.ts';
 import { Outbox } from './outbox.ts';
 import { SendAlertNotice } from './send-alert-notice.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
-import { DisksSource } from './sources/disks.ts';
 import { GuestsSource } from './sources/guests.ts';
+import { DisksSource, OwnTlsSource, SignatureSource } from './sources/service.ts';
 import { InstancesSource, RegisteredClustersSource, UnwatchedSource, VotesSource } from './sources/votes.ts';
-import { JobsSource } from './sources/jobs.ts';
-import { OwnTlsSource } from './sources/own-tls.ts';
-import { RebootLocksSource } from './sources/reboot-locks.ts';
-import { SignatureSource } from './sources/signature.ts';
+import { JobsSource, RebootLocksSource } from './sources/work.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 import { WatchedStore } from './watched.store.ts';
 
@@ -79,7 +75,6 @@ const SOURCES = [
     { provide: ALERT_SOURCES, useFactory: (...sources: AlertSource[]) => sources, inject: SOURCES },
     KeepAlerts,
     SendAlertNotice,
-    EvaluateSubject,
     WatchAlerts,
     Outbox,
   ],

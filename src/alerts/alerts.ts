@@ -61,8 +61,7 @@ export class Alerts implements OnModuleInit {
       const after = { ...before, ...notes, version: before.version + 1 };
       requireWritten(await this.alerts.update(tx, after, before.version));
       for (const listener of this.listeners) await listener(tx, before, change, caller);
-      const events = eventsOfNotes('alert', before, notes).map((event) => ({ customerId: before.customerId, event }));
-      await this.audit.recordAll(tx, caller.actor, events);
+      await this.audit.recordAll(tx, caller.actor, eventsOfNotes('alert', before, notes));
       return after;
     });
   }
@@ -75,10 +74,8 @@ export class Alerts implements OnModuleInit {
       if (alert.state === 'resolved') return alert;
       const vote = await this.watched.vote(tx, alert.subjectId);
       if (vote && signsOfSplitBrain(vote.findings).length > 0) throw conflict('split_brain_continues');
-      await this.audit.record(tx, caller.actor, alert.customerId, {
-        kind: 'alert.guests-checked',
-        data: { alertId: id },
-      });
+      const data = { alertId: id };
+      await this.audit.record(tx, caller.actor, alert.customerId, { kind: 'alert.guests-checked', data });
       requireWritten(await this.keep.resolve(tx, alert, 'healthy', this.clock.now()));
       return this.get(caller, id, tx);
     });

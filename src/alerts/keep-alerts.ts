@@ -1,18 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import type { AlertChange, AlertUpdate, Resolution } from './rules/judge.ts';
-import { NO_NOTES } from './rules/notes.ts';
-import { isUniqueViolation } from '../platform/database/constraint.ts';
-import { mayReopen } from './rules/reopening.ts';
-import type { AlertSubject, Symptom } from './rules/symptom.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { isUniqueViolation } from '../platform/database/constraint.ts';
 import type { Transaction } from '../platform/database/database.ts';
-import type { Alert } from './alert.entity.ts';
 import type { SubjectStatus } from './alert-source.ts';
+import type { Alert } from './alert.entity.ts';
 import { AlertsStore } from './alerts.store.ts';
+import type { AlertChange, AlertUpdate, Resolution } from './rules/judge.ts';
+import { NO_NOTES } from './rules/notes.ts';
+import { ticketToReopen } from './rules/notice.ts';
 import type { RuleInForce } from './rules/settings.ts';
+import type { AlertSubject, Symptom, Owner } from './rules/symptom.ts';
 import { SendAlertNotice } from './send-alert-notice.ts';
-import { EVERYTHING } from '../kernel/scope.ts';
 
 /** The alert has changed since it was read, by another worker or by a user who linked a ticket. */
 export class Overtaken extends Error {}
@@ -33,19 +33,7 @@ export interface Decision {
   readonly change: AlertChange;
 }
 
-type PastAlert = Pick<
-  Alert,
-  | 'id'
-  | 'dedupKey'
-  | 'incidentId'
-  | 'customerId'
-  | 'clusterId'
-  | 'arbiterId'
-  | 'severity'
-  | 'summary'
-  | 'since'
-  | 'clearedAt'
->;
+type PastAlert = Owner & Pick<Alert, 'id' | 'dedupKey' | 'incidentId' | 'severity' | 'summary' | 'since' | 'clearedAt'>;
 
 /** Saves a decision with its audit event and notice in one transaction. */
 @Injectable()
@@ -71,7 +59,7 @@ export class KeepAlerts {
       case 'forget':
         return this.alerts.deletePending(tx, dedupKey);
       case 'open': {
-        const ticket = await this.ticketToReopen(tx, dedupKey, now);
+        const ticket = ticketToReopen(await this.alerts.latest(tx, EVERYTHING, dedupKey), now);
         const opened = { ...openedBy(decision, subject, status, change, now), ticket };
         await this.alerts.deletePending(tx, dedupKey);
         await this.alerts.insert(tx, opened);
@@ -129,11 +117,6 @@ export class KeepAlerts {
     const isSaved = await this.alerts.update(tx, after, alert.version);
     if (isSaved) await this.sendNotice.run(tx, 'resolve', after, now);
     return isSaved;
-  }
-
-  private async ticketToReopen(tx: Transaction, dedupKey: string, now: Instant): Promise<Alert['ticket']> {
-    const last = await this.alerts.latest(tx, EVERYTHING, dedupKey);
-    return last?.resolvedAt && mayReopen(last.resolvedAt, now) ? last.ticket : null;
   }
 }
 

@@ -1,17 +1,18 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { UseNames } from '../changes/advice/use-names.ts';
+import { CustomersStore } from '../customers/customers.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Notice } from '../kernel/notice.ts';
+import { EVERYTHING, onlyCustomer, type Scope } from '../kernel/scope.ts';
+import type { Instant } from '../kernel/time.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
+import type { Alert } from './alert.entity.ts';
 import { Outbox } from './outbox.ts';
 import { noticeData, describe, urgencyOf, type AlertAction, type Names, type NoticeAlert } from './rules/notice.ts';
-import type { Instant } from '../kernel/time.ts';
-import { CustomersStore } from '../customers/customers.store.ts';
-import type { Session, Transaction } from '../platform/database/database.ts';
-import { EVERYTHING, onlyCustomer, type Scope } from '../kernel/scope.ts';
-import type { Alert } from './alert.entity.ts';
+import type { Owner } from './rules/symptom.ts';
 
 const EVENTS = { open: 'alert.opened', update: 'alert.updated', resolve: 'alert.resolved' } as const;
 
@@ -59,10 +60,7 @@ export class SendAlertNotice {
     return { ...alert, subject: { kind: alert.subjectKind, id: alert.subjectId }, findings };
   }
 
-  async namesOf(
-    session: Session,
-    { customerId, clusterId, arbiterId }: Pick<Alert, 'customerId' | 'clusterId' | 'arbiterId'>,
-  ): Promise<Names> {
+  async namesOf(session: Session, { customerId, clusterId, arbiterId }: Owner): Promise<Names> {
     const customer = customerId === null ? null : await this.customers.find(session, EVERYTHING, customerId);
     const cluster = clusterId === null ? null : await this.clusters.find(session, EVERYTHING, clusterId);
     const arbiter = arbiterId === null ? null : await this.arbiters.find(session, EVERYTHING, arbiterId);

@@ -1,21 +1,22 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThanOrEqual, Not, type EntityTarget, type FindOptionsWhere } from 'typeorm';
 import { Certificate } from '../certificates/certificate.entity.ts';
+import { Job } from '../changes/engine/records/job.entity.ts';
 import { ConformanceRow } from '../conformance/conformance.store.ts';
 import { GuestState } from '../guests/guests.entity.ts';
-import type { AlertSubject } from './rules/symptom.ts';
-import type { Instant } from '../kernel/time.ts';
-import { Job } from '../changes/engine/records/job.entity.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import { isJobOfLock } from '../inventory/reboot-locks/rules/jobs.ts';
+import { chunksOf } from '../kernel/chunks.ts';
+import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
+import { changeRows } from '../platform/database/each-row.ts';
+import { indexed } from '../platform/database/index-choice.ts';
+import { entityRows, plainRows, rowWhere } from '../platform/database/rows.ts';
 import { Renewal } from '../renewal/renewal.entity.ts';
 import type { State } from '../votes/rules/vote-state.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/store/vote.entity.ts';
 import type { AlertSource } from './alert-source.ts';
-import { changeRows } from '../platform/database/each-row.ts';
-import { entityRows, plainRows, rowWhere } from '../platform/database/rows.ts';
-import { indexed } from '../platform/database/index-choice.ts';
+import type { AlertSubject } from './rules/symptom.ts';
 
 /** Rows whose `evaluateAt` says when to evaluate the alert rules for them. */
 type Evaluated = VoteStateRow | InstanceStateRow | ConformanceRow | GuestState;
@@ -81,8 +82,8 @@ export class WatchedStore {
     key: keyof T & string,
   ): Promise<AlertSubject[]> {
     const existing = new Set<string>();
-    for (let from = 0; from < subjects.length; from += IDS_PER_QUERY) {
-      const ids = subjects.slice(from, from + IDS_PER_QUERY).map(({ id }) => id);
+    for (const some of chunksOf(subjects, IDS_PER_QUERY)) {
+      const ids = some.map(({ id }) => id);
       const query = session.manager.createQueryBuilder(entity, 'row').select(`row.${key}`, 'id');
       const rows = await query.where({ [key]: In(ids) }).getRawMany<{ id: string }>();
       for (const { id } of rows) existing.add(id);

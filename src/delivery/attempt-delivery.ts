@@ -1,19 +1,19 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { isTrusted } from '../kernel/clock-change.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
+import { isTrusted } from '../kernel/clock-change.ts';
 import { error, type Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Clock, type Instant } from '../kernel/time.ts';
 import { randomFraction, randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { unanswered, type AttemptOutcome } from './attempt-outcome.ts';
+import { Metrics } from '../platform/metrics/metrics.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
-import type { Delivery } from './delivery.entity.ts';
-import { DeliveryMetrics } from './delivery-metrics.ts';
 import { DeliveryOutcomes } from './delivery-outcomes.ts';
+import type { Delivery } from './delivery.entity.ts';
 import { paceIdOf } from './pace.entity.ts';
 import { PacesStore } from './paces.store.ts';
+import { unanswered, type AttemptOutcome } from './rules/answer.ts';
 import { nextAttemptAt } from './rules/retry.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
@@ -26,6 +26,8 @@ const KEPT_CHARACTERS = 4_096;
 @Injectable()
 export class AttemptDelivery {
   private readonly log = new Logger('notifications');
+  private readonly attemptsTotal;
+  private readonly endedTotal;
 
   constructor(
     private readonly database: Database,
@@ -36,9 +38,29 @@ export class AttemptDelivery {
     private readonly mailbox: SendToMailbox,
     private readonly audit: AuditStore,
     private readonly outcomes: DeliveryOutcomes,
-    private readonly metrics: DeliveryMetrics,
     private readonly clock: Clock,
-  ) {}
+    metrics: Metrics,
+  ) {
+    this.attemptsTotal = metrics.counter({
+      name: 'umpire_delivery_attempts_total',
+      help: 'Attempts to deliver a notice, by outcome.',
+      labelNames: ['channel', 'outcome'],
+    });
+    this.endedTotal = metrics.counter({
+      name: 'umpire_deliveries_ended_total',
+      help: 'Deliveries that have ended: delivered or failed for good.',
+      labelNames: ['channel', 'state'],
+    });
+    metrics.gauge({
+      name: 'umpire_deliveries_pending',
+      help: 'Deliveries that have not ended yet.',
+      async collect() {
+        // Without the database only this metric is missing, not all of them.
+        const pending = await deliveries.countPending(database.read).catch(() => Number.NaN);
+        this.set(pending);
+      },
+    });
+  }
 
   /** @returns null if the target was deleted */
   async run(delivery: Delivery, signal: AbortSignal): Promise<AttemptOutcome | null> {
@@ -90,8 +112,8 @@ export class AttemptDelivery {
       });
       await this.outcomes.tell(tx, delivery, finding === null);
       tx.afterCommit(() => {
-        this.metrics.attempts.inc({ channel, outcome: finding === null ? 'delivered' : 'failed' });
-        if (state !== 'pending') this.metrics.ended.inc({ channel, state });
+        this.attemptsTotal.inc({ channel, outcome: finding === null ? 'delivered' : 'failed' });
+        if (state !== 'pending') this.endedTotal.inc({ channel, state });
       });
       if (retry === 'gone' && finding) await this.disable(tx, targetId, finding);
     });

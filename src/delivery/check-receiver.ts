@@ -4,10 +4,20 @@ import type { Caller } from '../kernel/caller.ts';
 import { invalid } from '../kernel/refusal.ts';
 import { shownUrl, webhookUrl } from '../kernel/webhook-url.ts';
 import { WebhookTargets } from '../platform/webhook/webhook-target.ts';
-import { isSameReceiver, requireWorkable, type Receiver } from './receiver-settings.ts';
-import type { WebhookWithUrl } from './webhook.entity.ts';
+import { flawIn } from './rules/receivers/formats.ts';
 import { WebhookSecrets } from './webhook-secrets.ts';
+import type { WebhookWithUrl, Webhook } from './webhook.entity.ts';
 import type { NewWebhook, WebhookChange } from './webhooks.schema.ts';
+
+type Receiver = Pick<WebhookWithUrl, 'url' | 'format' | 'options'>;
+
+export const isSameReceiver = (a: Receiver, b: Receiver): boolean =>
+  a.format === b.format && URL.parse(a.url)?.origin === URL.parse(b.url)?.origin;
+
+const requireWorkable = ({ format, ...to }: Receiver, credential: string | null, events?: Webhook['events']): void => {
+  const flaw = flawIn(format, { ...to, credential, events });
+  if (flaw !== null) throw invalid('invalid_webhook_format', { detail: flaw });
+};
 
 /** Refuses the settings of a webhook with which nothing could be delivered. It stores and sends nothing. */
 @Injectable()

@@ -8,7 +8,7 @@ import { DeliveriesStore } from './deliveries.store.ts';
 import type { Delivery } from './delivery.entity.ts';
 import { paceIdOf } from './pace.entity.ts';
 import { PacesStore } from './paces.store.ts';
-import { mailLimit } from './rules/mail-server.ts';
+import { mailLimit } from './rules/mail-limits.ts';
 import { afterAttempts, allowedAttempts, type Limit } from './rules/pace.ts';
 import { FORMATS } from './rules/receivers/formats.ts';
 import { WebhooksStore } from './webhooks.store.ts';

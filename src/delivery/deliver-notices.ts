@@ -1,14 +1,14 @@
 import { Inject, Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
-import { Clock, SECOND_MS } from '../kernel/time.ts';
+import { hasElapsed, isTrusted } from '../kernel/clock-change.ts';
+import { Clock, SECOND_MS, DAY_MS, HOUR_MS, plus, type Instant } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { AttemptDelivery } from './attempt-delivery.ts';
-import type { AttemptOutcome } from './attempt-outcome.ts';
 import { ClaimDeliveries } from './claim-deliveries.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Channel, Delivery } from './delivery.entity.ts';
-import { PruneNotices } from './prune-notices.ts';
+import type { AttemptOutcome } from './rules/answer.ts';
 
 /** Concurrent attempts of this process for each channel. They mostly wait, so hundreds may hang before others queue behind them. */
 const AT_ONCE = 500;
@@ -19,6 +19,9 @@ const BATCH = 50;
 /** How long a shutdown waits for attempts. Interrupted attempts are repeated after the restart. */
 const GRACE_MS = 3_000;
 const SHORT_PAUSE_MS = 10 * SECOND_MS;
+const KEPT_MS = 30 * DAY_MS;
+/** Few enough that other writers hardly wait for the transaction. */
+const PRUNED_AT_ONCE = 200;
 
 /**
  * Sends due deliveries: those enqueued by this process at once, retries and those of other processes within a second. The database
@@ -33,13 +36,13 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
   private readonly answering = new Set<string>();
   private isStarted = false;
   private isWokenAgain = false;
+  private prunedAt: Instant | null = null;
 
   constructor(
     private readonly database: Database,
     private readonly deliveries: DeliveriesStore,
     private readonly claims: ClaimDeliveries,
     private readonly attempts: AttemptDelivery,
-    private readonly pruning: PruneNotices,
     @Inject(CONFIG) private readonly config: Config,
     private readonly clock: Clock,
     loops: Loops,
@@ -79,7 +82,7 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
         const atLimit = new Set<string>();
         while (await this.startBatch(channel, atLimit));
       }
-      await this.pruning.run();
+      await this.prune();
     } while (this.isWokenAgain && !signal.aborted);
   }
 
@@ -130,5 +133,13 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
   /** How many more attempts a target may get at the same time. */
   private freeSlots(targetId: string, current: ReadonlyMap<string, readonly Delivery[]>): number {
     return (this.answering.has(targetId) ? AT_ONCE_PER_TARGET : 1) - (current.get(targetId)?.length ?? 0);
+  }
+
+  /** Deletes old notices at most once an hour, or again at once while there are more. */
+  private async prune(): Promise<void> {
+    const now = this.clock.now();
+    if (!isTrusted(this.clock) || (this.prunedAt !== null && !hasElapsed(this.prunedAt, HOUR_MS, now))) return;
+    const deleted = await this.database.write((tx) => this.deliveries.prune(tx, plus(now, -KEPT_MS), PRUNED_AT_ONCE));
+    if (deleted < PRUNED_AT_ONCE) this.prunedAt = now;
   }
 }

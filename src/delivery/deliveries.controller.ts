@@ -16,6 +16,8 @@ import {
 import { Deliveries } from './deliveries.ts';
 import type { Channel } from './delivery.entity.ts';
 
+type DeliveryParams = z.output<typeof deliveryParams>;
+
 /** Webhooks and mail recipients have the same routes for their deliveries. */
 @Injectable()
 abstract class DeliveriesOfTarget {
@@ -51,10 +53,7 @@ abstract class DeliveriesOfTarget {
   @Operation('delivery', 'Get a delivery', 'Includes each attempt with its answer.')
   @Requires('admin')
   @Answers(200, 'The delivery.', deliverySchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: deliveryParams }) { id, deliveryId }: z.output<typeof deliveryParams>,
-  ) {
+  async one(@TheCaller() caller: Caller, @Param({ schema: deliveryParams }) { id, deliveryId }: DeliveryParams) {
     return presentDelivery(await this.deliveries.get(caller, { channel: this.channel, id }, deliveryId));
   }
 
@@ -62,10 +61,7 @@ abstract class DeliveriesOfTarget {
   @Operation('redeliver', 'Deliver a notice again', 'For a delivery that has ended, or waits for a retry.')
   @Requires('admin')
   @Answers(202, 'The delivery, which is pending again.', deliverySchema)
-  async again(
-    @TheCaller() caller: Caller,
-    @Param({ schema: deliveryParams }) { id, deliveryId }: z.output<typeof deliveryParams>,
-  ) {
+  async again(@TheCaller() caller: Caller, @Param({ schema: deliveryParams }) { id, deliveryId }: DeliveryParams) {
     return presentDelivery(await this.deliveries.redeliver(caller, { channel: this.channel, id }, deliveryId));
   }
 }

@@ -1,10 +1,11 @@
 import { z } from 'zod';
+import { withIsoTimes } from '../kernel/iso-times.ts';
 import { NOTICE_EVENTS } from '../kernel/notice.ts';
-import { iso, isoOrNull } from '../kernel/time.ts';
+import { isoOrNull } from '../kernel/time.ts';
+import { by } from '../platform/http/filters.ts';
 import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { DeliveryWithLog } from './deliveries.ts';
 import { canRedeliver } from './rules/retry.ts';
-import { by } from '../platform/http/filters.ts';
 
 const state = z.enum(['pending', 'delivered', 'failed', 'cancelled']);
 
@@ -35,10 +36,8 @@ export const deliverySchema = resource('Delivery', {
 export const deliveryPageSchema = pageOf(deliverySchema);
 
 export const presentDelivery = (delivery: DeliveryWithLog) => ({
-  ...delivery,
+  ...withIsoTimes(delivery, 'createdAt', 'endedAt'),
   nextAttemptAt: delivery.claim === null ? isoOrNull(delivery.dueAt) : null,
   canRedeliver: canRedeliver(delivery),
-  createdAt: iso(delivery.createdAt),
-  endedAt: isoOrNull(delivery.endedAt),
-  log: delivery.log.map((attempt) => ({ ...attempt, at: iso(attempt.at) })),
+  log: delivery.log.map((attempt) => withIsoTimes(attempt, 'at')),
 });

@@ -73,10 +73,6 @@ export class DeliveriesStore {
     return entityRows(session, Delivery, tail, [channel, now, ...busyTargets, now, now, limit]);
   }
 
-  lastOf(session: Session, targetId: string, event: Delivery['event']): Promise<Delivery | null> {
-    return session.manager.findOne(Delivery, { where: { targetId, event }, order: { id: 'DESC' } });
-  }
-
   /** The attempts of all processes that share the pace of this delivery. */
   countUnderWay(session: Session, { channel, targetId }: Delivery, now: Instant): Promise<number> {
     const sharing = channel === 'mail' ? { channel } : { targetId };

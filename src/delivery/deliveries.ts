@@ -50,10 +50,8 @@ export class Deliveries {
   async withLastFailures<Receiver extends { readonly id: string }>(
     page: Page<Receiver>,
   ): Promise<Page<Receiver & { readonly lastFailure: Finding | undefined }>> {
-    const failures = await this.deliveries.lastFailures(
-      this.database.read,
-      page.items.map(({ id }) => id),
-    );
+    const ids = page.items.map(({ id }) => id);
+    const failures = await this.deliveries.lastFailures(this.database.read, ids);
     return mapPage(page, (receiver) => ({ ...receiver, lastFailure: failures.get(receiver.id) }));
   }
 

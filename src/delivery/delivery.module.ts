@@ -4,34 +4,30 @@ import { AlertsModule } from '../alerts/alerts.module.ts';
 import { CampaignsModule } from '../campaigns/campaigns.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
-import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
-import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { IncidentsModule } from '../incidents/incidents.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { OnboardingsModule } from '../onboardings/onboardings.module.ts';
 import { AttemptDelivery } from './attempt-delivery.ts';
+import { AuditFeed } from './audit-feed.ts';
 import { CallWebhook } from './call-webhook.ts';
+import { CheckReceiver } from './check-receiver.ts';
 import { ClaimDeliveries } from './claim-deliveries.ts';
 import { DeliverNotices } from './deliver-notices.ts';
 import { MailDeliveriesController, WebhookDeliveriesController } from './deliveries.controller.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import { Deliveries } from './deliveries.ts';
-import { DeliveryMetrics } from './delivery-metrics.ts';
 import { DeliveryOutcomes } from './delivery-outcomes.ts';
 import { EnqueueNotice } from './enqueue-notice.ts';
-import { ForgetReceiver } from './forget-receiver.ts';
 import { MailLimits } from './mail-limits.ts';
 import { MailRecipientsController } from './mail-recipients.controller.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { MailRecipients } from './mail-recipients.ts';
-import { MailUsageStore } from './mail-usage.store.ts';
 import { NoticeAttachments } from './notice-attachments.ts';
 import { PacesStore } from './paces.store.ts';
-import { PruneNotices } from './prune-notices.ts';
 import { RepeatIncidents } from './repeat-incidents.ts';
-import { AuditFeed } from './audit-feed.ts';
 import { SendAuditLog } from './send-audit-log.ts';
-import { SendCheckpoints } from './send-checkpoints.ts';
 import { SendToMailbox } from './send-to-mailbox.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
 import { SendWorkNotices } from './send-work-notices.ts';
@@ -43,7 +39,6 @@ import { HearTickets } from './tickets/hear-tickets.ts';
 import { KeepTickets } from './tickets/keep-tickets.ts';
 import { TicketsController } from './tickets/tickets.controller.ts';
 import { TicketsStore } from './tickets/tickets.store.ts';
-import { CheckReceiver } from './check-receiver.ts';
 import { WebhookSecrets } from './webhook-secrets.ts';
 import { WebhooksController } from './webhooks.controller.ts';
 import { WebhooksStore } from './webhooks.store.ts';
@@ -76,12 +71,10 @@ import { Webhooks } from './webhooks.ts';
     Webhooks,
     MailRecipientsStore,
     MailRecipients,
-    MailUsageStore,
     MailLimits,
     PacesStore,
     ClaimDeliveries,
     SentLabelsStore,
-    ForgetReceiver,
     DeliveriesStore,
     Deliveries,
     EnqueueNotice,
@@ -89,9 +82,6 @@ import { Webhooks } from './webhooks.ts';
     AttemptDelivery,
     SendToWebhook,
     SendToMailbox,
-    DeliveryMetrics,
-    PruneNotices,
-    SendCheckpoints,
     SendWorkNotices,
     AuditFeed,
     SendAuditLog,

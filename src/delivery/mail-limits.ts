@@ -4,7 +4,7 @@ import { error, type Finding } from '../kernel/finding.ts';
 import { tooOften } from '../kernel/refusal.ts';
 import { Clock, DAY_MS, iso, plus, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { MailUsageStore } from './mail-usage.store.ts';
+import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { currentUsage, DAILY_LIMITS, type UsageKind } from './rules/mail-limits.ts';
 
 /** Counts what each customer does with the provider's mail server. */
@@ -12,7 +12,7 @@ import { currentUsage, DAILY_LIMITS, type UsageKind } from './rules/mail-limits.
 export class MailLimits {
   constructor(
     private readonly database: Database,
-    private readonly usage: MailUsageStore,
+    private readonly store: MailRecipientsStore,
     private readonly clock: Clock,
   ) {}
 
@@ -32,10 +32,10 @@ export class MailLimits {
   /** @returns when the limit is reset, if it is used up; otherwise null */
   private async take(tx: Transaction, customerId: string, kind: UsageKind): Promise<Instant | null> {
     const now = this.clock.now();
-    const stored = await this.usage.hold(tx, { customerId, kind, since: now, used: 0 });
+    const stored = await this.store.holdUsage(tx, { customerId, kind, since: now, used: 0 });
     const { since, used } = currentUsage(stored, now);
     if (used >= DAILY_LIMITS[kind].limit) return plus(since, DAY_MS);
-    await this.usage.update(tx, { customerId, kind, since, used: used + 1 });
+    await this.store.updateUsage(tx, { customerId, kind, since, used: used + 1 });
     return null;
   }
 }

@@ -3,7 +3,7 @@ import { MoreThan } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { lockIfShared, updateRow } from '../platform/database/rows.ts';
-import type { AttemptOutcome } from './attempt-outcome.ts';
+import type { AttemptOutcome } from './rules/answer.ts';
 import { PaceRow } from './pace.entity.ts';
 import { afterPauseRequest, UNUSED_PACE, type ReceiverPace } from './rules/pace.ts';
 

@@ -1,5 +1,9 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
+import { wasSentTo, type Incident } from '../incidents/incident.entity.ts';
+import { IncidentsStore } from '../incidents/incidents.store.ts';
 import { isAboutOutage } from '../incidents/rules/outages.ts';
+import { SendIncidentNotice } from '../incidents/send-incident-notice.ts';
+import { chunksOf } from '../kernel/chunks.ts';
 import { Clock, MINUTE_MS, plus } from '../kernel/time.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
@@ -11,9 +15,6 @@ import { messageOf, type Message } from './rules/receivers/message.ts';
 import { SendToWebhook } from './send-to-webhook.ts';
 import type { Webhook } from './webhook.entity.ts';
 import { WebhooksStore } from './webhooks.store.ts';
-import { wasSentTo, type Incident } from '../incidents/incident.entity.ts';
-import { IncidentsStore } from '../incidents/incidents.store.ts';
-import { SendIncidentNotice } from '../incidents/send-incident-notice.ts';
 
 const RESOLVED_FOR_MS = 5 * MINUTE_MS;
 const BATCH = 100;
@@ -44,9 +45,9 @@ export class RepeatIncidents {
   private async repeatTo(webhook: Webhook, signal: AbortSignal): Promise<void> {
     if (!isFor({ event: 'incident.opened', customerId: webhook.customerId }, webhook)) return;
     if (this.clock.now() < (await this.paces.find(this.database.read, webhook.id)).pausedUntil) return;
-    const incidents = await this.recentFor(webhook);
-    for (let first = 0; first < incidents.length && !signal.aborted; first += BATCH) {
-      const messages = await this.messagesOf(incidents.slice(first, first + BATCH), webhook);
+    for (const incidents of chunksOf(await this.recentFor(webhook), BATCH)) {
+      if (signal.aborted) return;
+      const messages = await this.messagesOf(incidents, webhook);
       const outcome = await this.send.repeat(webhook, messages, signal);
       if (!outcome.finding) continue;
       await this.database.write((tx) => this.paces.recordOutcome(tx, webhook.id, outcome, this.clock.now()));
@@ -74,13 +75,8 @@ export class RepeatIncidents {
       await yielder.yieldIfDue();
       const { id, resolvedAt } = incident;
       const action = resolvedAt === null ? 'open' : 'resolve';
-      const notice = await this.notices.noticeFor(
-        this.database.read,
-        action,
-        incident,
-        webhook,
-        resolvedAt ?? this.clock.now(),
-      );
+      const at = resolvedAt ?? this.clock.now();
+      const notice = await this.notices.noticeFor(this.database.read, action, incident, webhook, at);
       messages.push(messageOf({ id, ...withLink(notice, this.config.publicUrl) }));
     }
     return messages;

@@ -1,4 +1,5 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { KeepCheckpoints } from '../audit/keep-checkpoints.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Clock, MINUTE_MS, plus } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
@@ -13,7 +14,7 @@ const PAUSE_AFTER_FAILURE_MS = 10 * MINUTE_MS;
 
 /** Sends the audit log to its subscribers, one message at a time, so that it arrives in order. */
 @Injectable()
-export class SendAuditLog {
+export class SendAuditLog implements OnModuleInit {
   private readonly loop: Repeat;
 
   constructor(
@@ -21,6 +22,7 @@ export class SendAuditLog {
     private readonly webhooks: WebhooksStore,
     private readonly deliveries: DeliveriesStore,
     private readonly feed: AuditFeed,
+    private readonly checkpoints: KeepCheckpoints,
     private readonly enqueueNotice: EnqueueNotice,
     private readonly clock: Clock,
     loops: Loops,
@@ -31,8 +33,34 @@ export class SendAuditLog {
     });
   }
 
+  /** Sends each checkpoint too: with copies elsewhere, nobody can rewrite the log unnoticed. Also reports a log that was changed. */
+  onModuleInit(): void {
+    this.checkpoints.onStored(async (tx, { size, rootHash, text, createdAt: occurredAt }) => {
+      await this.enqueueNotice.run(tx, {
+        event: 'audit.checkpoint',
+        customerId: null,
+        occurredAt,
+        page: '/audit',
+        data: { size, rootHash, checkpoint: text },
+        subject: `Umpire: audit log checkpoint after ${size} events`,
+        text,
+      });
+    });
+    this.checkpoints.onDamaged(async (tx, detail) => {
+      await this.enqueueNotice.run(tx, {
+        event: 'audit.damaged',
+        customerId: null,
+        occurredAt: this.clock.now(),
+        page: '/audit',
+        data: { detail },
+        subject: 'Umpire: the audit log was changed',
+        text: detail,
+      });
+    });
+  }
+
   private async sendNext(id: string): Promise<void> {
-    const last = await this.deliveries.lastOf(this.database.read, id, 'audit.events');
+    const last = await this.deliveries.latest(this.database.read, id, 'audit.events');
     if (last?.state === 'pending') return;
     // Read after the delivery, whose success has advanced it.
     const webhook = await this.webhooks.find(this.database.read, EVERYTHING, id);

@@ -6,13 +6,12 @@ import { Mailer } from '../platform/mail/mailer.ts';
 import type { Language } from '../kernel/language.ts';
 import { incidentText, isIncidentNews } from '../incidents/rules/notice-text.ts';
 import { NoticeAttachments } from './notice-attachments.ts';
-import { unanswered, type AttemptOutcome } from './attempt-outcome.ts';
+import { unanswered, type AttemptOutcome } from './rules/answer.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import type { Delivery, NoticeRow } from './delivery.entity.ts';
 import { MailLimits } from './mail-limits.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
-import { chargedCustomer } from './rules/mail-limits.ts';
-import { isBusyReply, refusesPasswords } from './rules/mail-server.ts';
+import { chargedCustomer, isBusyReply, refusesPasswords } from './rules/mail-limits.ts';
 import { TEST_WORDS } from './rules/test-words.ts';
 
 /** Makes one attempt to mail a notice. Every mail passes here, so this is where a customer's limit applies. */

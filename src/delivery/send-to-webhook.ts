@@ -3,20 +3,20 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
-import { KeepTickets } from './tickets/keep-tickets.ts';
-import { TicketsStore } from './tickets/tickets.store.ts';
-import type { AttemptOutcome } from './attempt-outcome.ts';
 import { AuditFeed } from './audit-feed.ts';
 import { CallWebhook, type CallOutcome } from './call-webhook.ts';
 import type { Delivery, NoticeRow } from './delivery.entity.ts';
+import type { AttemptOutcome } from './rules/answer.ts';
 import { alertmanagerCall } from './rules/receivers/alertmanager.ts';
 import type { Labels, Receiver } from './rules/receivers/format.ts';
 import { FORMATS } from './rules/receivers/formats.ts';
 import { messageOf, type Message } from './rules/receivers/message.ts';
 import { SentLabelsStore } from './sent-labels.store.ts';
+import { KeepTickets } from './tickets/keep-tickets.ts';
+import { newsAfter } from './tickets/rules/ticket.ts';
+import { TicketsStore } from './tickets/tickets.store.ts';
 import type { Webhook } from './webhook.entity.ts';
 import { WebhooksStore } from './webhooks.store.ts';
-import { newsAfter } from './tickets/rules/ticket.ts';
 
 /** Makes one attempt to send a notice to a webhook in its format, and stores the labels and the ticket that the problem has there. */
 @Injectable()
@@ -58,13 +58,7 @@ export class SendToWebhook {
   /** Sends messages to Alertmanager again, in one request and without a delivery. */
   async repeat(webhook: Webhook, messages: readonly Message[], signal: AbortSignal): Promise<AttemptOutcome> {
     const sent = await this.sentLabels(webhook, messages);
-    const sentOf = (key: string): Labels | undefined => sent.get(key);
-    const outcome = await this.call.run(
-      webhook,
-      randomUUIDv7(),
-      (to) => alertmanagerCall(messages, to, sentOf),
-      signal,
-    );
+    const outcome = await this.call.run(webhook, randomUUIDv7(), (to) => alertmanagerCall(messages, to, sent), signal);
     if (!outcome.finding) await this.storeLabels(webhook, messages, sent);
     return outcome;
   }

@@ -1,7 +1,8 @@
 import type { Finding } from '../kernel/finding.ts';
 import { count, flag, id, instant, json, table, text, word, type Row } from '../platform/database/table.ts';
+import type { FormatOptions } from './rules/receivers/format.ts';
+import type { FormatName } from './rules/receivers/formats.ts';
 import { SUBSCRIBER_COLUMNS } from './subscriber.entity.ts';
-import type { FormatName, FormatOptions } from './rules/receivers/format.ts';
 
 export const Webhook = table('webhooks', {
   ...SUBSCRIBER_COLUMNS,

@@ -1,14 +1,14 @@
 import { z } from 'zod';
+import { valuesAsShown } from '../audit/rules/values.ts';
 import { CHOSEN_EVENTS } from '../kernel/notice.ts';
 import { iso } from '../kernel/time.ts';
 import { shownUrl } from '../kernel/webhook-url.ts';
 import { sha256 } from '../platform/crypto/digest.ts';
-import { findingSchema, label, pageOf, resource, time, uuid, pageQuery } from '../platform/http/schemas.ts';
-import type { WebhookWithUrl } from './webhook.entity.ts';
-import { FORMAT_NAMES } from './rules/receivers/format.ts';
-import { isTemplate } from './rules/receivers/template.ts';
-import { valuesAsShown } from '../audit/rules/values.ts';
 import { by } from '../platform/http/filters.ts';
+import { findingSchema, label, pageOf, resource, time, uuid, pageQuery } from '../platform/http/schemas.ts';
+import { FORMAT_NAMES } from './rules/receivers/formats.ts';
+import { isTemplate } from './rules/receivers/template.ts';
+import type { WebhookWithUrl } from './webhook.entity.ts';
 
 export const chosenEvents = z
   .array(z.enum(CHOSEN_EVENTS))

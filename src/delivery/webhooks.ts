@@ -3,6 +3,7 @@ import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
+import type { ListFilter } from '../kernel/list-filter.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
 import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7, randomWebhookSecret } from '../platform/crypto/random.ts';
@@ -10,21 +11,21 @@ import type { Secret } from '../platform/crypto/secret.ts';
 import { alreadyExists, createOnce, lockCreation, type Created } from '../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import { mapPage, type Page, type PageRequest } from '../platform/database/page.ts';
-import { CheckReceiver } from './check-receiver.ts';
+import { CheckReceiver, isSameReceiver } from './check-receiver.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
-import { auditOwnerOf, type Webhook, type WebhookWithUrl } from './webhook.entity.ts';
-import { WebhookSecrets } from './webhook-secrets.ts';
-import { webhookValues, type NewWebhook, type WebhookChange } from './webhooks.schema.ts';
-import { WebhooksStore } from './webhooks.store.ts';
-import { ForgetReceiver } from './forget-receiver.ts';
 import { EnqueueNotice } from './enqueue-notice.ts';
-import { testNotice } from './rules/test-words.ts';
+import { PacesStore } from './paces.store.ts';
 import { ALARMS } from './rules/notice.ts';
 import { FORMATS } from './rules/receivers/formats.ts';
-import { isSameReceiver } from './receiver-settings.ts';
-import type { ListFilter } from '../kernel/list-filter.ts';
+import { testNotice } from './rules/test-words.ts';
+import { SentLabelsStore } from './sent-labels.store.ts';
+import { TicketsStore } from './tickets/tickets.store.ts';
+import { WebhookSecrets } from './webhook-secrets.ts';
+import { auditOwnerOf, type Webhook, type WebhookWithUrl } from './webhook.entity.ts';
+import { webhookValues, type NewWebhook, type WebhookChange } from './webhooks.schema.ts';
+import { WebhooksStore } from './webhooks.store.ts';
 
-export interface WebhookWithSecret {
+interface WebhookWithSecret {
   readonly webhook: WebhookWithUrl;
   /** Returned to the caller once and never shown again. */
   readonly secret: Secret;
@@ -42,7 +43,9 @@ export class Webhooks {
     private readonly customers: CustomersStore,
     readonly check: CheckReceiver,
     private readonly secrets: WebhookSecrets,
-    private readonly forgetReceiver: ForgetReceiver,
+    private readonly tickets: TicketsStore,
+    private readonly labels: SentLabelsStore,
+    private readonly paces: PacesStore,
     private readonly enqueue: EnqueueNotice,
     private readonly audit: AuditStore,
     private readonly clock: Clock,
@@ -56,9 +59,8 @@ export class Webhooks {
   }
 
   async page({ scope }: Caller, filter: ListFilter, request: PageRequest): Promise<Page<WebhookWithUrl>> {
-    return mapPage(await this.webhooks.page(this.database.read, scope, filter, request), (webhook) =>
-      this.secrets.withUrl(webhook),
-    );
+    const page = await this.webhooks.page(this.database.read, scope, filter, request);
+    return mapPage(page, (webhook) => this.secrets.withUrl(webhook));
   }
 
   /**
@@ -145,7 +147,7 @@ export class Webhooks {
       // Duplicates that are stored already can still be edited.
       if (twins[0] && twins.every((twin) => twin.id !== id)) throw alreadyExists('webhook', twins[0], []);
       const { receiver, credential } = this.check.changed(before, change, newUrl);
-      if (!isSameReceiver(before, receiver)) await this.forgetReceiver.run(tx, id);
+      if (!isSameReceiver(before, receiver)) await this.forgetReceiver(tx, id);
       const after: WebhookWithUrl = {
         ...before,
         name,
@@ -176,7 +178,7 @@ export class Webhooks {
       const webhook = await this.get(caller, id, tx);
       requireMatch(ifMatch, webhook.version);
       requireWritten(await this.webhooks.delete(tx, id, webhook.version));
-      await this.forgetReceiver.run(tx, id);
+      await this.forgetReceiver(tx, id);
       await this.deliveries.deleteOf(tx, id);
       await this.record(tx, caller, 'webhook.deleted', webhook);
     });
@@ -196,6 +198,13 @@ export class Webhooks {
       return after;
     });
     return { webhook, secret };
+  }
+
+  /** For a webhook that is deleted or gets another receiver. */
+  private async forgetReceiver(tx: Transaction, webhookId: string): Promise<void> {
+    await this.paces.delete(tx, webhookId);
+    await this.tickets.forget(tx, { webhookId });
+    await this.labels.deleteOf(tx, webhookId);
   }
 
   /** A failure with the old settings says nothing about the new ones. Only an attempt can show that they work (invariant 50). */

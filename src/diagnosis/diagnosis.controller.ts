@@ -1,14 +1,23 @@
-import { Controller, Get } from '@nestjs/common';
+import { Controller, Get, Query } from '@nestjs/common';
+import { presentGuests } from '../guests/guests.schema.ts';
+import { PredictGuests } from '../guests/predict-guests.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Id, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
+import { AnswerWhatIf } from '../votes/serve/risk/answer-what-if.ts';
+import { failureIn, presentWhatIf, whatIfQuery, type WhatIfQuery } from '../votes/serve/risk/what-if.schema.ts';
 import { RefreshNodes } from '../votes/watch/refresh-nodes.ts';
 import { Assess } from './assess.ts';
 import { DiagnoseVote } from './diagnose-vote.ts';
-import { arbiterDiagnosisSchema, diagnosedVoteSchema, presentDiagnosis } from './diagnosis.schema.ts';
+import {
+  arbiterDiagnosisSchema,
+  diagnosedVoteSchema,
+  presentDiagnosis,
+  whatIfWithGuestsSchema,
+} from './diagnosis.schema.ts';
 
 @Controller('v1')
 export class DiagnosisController {
@@ -19,6 +28,8 @@ export class DiagnosisController {
     private readonly votes: DiagnoseVote,
     private readonly assess: Assess,
     private readonly nodes: RefreshNodes,
+    private readonly whatIf: AnswerWhatIf,
+    private readonly guests: PredictGuests,
   ) {}
 
   @Get('clusters/:id/vote')
@@ -59,5 +70,24 @@ export class DiagnosisController {
     const arbiter = await this.arbiters.find(this.database.read, scope, id);
     if (!arbiter) throw notFound('arbiter');
     return { diagnosis: presentDiagnosis(await this.assess.arbiter(arbiter), scope) };
+  }
+
+  @Get('clusters/:id/what-if')
+  @Operation(
+    'votes.whatIf',
+    'Ask what a failure would do',
+    'Name the nodes that fail, whether the arbiter does, and how the network is split. The answer starts from the cluster as it is now.',
+  )
+  @Requires('read')
+  @Answers(
+    200,
+    'Who would stay quorate, and why, and which guests would restart. This is calculated from the newest readings.',
+    whatIfWithGuestsSchema,
+  )
+  async predict(@TheCaller() { scope }: Caller, @Id() id: string, @Query({ schema: whatIfQuery }) query: WhatIfQuery) {
+    const cluster = await this.clusters.require(this.database.read, scope, id);
+    const answer = await this.whatIf.run(cluster, query);
+    const guests = await this.guests.afterFailure(cluster, answer, failureIn(cluster, query).down ?? []);
+    return { ...presentWhatIf(answer), guests: presentGuests(guests) };
   }
 }

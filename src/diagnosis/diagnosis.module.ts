@@ -12,7 +12,6 @@ import { Assess } from './assess.ts';
 import { DiagnoseVote } from './diagnose-vote.ts';
 import { DiagnosisController } from './diagnosis.controller.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
-import { WhatIfController } from './what-if.controller.ts';
 
 @Module({
   imports: [
@@ -25,7 +24,7 @@ import { WhatIfController } from './what-if.controller.ts';
     RiskModule,
     GuestsModule,
   ],
-  controllers: [DiagnosisController, WhatIfController],
+  controllers: [DiagnosisController],
   providers: [DiagnosisStore, ArbiterClocks, Assess, DiagnoseVote],
   exports: [DiagnosisStore, Assess, DiagnoseVote],
 })

@@ -10,8 +10,7 @@ import type { AlertSource, SubjectStatus } from '../alerts/alert-source.ts';
 import { AlertsStore } from '../alerts/alerts.store.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
-import { BREAKS_PERIOD_MS, hasFrequentBreaks } from './rules/frequent-breaks.ts';
-import { breakSymptom } from '../alerts/rules/break-symptoms.ts';
+import { BREAKS_PERIOD_MS, hasFrequentBreaks, breakSymptom } from './rules/frequent-breaks.ts';
 import type { AlertRuleName } from '../alerts/rules/rule.ts';
 import type { AlertSubject, Symptom } from '../alerts/rules/symptom.ts';
 

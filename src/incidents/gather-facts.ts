@@ -58,15 +58,11 @@ export class GatherEvidence {
   async run(ids: ReadonlySet<string>, alerts: ReadonlyMap<string, readonly MemberAlert[]>): Promise<FleetEvidence> {
     const clusters = await this.ofClusters([...ids], alerts);
     const blamesArbiter = ({ id }: Subject): boolean =>
-      [
-        ...(clusters.assessments.get(id)?.causes ?? []).map((cause) => cause.isAboutArbiter),
-        alerts.get(id)?.some(isAboutArbiterLine),
-      ].includes(true);
+      (clusters.assessments.get(id)?.causes ?? []).some((cause) => cause.isAboutArbiter) ||
+      (alerts.get(id) ?? []).some(isAboutArbiterLine);
     const blamed = [...clusters.subjects.values()].filter(blamesArbiter).flatMap(({ owner }) => owner?.arbiterId ?? []);
-    const arbiters = await this.ofArbiters([
-      ...[...ids].filter((id) => id !== '' && !clusters.subjects.has(id)),
-      ...blamed,
-    ]);
+    const others = [...ids].filter((id) => id !== '' && !clusters.subjects.has(id));
+    const arbiters = await this.ofArbiters([...others, ...blamed]);
     return {
       subjects: new Map([...clusters.subjects, ...arbiters.subjects]),
       assessments: new Map([...clusters.assessments, ...arbiters.assessments]),
@@ -109,17 +105,11 @@ export class GatherEvidence {
       const { id, name, kind, nodes, customerId, arbiterId, restriction, jobId } = cluster;
       const { findings, state } = voteNow(stored.get(id), this.clock.now());
       const customer = { id: customerId, name: customers.get(customerId) ?? '' };
-      const conditions = {
-        findings,
-        lock: jobId === null ? null : { action: null },
-        isRestricted: Boolean(restriction),
-        tokens,
-      };
+      const lock = jobId === null ? null : { action: null };
+      const conditions = { findings, lock, isRestricted: Boolean(restriction), tokens };
       const vote = { voteChangedAt: stored.get(id)?.judgedAt, isUnknown: stored.has(id) && state === 'unknown' };
-      return [
-        id,
-        { id, name, kind, nodes, customer, ...conditions, ...vote, owner: { customerId, clusterId: id, arbiterId } },
-      ];
+      const owner = { customerId, clusterId: id, arbiterId };
+      return [id, { id, name, kind, nodes, customer, ...conditions, ...vote, owner }];
     };
     return { subjects: new Map(clusters.map(subjectOf)), assessments: await this.assess.clusters(votes) };
   }

@@ -5,7 +5,9 @@ import type { Session } from '../platform/database/database.ts';
 import type { GuestRecovery } from '../votes/rules/events/guest-recovery.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import type { Incident } from './incident.entity.ts';
-import { mayBeAboutNodes } from './rules/guest-news.ts';
+
+/** Certificates, disks and bad connections have other keys. */
+const mayBeAboutNodes = (key: string): boolean => /^(?:cluster|quorum|site|outage|guest_down:cluster):[^:]+$/.test(key);
 
 /** A guest that stays down counts from the return of its node, and the journals may date that earlier. */
 const slackOf = (key: string): number => (key.startsWith('guest_down:') ? MINUTE_MS : 0);

@@ -7,7 +7,7 @@ import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.t
 import { NamesModule } from '../names/names.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { BreaksSource } from './breaks-source.ts';
-import { CompleteIncident, UpdateIncidents } from './update-incidents.ts';
+import { UpdateIncidents } from './update-incidents.ts';
 import { DigestStore } from './digest.store.ts';
 import { EventLinksStore } from './event-links.store.ts';
 import { GatherEvidence, GatherFacts } from './gather-facts.ts';
@@ -27,7 +27,6 @@ import { StoreOutage } from './store-outage.ts';
   imports: [MaintenanceModule, ArbitersModule, ClustersModule, NamesModule, VotesModule, DiagnosisModule, AlertsModule],
   controllers: [IncidentsController],
   providers: [
-    CompleteIncident,
     ReportOutages,
     StoreOutage,
     DigestStore,

@@ -107,11 +107,7 @@ export class Incidents implements OnModuleInit {
       const notes = notesOf(change, caller, this.clock.now());
       // Customers see their alerts, so those of the provider's incidents get only the mute.
       await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil: after.mutedUntil } : notes);
-      const events = eventsOfNotes('incident', before, notes).map((event) => ({
-        customerId: before.customerId,
-        event,
-      }));
-      await this.audit.recordAll(tx, caller.actor, events);
+      await this.audit.recordAll(tx, caller.actor, eventsOfNotes('incident', before, notes));
       return after;
     });
   }

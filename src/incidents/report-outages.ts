@@ -18,8 +18,17 @@ import { JournalCursorsStore } from '../votes/store/events/journal-cursors.store
 import { DigestStore } from './digest.store.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
-import { groupOverlapping, hasUnseenEnd, pastEventsIn, periodOf, type PastEvent } from './rules/outages.ts';
-import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
+import {
+  groupOverlapping,
+  hasUnseenEnd,
+  pastEventsIn,
+  periodOf,
+  coincides,
+  isInMaintenance,
+  isSilenced,
+  unreported,
+  type PastEvent,
+} from './rules/outages.ts';
 import { StoreOutage, type OutageReport } from './store-outage.ts';
 
 /** What was learned just before Umpire stopped is still reported after a downtime this long. */
@@ -99,12 +108,10 @@ export class ReportOutages {
     const counts = (event: PastEvent): boolean =>
       event.to - event.from >= (event.node === null ? rule.afterSeconds * SECOND_MS : SHORTEST_BOOT_MS) &&
       !hasUnseenEnd(event, around, toldUntil);
-    const news = unreported(
-      past,
-      clusterId,
-      related,
-      around.filter(({ kind }) => kind === 'no_quorum').map((stop) => ({ ...stop, ...spanOf(stop) })),
-    ).filter((event) => counts(event) && !isInMaintenance(event, windows));
+    const stops = around.filter(({ kind }) => kind === 'no_quorum').map((stop) => ({ ...stop, ...spanOf(stop) }));
+    const news = unreported(past, clusterId, related, stops).filter(
+      (one) => counts(one) && !isInMaintenance(one, windows),
+    );
     // A node that is still away or without quorum may add to the same outage.
     const unsettled = around.filter(({ kind, to }) => kind === 'unchecked' || (kind !== 'no_vote' && to === null));
     const restoredAt = (await this.digest.restoredAt(session, now)) ?? -Infinity;

@@ -1,5 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Outbox } from '../alerts/outbox.ts';
+import { noticeData, urgencyOf, type AlertAction } from '../alerts/rules/notice.ts';
+import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Assessment, Cause, CauseCode } from '../diagnosis/rules/cause.ts';
 import { diagnosisOf, type Reader } from '../diagnosis/rules/diagnosis.ts';
@@ -8,8 +10,6 @@ import { noticeFor, type Notice } from '../kernel/notice.ts';
 import { EVERYTHING, onlyCustomer } from '../kernel/scope.ts';
 import { iso, isoOrNull, plus, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { noticeData, urgencyOf, type AlertAction } from '../alerts/rules/notice.ts';
-import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
 import { IncidentGuests } from './incident-guests.ts';
 import { isNew, type Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
@@ -17,8 +17,7 @@ import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
 import { codesFor } from './rules/customer-parts.ts';
-import { guestNewsOf } from './rules/guest-news.ts';
-import { incidentText, type IncidentNews } from './rules/notice-text.ts';
+import { guestNewsOf, incidentText, type IncidentNews } from './rules/notice-text.ts';
 import { isAboutOutage, latestStartOf } from './rules/outages.ts';
 import { isWorse } from './rules/severity.ts';
 import { runningTimers, SETTLING_MS, type Sighting } from './rules/sighting.ts';
@@ -93,11 +92,9 @@ export class SendIncidentNotice {
     const isReceived = notice && (await this.outbox.run(tx, { ...notice, ...sending }));
     if (action === 'open' && !isReceived) await this.incidents.noteNoReceiver(tx, incidentId);
     const tell = async (id: string, own: AlertAction | null, incident: Incident): Promise<void> => {
-      if (own !== null && (await this.outbox.hasListenerOf(tx, id)))
-        await this.outbox.run(
-          tx,
-          await this.noticeOf(tx, own, incident, id, now, own === 'resolve' ? undefined : clusterIds),
-        );
+      if (own === null || !(await this.outbox.hasListenerOf(tx, id))) return;
+      const listed = own === 'resolve' ? undefined : clusterIds;
+      await this.outbox.run(tx, await this.noticeOf(tx, own, incident, id, now, listed));
     };
     const [earlier, later] = [new Set(before.notifiedCustomerIds), new Set(after.notifiedCustomerIds)];
     for (const id of later)

@@ -9,8 +9,7 @@ import { BLANK, type Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { LinkEvents } from './link-events.ts';
 import { MembersStore } from './members.store.ts';
-import { causesOf, isAboutOutage, periodOf, type Outage } from './rules/outages.ts';
-import { showsOnly } from './rules/unreported.ts';
+import { causesOf, isAboutOutage, periodOf, showsOnly, type Outage } from './rules/outages.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
 
 export interface OutageReport {
@@ -55,13 +54,8 @@ export class StoreOutage {
     }
     if (carrier) return this.change(tx, carrier, { outages: [...(carrier.outages ?? []), outage] });
 
-    const resolved: Incident = {
-      ...incident,
-      state: 'resolved',
-      resolvedAt: now,
-      resolution: isSilent ? 'disabled' : 'healthy',
-      version: 1,
-    };
+    const resolution = isSilent ? 'disabled' : 'healthy';
+    const resolved: Incident = { ...incident, state: 'resolved', resolvedAt: now, resolution, version: 1 };
     await this.incidents.insert(tx, resolved);
     await this.notices.run(tx, isSent ? 'open' : null, incident, incident, now);
     await this.notices.run(tx, isSent ? 'resolve' : null, resolved, resolved, now, { onlyEndsAlarm: true, dueAt });

@@ -24,6 +24,7 @@ const OWN_RULES = {
   standby_not_ready: { checks: ['standby_ready', 'standby_copy_ready'], problem: 'the standby could not take over' },
 } satisfies Record<string, { checks: string[]; problem: string }>;
 type OwnRule = keyof typeof OWN_RULES;
+const OWN_CHECKS = Object.values(OWN_RULES).flatMap(({ checks }) => checks);
 
 /** A site may live with these for years. Their alert would never end, and would hide the next check that fails. */
 const WITHOUT_ALERT = new Set(['router_apart', 'tunnel_keys_only']);
@@ -31,6 +32,9 @@ const WITHOUT_ALERT = new Set(['router_apart', 'tunnel_keys_only']);
 /** The alert about the certificate says this while the node is connected, and the one about the vote afterwards. */
 const isAboutRevocation = ({ code, evidence }: StoredCheck): boolean =>
   code === 'client_certificate_valid' && evidence['revoked'] === true;
+
+const isOfGeneralRule = (check: StoredCheck): boolean =>
+  !isAboutRevocation(check) && !check.isDue && !WITHOUT_ALERT.has(check.code) && !OWN_CHECKS.includes(check.code);
 
 /** More would not be read; GET …/conformance has them all. */
 const MAX_FINDINGS = 20;
@@ -55,12 +59,10 @@ const findingOf = (check: StoredCheck, severity: Finding['severity'], message: s
 
 const failedFinding = (check: StoredCheck): Finding =>
   findingOf(check, 'warning', `Not met: ${check.title}. ${(check.mend ?? '').slice(0, 1_000)}`.trim());
-const hiddenFinding = (check: StoredCheck): Finding =>
-  findingOf(
-    check,
-    'warning',
-    `Was met, but can no longer be checked: ${check.title}. Reason: ${String(check.evidence['why'])}.`,
-  );
+const hiddenFinding = (check: StoredCheck): Finding => {
+  const why = String(check.evidence['why']);
+  return findingOf(check, 'warning', `Was met, but can no longer be checked: ${check.title}. Reason: ${why}.`);
+};
 
 /** The first action that fixes one of these checks, which the incident offers. */
 const fixOf = (failed: readonly StoredCheck[]): { readonly fix?: Action } => {
@@ -75,12 +77,7 @@ const hadFailed = ({ result, known }: StoredCheck): boolean => result === 'unkno
  * unreachable, both are unclear. A check that was never judged keeps no alert open.
  */
 export const conformanceSymptom = ({ owner, checks: all, checkedAt }: JudgedConformance): Symptom => {
-  const checks = all
-    .filter((check) => !isAboutRevocation(check))
-    .filter(
-      ({ code, isDue }) =>
-        !isDue && !WITHOUT_ALERT.has(code) && Object.values(OWN_RULES).every((own) => !own.checks.includes(code)),
-    );
+  const checks = all.filter(isOfGeneralRule);
   // The incident gives the cure of the first, which must fit the command that it offers.
   const failed = checks
     .filter(({ result }) => result === 'failed')

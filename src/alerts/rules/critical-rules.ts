@@ -3,7 +3,6 @@ export const CRITICAL_RULES = [
   {
     name: 'split_brain',
     title: 'Split brain',
-    about: ['cluster'],
     resolveAfterSeconds: 60,
     why: 'Two parts of the cluster are quorate without seeing each other, so both may run the same guests and write to the same storage. A second reading has confirmed it.',
     remedy:
@@ -15,7 +14,6 @@ export const CRITICAL_RULES = [
   {
     name: 'split_brain_unchecked',
     title: 'Check the guests after a split brain',
-    about: ['cluster'],
     why: 'A guest that was started on both sides goes on running twice when the nodes have joined again. So this alert opens with a split brain, and only a person ends it.',
     remedy:
       'Look on each node for guests that run twice, stop one copy, and check its disks. Then run "umpire resolve" for the cluster.',
@@ -26,7 +24,6 @@ export const CRITICAL_RULES = [
   {
     name: 'two_qnetds',
     title: 'Nodes use two qnetds',
-    about: ['cluster'],
     resolveAfterSeconds: 60,
     why: 'Each qnetd would give its vote to its own nodes, so a cut between the nodes causes a split brain. A second reading has confirmed it.',
     remedy:
@@ -38,7 +35,6 @@ export const CRITICAL_RULES = [
   {
     name: 'vote_lost',
     title: 'Quorum lost',
-    about: ['cluster'],
     resolveAfterSeconds: 60,
     quietInMaintenance: true,
     why: 'No partition is quorate, so the cluster has stopped. Fresh reports from the nodes prove it, so this alert waits only while a node may still get the vote or must be read again, as after a boot or when a silent site has returned.',
@@ -51,7 +47,6 @@ export const CRITICAL_RULES = [
   {
     name: 'vote_absent',
     title: 'Arbiter’s vote is missing',
-    about: ['cluster'],
     resolveAfterSeconds: 60,
     quietInMaintenance: true,
     why: 'The cluster keeps running, but without the external vote the next failure may stop it.',

@@ -3,7 +3,6 @@ export const ERROR_RULES = [
   {
     name: 'device_held',
     title: 'Quorum device stays held',
-    about: ['cluster'],
     why: 'A hand-over to another qnetd did not finish. A held device does not start, not even after a reboot, until Umpire releases it.',
     remedy: 'Run "umpire retry" if a job is frozen, otherwise "umpire reconcile". Do not delete the hold by hand.',
     cause: 'device_held',
@@ -12,7 +11,6 @@ export const ERROR_RULES = [
   {
     name: 'votes_overridden',
     title: 'Node runs alone, or votes set by hand',
-    about: ['cluster'],
     afterSeconds: 10,
     why: 'A node that starts without reaching the others can cause a split brain. Ten seconds allow for a reading in the middle of a reload.',
     remedy: 'Start a node that is off only when the network between the nodes works. Then follow the finding.',
@@ -22,7 +20,6 @@ export const ERROR_RULES = [
   {
     name: 'next_failure_fatal',
     title: 'Next failure stops the cluster',
-    about: ['cluster'],
     resolveAfterSeconds: 120,
     quietInMaintenance: true,
     why: 'One more failure would cost the cluster its quorum. A healthy cluster of this size would survive it.',
@@ -35,7 +32,6 @@ export const ERROR_RULES = [
   {
     name: 'vote_unknown',
     title: 'Vote cannot be checked',
-    about: ['cluster'],
     afterSeconds: 120,
     resolveAfterSeconds: 60,
     quietInMaintenance: true,
@@ -70,7 +66,6 @@ export const ERROR_RULES = [
   {
     name: 'lock_overdue',
     title: 'Reboot lock overdue',
-    about: ['cluster'],
     why: 'A reboot lock never expires. Until it ends, no other node of the cluster can be patched, and Umpire changes neither the cluster nor its qnetd.',
     remedy:
       'Run "umpire locks" for its owner and what it waits for. As the last resort, make sure that nobody will reboot the node any more, and run "umpire locks break".',
@@ -81,7 +76,6 @@ export const ERROR_RULES = [
   {
     name: 'sbd_resets_nodes',
     title: 'sbd will reset the nodes',
-    about: ['cluster'],
     why: 'The watchdog timeout of sbd is shorter than the device’s sync_timeout. With these settings sbd resets every node and Pacemaker does not start, even while the vote is fine.',
     remedy:
       'Set SBD_WATCHDOG_TIMEOUT on every node as the finding says. If Pacemaker is already down, off-board the cluster, then start Pacemaker.',
@@ -92,7 +86,6 @@ export const ERROR_RULES = [
   {
     name: 'guests_frozen',
     title: 'Guests stay in HA’s state “freeze”',
-    about: ['cluster'],
     afterSeconds: 300,
     quietInMaintenance: true,
     why: 'Their node left while HA was disarmed, or has not returned from a reboot. Proxmox VE does not restart them on another node. Five minutes allow for a reboot.',
@@ -148,7 +141,6 @@ export const ERROR_RULES = [
   {
     name: 'past_outage',
     title: 'Outage that is over',
-    about: ['cluster'],
     afterSeconds: 10,
     resolveAfterSeconds: 600,
     quietInMaintenance: true,
@@ -160,7 +152,6 @@ export const ERROR_RULES = [
   {
     name: 'guest_down',
     title: 'A guest has not restarted',
-    about: ['cluster'],
     afterSeconds: 600,
     quietInMaintenance: true,
     why: 'A node has failed, and a guest under HA does not run again. HA needs about three minutes, so after ten it needs a person.',

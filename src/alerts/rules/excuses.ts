@@ -1,12 +1,10 @@
-import type { Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
-import { ruleIs } from './rule.ts';
+import type { AlertChange } from './judge.ts';
+import { ruleIs, type AlertRuleName } from './rule.ts';
 import { withCodes, type Symptom } from './symptom.ts';
+import type { JudgedVote } from './vote-symptoms.ts';
 
-interface Vote {
-  readonly findings: readonly Finding[];
-  readonly judgedAt: Instant;
-}
+type Vote = Pick<JudgedVote, 'findings' | 'judgedAt'>;
 
 /** A job stops devices and qnetds, but no node and no host. */
 const NOT_BY_JOBS = ['node_offline', 'corosync_down', 'arbiter_unreadable'] as const;
@@ -41,3 +39,29 @@ export const onlyCulpritOf = ({ findings }: Vote): string | undefined => {
 /** An unclear verdict neither opens an alert nor resolves one. */
 export const excused = (symptom: Symptom): Symptom =>
   symptom.verdict === 'bad' && ruleIs(symptom.rule, 'excusable') ? { ...symptom, verdict: 'unclear' } : symptom;
+
+interface Decided {
+  readonly rule: { readonly name: AlertRuleName };
+  readonly change: AlertChange;
+}
+
+/** Faults that do not end when the arbiter returns. */
+const OTHER_FAULTS = ['node_offline', 'corosync_down', 'qdevice_down', 'memberships_differ'] as const;
+
+/** `views_disagree`: the arbiter lists the nodes again, but they have not been read since. */
+const isVoteReturning = ({ rule, verdict, findings }: Symptom): boolean =>
+  rule === 'vote_absent' &&
+  (verdict === 'fine' || withCodes(findings, ['views_disagree']).length > 0) &&
+  withCodes(findings, OTHER_FAULTS).length === 0;
+
+/** Opens no lesser alert while a missing vote returns. If its problem lasts, it opens when `vote_absent` is resolved. */
+export const withoutAftermath = <Decision extends Decided>(
+  decisions: readonly Decision[],
+  open: readonly { readonly rule: AlertRuleName }[],
+  symptoms: readonly Symptom[],
+): readonly Decision[] => {
+  const wasOpen = open.some(({ rule }) => rule === 'vote_absent');
+  const isResolved = decisions.some(({ rule, change }) => rule.name === 'vote_absent' && change.kind === 'resolve');
+  if (!wasOpen || isResolved || !symptoms.some(isVoteReturning)) return decisions;
+  return decisions.filter(({ rule, change }) => change.kind !== 'open' || !ruleIs(rule.name, 'aftermath'));
+};

@@ -1,7 +1,7 @@
 import type { State } from '../../guests/rules/next-state.ts';
 import { REASONS } from '../../guests/rules/prediction/reasons.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
-import { instant, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { instant, plus, SECOND_MS, earliestOf, type Instant } from '../../kernel/time.ts';
 import type { AlertRuleName } from './rule.ts';
 import type { RuleInForce } from './settings.ts';
 import type { Symptom } from './symptom.ts';
@@ -49,6 +49,6 @@ export const guestSymptom = (
       findings: due.map(({ finding }) => finding),
       details: {},
     },
-    next: waiting.length > 0 ? instant(Math.min(...waiting.map(dueAt))) : null,
+    next: earliestOf(waiting.map(dueAt)),
   };
 };

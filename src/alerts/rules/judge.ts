@@ -6,23 +6,36 @@ import { ruleIs, type AlertSeverity } from './rule.ts';
 import type { RuleInForce } from './settings.ts';
 import type { Symptom } from './symptom.ts';
 
-/** What the database has on one rule and one subject. `pending`: the problem has not lasted long enough for an alert. */
-export type OnRecord =
-  | { readonly kind: 'pending'; readonly since: Instant }
-  | {
-      readonly kind: 'open';
-      readonly since: Instant;
-      /** Since when everything is healthy again; null while it is not. */
-      readonly clearedAt: Instant | null;
-      /** null from the end of the problem, or from when it needs confirmation, until it is seen again. */
-      readonly lastingSince: Instant | null;
-      readonly recurrences: number;
-      /** What the alert says now, what the last notice said, and when that was sent. */
-      readonly essence: string;
-      readonly told: string;
-      readonly toldAt: Instant;
-      readonly mutedUntil?: Instant | null;
-    };
+/** The problem has not lasted long enough for an alert. */
+interface Pending {
+  readonly kind: 'pending';
+  readonly since: Instant;
+}
+
+interface Open {
+  readonly kind: 'open';
+  readonly since: Instant;
+  /** Since when everything is healthy again; null while it is not. */
+  readonly clearedAt: Instant | null;
+  /** null from the end of the problem, or from when it needs confirmation, until it is seen again. */
+  readonly lastingSince: Instant | null;
+  readonly recurrences: number;
+  /** What the alert says now, what the last notice said, and when that was sent. */
+  readonly essence: string;
+  readonly told: string;
+  readonly toldAt: Instant;
+  readonly mutedUntil?: Instant | null;
+}
+
+/** What the database has on one rule and one subject. */
+export type OnRecord = Pending | Open;
+
+export interface AlertUpdate extends Pick<Open, 'clearedAt' | 'lastingSince' | 'recurrences' | 'essence'> {
+  readonly kind: 'update';
+  /** Whether the symptom's summary, findings and details replace the old ones. */
+  readonly rewrite: boolean;
+  readonly notify: boolean;
+}
 
 /** `gone`: the subject is no longer monitored. `disabled`: the rule was disabled. */
 export type Resolution = 'healthy' | 'disabled' | 'gone';
@@ -32,24 +45,13 @@ export type AlertChange =
   | { readonly kind: 'wait'; readonly since: Instant }
   | { readonly kind: 'forget' }
   | { readonly kind: 'open'; readonly since: Instant; readonly essence: string }
-  | {
-      readonly kind: 'update';
-      readonly clearedAt: Instant | null;
-      readonly lastingSince: Instant | null;
-      readonly recurrences: number;
-      readonly essence: string;
-      /** Whether the symptom's summary, findings and details replace the old ones. */
-      readonly rewrite: boolean;
-      readonly notify: boolean;
-    }
+  | AlertUpdate
   | {
       readonly kind: 'resolve';
       readonly because: Resolution;
       /** When a new problem began that maintenance suppresses. It is pending from then on. */
       readonly waitsSince?: Instant;
     };
-
-export type AlertUpdate = Extract<AlertChange, { kind: 'update' }>;
 
 export interface Judgement {
   readonly change: AlertChange | null;
@@ -99,9 +101,6 @@ const ended = (record: OnRecord | null, because: Resolution): Judgement => {
   return just(record.kind === 'pending' ? { kind: 'forget' } : { kind: 'resolve', because });
 };
 
-type Pending = Extract<OnRecord, { kind: 'pending' }>;
-type Open = Extract<OnRecord, { kind: 'open' }>;
-
 const startOf = ({ since }: Symptom, now: Instant): Instant => instant(Math.min(since, now));
 
 /** An unclear verdict does not restart the delay, because nothing shows that the problem was over. */
@@ -120,14 +119,10 @@ const judgeWaiting = (symptom: Symptom, pending: Pending | null, circumstances: 
 };
 
 const judgeOpen = (symptom: Symptom, open: Open, circumstances: Circumstances): Judgement => {
-  switch (symptom.verdict) {
-    case 'fine':
-      return ruleIs(symptom.rule, 'endedByPerson') ? NOTHING : whileFine(open, circumstances);
-    case 'unclear':
-      return endedByMaintenance(symptom, open, circumstances) ?? whileUnclear(symptom, open, circumstances);
-    case 'bad':
-      return endedByMaintenance(symptom, open, circumstances) ?? whileBad(symptom, open, circumstances);
-  }
+  if (symptom.verdict === 'fine')
+    return ruleIs(symptom.rule, 'endedByPerson') ? NOTHING : whileFine(open, circumstances);
+  const goOn = symptom.verdict === 'bad' ? whileBad : whileUnclear;
+  return endedByMaintenance(symptom, open, circumstances) ?? goOn(symptom, open, circumstances);
 };
 
 /**

@@ -1,6 +1,6 @@
 import type { AuditEvent } from '../../audit/rules/event.ts';
 import type { Actor } from '../../kernel/actor.ts';
-import { iso, parseInstant, type Instant } from '../../kernel/time.ts';
+import { parseInstant, isoOrNull, type Instant } from '../../kernel/time.ts';
 import type { Ticket } from './notice.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import type { Scope } from '../../kernel/scope.ts';
@@ -55,9 +55,9 @@ export const notesFor = (
 /** The text of a note stays out of the audit log, from which it could never be erased. */
 export const eventsOfNotes = (
   on: 'alert' | 'incident',
-  before: Notes & { readonly id: string },
+  before: Notes & { readonly id: string; readonly customerId: string | null },
   notes: Partial<Notes>,
-): AuditEvent[] => {
+): { customerId: string | null; event: AuditEvent }[] => {
   const [was, is] = [logged(before), logged({ ...before, ...notes })];
   const event = (what: string, field: keyof typeof was, more = {}): AuditEvent => {
     const values = valuesOf({ [field]: was[field] }, { [field]: is[field] }, ['note']);
@@ -68,12 +68,12 @@ export const eventsOfNotes = (
   if ('takenBy' in notes) events.push(event(is.taken ? 'taken' : 'given-back', 'taken'));
   if ('note' in notes || 'customerNote' in notes) events.push(event('note-changed', 'note'));
   if ('mutedUntil' in notes) events.push(event('muted', 'mutedUntil', { until: is.mutedUntil }));
-  return events;
+  return events.map((one) => ({ customerId: before.customerId, event: one }));
 };
 
 const logged = ({ ticket, takenBy, note, customerNote, mutedUntil }: Notes) => ({
   ticket: ticket && `${ticket.system} ${ticket.id}`,
   taken: takenBy !== null,
   note: [note, customerNote ?? null],
-  mutedUntil: mutedUntil === null ? null : iso(mutedUntil),
+  mutedUntil: isoOrNull(mutedUntil),
 });

@@ -1,5 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
-import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
+import { iso, isoOrNull, DAY_MS, type Instant } from '../../kernel/time.ts';
 import type { Resolution } from './judge.ts';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES, alertRule, type AlertRuleName, type AlertSeverity } from './rule.ts';
 import type { AlertSubject } from './symptom.ts';
@@ -14,6 +14,15 @@ export interface Ticket {
   readonly state?: 'open' | 'closed' | undefined;
   readonly url?: string | undefined;
 }
+
+/** A problem that returns this soon reopens its ticket. A later one gets a new ticket. */
+const REOPENS_WITHIN_MS = 7 * DAY_MS;
+
+export const mayReopen = (closedAt: Instant, now: Instant): boolean => now - closedAt <= REOPENS_WITHIN_MS;
+
+/** @param last the previous alert or incident with the same key */
+export const ticketToReopen = (last: Pick<NoticeAlert, 'resolvedAt' | 'ticket'> | null, now: Instant): Ticket | null =>
+  last?.resolvedAt && mayReopen(last.resolvedAt, now) ? last.ticket : null;
 
 /** What a notice needs to know about an alert. */
 export interface NoticeAlert {

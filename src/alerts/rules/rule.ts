@@ -59,6 +59,7 @@ export interface AlertRule extends RuleSettings {
 
 /** What a rule has unless it declares otherwise. */
 const USUAL = {
+  about: ['cluster'],
   enabled: true,
   afterSeconds: 0,
   resolveAfterSeconds: 0,

@@ -36,6 +36,13 @@ export interface AlertSubject {
   readonly id: string;
 }
 
+/** The cluster or the arbiter that something is about. All are null for Umpire itself. */
+export interface Owner {
+  readonly customerId: string | null;
+  readonly clusterId: string | null;
+  readonly arbiterId: string | null;
+}
+
 /** Never changes for a rule and a subject, so that ticket systems find earlier tickets by it. */
 export const dedupKeyOf = (rule: AlertRuleName, { kind, id }: AlertSubject): string => `${rule}:${kind}:${id}`;
 

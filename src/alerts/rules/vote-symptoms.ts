@@ -181,11 +181,7 @@ const ARBITER_UNSEEN_CODES: readonly FindingCode[] = [
   'qnetd_down',
 ];
 
-interface Vote {
-  readonly clusterName: string;
-  readonly state: State;
-  readonly findings: readonly Finding[];
-  readonly judgedAt: Instant;
+interface Vote extends Pick<JudgedVote, 'clusterName' | 'state' | 'findings' | 'judgedAt'> {
   /** Whether the cluster is only registered. */
   readonly isRegistered?: boolean;
 }
@@ -212,20 +208,12 @@ export const twoVoteSymptoms = (vote: Vote, details: Symptom['details'] = {}): r
   // A node that has gone silent may still be quorate, or vote elsewhere.
   const isBlind = isNodeUnseen || isStateUnknown;
   const isUnclear = isBlind || isSplitSuspected(vote);
+  const unchecked = `Guests of cluster ${name} may run twice after a split brain.`;
+  const divided = `The nodes of cluster ${name} use different qnetds. A cut between them causes a split brain.`;
   return [
     symptom('split_brain', split, isUnclear, splitSummary(name, split)),
-    symptom(
-      'split_brain_unchecked',
-      signsOfSplitBrain(findings),
-      isUnclear,
-      `Guests of cluster ${name} may run twice after a split brain.`,
-    ),
-    symptom(
-      'two_qnetds',
-      withCodes(findings, ['nodes_on_two_qnetds']),
-      isUnclear || split.length > 0,
-      `The nodes of cluster ${name} use different qnetds. A cut between them causes a split brain.`,
-    ),
+    symptom('split_brain_unchecked', signsOfSplitBrain(findings), isUnclear, unchecked),
+    symptom('two_qnetds', withCodes(findings, ['nodes_on_two_qnetds']), isUnclear || split.length > 0, divided),
     symptom('device_held', held, isBlind, `A quorum device of cluster ${name} stays held.`),
   ];
 };

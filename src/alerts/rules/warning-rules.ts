@@ -3,7 +3,6 @@ export const WARNING_RULES = [
   {
     name: 'vote_at_risk',
     title: 'Vote at risk',
-    about: ['cluster'],
     afterSeconds: 300,
     resolveAfterSeconds: 120,
     quietInMaintenance: true,
@@ -16,7 +15,6 @@ export const WARNING_RULES = [
   {
     name: 'ha_disarmed',
     title: 'HA stays disarmed',
-    about: ['cluster'],
     afterSeconds: 900,
     quietInMaintenance: true,
     why: 'If a node fails now, its guests stay off. A quarter of an hour allows for a job that disarms HA, and for the timer that arms it if Umpire dies.',
@@ -28,7 +26,6 @@ export const WARNING_RULES = [
   {
     name: 'guest_unprotected',
     title: 'A guest is no longer protected',
-    about: ['cluster'],
     afterSeconds: 21_600,
     resolveAfterSeconds: 3600,
     quietInMaintenance: true,
@@ -41,7 +38,6 @@ export const WARNING_RULES = [
   {
     name: 'membership_differs',
     title: 'Nodes differ from the inventory',
-    about: ['cluster'],
     afterSeconds: 60,
     resolveAfterSeconds: 60,
     quietInMaintenance: true,
@@ -78,7 +74,6 @@ export const WARNING_RULES = [
   {
     name: 'bad_line',
     title: 'Bad connection to the arbiter',
-    about: ['cluster'],
     afterSeconds: 600,
     resolveAfterSeconds: 900,
     quietInMaintenance: true,
@@ -145,7 +140,6 @@ export const WARNING_RULES = [
   {
     name: 'node_output_excessive',
     title: 'A node prints too much',
-    about: ['cluster'],
     afterSeconds: 1800,
     resolveAfterSeconds: 3600,
     quietInMaintenance: true,

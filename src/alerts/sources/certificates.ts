@@ -58,8 +58,9 @@ export class CertificatesSource implements AlertSource {
     const vote = await this.watched.vote(session, cluster.id);
     const renewal = renewalOf(await this.watched.renewal(session, subject));
     const refused = await this.refusedOf(session, cluster);
+    const owner = `Cluster ${cluster.name}`;
     const symptoms = certificateSymptoms(
-      { owner: `Cluster ${cluster.name}`, installed, hasVote: hasVoteBy(vote?.presence), renewal, refused },
+      { owner, installed, hasVote: hasVoteBy(vote?.presence), renewal, refused },
       now,
     );
     const { customerId, arbiterId } = cluster;
@@ -97,12 +98,9 @@ export class CertificatesSource implements AlertSource {
 const hasVoteBy = (presence: Presence | undefined): boolean | null =>
   presence === undefined || presence === 'unknown' ? null : presence !== 'absent';
 
-const renewalOf = (row: Renewal | null): KnownRenewal | null => {
-  if (!row) return null;
-  // The window is computed from the end of the certificates.
-  const windowMs = row.endsAt === null ? null : row.windowMs;
-  return { windowMs, finding: row.finding };
-};
+/** The window is computed from the end of the certificates. */
+const renewalOf = (row: Renewal | null): KnownRenewal | null =>
+  row && { windowMs: row.endsAt === null ? null : row.windowMs, finding: row.finding };
 
 const installedOf = (
   certificates: readonly Certificate[],

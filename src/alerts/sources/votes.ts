@@ -1,28 +1,26 @@
 import { Injectable } from '@nestjs/common';
 import { RefusedClients } from '../../certificates/refused-clients.ts';
+import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { subjectsOf } from '../../inventory/clusters/rules/node-subject.ts';
-import { excused, isExcused, onlyCulpritOf } from '../rules/excuses.ts';
-import { HA_RULES, haSymptoms } from '../rules/ha-symptoms.ts';
-import { lineSymptom } from '../rules/line-symptoms.ts';
-import { forcedVoteSymptom, outputSymptom } from '../rules/node-symptoms.ts';
-import type { AlertRuleName } from '../rules/rule.ts';
-import type { AlertSubject } from '../rules/symptom.ts';
-import { TWO_VOTE_RULES, twoVoteSymptoms, voteSymptoms } from '../rules/vote-symptoms.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
 import { plus, SECOND_MS, MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { EVERYTHING } from '../../kernel/scope.ts';
+import { EvaluateVotes } from '../../votes/evaluate/evaluate-votes.ts';
 import { evaluateLines } from '../../votes/rules/lines/line.ts';
 import { NewestViews } from '../../votes/store/newest-views.ts';
 import { VoteStateRow, InstanceStateRow } from '../../votes/store/vote.entity.ts';
-import type { AlertSource, SubjectStatus } from '../alert-source.ts';
-import { WatchedStore } from '../watched.store.ts';
-import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
-import { instanceSymptoms } from '../rules/instance-symptoms.ts';
 import { VotesStore } from '../../votes/store/votes.store.ts';
-import { EvaluateVotes } from '../../votes/evaluate/evaluate-votes.ts';
 import { WatchRegistered } from '../../votes/watch/watch-registered.ts';
+import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { AlertsStore } from '../alerts.store.ts';
+import { HA_RULES, haSymptoms, lineSymptom, forcedVoteSymptom, outputSymptom } from '../rules/cluster-symptoms.ts';
+import { excused, isExcused, onlyCulpritOf } from '../rules/excuses.ts';
+import { instanceSymptoms } from '../rules/instance-symptoms.ts';
+import type { AlertRuleName } from '../rules/rule.ts';
+import type { AlertSubject } from '../rules/symptom.ts';
+import { TWO_VOTE_RULES, twoVoteSymptoms, voteSymptoms } from '../rules/vote-symptoms.ts';
+import { WatchedStore } from '../watched.store.ts';
 
 /** Neither the end of a job nor an unchanged reading makes a cluster due. */
 const RECHECK_MS = 5 * SECOND_MS;
@@ -63,22 +61,18 @@ export class VotesSource implements AlertSource {
     const wasUnknown = row.state === 'lost' && (await this.watched.stateBefore(session, id)) === 'unknown';
     const isUnread = ['lost', 'unknown'].includes(row.state) && (await this.views.hasOldView(cluster.nodes));
     const recheckAt = plus(now, RECHECK_MS);
-    const status = {
-      customerId,
-      clusterId: id,
-      arbiterId,
-      jobId: null,
-      symptoms: [
-        ...voteSymptoms({ ...row, clusterName, wasUnknown, isUnread }),
-        ...haSymptoms({ ...row, clusterName }),
-        forcedVoteSymptom({ ...row, clusterName }),
-        lineSymptom(lines, now),
-        outputSymptom({ ...row, clusterName }),
-      ],
-    };
+    const vote = { ...row, clusterName, wasUnknown, isUnread };
+    const symptoms = [
+      ...voteSymptoms(vote),
+      ...haSymptoms(vote),
+      forcedVoteSymptom(vote),
+      lineSymptom(lines, now),
+      outputSymptom(vote),
+    ];
+    const status = { customerId, clusterId: id, arbiterId, jobId: null, symptoms };
     if (row.state !== 'at-risk' || !isExcused(row, await this.isWorkedOn(session, cluster, row), now))
       return isUnread ? { ...status, recheckAt } : status;
-    return { ...status, symptoms: status.symptoms.map(excused), recheckAt };
+    return { ...status, symptoms: symptoms.map(excused), recheckAt };
   }
 
   /** No job runs between a revocation that has cut a node off and the rotation that brings it back. */
@@ -143,10 +137,8 @@ export class RegisteredClustersSource implements AlertSource {
   async due(session: Session): Promise<readonly AlertSubject[]> {
     const withAlerts = await this.alerts.withAlerts(session, this.rules);
     const ids = new Set([...this.registered.takeNewlyRead(), ...withAlerts.map(({ id }) => id)]);
-    return this.watched.unwatched(
-      session,
-      [...ids].map((id) => ({ kind: 'cluster', id })),
-    );
+    const subjects = [...ids].map((id): AlertSubject => ({ kind: 'cluster', id }));
+    return this.watched.unwatched(session, subjects);
   }
 
   async statusOf(session: Session, { id }: AlertSubject, now: Instant): Promise<SubjectStatus | null> {

@@ -1,7 +1,26 @@
 import { error, type Finding } from '../../kernel/finding.ts';
-import type { FormatName } from './receivers/format.ts';
+import type { FormatName } from './receivers/formats.ts';
 import { fitted } from './receivers/text.ts';
 import type { Retry } from './retry.ts';
+
+export interface AttemptOutcome {
+  /** HTTP or SMTP status; null without an answer. */
+  readonly status: number | null;
+  readonly answer: string;
+  /** Why the attempt failed; null if it succeeded. */
+  readonly finding: Finding | null;
+  /** The delay that the receiver asked for. */
+  readonly retryAfterMs: number | null;
+  readonly retry: Retry;
+}
+
+export const unanswered = (finding: Finding): AttemptOutcome => ({
+  status: null,
+  answer: '',
+  finding,
+  retryAfterMs: null,
+  retry: 'later',
+});
 
 /** Permanent according to RFC 9110, section 15.5.11. Standard Webhooks says to stop sending. */
 const GONE = 410;
@@ -20,13 +39,9 @@ const isRejected = (status: number, format: FormatName): boolean =>
 
 /** What the answer of a webhook's receiver means for the delivery. */
 export const meaningOf = (
-  {
-    status,
-    answer,
-    retryAfterMs,
-  }: { readonly status: number; readonly answer: string; readonly retryAfterMs: number | null },
+  { status, answer, retryAfterMs }: Pick<AttemptOutcome, 'answer' | 'retryAfterMs'> & { readonly status: number },
   { name, format }: { readonly name: string; readonly format: FormatName },
-): { readonly finding: Finding | null; readonly retry: Retry } => {
+): Pick<AttemptOutcome, 'finding' | 'retry'> => {
   if (status >= 200 && status <= 299) return { finding: null, retry: 'later' };
   if (isGone(status, format)) return { finding: error('webhook_gone', name, { status }), retry: 'gone' };
   if (isRejected(status, format)) {

@@ -1,7 +1,6 @@
 import { withManualAt } from '../../kernel/manual.ts';
 import type { ChosenEvent, Notice, NoticeEvent } from '../../kernel/notice.ts';
-import type { FormatName } from './receivers/format.ts';
-import { FORMATS } from './receivers/formats.ts';
+import { FORMATS, type FormatName } from './receivers/formats.ts';
 
 /** The default for receivers that wake people or open tickets. */
 export const ALARMS: readonly ChosenEvent[] = ['alert.opened', 'alert.updated', 'alert.resolved', 'audit.damaged'];

@@ -1,4 +1,5 @@
 import { withCustomerFirst, type Names } from '../../alerts/rules/notice.ts';
+import type { Owner } from '../../alerts/rules/symptom.ts';
 import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Notice, WorkEvent } from '../../kernel/notice.ts';
@@ -6,13 +7,7 @@ import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
 
 /* These name a finding only by its code: its sentence may name other customers, or hosts of the provider. */
 
-interface Subject {
-  readonly customerId: string | null;
-  readonly clusterId: string | null;
-  readonly arbiterId: string | null;
-}
-
-export interface WorkNews extends Subject {
+export interface WorkNews extends Owner {
   readonly event: WorkEvent;
   readonly data: Notice['data'];
   /** The paths in the API. */
@@ -28,11 +23,11 @@ interface Work {
   readonly customerId: string | null;
 }
 
-type Job = Work & Subject & { readonly state: string; readonly finding: Finding | null };
+type Job = Work & Owner & { readonly state: string; readonly finding: Finding | null };
 type Campaign = Work & { readonly state: string; readonly stoppedBecause: Finding | null };
 type Approval = Work & { readonly request: Readonly<Record<string, unknown>>; readonly expiresAt: Instant };
 
-interface Certificate extends Subject {
+interface Certificate extends Owner {
   readonly id: string;
   readonly jobId: string;
   readonly purpose: 'server' | 'client';
@@ -40,10 +35,10 @@ interface Certificate extends Subject {
   readonly notAfter: Instant | null;
 }
 
-const subjectOf = ({ customerId, clusterId, arbiterId }: Subject): Subject => ({ customerId, clusterId, arbiterId });
+const ownerOf = ({ customerId, clusterId, arbiterId }: Owner): Owner => ({ customerId, clusterId, arbiterId });
 
 export const jobEnded = (job: Job): WorkNews => ({
-  ...subjectOf(job),
+  ...ownerOf(job),
   event: 'job.ended',
   data: { jobId: job.id, kind: job.kind, state: job.state, findingCode: job.finding?.code ?? null },
   links: { job: `/v1/jobs/${job.id}` },
@@ -52,7 +47,7 @@ export const jobEnded = (job: Job): WorkNews => ({
 });
 
 export const onboardingDone = (onboardingId: string, job: Job): WorkNews => ({
-  ...subjectOf(job),
+  ...ownerOf(job),
   event: 'onboarding.done',
   data: { onboardingId, jobId: job.id },
   links: { onboarding: `/v1/onboardings/${onboardingId}`, job: `/v1/jobs/${job.id}` },
@@ -63,7 +58,7 @@ export const onboardingDone = (onboardingId: string, job: Job): WorkNews => ({
 export const certificateRenewed = (certificate: Certificate): WorkNews => {
   const { id: certificateId, jobId, purpose, serial, notAfter } = certificate;
   return {
-    ...subjectOf(certificate),
+    ...ownerOf(certificate),
     event: 'certificate.renewed',
     data: { certificateId, jobId, purpose, serial, notAfter: isoOrNull(notAfter) },
     links: { job: `/v1/jobs/${jobId}` },
@@ -74,7 +69,7 @@ export const certificateRenewed = (certificate: Certificate): WorkNews => {
 
 export const campaignEnded = (
   { id, kind, state, customerId, stoppedBecause }: Campaign,
-  left: Finding | null = null,
+  left: Finding | null,
 ): WorkNews => ({
   customerId,
   clusterId: null,

@@ -8,14 +8,20 @@ import type { Target } from '../enqueue-notice.ts';
 import { MailRecipient } from '../mail-recipient.entity.ts';
 import { isFor, type Listener } from '../rules/notice.ts';
 import { Webhook } from '../webhook.entity.ts';
-import { allRefuse, type ExpectedReceiver } from './rules/refusal.ts';
-import { silenceOf, wouldHear, type WatchedReceiver, type Silence } from './rules/silence.ts';
+import {
+  allRefuse,
+  silenceOf,
+  wouldHear,
+  type ExpectedReceiver,
+  type WatchedReceiver,
+  type Silence,
+} from './rules/silence.ts';
 import { SilenceStore, type Failures, type Selection } from './silence.store.ts';
 
 /** Any of these tells of a lost vote. */
 const OPENING_EVENTS = CHOSEN_EVENTS.filter((event) => event.endsWith('.opened'));
 
-type FoundReceiver = WatchedReceiver & ExpectedReceiver & Target;
+type FoundReceiver = ExpectedReceiver & Target;
 
 export interface NotificationsState {
   readonly hasMailServer: boolean;

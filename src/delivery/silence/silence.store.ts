@@ -5,8 +5,7 @@ import type { Session } from '../../platform/database/database.ts';
 import type { Table } from '../../platform/database/table.ts';
 import { AlertRuleRow } from '../../alerts/alert.entity.ts';
 import type { Subscriber } from '../subscriber.entity.ts';
-import { LONGEST_WAIT_MS } from './rules/refusal.ts';
-import { LOST_VOTE_RULES, type Customer } from './rules/silence.ts';
+import { LONGEST_WAIT_MS, LOST_VOTE_RULES, type Customer } from './rules/silence.ts';
 
 const CUSTOMERS_WITH_VOTES = `SELECT id, name FROM customers
   WHERE id IN (SELECT customer_id FROM clusters WHERE state = 'onboarded') ORDER BY name, id`;

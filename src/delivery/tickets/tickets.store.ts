@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { mayReopen } from '../../alerts/rules/reopening.ts';
+import { mayReopen } from '../../alerts/rules/notice.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { TicketRow } from './ticket.entity.ts';

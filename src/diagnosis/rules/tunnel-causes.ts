@@ -1,4 +1,5 @@
 import { onHosts, umpireCommand, type Action } from '../../kernel/action.ts';
+import { DISABLE_CLONE } from '../../kernel/guarded-commands.ts';
 import { quoted } from '../../kernel/shell-word.ts';
 import { isTunnelMissing } from './access.ts';
 import { KEYS, type Cause, type CauseCode } from './cause.ts';
@@ -16,7 +17,6 @@ import {
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
-import { DISABLE_CLONE } from '../../kernel/guarded-commands.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
 
 export const invitation = (facts: ClusterFacts, nodes = 1): Action =>

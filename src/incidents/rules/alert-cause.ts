@@ -1,4 +1,8 @@
-import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
+import { HA_RULES } from '../../alerts/rules/cluster-symptoms.ts';
+import { GUEST_RULES } from '../../alerts/rules/guest-symptoms.ts';
+import { alertRule, ruleIs, type AlertRuleName, type AlertSeverity } from '../../alerts/rules/rule.ts';
+import type { Owner } from '../../alerts/rules/symptom.ts';
+import type { LockDetails } from '../../alerts/rules/work-symptoms.ts';
 import { advise, whileUnseen, type Conditions } from '../../diagnosis/rules/advice.ts';
 import { arbiterCauses, ofArbiter, unknownClientAt } from '../../diagnosis/rules/arbiter-causes.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode } from '../../diagnosis/rules/cause.ts';
@@ -6,17 +10,13 @@ import { causeOfFrozenJob, pathOf, retry, forbiddenWindows, signForJob } from '.
 import { rotate } from '../../diagnosis/rules/connection-causes.ts';
 import { checksIn } from '../../diagnosis/rules/failed-checks.ts';
 import { sidesIn } from '../../diagnosis/rules/node-causes.ts';
+import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { jobRequest, onHosts, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { SIGN_SCRIPTS } from '../../kernel/findings/actions.ts';
 import { MAX_NAMED } from '../../kernel/in-order.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Extent } from '../../votes/rules/lines/line.ts';
-import { GUEST_RULES } from '../../alerts/rules/guest-symptoms.ts';
-import { HA_RULES } from '../../alerts/rules/ha-symptoms.ts';
-import type { LockDetails } from '../../alerts/rules/lock-symptoms.ts';
-import { alertRule, ruleIs, type AlertRuleName, type AlertSeverity } from '../../alerts/rules/rule.ts';
-import type { Owner } from './sighting.ts';
 
 /** What incidents need to know about an open alert. */
 export interface MemberAlert extends Owner {

@@ -4,8 +4,7 @@ import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { overlap, spanOf } from '../../votes/rules/events/spans.ts';
 import { causeSinceOf } from './cause-start.ts';
 import { STABLE_MS } from './grace-period.ts';
-import { causesOf, nodeOf, periodOf } from './outages.ts';
-import type { Related } from './unreported.ts';
+import { causesOf, nodeOf, periodOf, type Related } from './outages.ts';
 
 const ABSENT_NODE: readonly Cause['code'][] = ['node_down', 'node_shut_down', 'link_cut', 'corosync_stopped'];
 
@@ -83,14 +82,13 @@ export const explained = <T extends Related>(
   if (!isAboutSite(incident)) return incident;
   const past = (outages ?? []).flatMap((outage) => causesOf(outage, key, byCluster.length > 1));
   const power = byCluster.length === 1 ? powerFailureIn(incident, byCluster.flat(), remaining) : null;
-  if (power)
-    return {
-      ...incident,
-      assessment: { ...assessment, causes: [power, ...past.filter(({ code }) => code === 'had_no_quorum')] },
-    };
-  if (past.length > 0)
-    return { ...incident, assessment: { ...assessment, causes: [...assessment.causes, ...past], meaning: 'is_over' } };
+  const withAssessment = (change: Partial<Assessment>): T => ({
+    ...incident,
+    assessment: { ...assessment, ...change },
+  });
+  if (power) return withAssessment({ causes: [power, ...past.filter(({ code }) => code === 'had_no_quorum')] });
+  if (past.length > 0) return withAssessment({ causes: [...assessment.causes, ...past], meaning: 'is_over' });
   const during = byCluster.map((events) => events.filter((event) => spanOf(event).to > incident.since));
   const isHarmless = assessment.meaning === 'unknown' && during.length > 0 && during.every(hasKeptRunning);
-  return isHarmless ? { ...incident, assessment: { ...assessment, meaning: 'kept_running' } } : incident;
+  return isHarmless ? withAssessment({ meaning: 'kept_running' }) : incident;
 };

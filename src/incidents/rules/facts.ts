@@ -1,10 +1,11 @@
 import type { RuleInForce } from '../../alerts/rules/settings.ts';
+import type { Owner } from '../../alerts/rules/symptom.ts';
 import type { Assessment } from '../../diagnosis/rules/cause.ts';
 import type { MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { MemberAlert, Subject } from './alert-cause.ts';
 import type { IncidentState } from './incident-state.ts';
-import type { Owner, Sighting } from './sighting.ts';
+import type { Sighting } from './sighting.ts';
 
 /** What is known about clusters and arbiters now, by their ids. */
 export interface FleetEvidence {

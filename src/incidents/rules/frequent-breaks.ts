@@ -1,3 +1,4 @@
+import { bad, type Symptom } from '../../alerts/rules/symptom.ts';
 import { causeIs } from '../../diagnosis/rules/cause.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { HOUR_MS, type Instant } from '../../kernel/time.ts';
@@ -30,6 +31,16 @@ export const hasFrequentBreaks = (incidents: readonly Reviewed[], now: Instant):
   });
   return [...Map.groupBy(places, (place) => place).values()].some(({ length }) => length > MOST_BREAKS);
 };
+
+/** @param owner such as "Cluster duo" */
+export const breakSymptom = (owner: string, areFrequent: boolean, now: Instant): Symptom => ({
+  rule: 'frequent_breaks',
+  verdict: bad(areFrequent),
+  since: now,
+  summary: `${owner} keeps having short outages.`,
+  findings: [],
+  details: {},
+});
 
 /** Whether an alert warns only of breaks that are over, and of no lasting fault. */
 export const warnsOfShortBreaks = ({ rule, findings }: Pick<MemberAlert, 'rule' | 'findings'>): boolean =>

@@ -1,8 +1,9 @@
 import type { Resolution } from '../../alerts/rules/judge.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
+import type { Owner } from '../../alerts/rules/symptom.ts';
 import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
 import type { Instant } from '../../kernel/time.ts';
-import type { Owner, Timer } from './sighting.ts';
+import type { Timer } from './sighting.ts';
 
 /** `merged`: the trouble goes on in another incident. */
 export type IncidentResolution = Resolution | 'merged';

@@ -1,14 +1,15 @@
-import { KEYS } from '../../diagnosis/rules/cause.ts';
-import type { Diagnosis, Sentences } from '../../diagnosis/rules/diagnosis.ts';
-import type { Language } from '../../kernel/language.ts';
-import { writtenSpan } from '../../kernel/written-span.ts';
 import { withCustomerFirst, type AlertAction, type Names, type Ticket } from '../../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
+import { KEYS } from '../../diagnosis/rules/cause.ts';
+import type { Diagnosis, Sentences } from '../../diagnosis/rules/diagnosis.ts';
+import { titleOf } from '../../guests/rules/evidence/evidence.ts';
+import type { Language } from '../../kernel/language.ts';
+import { writtenSpan } from '../../kernel/written-span.ts';
+import type { GuestRecovery } from '../../votes/rules/events/guest-recovery.ts';
 import type { Affected } from './affected.ts';
-import { guestLines, type GuestNews } from './guest-news.ts';
+import type { IncidentResolution } from './incident-state.ts';
 import { NOTICE_WORDS, type NoticeWords } from './notice-words.ts';
 import { isAboutOutage } from './outages.ts';
-import type { IncidentResolution } from './incident-state.ts';
 
 /** The part of a notice's data from which its words are made, in any language. */
 export interface IncidentNews extends Names {
@@ -49,6 +50,34 @@ const affectedLines = ({ clusters, customers, first }: Affected, words: NoticeWo
   const rest = clusters > listed.length ? [words.more(clusters - listed.length)] : [];
   return clusters === 0 ? [] : [`${words.affected(clusters, customers)}${words.colon}`, ...listed, ...rest];
 };
+
+type GuestGroup = keyof NoticeWords['guests'];
+
+/** For a message: the number of guests in each group, and the first of their names. */
+type GuestNews = Partial<Record<GuestGroup, { readonly count: number; readonly first: readonly string[] }>>;
+
+const GUEST_GROUPS: readonly GuestGroup[] = ['down', 'withNode', 'awaited', 'restarted'];
+
+const groupOf = ({ state, isUnderHa, reason, hasHaGivenUp, waitsForNode }: GuestRecovery): GuestGroup => {
+  if (state !== 'down') return 'restarted';
+  if (waitsForNode) return 'withNode';
+  return isUnderHa && reason === null && !hasHaGivenUp ? 'awaited' : 'down';
+};
+
+export const guestNewsOf = (guests: readonly GuestRecovery[]): GuestNews | null => {
+  const groups = [...Map.groupBy(guests, groupOf)].map(([group, own]) => [
+    group,
+    { count: own.length, first: own.slice(0, MOST_LISTED).map(titleOf) },
+  ]);
+  return groups.length === 0 ? null : (Object.fromEntries(groups) as GuestNews);
+};
+
+const guestLines = (news: GuestNews | undefined, words: NoticeWords): string[] =>
+  GUEST_GROUPS.flatMap((group) => {
+    const { count = 0, first = [] } = news?.[group] ?? {};
+    const names = [...first, ...(count > first.length ? [words.more(count - first.length)] : [])];
+    return count === 0 ? [] : [`${words.guests[group]}${words.colon} ${names.join(', ')}`];
+  });
 
 /** The command has a line of its own, so that it can be copied whole. */
 const remedyOf = ({ action }: Diagnosis, { next }: Sentences, language: Language): string => {

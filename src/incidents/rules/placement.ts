@@ -80,11 +80,8 @@ const homeOf = (alert: MemberAlert, scene: Scene): Sighting | undefined => {
   const key = keyOfAlert(alert, facts.assessments.get(watched.id), facts);
   if (key !== null) {
     const own = sightings.find((one) => one.key === key && lasts(one) && !awaitsKey(one, watched, facts));
-    return own && !(current && isHeld(own, facts.now))
-      ? own
-      : current && withIncident.has(current)
-        ? current
-        : undefined;
+    if (own && !(current && isHeld(own, facts.now))) return own;
+    return current && withIncident.has(current) ? current : undefined;
   }
   const isOrphan = !current && alert.incidentId !== null;
   if (isOrphan && alert.clearedAt !== null) return undefined;

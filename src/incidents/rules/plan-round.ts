@@ -1,3 +1,4 @@
+import type { Owner } from '../../alerts/rules/symptom.ts';
 import { isAboutUmpire } from '../../diagnosis/rules/access.ts';
 import { KEYS } from '../../diagnosis/rules/cause.ts';
 import { instant } from '../../kernel/time.ts';
@@ -7,13 +8,13 @@ import { endingOf, remainingOf, type Aftermath, type Ending } from './ending.ts'
 import type { Facts, Watched } from './facts.ts';
 import { followCauses } from './follow-causes.ts';
 import { warnsOfShortBreaks } from './frequent-breaks.ts';
+import type { IncidentState } from './incident-state.ts';
 import { placeAlerts } from './placement.ts';
 import { reviewIncident, type Review } from './review.ts';
-import type { IncidentState } from './incident-state.ts';
-import { isAboutAccess, isShown, lasts, type AlertSummary, type Owner, type Sighting } from './sighting.ts';
+import { isAboutAccess, isShown, lasts, type AlertSummary, type Sighting } from './sighting.ts';
 
 /** What becomes of one incident. */
-export interface Outcome extends Review<IncidentState> {
+export interface Outcome extends Review {
   /** null if it stays open. */
   readonly ending: Ending | null;
   /** The keys of the incidents that have taken alerts from it. */
@@ -48,13 +49,8 @@ const summaryOf = (
   const hasOtherCause = home.key === KEYS.access(id) && sightings.some((one) => one.id !== home.id && lasts(one));
   const isBlind = subjects.get(id)?.isUnknown || hasOtherCause || home.timers.every(isAboutAccess);
   const isBeside = isBlind && !isSilenceRule(rule) && ownKeyOf(alert) === null && !isSet;
-  return {
-    rule,
-    severity,
-    isSet,
-    isCleared: clearedAt !== null,
-    applies: lastingSince !== null && lasts(home) && !isBeside,
-  };
+  const applies = lastingSince !== null && lasts(home) && !isBeside;
+  return { rule, severity, isSet, isCleared: clearedAt !== null, applies };
 };
 
 const newIncident = (id: string, sightings: readonly [Sighting, ...Sighting[]], { now }: Facts): IncidentState => ({
@@ -74,13 +70,11 @@ const newIncident = (id: string, sightings: readonly [Sighting, ...Sighting[]], 
 });
 
 /** The alert about a lost quorum stays open while any report is missing, although a node that answers has its quorum again. */
-const withoutOutdated = (watched: Watched, { assessments }: Facts): Watched =>
-  assessments.get(watched.id)?.meaning === 'vote_unconfirmed'
-    ? {
-        ...watched,
-        alerts: watched.alerts.filter(({ rule, incidentId }) => rule !== 'vote_lost' || incidentId === null),
-      }
-    : watched;
+const withoutOutdated = (watched: Watched, { assessments }: Facts): Watched => {
+  if (assessments.get(watched.id)?.meaning !== 'vote_unconfirmed') return watched;
+  const alerts = watched.alerts.filter(({ rule, incidentId }) => rule !== 'vote_lost' || incidentId === null);
+  return { ...watched, alerts };
+};
 
 const sightingsAfter = (facts: Facts): Pick<Round, 'sightings' | 'moves'> => {
   const ids = new Map([...facts.open].map(([key, { id }]) => [key, id]));
@@ -114,7 +108,7 @@ export const planRound = (facts: Facts): Round => {
   const opened = [...byIncident].flatMap(([id, [first, ...others]]) =>
     id !== null && first && !facts.open.has(first.key) ? newIncident(id, [first, ...others], facts) : [],
   );
-  const reviews = [...facts.open.values(), ...opened].map((before): Review<IncidentState> => {
+  const reviews = [...facts.open.values(), ...opened].map((before): Review => {
     const own = byIncident.get(before.id) ?? [];
     const { incident, ...review } = reviewIncident(before, own, facts);
     const isQuiet = review.notice === 'open' && incident.notified && isOnlyAboutBreaks(before.id, moves);
@@ -141,12 +135,8 @@ export const planRound = (facts: Facts): Round => {
     const isUnseen = incident.customerId !== null && own.some(lasts) && !own.some(isShown) ? true : undefined;
     const assessment = { ...incident.assessment, remaining: remainingOf(incident, aftermath, facts), isUnseen };
     const successorKeys = aftermath.successors.map(({ key }) => key);
-    return {
-      ...review,
-      incident: { ...incident, assessment },
-      ending: endingOf(incident, aftermath, facts),
-      successorKeys,
-    };
+    const ending = endingOf(incident, aftermath, facts);
+    return { ...review, incident: { ...incident, assessment }, ending, successorKeys };
   });
   return { sightings, moves, outcomes };
 };

@@ -1,14 +1,14 @@
+import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import { causeIs, CAUSES, isAboutQuorum, isAboutSite, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import { withStart } from './cause-start.ts';
 import { begunWith, dueTimers, isAnnounced, narrowedTo, statusOf, type CauseStatus } from './due-causes.ts';
 import type { Facts } from './facts.ts';
+import { withBreaks } from './frequent-breaks.ts';
 import { endOf, eventsOf, GRACE_PERIOD_MS, namesHost, STABLE_MS, topicOf } from './grace-period.ts';
 import type { IncidentState, Notified, Reviewed, Waiting } from './incident-state.ts';
 import { isWorse, severityOf } from './severity.ts';
 import { isRenamed, runningTimers, type Sighting, type Timer } from './sighting.ts';
-import { withBreaks } from './frequent-breaks.ts';
 
 /** Counts the current assessment too. */
 const longestOf = ({ assessment, changedAt, clearedAt, waiting }: Reviewed, now: Instant): Waiting['longest'] => {
@@ -93,19 +93,15 @@ const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severi
   return { ...incident, severity, assessment, clearedAt: null, changedAt: hasChanged ? now : incident.changedAt };
 };
 
-export interface Review<T> {
-  readonly incident: T;
+export interface Review {
+  readonly incident: IncidentState;
   readonly notice: 'open' | 'update' | null;
   /** The sightings that people know of, or are told of now. */
   readonly reported: readonly Sighting[];
 }
 
 /** Brings an open incident up to date with its sightings. Idempotent: applied to its own result, it changes nothing. */
-export const reviewIncident = <T extends IncidentState>(
-  before: T,
-  sightings: readonly Sighting[],
-  facts: Facts,
-): Review<T> => {
+export const reviewIncident = (before: IncidentState, sightings: readonly Sighting[], facts: Facts): Review => {
   const { now } = facts;
   const status = statusOf(sightings);
   const incident = withStatus(before, status, severityOf(before, sightings, facts), now);
@@ -140,20 +136,16 @@ export const reviewIncident = <T extends IncidentState>(
   };
   if (before.notified === null && next && news.length > 0)
     return { incident: { ...incident, notified: next, waiting: null }, notice: 'open', reported };
-  if (before.notified === null)
-    return {
-      incident: { ...incident, waiting: waitingOf(before, incident, sightings, facts) },
-      notice: null,
-      reported,
-    };
+  if (before.notified === null) {
+    const waiting = waitingOf(before, incident, sightings, facts);
+    return { incident: { ...incident, waiting }, notice: null, reported };
+  }
   const isSettled = all.every(isStillKnown) && sightings.flatMap(runningTimers).length === all.length;
   if (next && isUpdateDue(incident, next, news, isSettled, now))
     return { incident: { ...incident, notified: next, updateSentAt: now }, notice: 'update', reported };
   // What has ended, and is not in the last message, is news if it returns.
   const standing = new Set([...all, ...before.notified.assessment.causes.flatMap(eventsOf)].map(topicOf));
-  const notified = {
-    ...before.notified,
-    topics: [...known].filter((one) => isAboutQuorum(before) || standing.has(one)),
-  };
+  const kept = [...known].filter((one) => isAboutQuorum(before) || standing.has(one));
+  const notified = { ...before.notified, topics: kept };
   return { incident: { ...incident, notified }, notice: null, reported };
 };

@@ -1,16 +1,10 @@
 import type { AlertRuleName, AlertSeverity } from '../../alerts/rules/rule.ts';
+import type { Owner } from '../../alerts/rules/symptom.ts';
 import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
 import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
 import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
 import { SKEW_MS } from '../../votes/rules/cadence.ts';
 import { covers } from '../../votes/rules/events/spans.ts';
-
-/** The cluster or the arbiter that something is about. All are null for Umpire itself. */
-export interface Owner {
-  readonly customerId: string | null;
-  readonly clusterId: string | null;
-  readonly arbiterId: string | null;
-}
 
 /** What an incident needs to know of an open alert. */
 export interface AlertSummary {

@@ -18,8 +18,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'access/record-refusals.ts': INTERVAL,
   'access/sealing/shared-keys.ts': STORED,
   'reports/rules/kinds/refusals.ts': 'it holds only the times of past events, for one report',
-  'delivery/deliver-notices.ts': STORED,
-  'delivery/prune-notices.ts': COMPARED,
+  'delivery/deliver-notices.ts': `${STORED}, and for pruning ${COMPARED}`,
   'delivery/repeat-incidents.ts': INTERVAL,
   'delivery/send-audit-log.ts': STORED,
   'guests/watch-guests.ts': STORED,
@@ -108,6 +107,6 @@ it('every schedule declares how it behaves after the clock was ahead, in this te
   const files = globSync('**/*.ts', { cwd: SOURCE, exclude: ['cli/**', 'platform/queue/**'] });
   const textOf = (file: string): string => readFileSync(join(SOURCE, file), 'utf8');
   expect(files.filter((file) => HAS_SCHEDULE.test(textOf(file))).toSorted()).toEqual(Object.keys(SCHEDULES).toSorted());
-  const comparing = Object.keys(SCHEDULES).filter((file) => SCHEDULES[file] === COMPARED);
+  const comparing = Object.keys(SCHEDULES).filter((file) => SCHEDULES[file]?.includes(COMPARED));
   expect(comparing.filter((file) => !/hasElapsed|isInFuture/.test(textOf(file)))).toEqual([]);
 });

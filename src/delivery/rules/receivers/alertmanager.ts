@@ -32,20 +32,20 @@ const alertsOf = (message: Message, sent: Labels | undefined): object[] => {
   return areSame(ended.labels, labels) ? [firing] : [firing, ended];
 };
 
-/** @param sentOf the labels under which Alertmanager has the problem with this key */
+/** @param sent the labels under which Alertmanager has each problem, by its key */
 export const alertmanagerCall = (
   messages: readonly Message[],
   receiver: Pick<Receiver, 'url' | 'credential'>,
-  sentOf: (key: string) => Labels | undefined,
+  sent: ReadonlyMap<string, Labels | undefined>,
 ): Call => ({
   url: endpoint(receiver.url, '/api/v2/alerts'),
   headers: authorization(receiver.credential),
-  body: messages.flatMap((message) => alertsOf(message, sentOf(message.key))),
+  body: messages.flatMap((message) => alertsOf(message, sent.get(message.key))),
 });
 
 export const alertmanager: Format = {
   credential: { called: 'a bearer token, or user:password', isOptional: true },
   isForAlarms: true,
-  call: (message, receiver) => alertmanagerCall([message], receiver, () => receiver.sent),
+  call: (message, receiver) => alertmanagerCall([message], receiver, new Map([[message.key, receiver.sent]])),
   labelsOf,
 };

@@ -2,22 +2,6 @@ import type { TicketLink, TicketNews } from '../../tickets/rules/ticket.ts';
 import type { Rate } from '../pace.ts';
 import type { Message } from './message.ts';
 
-export const FORMAT_NAMES = [
-  'umpire',
-  'slack',
-  'teams',
-  'mattermost',
-  'discord',
-  'pagerduty',
-  'jira',
-  'ntfy',
-  'gotify',
-  'alertmanager',
-  'zammad',
-  'template',
-] as const;
-export type FormatName = (typeof FORMAT_NAMES)[number];
-
 export interface FormatOptions {
   readonly template?: unknown;
   readonly header?: string | undefined;

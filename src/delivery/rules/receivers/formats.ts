@@ -1,7 +1,7 @@
 import { ticketNewsIn } from '../../tickets/rules/ticket.ts';
 import { alertmanager } from './alertmanager.ts';
 import { discord, mattermost, slack, teams } from './chats.ts';
-import type { Format, FormatName, FormatOptions } from './format.ts';
+import type { Format, FormatOptions } from './format.ts';
 import { jira, pagerduty } from './pagers.ts';
 import { gotify, ntfy } from './phones.ts';
 import { credentialHeader, PLACEHOLDERS, template, unknownPlaceholdersIn } from './template.ts';
@@ -19,7 +19,7 @@ const umpire: Format = {
   ticketIn: ticketNewsIn,
 };
 
-export const FORMATS: Readonly<Record<FormatName, Format>> = {
+export const FORMATS = {
   umpire,
   slack,
   teams,
@@ -32,7 +32,10 @@ export const FORMATS: Readonly<Record<FormatName, Format>> = {
   alertmanager,
   zammad,
   template,
-};
+} as const;
+
+export type FormatName = keyof typeof FORMATS;
+export const FORMAT_NAMES = Object.keys(FORMATS) as [FormatName, ...FormatName[]];
 
 interface Settings {
   readonly url: string;

@@ -1,6 +1,6 @@
 import type { Notice, NoticeEvent } from '../../../kernel/notice.ts';
 import { iso } from '../../../kernel/time.ts';
-import { incidentText, isIncidentNews } from '../../../incidents/rules/notice-text.ts';
+import { incidentText, isIncidentNews, timeText } from '../../../incidents/rules/notice-text.ts';
 import type { AlertAction, Names } from '../../../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../../../alerts/rules/rule.ts';
 
@@ -61,7 +61,7 @@ export const factsOf = ({ action, customer, cluster, arbiter, since }: Message):
     Customer: customer,
     Cluster: cluster,
     Arbiter: arbiter,
-    Since: action === 'inform' ? null : `${since.slice(0, 10)} ${since.slice(11, 19)} UTC`,
+    Since: action === 'inform' ? null : timeText(since),
   }).filter((fact): fact is [string, string] => fact[1] !== null);
 
 export const OPEN_IN_UMPIRE = 'Open in Umpire';

@@ -38,12 +38,8 @@ export const zammad: Format = {
       // A priority that a person has chosen stays until the severity changes.
       const change = action !== 'resolve' && priority !== sent?.['priority'] ? { priority } : {};
       const ofTicket = endpoint(url, TICKETS, `/${encodeURIComponent(ticket.foreignId)}`);
-      return {
-        url: ofTicket,
-        method: 'PUT',
-        headers,
-        body: { state: newStateOf(ticket, message), ...change, article },
-      };
+      const body = { state: newStateOf(ticket, message), ...change, article };
+      return { url: ofTicket, method: 'PUT', headers, body };
     }
     if (action === 'resolve') return null;
     const body = {

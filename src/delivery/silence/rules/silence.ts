@@ -1,6 +1,7 @@
 import { umpireCommand, type Action } from '../../../kernel/action.ts';
 import type { AlertRuleName } from '../../../alerts/rules/rule.ts';
 import { rulesInForce, type SetRule } from '../../../alerts/rules/settings.ts';
+import { MINUTE_MS } from '../../../kernel/time.ts';
 
 /** The rules that report a lost vote. */
 export const LOST_VOTE_RULES: readonly AlertRuleName[] = ['vote_lost', 'vote_absent'];
@@ -111,4 +112,24 @@ export const silenceOf = (
   const explanation = EXPLANATIONS[first.cause.reason](first.cause.subject ?? '');
   const message = `Nobody would hear of a lost vote${placeOf(affected)}. ${explanation}`;
   return { ...first.cause, customers: affected, message };
+};
+
+/** A receiver refuses messages once one has been due for this long, and it has accepted none meanwhile. */
+export const LONGEST_WAIT_MS = 5 * MINUTE_MS;
+
+/** A receiver that is set up to hear of a lost vote. */
+export interface ExpectedReceiver extends WatchedReceiver {
+  readonly refuses: boolean;
+}
+
+/**
+ * Whether receivers are set up, but none of them accepts messages. One that works for a single customer does not make up for the
+ * provider's own, and one that fails for a single customer does not matter while another works.
+ * @param customerIds those that have a vote to lose
+ */
+export const allRefuse = (receivers: readonly ExpectedReceiver[], customerIds: readonly string[]): boolean => {
+  const reached = new Set(receivers.filter(({ refuses }) => !refuses).map(({ customerId }) => customerId));
+  if (receivers.length === 0 || reached.has(null)) return false;
+  const hasGeneral = receivers.some(({ customerId }) => customerId === null);
+  return reached.size === 0 || (hasGeneral && customerIds.some((id) => !reached.has(id)));
 };

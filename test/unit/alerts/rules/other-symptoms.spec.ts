@@ -6,7 +6,7 @@ import {
   type RefusedNode,
 } from '../../../../src/alerts/rules/certificate-symptoms.ts';
 import { instanceSymptoms, type JudgedInstance } from '../../../../src/alerts/rules/instance-symptoms.ts';
-import { jobSymptom } from '../../../../src/alerts/rules/job-symptoms.ts';
+import { jobSymptom } from '../../../../src/alerts/rules/work-symptoms.ts';
 import type { Symptom } from '../../../../src/alerts/rules/symptom.ts';
 import { DAY_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { anyError, anyInfo, anyWarning } from '../../any-finding.ts';

@@ -1,15 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { breakSymptom } from '../../../../src/alerts/rules/break-symptoms.ts';
+import { breakSymptom } from '../../../../src/incidents/rules/frequent-breaks.ts';
 import { certificateSymptoms } from '../../../../src/alerts/rules/certificate-symptoms.ts';
 import { conformanceSymptom, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
 import { GUEST_RULES, guestSymptom } from '../../../../src/alerts/rules/guest-symptoms.ts';
 import { firstState } from '../../../../src/guests/rules/next-state.ts';
-import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
+import {
+  haSymptoms,
+  lineSymptom,
+  forcedVoteSymptom,
+  outputSymptom,
+} from '../../../../src/alerts/rules/cluster-symptoms.ts';
 import { instanceSymptoms } from '../../../../src/alerts/rules/instance-symptoms.ts';
-import { jobSymptom } from '../../../../src/alerts/rules/job-symptoms.ts';
-import { lineSymptom } from '../../../../src/alerts/rules/line-symptoms.ts';
-import { lockSymptom } from '../../../../src/alerts/rules/lock-symptoms.ts';
-import { forcedVoteSymptom, outputSymptom } from '../../../../src/alerts/rules/node-symptoms.ts';
+import { jobSymptom, lockSymptom } from '../../../../src/alerts/rules/work-symptoms.ts';
 import { ALERT_RULES, ALERT_SEVERITIES } from '../../../../src/alerts/rules/rule.ts';
 import { canBeSetForCustomer, rulesInForce, type SetRule } from '../../../../src/alerts/rules/settings.ts';
 import { dedupKeyOf } from '../../../../src/alerts/rules/symptom.ts';

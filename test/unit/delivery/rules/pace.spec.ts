@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mailLimit } from '../../../../src/delivery/rules/mail-server.ts';
+import { mailLimit } from '../../../../src/delivery/rules/mail-limits.ts';
 import {
   afterAttempts,
   afterPauseRequest,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
+import { haSymptoms } from '../../../../src/alerts/rules/cluster-symptoms.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { ClusterViews, NodeView } from '../../../../src/votes/rules/views.ts';
 import { anyError } from '../../any-finding.ts';

@@ -1,16 +1,90 @@
+import { X509Certificate } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { Installation } from '../../inventory/hosts/installation.ts';
-import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
+import { PermitsStore } from '../../inventory/permits/permits.store.ts';
+import { Permits } from '../../inventory/permits/permits.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import { DAY_MS, instant, iso, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
+import { readKeyPair } from '../../platform/config/tls-config.ts';
 import { bytesForBackup } from '../../platform/database/database-space.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { bytesIn, formatBytes, reserveOf, spaceAt, type DiskSpace } from '../../platform/files/disk-space.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
-import { diskSymptom, type DiskUse } from '../rules/disk-symptoms.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
-import type { AlertSubject } from '../rules/symptom.ts';
+import { signatureSymptoms, diskSymptom, type DiskUse } from '../rules/service-symptoms.ts';
+import { bad, type AlertSubject, type Symptom } from '../rules/symptom.ts';
+import { WatchedStore } from '../watched.store.ts';
+
+const NO_OWNER = { customerId: null, clusterId: null, arbiterId: null, jobId: null };
+
+const theService = async (installation: Installation): Promise<AlertSubject[]> => [
+  { kind: 'service', id: await installation.id() },
+];
+
+const SOON_MS = 14 * DAY_MS;
+/** Programs such as certbot renew when a third of the lifetime is left. They get time to do that first. */
+const SOON_SHARE = 1 / 5;
+
+/** The certificate with which the service itself answers over HTTPS. */
+@Injectable()
+export class OwnTlsSource implements AlertSource {
+  readonly everyMs = MINUTE_MS;
+  readonly rules: readonly AlertRuleName[] = ['tls_ends_soon'];
+
+  constructor(
+    private readonly installation: Installation,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  due(): Promise<readonly AlertSubject[]> {
+    return theService(this.installation);
+  }
+
+  statusOf(_session: Session, _subject: AlertSubject, now: Instant): Promise<SubjectStatus> {
+    return Promise.resolve({ ...NO_OWNER, symptoms: [this.symptom(now)] });
+  }
+
+  private symptom(now: Instant): Symptom {
+    const summary = 'Umpire’s own TLS certificate needs to be renewed.';
+    const symptom = { rule: 'tls_ends_soon', since: now, summary, findings: [], details: {} } as const;
+    if (this.config.tls === null) return { ...symptom, verdict: 'fine' };
+    const pair = readKeyPair(this.config.tls);
+    // While the files are unusable, the earlier certificate stays in use.
+    if (typeof pair === 'string') return { ...symptom, verdict: 'unclear' };
+    const { validFromDate, validToDate } = new X509Certificate(pair.cert);
+    const end = instant(validToDate.getTime());
+    const soon = plus(end, -Math.min(SOON_MS, Math.round((end - validFromDate.getTime()) * SOON_SHARE)));
+    return { ...symptom, verdict: bad(now >= soon), details: { tls: { notAfter: iso(end) } } };
+  }
+}
+
+/** Whether restricted nodes run the scripts on the allow-list of this release. One signature is enough for all, so it is one alert. */
+@Injectable()
+export class SignatureSource implements AlertSource {
+  readonly everyMs = MINUTE_MS;
+  readonly rules: readonly AlertRuleName[] = ['signature_needed', 'signature_overdue'];
+
+  constructor(
+    private readonly installation: Installation,
+    private readonly permits: Permits,
+    private readonly store: PermitsStore,
+    private readonly watched: WatchedStore,
+  ) {}
+
+  due(): Promise<readonly AlertSubject[]> {
+    return theService(this.installation);
+  }
+
+  async statusOf(session: Session, _subject: AlertSubject, now: Instant): Promise<SubjectStatus> {
+    const { routine } = await this.permits.stored(session);
+    const isNeeded = !routine?.isComplete && (await this.store.restrictedClusters(session, EVERYTHING)).length > 0;
+    const symptoms = signatureSymptoms(isNeeded ? await this.watched.renewalsAwaitingSignature(session) : null, now);
+    return { ...NO_OWNER, symptoms };
+  }
+}
 
 /** The disks of the embedded database and of the backups. */
 @Injectable()
@@ -34,12 +108,11 @@ export class DisksSource implements AlertSource, OnModuleInit {
   /** Measures here, because `statusOf` may run in a unit of work. */
   async due(): Promise<readonly AlertSubject[]> {
     this.use = await this.measure();
-    return [{ kind: 'service', id: await this.installation.id() }];
+    return theService(this.installation);
   }
 
   statusOf(_session: Session, _subject: AlertSubject, now: Instant): Promise<SubjectStatus> {
-    const symptoms = [diskSymptom(this.use, now)];
-    return Promise.resolve({ customerId: null, clusterId: null, arbiterId: null, jobId: null, symptoms });
+    return Promise.resolve({ ...NO_OWNER, symptoms: [diskSymptom(this.use, now)] });
   }
 
   private directories(): { readonly of: 'data' | 'backups'; readonly path: string }[] {
