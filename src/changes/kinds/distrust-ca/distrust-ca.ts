@@ -131,11 +131,8 @@ const deleteAuthority = hostStep({
   ): Promise<PassedOn> {
     const { nickname, sha256 } = await authorities.pemOf(caId);
     const deletion = () => host().change(SCRIPTS.withdrawCa, { args: [database, nickname, sha256] });
-    return deleteForGood(deletion, (cause) => kept(subject, cause));
+    return deleteForGood(deletion, (cause) => warning('old_ca_kept', subject, cause));
   },
 
   undo: null,
 });
-
-const kept = (subject: string, cause: Finding): Finding =>
-  warning('old_ca_kept', subject, { cause: cause.code, detail: cause.message });

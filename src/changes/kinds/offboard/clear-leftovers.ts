@@ -1,15 +1,11 @@
-import { AuditStore } from '../../../audit/audit.store.ts';
 import type { ConfigText } from '../../engine/config/config-change.ts';
-import { hostStep, type HostStepWork, type PassedOn, type ServicesOf } from '../../engine/step.ts';
-import type { Job } from '../../engine/records/job.entity.ts';
+import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Leftovers } from '../../../inventory/clusters/rules/leftovers.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
-import { theJob } from '../../../kernel/actor.ts';
-import { warning, type Finding } from '../../../kernel/finding.ts';
-import { Database } from '../../../platform/database/database.ts';
+import { warning } from '../../../kernel/finding.ts';
+import { RECORDS, writeRecords } from '../../steps/record-step.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -18,12 +14,8 @@ interface Input {
   readonly config: { readonly text: Omit<ConfigText, 'version'>; readonly insteadOf: string } | null;
 }
 
-const LOCAL = '/etc/corosync/corosync.conf';
 /** apt-get may wait for another apt-get. */
 const PURGE_MS = 300_000;
-
-const USES = { database: Database, clusters: ClustersStore, audit: AuditStore };
-type Services = ServicesOf<typeof USES>;
 
 /**
  * Removes what an offboarding leaves on a node. If the host refuses something, the step warns, the node keeps its leftovers on record, and
@@ -33,35 +25,23 @@ export const clearLeftovers = hostStep({
   name: 'clear-leftovers',
   title: 'Delete what is left of the device',
   lasting: true,
-  uses: USES,
+  uses: RECORDS,
 
   do({ job, host, hostId, subject, input }: HostStepWork<Input, PassedOn>, services): Promise<PassedOn> {
     const clearing = async () => {
       await clear(host(), input);
-      await recordCleared(services, job, hostId, subject, input);
+      await writeRecords(services, job, async ({ tx, clusters, audit }) => {
+        const noPackages = input.leftovers.packages.length > 0 ? { brought: null } : {};
+        await clusters.updateNodeCleanup(tx, hostId, { leftovers: null, ...noPackages });
+        const data = { clusterId: input.clusterId, nodeId: hostId, address: subject };
+        await audit(job.customerId, { kind: 'node.leftovers-cleared', data });
+      });
     };
-    return deleteForGood(clearing, (cause) => kept(subject, cause));
+    return deleteForGood(clearing, (cause) => warning('leftovers_kept', subject, cause));
   },
 
   undo: null,
 });
-
-const recordCleared = async (
-  { database, clusters, audit }: Services,
-  job: Job,
-  nodeId: string,
-  address: string,
-  { clusterId, leftovers }: Input,
-): Promise<void> => {
-  await database.write(async (tx) => {
-    const noPackages = leftovers.packages.length > 0 ? { brought: null } : {};
-    await clusters.updateNodeCleanup(tx, nodeId, { leftovers: null, ...noPackages });
-    await audit.record(tx, theJob(job.id), job.customerId, {
-      kind: 'node.leftovers-cleared',
-      data: { clusterId, nodeId, address },
-    });
-  });
-};
 
 /** corosync.conf is replaced first, so that nothing can start corosync with the old one. Each part does only what is still missing. */
 const clear = async (session: HostSession, { leftovers, config }: Input): Promise<void> => {
@@ -80,6 +60,3 @@ const clear = async (session: HostSession, { leftovers, config }: Input): Promis
   if (leftovers.packages.length > 0)
     await session.change(SCRIPTS.purgePackages, { args: leftovers.packages, timeoutMs: PURGE_MS });
 };
-
-const kept = (subject: string, cause: Finding): Finding =>
-  warning('leftovers_kept', subject, { cause: cause.code, detail: cause.message });

@@ -1,19 +1,14 @@
-import { AuditStore } from '../../../audit/audit.store.ts';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
-import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
-import { jobStep, type ServicesOf, type StepWork } from '../../engine/step.ts';
+import { jobStep, type StepWork } from '../../engine/step.ts';
 import { NO_DEVICE, recordDevice } from '../../steps/device/record-device.ts';
 import type { SetAside } from '../../../corosync/conf/edit.ts';
-import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Leftovers } from '../../../inventory/clusters/rules/leftovers.ts';
-import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { Database, type Transaction } from '../../../platform/database/database.ts';
 import { StoreStates } from '../../../votes/evaluate/store-states.ts';
 import type { Device } from '../../../votes/rules/arithmetic.ts';
 import { WatchRegistered } from '../../../votes/watch/watch-registered.ts';
-import { Clock } from '../../../kernel/time.ts';
+import { RECORDS, writeRecords, type Records } from '../../steps/record-step.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -29,54 +24,40 @@ interface Input {
   readonly presentIds: readonly string[];
 }
 
-const USES = {
-  database: Database,
-  clusters: ClustersStore,
-  certificates: CertificatesStore,
-  audit: AuditStore,
-  votes: StoreStates,
-  registered: WatchRegistered,
-  clock: Clock,
-} as const;
-type Services = ServicesOf<typeof USES>;
-
 /** Records that the cluster has no device any more. Its votes are no longer monitored, and its certificates are revoked. */
 export const recordOffboarding = jobStep({
   name: 'record-offboarding',
   title: 'Record the off-boarding',
   undoTitle: 'Restore the previous record',
   needsNoWindow: true,
-  uses: USES,
+  uses: { ...RECORDS, votes: StoreStates, registered: WatchRegistered },
 
-  async do({ job, input }: StepWork<Input>, services): Promise<void> {
-    const { database, clusters, clock, votes, audit, registered } = services;
-    await database.write(async (tx) => {
+  async do({ job, input }: StepWork<Input>, { votes, registered, ...services }): Promise<void> {
+    await writeRecords(services, job, async (records) => {
+      const { tx, clusters, clock, audit } = records;
       const changed = await recordDevice(tx, clusters, input.clusterId, NO_DEVICE, clock.now());
       if (!changed) return;
       for (const { id, leftovers } of input.nodes) await clusters.updateNodeCleanup(tx, id, { leftovers });
       const ids = [...input.certificateIds, ...input.unrecordedIds];
-      await setCertificates(services, tx, ids, job.id, { state: 'revoked', revokedAt: clock.now() });
+      await setCertificates(records, ids, { state: 'revoked', revokedAt: clock.now() });
       await votes.forget(tx, [input.clusterId]);
-      await audit.record(tx, theJob(job.id), job.customerId, {
-        kind: 'cluster.offboarded',
-        data: { clusterId: changed.id, name: changed.name },
-      });
+      await audit(job.customerId, { kind: 'cluster.offboarded', data: { clusterId: changed.id, name: changed.name } });
     });
     // Earlier readings no longer count, so its votes would be unknown until the next ones.
     await registered.readNow(input.clusterId, input.presentIds);
   },
 
   async undo({ job, input }: StepWork<Input>, services): Promise<void> {
-    const { database, clock, clusters, certificates, audit } = services;
-    await database.write(async (tx) => {
+    await writeRecords(services, job, async (records) => {
+      const { tx, clock, clusters, certificates, audit } = records;
       const { clusterId, device, setAside } = input;
       const now = clock.now();
       const changed = await recordDevice(tx, clusters, clusterId, { state: 'onboarded', device, setAside }, now);
       if (!changed) return;
       for (const { id } of input.nodes) await clusters.updateNodeCleanup(tx, id, { leftovers: null });
-      await setCertificates(services, tx, input.certificateIds, job.id, { state: 'installed', revokedAt: null });
+      await setCertificates(records, input.certificateIds, { state: 'installed', revokedAt: null });
       for (const id of input.unrecordedIds) await certificates.change(tx, id, { state: 'issued', revokedAt: null });
-      await audit.record(tx, theJob(job.id), job.customerId, {
+      await audit(job.customerId, {
         kind: 'cluster.device-restored',
         data: { clusterId: changed.id, name: changed.name },
       });
@@ -85,16 +66,14 @@ export const recordOffboarding = jobStep({
 });
 
 const setCertificates = async (
-  { certificates, audit }: Services,
-  tx: Transaction,
+  { tx, certificates, audit }: Records,
   certificateIds: readonly string[],
-  jobId: string,
   to: Pick<Certificate, 'revokedAt'> & { readonly state: 'revoked' | 'installed' },
 ): Promise<void> => {
   for (const certificateId of certificateIds) {
     const certificate = await certificates.find(tx, EVERYTHING, certificateId);
     if (!certificate) continue;
     await certificates.change(tx, certificateId, to);
-    await audit.record(tx, theJob(jobId), certificate.customerId, lifeEvent(to.state, certificate));
+    await audit(certificate.customerId, lifeEvent(to.state, certificate));
   }
 };

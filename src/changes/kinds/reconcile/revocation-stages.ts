@@ -5,17 +5,11 @@ import { clusterOf, clusterIdOf, type JobTarget } from '../../engine/job-kind.ts
 import type { ArbiterFound } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
 import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
-import { AuditStore } from '../../../audit/audit.store.ts';
-import type { AuditEvent } from '../../../audit/rules/event.ts';
-import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
-import { jobStep, type ServicesOf, type StepWork } from '../../engine/step.ts';
+import type { StepWork } from '../../engine/step.ts';
 import { recordBrought } from '../../steps/install-packages.ts';
-import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
-import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { Database } from '../../../platform/database/database.ts';
-import { Clock } from '../../../kernel/time.ts';
+import { recordStep, type Records } from '../../steps/record-step.ts';
 
 export interface Revocation {
   readonly certificates: readonly Certificate[];
@@ -34,62 +28,43 @@ interface Input {
   readonly unrecordedIds?: readonly string[];
 }
 
-const USES = {
-  database: Database,
-  clusters: ClustersStore,
-  certificates: CertificatesStore,
-  audit: AuditStore,
-  clock: Clock,
-} as const;
-type Services = ServicesOf<typeof USES>;
-
 /** Records the device that an onboarded cluster has now, and the certificates that it has lost. */
-const recordReconciliation = jobStep({
+const recordReconciliation = recordStep<Input>({
   name: 'record-reconciliation',
   title: 'Record the device',
-  undoTitle: 'Restore the previous record',
-  needsNoWindow: true,
-  uses: USES,
-
-  async do(work: StepWork<Input>, services): Promise<void> {
-    await store(services, work, work.input.after, 'revoked');
-  },
-
-  async undo(work: StepWork<Input>, services): Promise<void> {
-    await store(services, work, work.input.before, 'installed');
-  },
+  do: (work, records) => store(records, work, work.input.after, 'revoked'),
+  undo: (work, records) => store(records, work, work.input.before, 'installed'),
 });
 
-const store = (
-  { database, clusters, certificates, audit, clock }: Services,
+const store = async (
+  { tx, clusters, certificates, audit, clock }: Records,
   { job, input, outputOf }: StepWork<Input>,
   to: DeviceRecord,
   state: 'revoked' | 'installed',
-): Promise<void> =>
-  database.write(async (tx) => {
-    const now = clock.now();
-    const record = (event: AuditEvent): Promise<void> => audit.record(tx, theJob(job.id), job.customerId, event);
-    for (const id of input.revokedIds) {
-      const certificate = await certificates.find(tx, EVERYTHING, id);
-      if (!certificate || certificate.state === state) continue;
-      const next = state === 'installed' && input.unrecordedIds?.includes(id) ? 'issued' : state;
-      await certificates.change(tx, id, { state: next, revokedAt: next === 'revoked' ? now : null });
-      if (next !== 'issued') await record(lifeEvent(next, certificate));
-    }
-    const cluster = await clusters.find(tx, EVERYTHING, clusterIdOf(job));
-    if (!cluster) return;
-    await recordBrought(tx, clusters, cluster.nodes, outputOf);
-    const { id: clusterId, name, device, setAside, version } = cluster;
-    if (isDeepStrictEqual({ device, setAside }, to)) return;
-    await clusters.update(tx, { ...cluster, ...to, version: version + 1, updatedAt: now }, version);
-    await record({ kind: 'cluster.reconciled', data: { clusterId, name, algorithm: to.device?.algorithm ?? '' } });
-  });
+): Promise<void> => {
+  const now = clock.now();
+  for (const id of input.revokedIds) {
+    const certificate = await certificates.find(tx, EVERYTHING, id);
+    if (!certificate || certificate.state === state) continue;
+    const next = state === 'installed' && input.unrecordedIds?.includes(id) ? 'issued' : state;
+    await certificates.change(tx, id, { state: next, revokedAt: next === 'revoked' ? now : null });
+    if (next !== 'issued') await audit(job.customerId, lifeEvent(next, certificate));
+  }
+  const cluster = await clusters.find(tx, EVERYTHING, clusterIdOf(job));
+  if (!cluster) return;
+  await recordBrought(tx, clusters, cluster.nodes, outputOf);
+  const { id: clusterId, name, device, setAside, version } = cluster;
+  if (isDeepStrictEqual({ device, setAside }, to)) return;
+  await clusters.update(tx, { ...cluster, ...to, version: version + 1, updatedAt: now }, version);
+  const algorithm = to.device?.algorithm ?? '';
+  await audit(job.customerId, { kind: 'cluster.reconciled', data: { clusterId, name, algorithm } });
+};
 
 /** Revokes certificates at each qnetd that may accept them, and records that. @param after the device that the cluster then has */
 export const revocationStages = (
   target: JobTarget,
   { certificates, otherQnetd: other }: Revocation,
-  after?: Pick<Cluster, 'device' | 'setAside'>,
+  after?: DeviceRecord,
 ): Stage[] => {
   const { name, device, setAside } = clusterOf(target);
   const before = { device, setAside };

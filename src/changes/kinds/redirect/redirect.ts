@@ -19,10 +19,9 @@ import { standardRanges } from '../../../kernel/ip-range.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Clock, SECOND_MS } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { AuditStore } from '../../../audit/audit.store.ts';
-import { jobStep, StepFailure, type ServicesOf, type StepWork } from '../../engine/step.ts';
-import { theJob } from '../../../kernel/actor.ts';
+import { StepFailure, type StepWork } from '../../engine/step.ts';
 import { mayDial, missedNodes, takenSources } from './rules/decide.ts';
+import { recordStep, type Records } from '../../steps/record-step.ts';
 
 const HTTPS_PORT = 443;
 const HIGHEST_PORT = 1023;
@@ -153,44 +152,31 @@ export class RedirectKind implements JobKind<Options> {
   }
 }
 
-const USES = { database: Database, arbiters: ArbitersStore, audit: AuditStore };
-type Services = ServicesOf<typeof USES>;
-
 /** Records which port the nodes are to dial. */
-const recordRedirect = jobStep({
+const recordRedirect = recordStep<RedirectChange>({
   name: 'record-redirect',
   title: 'Record the port that nodes dial',
-  undoTitle: 'Restore the previous record',
-  needsNoWindow: true,
-  uses: USES,
-
-  do(work: StepWork<RedirectChange>, services): Promise<void> {
-    return store(services, work, work.input.after);
-  },
-
-  undo(work: StepWork<RedirectChange>, services): Promise<void> {
-    return store(services, work, work.input.before);
-  },
+  do: (work, records) => store(records, work, work.input.after),
+  undo: (work, records) => store(records, work, work.input.before),
 });
 
-const store = (
-  { database, arbiters, audit }: Services,
+const store = async (
+  { tx, arbiters, audit }: Records,
   { job, subject }: StepWork<RedirectChange>,
   redirect: Redirect | null,
-): Promise<void> =>
-  database.write(async (tx) => {
-    // A job for another customer may have declared the same address since this one was planned.
-    await arbiters.hold(tx, job.arbiterId);
-    const all = await arbiters.instancesOf(tx, EVERYTHING, job.arbiterId);
-    const instance = all.find(({ id }) => id === job.instanceId);
-    if (!instance || isDeepStrictEqual(instance.redirect, redirect)) return;
-    const { id: instanceId, arbiterId, customerId, port } = instance;
-    const [taken] = redirect ? takenSources(subject, instanceId, redirect, all) : [];
-    if (taken) throw new StepFailure(taken);
-    await arbiters.storeRedirect(tx, instanceId, redirect);
-    const votePort = votePortOf({ port, redirect });
-    await audit.record(tx, theJob(job.id), customerId, {
-      kind: 'instance.redirected',
-      data: { instanceId, arbiterId, port, votePort, sources: redirect?.sources ?? [] },
-    });
+): Promise<void> => {
+  // A job for another customer may have declared the same address since this one was planned.
+  await arbiters.hold(tx, job.arbiterId);
+  const all = await arbiters.instancesOf(tx, EVERYTHING, job.arbiterId);
+  const instance = all.find(({ id }) => id === job.instanceId);
+  if (!instance || isDeepStrictEqual(instance.redirect, redirect)) return;
+  const { id: instanceId, arbiterId, customerId, port } = instance;
+  const [taken] = redirect ? takenSources(subject, instanceId, redirect, all) : [];
+  if (taken) throw new StepFailure(taken);
+  await arbiters.storeRedirect(tx, instanceId, redirect);
+  const votePort = votePortOf({ port, redirect });
+  await audit(customerId, {
+    kind: 'instance.redirected',
+    data: { instanceId, arbiterId, port, votePort, sources: redirect?.sources ?? [] },
   });
+};

@@ -6,7 +6,7 @@ import { revokeAgents } from '../../steps/revoke-agents.ts';
 import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { warning, type Finding } from '../../../kernel/finding.ts';
+import { warning } from '../../../kernel/finding.ts';
 
 const options = z.strictObject({});
 type Options = z.output<typeof options>;
@@ -23,15 +23,12 @@ const removeAgent = hostStep({
   do({ host, subject }: HostStepWork<object, PassedOn>): Promise<PassedOn> {
     return deleteForGood(
       () => host().change(SCRIPTS.removeAgent),
-      (cause) => left(subject, cause),
+      (cause) => warning('agent_left_behind', subject, cause),
     );
   },
 
   undo: null,
 });
-
-const left = (subject: string, cause: Finding): Finding =>
-  warning('agent_left_behind', subject, { cause: cause.code, detail: cause.message });
 
 @Injectable()
 export class RemoveAgentKind implements JobKind<Options> {

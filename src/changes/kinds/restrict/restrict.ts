@@ -13,14 +13,13 @@ import { Installation } from '../../../inventory/hosts/installation.ts';
 import { findAccess } from '../../../inventory/hosts/read-access.ts';
 import { Permits } from '../../../inventory/permits/permits.ts';
 import { signersFile, type Restriction } from '../../../inventory/permits/rules/restriction.ts';
-import { error, hasError, info, type Finding } from '../../../kernel/finding.ts';
+import { error, hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
 import { customerLabel } from '../../../kernel/permit.ts';
 import { notFound } from '../../../kernel/refusal.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { jobStep, hostStep, StepFailure, type StepWork, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { theJob } from '../../../kernel/actor.ts';
-import { gateLeft } from '../../steps/access/rules/gate-on-node.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { SCRIPTS, UMPIRE_GATE } from '../../../corosync/scripts.ts';
 import { randomNonceText } from '../../../platform/crypto/random.ts';
@@ -233,7 +232,7 @@ const deleteGate = hostStep({
   do({ host, subject }: HostStepWork<object, PassedOn>): Promise<PassedOn> {
     return deleteForGood(
       () => host().change(SCRIPTS.removeGate),
-      (cause) => gateLeft(subject, cause),
+      (cause) => warning('gate_left_on_node', subject, cause),
     );
   },
 

@@ -1,22 +1,9 @@
-import { AuditStore } from '../../../audit/audit.store.ts';
-import { CertificatesStore } from '../../../certificates/certificates.store.ts';
-import { lifeEvent } from '../../../certificates/life-event.ts';
-import {
-  hostStep,
-  jobStep,
-  type HostStepWork,
-  type PassedOn,
-  type ServicesOf,
-  type StepWork,
-} from '../../engine/step.ts';
+import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { startInstance, type RunInput } from '../../steps/qnetd/run-qnetd.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import { theJob } from '../../../kernel/actor.ts';
-import { warning, type Finding } from '../../../kernel/finding.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
-import { Database } from '../../../platform/database/database.ts';
+import { warning } from '../../../kernel/finding.ts';
+import { moveServerCertificate, recordStep, type Records } from '../../steps/record-step.ts';
 
 interface Input {
   readonly instanceId: string;
@@ -40,55 +27,30 @@ export const stopInstance = hostStep({
   },
 });
 
-const USES = { database: Database, arbiters: ArbitersStore, certificates: CertificatesStore, audit: AuditStore };
-type Services = ServicesOf<typeof USES>;
-
 /** Records that the instance is out of service. It is no longer monitored, and its certificate is not renewed. */
-export const recordRetirement = jobStep({
+export const recordRetirement = recordStep<Input>({
   name: 'record-retirement',
   title: 'Record the retirement',
-  undoTitle: 'Restore the previous record',
-  needsNoWindow: true,
-  uses: USES,
-
-  async do(work: StepWork<Input>, services): Promise<void> {
-    await storeState(services, work, 'unprepared');
-  },
-
-  undo(work: StepWork<Input>, services): Promise<void> {
-    return storeState(services, work, 'prepared');
-  },
+  do: ({ input }, records) => storeState(records, input, 'unprepared'),
+  undo: ({ input }, records) => storeState(records, input, 'prepared'),
 });
 
-const storeState = async (
-  { database, arbiters, certificates, audit }: Services,
-  { job, input }: StepWork<Input>,
-  state: 'prepared' | 'unprepared',
-): Promise<void> => {
-  await database.write(async (tx) => {
-    const instance = await arbiters.findInstance(tx, input.instanceId);
-    if (!instance || instance.state === state) return;
-    await arbiters.updateInstance(tx, { ...instance, state });
-    const { id: instanceId, arbiterId, port, serverCertificateId } = instance;
-    await audit.record(
-      tx,
-      theJob(job.id),
-      instance.customerId,
-      state === 'unprepared'
-        ? { kind: 'instance.unprepared', data: { instanceId, arbiterId } }
-        : {
-            kind: 'instance.prepared',
-            data: { instanceId, arbiterId, port, serverCertificateId: serverCertificateId ?? '' },
-          },
-    );
-    if (serverCertificateId === null) return;
-    const certificate = await certificates.find(tx, EVERYTHING, serverCertificateId);
-    const from = state === 'prepared' ? 'superseded' : 'installed';
-    const to = state === 'prepared' ? 'installed' : 'superseded';
-    if (certificate?.state !== from) return;
-    await certificates.change(tx, certificate.id, { state: to });
-    await audit.record(tx, theJob(job.id), null, lifeEvent(to, certificate));
-  });
+const storeState = async (records: Records, { instanceId }: Input, state: 'prepared' | 'unprepared'): Promise<void> => {
+  const { tx, arbiters, audit } = records;
+  const instance = await arbiters.findInstance(tx, instanceId);
+  if (!instance || instance.state === state) return;
+  await arbiters.updateInstance(tx, { ...instance, state });
+  const { arbiterId, port, serverCertificateId } = instance;
+  await audit(
+    instance.customerId,
+    state === 'unprepared'
+      ? { kind: 'instance.unprepared', data: { instanceId, arbiterId } }
+      : {
+          kind: 'instance.prepared',
+          data: { instanceId, arbiterId, port, serverCertificateId: serverCertificateId ?? '' },
+        },
+  );
+  await moveServerCertificate(records, serverCertificateId, state === 'prepared' ? 'installed' : 'superseded');
 };
 
 /** Deletes the files of the instance on the arbiter, including its key. */
@@ -99,11 +61,10 @@ export const deleteInstance = hostStep({
 
   async do({ host, subject, qnetd }: HostStepWork<object, PassedOn>): Promise<PassedOn> {
     const deletion = () => host().change(SCRIPTS.deleteInstance, { args: [qnetd.key] });
-    return deleteForGood(deletion, (cause) => kept(subject, qnetd.database, cause));
+    return deleteForGood(deletion, (cause) =>
+      warning('instance_kept', subject, { database: qnetd.database, ...cause }),
+    );
   },
 
   undo: null,
 });
-
-const kept = (subject: string, database: string, cause: Finding): Finding =>
-  warning('instance_kept', subject, { database, cause: cause.code, detail: cause.message });

@@ -10,7 +10,7 @@ import { gateFindings } from '../../rules/gates/gates.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
 import { publishRevocations } from '../../steps/certificates/publish-revocations.ts';
-import { proveAcceptance, trialOf, tryIfReached } from '../../steps/certificates/try-certificate.ts';
+import { proveAcceptance, trialOf, tryIfReached, type TrialInput } from '../../steps/certificates/try-certificate.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
@@ -19,24 +19,14 @@ import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { quorumOf } from '../../../votes/rules/arithmetic.ts';
-import {
-  hostStep,
-  passedOn,
-  StepFailure,
-  jobStep,
-  type HostStepWork,
-  type PassedOn,
-  type ServicesOf,
-  type StepWork,
-} from '../../engine/step.ts';
+import { hostStep, passedOn, StepFailure, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import type { Trial } from '../../../corosync/qnetd/trial.ts';
-import { AuditStore } from '../../../audit/audit.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
-import { theJob } from '../../../kernel/actor.ts';
 import { endConnection } from './end-connection.ts';
 import { revokeOptions } from './revocation-options.ts';
 import { arbiterFindings, databaseFindings } from './rules/arbiter.ts';
 import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
+import { recordStep, type Records } from '../../steps/record-step.ts';
 
 type Options = z.output<typeof revokeOptions>;
 
@@ -156,13 +146,7 @@ const noConnection = (cluster: string): Finding => error('no_connection_to_end',
 
 const cannotBeTried = (subject: string): Finding => warning('refusal_cannot_be_tried', subject);
 
-interface Input {
-  readonly address: string;
-  readonly port: number;
-  readonly clusterName: string;
-}
-
-type Work = HostStepWork<Input, Trial & PassedOn>;
+type Work = HostStepWork<TrialInput, Trial & PassedOn>;
 
 /** A running qnetd reads a new list about every 60 s (53 s measured). The rest is for a busy arbiter. */
 const PATIENCE_MS = 120_000;
@@ -212,38 +196,22 @@ interface Revoked {
   readonly before: CertificateState;
 }
 
-const USES = { database: Database, certificates: CertificatesStore, audit: AuditStore };
-type Services = ServicesOf<typeof USES>;
-
 /** Records that the arbiter refuses the certificate. */
-const recordRevocation = jobStep({
+const recordRevocation = recordStep<Revoked>({
   name: 'record-revocation',
   title: 'Record the revocation',
-  undoTitle: 'Restore the previous record',
-  needsNoWindow: true,
-  uses: USES,
-
-  async do({ job, input }: StepWork<Revoked>, services): Promise<void> {
-    await storeState(services, input, 'revoked', job.id);
-  },
-
+  do: ({ input }, records) => storeState(records, input, 'revoked'),
   /** The undo of `publish-revocations` takes the certificate off the list. */
-  async undo({ job, input }: StepWork<Revoked>, services): Promise<void> {
-    await storeState(services, input, input.before, job.id);
-  },
+  undo: ({ input }, records) => storeState(records, input, input.before),
 });
 
 const storeState = async (
-  { database, certificates, audit }: Services,
+  { tx, certificates, audit }: Records,
   { certificateId }: Revoked,
   state: CertificateState,
-  jobId: string,
 ): Promise<void> => {
-  await database.write(async (tx) => {
-    const certificate = await certificates.find(tx, EVERYTHING, certificateId);
-    if (!certificate || certificate.state === state) return;
-    await certificates.change(tx, certificateId, { state });
-    if (state !== 'revoked') return;
-    await audit.record(tx, theJob(jobId), certificate.customerId, lifeEvent('revoked', certificate));
-  });
+  const certificate = await certificates.find(tx, EVERYTHING, certificateId);
+  if (!certificate || certificate.state === state) return;
+  await certificates.change(tx, certificateId, { state });
+  if (state === 'revoked') await audit(certificate.customerId, lifeEvent('revoked', certificate));
 };

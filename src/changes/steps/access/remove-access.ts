@@ -157,7 +157,7 @@ export class RemoveGate implements Access {
       return null;
     } catch (thrown) {
       signal.throwIfAborted();
-      return gateLeft(node.address, hostFailure(thrown), true);
+      return gateLeft(node.address, hostFailure(thrown));
     }
   }
 }

@@ -56,7 +56,7 @@ export class RemoveTunnel implements Access {
       return tunnelLeft(node, { reason: 'failed', detail: hostFailure(thrown).message }, command);
     }
     await this.database.write((tx) => this.deleteRecord(tx, actor, node));
-    return printed.includes('the gate stays') ? gateLeft(node.address, GATE_STAYS, true) : null;
+    return printed.includes('the gate stays') ? gateLeft(node.address, GATE_STAYS) : null;
   }
 
   async commandFor(node: Node): Promise<string | null> {

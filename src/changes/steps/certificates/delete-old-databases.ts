@@ -1,7 +1,7 @@
 import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { deleteForGood } from '../delete-for-good.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { type Finding, warning } from '../../../kernel/finding.ts';
+import { warning } from '../../../kernel/finding.ts';
 
 interface Input {
   readonly live: string;
@@ -19,11 +19,8 @@ export const deleteOldDatabases = hostStep({
   do({ host, subject, input }: HostStepWork<Input, PassedOn>): Promise<PassedOn> {
     const args = input.adopted ? [input.live, 'adopted'] : [input.live];
     const deletion = () => host().change(SCRIPTS.deleteOldDatabases, { args });
-    return deleteForGood(deletion, (cause) => kept(subject, cause));
+    return deleteForGood(deletion, (cause) => warning('old_database_kept', subject, cause));
   },
 
   undo: null,
 });
-
-const kept = (subject: string, cause: Finding): Finding =>
-  warning('old_database_kept', subject, { cause: cause.code, detail: cause.message });

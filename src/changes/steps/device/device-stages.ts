@@ -24,19 +24,13 @@ import { admitNodes } from '../port/firewall.ts';
 import type { WatchdogPlan } from '../watchdogs/watchdogs.ts';
 import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
-import { AuditStore } from '../../../audit/audit.store.ts';
-import { jobStep, type ServicesOf, type StepWork } from '../../engine/step.ts';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
-import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { Database } from '../../../platform/database/database.ts';
 import { confirmVote } from './confirm-vote.ts';
 import { supportStage } from './install-support.ts';
 import { holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
 import type { ConfigEdit, DeviceWork } from './rules/device-work.ts';
 import { valuesOf } from '../../../audit/rules/values.ts';
-import { Clock } from '../../../kernel/time.ts';
+import { recordStep, type Records } from '../record-step.ts';
 
 /** The cluster and the instance that is to serve it. */
 export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: number }> {
@@ -173,47 +167,27 @@ interface Input {
   readonly toInstanceId: string;
 }
 
-const USES = {
-  database: Database,
-  clusters: ClustersStore,
-  arbiters: ArbitersStore,
-  audit: AuditStore,
-  clock: Clock,
-} as const;
-type Services = ServicesOf<typeof USES>;
-
 /** Records which qnetd instance serves a cluster now. */
-const recordMove = jobStep({
+const recordMove = recordStep<Input>({
   name: 'record-move',
   title: 'Record the move',
-  undoTitle: 'Restore the previous record',
-  needsNoWindow: true,
-  uses: USES,
-
-  async do(work: StepWork<Input>, services): Promise<void> {
-    await storeInstance(services, work, work.input.toInstanceId);
-  },
-
-  undo(work: StepWork<Input>, services): Promise<void> {
-    return storeInstance(services, work, work.input.fromInstanceId);
-  },
+  do: ({ input }, records) => storeInstance(records, input, input.toInstanceId),
+  undo: ({ input }, records) => storeInstance(records, input, input.fromInstanceId),
 });
 
 const storeInstance = async (
-  { database, clusters, arbiters, audit, clock }: Services,
-  { job, input: { clusterId } }: StepWork<Input>,
+  { tx, clusters, arbiters, audit, clock }: Records,
+  { clusterId }: Input,
   instanceId: string,
 ): Promise<void> => {
-  await database.write(async (tx) => {
-    const cluster = await clusters.find(tx, EVERYTHING, clusterId);
-    if (!cluster || cluster.instanceId === instanceId) return;
-    const { name, customerId, instanceId: fromInstanceId } = cluster;
-    const { arbiterId } = (await arbiters.findInstance(tx, instanceId)) ?? cluster;
-    await clusters.moveTo(tx, { id: clusterId, arbiterId, instanceId, updatedAt: clock.now() });
-    await audit.record(tx, theJob(job.id), customerId, {
-      kind: 'cluster.moved',
-      data: { clusterId, name, fromInstanceId, toInstanceId: instanceId },
-      values: valuesOf({ arbiterId: cluster.arbiterId, instanceId: fromInstanceId }, { arbiterId, instanceId }),
-    });
+  const cluster = await clusters.find(tx, EVERYTHING, clusterId);
+  if (!cluster || cluster.instanceId === instanceId) return;
+  const { name, customerId, instanceId: fromInstanceId } = cluster;
+  const { arbiterId } = (await arbiters.findInstance(tx, instanceId)) ?? cluster;
+  await clusters.moveTo(tx, { id: clusterId, arbiterId, instanceId, updatedAt: clock.now() });
+  await audit(customerId, {
+    kind: 'cluster.moved',
+    data: { clusterId, name, fromInstanceId, toInstanceId: instanceId },
+    values: valuesOf({ arbiterId: cluster.arbiterId, instanceId: fromInstanceId }, { arbiterId, instanceId }),
   });
 };

@@ -1,18 +1,13 @@
-import { AuditStore } from '../../../audit/audit.store.ts';
-import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
 import { jobStep, type StepWork } from '../../engine/step.ts';
 import { NO_DEVICE, recordDevice } from './record-device.ts';
 import { recordBrought } from '../install-packages.ts';
 import type { SetAside } from '../../../corosync/conf/edit.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
-import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
-import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { Database } from '../../../platform/database/database.ts';
 import { ProcessReadings } from '../../../votes/evaluate/process-readings.ts';
 import type { Device } from '../../../votes/rules/arithmetic.ts';
-import { Clock } from '../../../kernel/time.ts';
+import { RECORDS, writeRecords } from '../record-step.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -28,21 +23,11 @@ export const recordOnboarding = jobStep({
   title: 'Record the onboarding',
   undoTitle: 'Restore the previous record',
   needsNoWindow: true,
-  uses: {
-    database: Database,
-    clusters: ClustersStore,
-    certificates: CertificatesStore,
-    audit: AuditStore,
-    readings: ProcessReadings,
-    clock: Clock,
-  },
+  uses: { ...RECORDS, readings: ProcessReadings },
 
-  async do(
-    { job, input, outputOf }: StepWork<Input>,
-    { database, clusters, certificates, audit, readings, clock },
-  ): Promise<void> {
+  async do({ job, input, outputOf }: StepWork<Input>, { readings, ...services }): Promise<void> {
     const { clusterId, device, setAside } = input;
-    await database.write(async (tx) => {
+    await writeRecords(services, job, async ({ tx, clusters, certificates, audit, clock }) => {
       const now = clock.now();
       const changed = await recordDevice(tx, clusters, clusterId, { state: 'onboarded', device, setAside }, now);
       if (!changed) return;
@@ -50,9 +35,9 @@ export const recordOnboarding = jobStep({
       await recordBrought(tx, clusters, changed.nodes, outputOf);
       for (const certificate of await certificates.allOfJob(tx, EVERYTHING, job.id)) {
         await certificates.change(tx, certificate.id, { state: 'installed' });
-        await audit.record(tx, theJob(job.id), certificate.customerId, lifeEvent('installed', certificate));
+        await audit(certificate.customerId, lifeEvent('installed', certificate));
       }
-      await audit.record(tx, theJob(job.id), job.customerId, {
+      await audit(job.customerId, {
         kind: 'cluster.onboarded',
         data: { clusterId: changed.id, name: changed.name, algorithm: input.device.algorithm },
       });
@@ -61,11 +46,11 @@ export const recordOnboarding = jobStep({
     await readings.reevaluate([clusterId]);
   },
 
-  async undo({ job, input }: StepWork<Input>, { database, clusters, audit, clock }): Promise<void> {
-    await database.write(async (tx) => {
+  async undo({ job, input }: StepWork<Input>, services): Promise<void> {
+    await writeRecords(services, job, async ({ tx, clusters, audit, clock }) => {
       const changed = await recordDevice(tx, clusters, input.clusterId, NO_DEVICE, clock.now());
       if (!changed) return;
-      await audit.record(tx, theJob(job.id), job.customerId, {
+      await audit(job.customerId, {
         kind: 'cluster.device-removed',
         data: { clusterId: changed.id, name: changed.name },
       });

@@ -1,13 +1,10 @@
-import { AuditStore } from '../../../audit/audit.store.ts';
-import { hostStep, jobStep, type HostStepWork, type ServicesOf, type StepWork } from '../../engine/step.ts';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import { FirewallRules, type Port } from './firewall-rules.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import { theJob } from '../../../kernel/actor.ts';
-import { Database } from '../../../platform/database/database.ts';
 import { sourceAddresses } from '../../../votes/rules/firewall/source-addresses.ts';
 import { numericAddresses } from '../../../votes/rules/addresses.ts';
+import { recordStep, type Records } from '../record-step.ts';
 
 interface Replaced extends Port {
   /** Whether addresses that are already admitted stay. */
@@ -47,13 +44,8 @@ export const dropFirewall = hostStep({
   undoTitle: 'Restrict the port to the nodes',
   uses: { rules: FirewallRules },
 
-  async do(work: HostStepWork<Port>, { rules }): Promise<void> {
-    await rules.drop(work);
-  },
-
-  async undo(work: HostStepWork<Port>, { rules }): Promise<void> {
-    await rules.put(work);
-  },
+  do: (work: HostStepWork<Port>, { rules }) => rules.drop(work),
+  undo: (work: HostStepWork<Port>, { rules }) => rules.put(work),
 });
 
 /** Admits these nodes and this service, if the port has a firewall. */
@@ -71,9 +63,7 @@ const admitNodesStep = hostStep({
   title: 'Let the nodes through the firewall',
   uses: { rules: FirewallRules },
 
-  async do(work: HostStepWork<Port>, { rules }): Promise<void> {
-    await rules.add(work);
-  },
+  do: (work: HostStepWork<Port>, { rules }) => rules.add(work),
 
   /** The nodes are still registered, so they stay admitted. */
   undo: null,
@@ -84,39 +74,25 @@ interface Recorded {
   readonly firewalled: boolean;
 }
 
-const USES = { database: Database, arbiters: ArbitersStore, audit: AuditStore };
-type Services = ServicesOf<typeof USES>;
-
 /** Records whether the port has a firewall, so that new nodes are admitted in time. */
-export const recordFirewall = jobStep({
+export const recordFirewall = recordStep<Recorded>({
   name: 'record-firewall',
   title: 'Record the firewall',
-  undoTitle: 'Restore the previous record',
-  needsNoWindow: true,
-  uses: USES,
-
-  async do(work: StepWork<Recorded>, services): Promise<void> {
-    await storeFirewalled(services, work, work.input.firewalled);
-  },
-
-  undo(work: StepWork<Recorded>, services): Promise<void> {
-    return storeFirewalled(services, work, !work.input.firewalled);
-  },
+  do: ({ input }, records) => storeFirewalled(records, input, input.firewalled),
+  undo: ({ input }, records) => storeFirewalled(records, input, !input.firewalled),
 });
 
 const storeFirewalled = async (
-  { database, arbiters, audit }: Services,
-  { job, input: { instanceId } }: StepWork<Recorded>,
+  { tx, arbiters, audit }: Records,
+  { instanceId }: Recorded,
   firewalled: boolean,
 ): Promise<void> => {
-  await database.write(async (tx) => {
-    const instance = await arbiters.findInstance(tx, instanceId);
-    if (!instance || instance.firewalled === firewalled) return;
-    await arbiters.updateInstance(tx, { ...instance, firewalled });
-    const { arbiterId, port, customerId } = instance;
-    await audit.record(tx, theJob(job.id), customerId, {
-      kind: firewalled ? 'instance.firewalled' : 'instance.opened',
-      data: { instanceId, arbiterId, port },
-    });
+  const instance = await arbiters.findInstance(tx, instanceId);
+  if (!instance || instance.firewalled === firewalled) return;
+  await arbiters.updateInstance(tx, { ...instance, firewalled });
+  const { arbiterId, port, customerId } = instance;
+  await audit(customerId, {
+    kind: firewalled ? 'instance.firewalled' : 'instance.opened',
+    data: { instanceId, arbiterId, port },
   });
 };

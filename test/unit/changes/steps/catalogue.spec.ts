@@ -9,7 +9,7 @@ import { pathsIn, read } from '../../../architecture/house.ts';
 describe('the catalogue', () => {
   it('has every step that is declared, and none with the name of a former one', () => {
     const declared = pathsIn('src', '.ts').flatMap(
-      (path) => read(path).match(/(?<=(host|job)Step\(\{\s+name: ')[a-z-]+/g) ?? [],
+      (path) => read(path).match(/(?<=(host|job|record)Step(<\w+>)?\(\{\s+name: ')[a-z-]+/g) ?? [],
     );
     expect(STEPS.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
     expect(declared.filter((name) => FORMER_STEPS.has(name))).toEqual([]);

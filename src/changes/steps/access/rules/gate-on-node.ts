@@ -6,10 +6,6 @@ const REMOVAL = 'rm -rf /usr/local/sbin/umpire-gate /etc/umpire-gate /var/lib/um
 export const withGateRemoval = (command: string, isRestricted: boolean): string =>
   isRestricted ? `${command} && ${REMOVAL}` : command;
 
-/** @param hasLeft if not, the service may still need the gate, so no command is offered (invariant 40) */
-export const gateLeft = (
-  address: string,
-  { code, message }: Pick<Finding, 'code' | 'message'>,
-  hasLeft = false,
-): Finding =>
-  warning('gate_left_on_node', address, { cause: code, detail: message, ...(hasLeft && { command: REMOVAL }) });
+/** For a node that the service has left. While it may still need the gate, no command is offered (invariant 40). */
+export const gateLeft = (address: string, { code, message }: Pick<Finding, 'code' | 'message'>): Finding =>
+  warning('gate_left_on_node', address, { cause: code, detail: message, command: REMOVAL });
