@@ -6,7 +6,6 @@ import { AdviceModule } from './advice/advice.module.ts';
 import { JobsController } from './api/jobs.controller.ts';
 import { RevokeCertificateController } from './api/revoke-certificate.controller.ts';
 import { KINDS, STEPS } from './catalogue.ts';
-import { ArchiveJobs } from './engine/archive/archive-jobs.ts';
 import { JobArchivesStore } from './engine/archive/job-archives.store.ts';
 import { ConnectionShelf } from './engine/hosts/connection-shelf.ts';
 import { HostWork } from './engine/hosts/host-work.ts';
@@ -27,7 +26,7 @@ import { JobEnds } from './engine/records/job-ends.ts';
 import { JobRecords } from './engine/records/job-records.ts';
 import { JobsStore } from './engine/records/jobs.store.ts';
 import { Transcriber } from './engine/records/transcriber.ts';
-import { AbandonJob, RecordUnfinishedMove } from './engine/run/abandon-job.ts';
+import { AbandonJob } from './engine/run/abandon-job.ts';
 import { JobControl } from './engine/run/job-control.ts';
 import { JobLeftovers } from './engine/run/job-leftovers.ts';
 import { ResumeJobs } from './engine/run/resume-jobs.ts';
@@ -37,12 +36,9 @@ import { SweepJobs } from './engine/run/sweep-jobs.ts';
 import { provideSteps } from './engine/steps.ts';
 import { FreezeModule } from './freeze/freeze.module.ts';
 import { PlanNewHost } from './kinds/prepare-arbiter/plan-new-host.ts';
-import { CheckDeparture } from './kinds/reconcile/check-departure.ts';
 import { FindNodes } from './kinds/reconcile/find-nodes.ts';
 import { InspectCluster } from './kinds/reconcile/inspect-cluster.ts';
 import { RestrictKey } from './kinds/restrict/key-steps.ts';
-import { PlanClusterRotation } from './kinds/rotate/rotate-cluster.ts';
-import { PlanServerRotation } from './kinds/rotate/rotate-server.ts';
 import { ProveWithoutJob } from './proofs/prove-without-job.ts';
 import { RoutineVoteProof } from './proofs/routine-vote-proof.ts';
 import { AuthorizedKeys } from './steps/access/authorized-keys.ts';
@@ -119,11 +115,8 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     JobRecords,
     JobStream,
     JobArchivesStore,
-    ArchiveJobs,
     ...Object.values(KINDS),
     CaTrust,
-    PlanClusterRotation,
-    PlanServerRotation,
     ConnectedClients,
     InspectCluster,
     FindNodes,
@@ -133,10 +126,8 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     HostWork,
     CheckArbiterPort,
     ServerCertificates,
-    CheckDeparture,
     PlanNewHost,
     RestrictKey,
-    RecordUnfinishedMove,
     ...NODE_ACCESS,
     { provide: JobKinds, useFactory: (...kinds: JobKind[]) => new JobKinds(kinds), inject: Object.values(KINDS) },
     DecideAdmitted,

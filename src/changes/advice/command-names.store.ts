@@ -3,6 +3,7 @@ import { chunksOf } from '../../kernel/chunks.ts';
 import { covers, type Scope } from '../../kernel/scope.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { marks, plainRows } from '../../platform/database/rows.ts';
+import type { NamedNode } from './rules/node-names.ts';
 
 /* A name is only offered if the command would find nothing else by it. */
 const CUSTOMERS = `SELECT id, name, id AS owner FROM customers AS one
@@ -23,14 +24,7 @@ const JOB_TARGETS = `SELECT id, COALESCE(cluster_id, arbiter_id) AS name, custom
 const NODES = `SELECT cluster_id AS id, id AS "hostId", address, node_id AS "nodeId", name, customer_id AS owner FROM nodes`;
 
 type NamedRow = { id: string; name: string; owner: string | null };
-type NodeRow = {
-  id: string;
-  hostId: string;
-  address: string;
-  nodeId: number | null;
-  name: string | null;
-  owner: string | null;
-};
+type NodeRow = Required<NamedNode> & Omit<NamedRow, 'name'>;
 
 /** Limits how many different statements are prepared. */
 const AT_ONCE = 50;

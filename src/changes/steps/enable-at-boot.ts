@@ -1,5 +1,6 @@
-import { hostStep, type HostStepWork } from '../engine/step.ts';
+import { hostStep } from '../engine/step.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
+import { runScript } from './run-script.ts';
 
 interface QnetdInput {
   /** What the nodes have as `host:`. */
@@ -11,9 +12,7 @@ export const enableQnetd = hostStep({
   name: 'enable-qnetd',
   title: 'Make qnetd start at boot',
 
-  async do({ host, qnetd, input }: HostStepWork<QnetdInput>): Promise<void> {
-    await host().change(SCRIPTS.enableQnetd, { args: [qnetd.key, input.address] });
-  },
+  do: runScript<QnetdInput>(SCRIPTS.enableQnetd, ({ qnetd, input }) => [qnetd.key, input.address]),
 
   /** See `note-unit`. */
   undo: null,
@@ -24,9 +23,7 @@ export const enableQdevice = hostStep({
   name: 'enable-qdevice',
   title: 'Make corosync-qdevice start at boot',
 
-  async do({ host }: HostStepWork<object>): Promise<void> {
-    await host().change(SCRIPTS.enableQdevice);
-  },
+  do: runScript(SCRIPTS.enableQdevice),
 
   /** See `note-unit`. */
   undo: null,

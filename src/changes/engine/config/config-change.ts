@@ -83,23 +83,17 @@ export const restoreTimer = (
 /** The input for the steps that carry out a change of corosync.conf. */
 export const configChange = (
   kind: ClusterKind,
-  {
-    before,
-    after,
-    restored,
-    votesAfter,
-    votesRestored,
-  }: ConfTexts & Pick<ConfigChange, 'votesAfter' | 'votesRestored'>,
+  edit: ConfTexts & Pick<ConfigChange, 'votesAfter' | 'votesRestored'>,
   nodes: readonly SeenNode[],
   restore: RestoreTimer | null,
 ): ConfigChange => ({
   nodes: nodes.map((node) => ({ hostId: node.id, subject: node.address })),
   master: kind === 'pve',
-  before: asText(before),
-  after: asText(after),
-  restored: asText(restored),
-  votesAfter,
-  votesRestored,
+  before: asText(edit.before),
+  after: asText(edit.after),
+  restored: asText(edit.restored),
+  votesAfter: edit.votesAfter,
+  votesRestored: edit.votesRestored,
   restore,
 });
 

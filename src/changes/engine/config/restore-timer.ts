@@ -1,15 +1,14 @@
 import { configPathOf, votesToReload, type ConfigChange, type ConfigNode, type RestoreTimer } from './config-change.ts';
 import { RESTORE, SCRIPTS } from '../../../corosync/scripts.ts';
-import type { ChangeOptions, HostSession } from '../../../inventory/hosts/host-session.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 
 /** What a node does when its timer fires; see restore.sh. */
 type Role = 'reloads' | 'follows' | 'writes' | 'waits';
 
-const isFirst = (change: ConfigChange, node: ConfigNode): boolean => change.nodes[0]?.hostId === node.hostId;
-
 const roleOf = (change: ConfigChange, node: ConfigNode): Role => {
-  if (change.master) return isFirst(change, node) ? 'writes' : 'waits';
-  return isFirst(change, node) ? 'reloads' : 'follows';
+  const isFirst = change.nodes[0]?.hostId === node.hostId;
+  if (change.master) return isFirst ? 'writes' : 'waits';
+  return isFirst ? 'reloads' : 'follows';
 };
 
 /**
@@ -21,9 +20,7 @@ export const armAndWrite = (
   change: ConfigChange,
   restore: RestoreTimer,
   node: ConfigNode,
-): Promise<string> => session.change(SCRIPTS.writeConfig, arming(change, restore, node));
-
-const arming = (change: ConfigChange, restore: RestoreTimer, node: ConfigNode): ChangeOptions => {
+): Promise<string> => {
   const { before, after, restored, nodes, votesRestored } = change;
   const texts = [before, after, restored].flatMap(({ sha256, version }) => [sha256, version]);
   const path = configPathOf(change);
@@ -39,7 +36,7 @@ const arming = (change: ConfigChange, restore: RestoreTimer, node: ConfigNode): 
     restore.device,
   ];
   const ofSwap = [path, before.sha256, after.sha256, votesToReload(change), nodeCount];
-  return {
+  return session.change(SCRIPTS.writeConfig, {
     args: [...ofTimer, ...ofSwap],
     payload: {
       PAYLOAD_BEFORE: before.base64,
@@ -47,7 +44,7 @@ const arming = (change: ConfigChange, restore: RestoreTimer, node: ConfigNode): 
       PAYLOAD_RESTORE: RESTORE.text,
       PAYLOAD_CONFIG: after.base64,
     },
-  };
+  });
 };
 
 /** Removes the timer and its files, but does not change the configuration. */

@@ -1,6 +1,5 @@
-import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
+import { hostFailure, type HostSession } from '../../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
 import type { OpenSessions } from './job-sessions.ts';
 import type { Journal } from '../run/journal.ts';
 import type { JobStep } from '../records/job.entity.ts';
@@ -21,15 +20,8 @@ export const takeOver = async (journal: Journal, { of, guard }: OpenSessions): P
   const hostIds = new Set(journal.steps.flatMap(({ hostId }) => (hostId === null ? [] : [hostId])));
   if (hostIds.size === 0) return;
   await journal.recordTakeOver();
-  await Promise.all([...hostIds].map((hostId) => raiseFence(of(hostId))));
-};
-
-const raiseFence = async (session: HostSession): Promise<void> => {
-  try {
-    await session.change(SCRIPTS.raiseFence, { timeoutMs: RAISE_MS });
-  } catch (thrown) {
-    if (!(thrown instanceof SshFailure || thrown instanceof HostRefusal)) throw thrown;
-  }
+  const raiseFence = (hostId: string) => of(hostId).change(SCRIPTS.raiseFence, { timeoutMs: RAISE_MS });
+  await Promise.all([...hostIds].map((hostId) => raiseFence(hostId).catch(hostFailure)));
 };
 
 /** A host that does not answer in time forgets this installation by itself after two minutes. */

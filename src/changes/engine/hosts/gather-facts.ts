@@ -1,9 +1,10 @@
 import type { Sections } from '../../../corosync/facts/sections.ts';
 import type { Found } from '../../rules/gates/situation.ts';
 import { instant, type Clock, type Instant } from '../../../kernel/time.ts';
-import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
+import { hostFailure, type HostSession } from '../../../inventory/hosts/host-session.ts';
 import type { Script } from '../../../platform/ssh/script.ts';
-import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
+import { nodeGlance, type NodeGlance } from '../../rules/gates/step-gates.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
 
 /**
  * Gathers facts from a host. If that fails, the result is a finding, not an error.
@@ -25,7 +26,10 @@ export const gatherFacts = async <Facts>(
     const marginMs = Math.round((clock.now() - before) / 2);
     return { facts: read(sections, instant(before + marginMs), Math.abs(marginMs)) };
   } catch (thrown) {
-    if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return { unreachable: thrown.finding };
-    throw thrown;
+    return { unreachable: hostFailure(thrown) };
   }
 };
+
+/** The short reading of a node, which the gates of a step decide on. */
+export const glanceAt = (session: HostSession, subject: string, clock: Clock): Promise<Found<NodeGlance>> =>
+  gatherFacts(session, SCRIPTS.lookGates, clock, (sections) => nodeGlance(sections, subject));

@@ -7,7 +7,6 @@ import { hostsOf, type JobTarget } from '../job-kind.ts';
 import { JobTools } from '../job-tools.ts';
 import { Transcriber } from '../records/transcriber.ts';
 import type { Journal } from '../run/journal.ts';
-import type { GatedNode } from '../run/step-gates.ts';
 import { FreezeWatch } from '../../freeze/freeze-watch.ts';
 import type { Plan } from '../../rules/jobs/plan.ts';
 import { placeOf, type InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
@@ -15,6 +14,7 @@ import { ChangeTurns } from '../../../inventory/hosts/change-turns.ts';
 import { HostSession, type ChangeGuard } from '../../../inventory/hosts/host-session.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
+import type { GatedNode } from '../../rules/gates/shared-address.ts';
 
 /** The hosts of one running job. Disposing closes the connections. */
 export interface OpenSessions extends AsyncDisposable {

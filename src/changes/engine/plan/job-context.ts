@@ -85,9 +85,7 @@ export class JobContext {
   }
 
   private async requireFree(tx: Transaction, jobId: string | typeof ANOTHER | null, subject: string): Promise<void> {
-    if (jobId === null) return;
-    const finding = await this.inTheWay(tx, jobId, subject);
-    throw conflict(finding);
+    if (jobId !== null) throw conflict(await this.inTheWay(tx, jobId, subject));
   }
 
   /** Why a record that is not onboarded must not change its hosts: they have their vote through another record (invariant 33). */

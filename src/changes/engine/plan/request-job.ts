@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { isAllowed, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { isOnlyTest } from '../../rules/jobs/proof.ts';
 import { requireAnswers } from '../../rules/jobs/questions.ts';
-import { Clock, MINUTE_MS } from '../../../kernel/time.ts';
+import { Clock, MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 import { HostSession, type InstallationId } from '../../../inventory/hosts/host-session.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
@@ -26,6 +26,7 @@ import { pendingSteps } from './pending-steps.ts';
 import { Transcriber, type HeldTranscript } from '../records/transcriber.ts';
 import { RUN_JOB } from '../waking.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
+import type { Actor } from '../../../kernel/actor.ts';
 
 type DryRun = { readonly kind: 'plan'; readonly plan: Plan };
 
@@ -50,11 +51,6 @@ interface Draft {
   readonly kind: JobKind;
   readonly options: unknown;
   readonly target: JobTarget;
-}
-
-/** A plan that will be carried out. */
-interface Planned extends Pick<Job, 'askedBy' | 'plannedAt'> {
-  readonly plan: Plan;
 }
 
 @Injectable()
@@ -112,40 +108,36 @@ export class RequestJob {
 
   private async make(caller: Caller, asked: NewJob, approved: string | null): Promise<DryRun | PlannedJob> {
     const kind = this.kinds.named(asked.kind);
-    const options = parseOptions(kind, asked);
+    const given = parseOptions(kind, asked);
     const target = await this.stores.target(caller, kind, asked);
-    const draft: Draft = {
-      id: caller.newResourceId ?? randomUUIDv7(),
-      asked,
-      kind,
-      options: (target.cluster && kind.withNodeIds?.(target.cluster, options)) ?? options,
-      target,
-    };
+    const options = (target.cluster && kind.withNodeIds?.(target.cluster, given)) ?? given;
+    const id = caller.newResourceId ?? randomUUIDv7();
+    const draft: Draft = { id, asked, kind, options, target };
     if (!asked.dryRun) await this.stores.requireUnfrozen();
-    const busy = draft.kind.changes ? await this.stores.busy(caller.scope, kind, draft.target) : null;
+    const busy = kind.changes ? await this.stores.busy(caller.scope, kind, target) : null;
     if (busy && !asked.dryRun) throw conflict(busy);
     if (busy) return { kind: 'plan', plan: refusal([busy]) };
     await this.lastChange.requireNoneSince(caller.scope, asked, target);
-    const taken = kind.changes ? await this.stores.hostsOfOthers(caller.scope, draft.target) : [];
+    const taken = kind.changes ? await this.stores.hostsOfOthers(caller.scope, target) : [];
     if (taken.length > 0) return refusedFor(asked, refusal(taken));
-    const transcript = this.transcriber.held(draft.id);
-    const connections = this.shelf.open(hostsOf(draft.target), transcript.observe);
+    const transcript = this.transcriber.held(id);
+    const connections = this.shelf.open(hostsOf(target), transcript.observe);
     let handedOn = false;
     try {
       const plannedAt = this.clock.now();
       const plan = await this.plan(draft, caller, connections);
-      const { name } = draft.target.cluster ?? draft.target.arbiter;
+      const { name } = target.cluster ?? target.arbiter;
       if (asked.confirmed && isAllowed(plan)) requireConfirmedOutline(outlineOf(plan), asked.confirmed, name);
       if (asked.dryRun || !isAllowed(plan)) return refusedFor(asked, plan);
       if (approved !== null && planDigest(asked, plan) !== approved) throw conflict('plan_changed');
-      const { job, steps } = this.rowsOf(draft, { plan, plannedAt, askedBy: caller.actor });
+      const job = this.jobOf(draft, plan, plannedAt, caller.actor);
       // If the plan found other nodes than the recorded ones, its connections lead to the wrong hosts.
       handedOn = plan.nodes === undefined;
       if (handedOn) this.shelf.put(job.id, connections);
       return {
         kind: 'planned',
         job,
-        steps,
+        steps: pendingSteps(job.id, plan),
         transcript,
         store: (...rows) => this.store(caller, draft, transcript, ...rows),
       };
@@ -189,11 +181,8 @@ export class RequestJob {
     });
   }
 
-  private rowsOf(
-    { id, asked, target, options }: Draft,
-    { plan, plannedAt, askedBy }: Planned,
-  ): { job: Job; steps: JobStep[] } {
-    const job: Job = {
+  private jobOf({ id, asked, target, options }: Draft, plan: Plan, plannedAt: Instant, askedBy: Actor): Job {
+    return {
       id,
       kind: asked.kind,
       customerId: target.cluster?.customerId ?? null,
@@ -202,7 +191,7 @@ export class RequestJob {
       instanceId: target.instance.id,
       options: options as Readonly<Record<string, unknown>>,
       askedBy,
-      isScheduledTest: askedBy?.kind === 'service' && isOnlyTest(asked.kind, plan.steps),
+      isScheduledTest: askedBy.kind === 'service' && isOnlyTest(asked.kind, plan.steps),
       state: 'queued',
       direction: 'forward',
       plan: { ...plan, steps: [] },
@@ -214,7 +203,6 @@ export class RequestJob {
       startedAt: null,
       endedAt: null,
     };
-    return { job, steps: pendingSteps(id, plan) };
   }
 }
 

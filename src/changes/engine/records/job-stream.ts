@@ -52,23 +52,18 @@ export class JobStream {
     for (;;) {
       // Start listening before reading, so that no change in between is missed.
       const rung = this.bell.wait(jobId, EVERY_MS, signal);
-      const isOver = await this.isOver(jobId);
+      const job = await this.jobs.find(this.database.read, EVERYTHING, jobId);
       for await (const event of this.since(jobId, last)) {
         last = event.sequence;
         yield event;
       }
       // The job was read before its events, so if it had ended by then, they were complete.
-      if (isOver) return;
+      if (!job || ENDED.has(job.state)) return;
       await rung;
       if (signal.aborted || !(await mayRead())) return;
       // Steps often end together. A short pause gathers their events into one read.
       await wait(GATHER_MS);
     }
-  }
-
-  private async isOver(jobId: string): Promise<boolean> {
-    const job = await this.jobs.find(this.database.read, EVERYTHING, jobId);
-    return !job || ENDED.has(job.state);
   }
 
   private async *since(jobId: string, after: number): AsyncGenerator<JobEvent> {

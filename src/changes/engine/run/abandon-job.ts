@@ -18,29 +18,6 @@ import type { Instant } from '../../../kernel/time.ts';
 import type { Transaction } from '../../../platform/database/database.ts';
 import { DependenciesStore, newDependency } from '../../../inventory/arbiters/dependencies.store.ts';
 
-/** An open job locks both instances of a move. If it is given up, nodes may be at either, so both stay needed until a reconcile job. */
-@Injectable()
-export class RecordUnfinishedMove {
-  constructor(
-    private readonly arbiters: ArbitersStore,
-    private readonly dependencies: DependenciesStore,
-  ) {}
-
-  async run(tx: Transaction, { clusterId, instanceId, plan: { toInstanceId } }: Job): Promise<void> {
-    if (clusterId === null || instanceId === null || toInstanceId === undefined) return;
-    for (const id of [instanceId, toInstanceId]) {
-      const instance = await this.arbiters.findInstance(tx, id);
-      const arbiter = instance && (await this.arbiters.find(tx, EVERYTHING, instance.arbiterId));
-      if (!instance || !arbiter) continue;
-      const host = { ...(await this.dependencies.machineOf(tx, arbiter)), certificateId: null };
-      await this.dependencies.change(tx, clusterId, (before) => [
-        ...before,
-        newDependency('unfinished-move', instance, host),
-      ]);
-    }
-  }
-}
-
 /** Ends jobs without continuing or undoing them. No host is touched. */
 @Injectable()
 export class AbandonJob {
@@ -51,7 +28,7 @@ export class AbandonJob {
     private readonly arbiters: ArbitersStore,
     private readonly store: CertificatesStore,
     private readonly certificates: IssueCertificate,
-    private readonly unfinishedMove: RecordUnfinishedMove,
+    private readonly dependencies: DependenciesStore,
   ) {}
 
   /** For a person who gives up a frozen job. Its hosts stay in use, so a certificate that one of them may present stays on record. */
@@ -90,10 +67,25 @@ export class AbandonJob {
     const at = clock.now();
     const job: Job = { ...open, state: 'cancelled', finding, endedAt: at, version: open.version + 1 };
     await jobs.updateJob(tx, job);
-    await this.unfinishedMove.run(tx, job);
+    await this.recordUnfinishedMove(tx, job);
     const data = presentJob(job, await jobs.stepsOf(tx, job.id));
     await jobs.appendEvent(tx, { jobId: job.id, at, kind: 'job', data });
     return job;
+  }
+
+  /** An open job locks both instances of a move. If it is given up, nodes may be at either, so both stay needed until a reconcile job. */
+  private async recordUnfinishedMove(tx: Transaction, { clusterId, instanceId, plan }: Job): Promise<void> {
+    if (clusterId === null || instanceId === null || plan.toInstanceId === undefined) return;
+    for (const id of [instanceId, plan.toInstanceId]) {
+      const instance = await this.arbiters.findInstance(tx, id);
+      const arbiter = instance && (await this.arbiters.find(tx, EVERYTHING, instance.arbiterId));
+      if (!instance || !arbiter) continue;
+      const host = { ...(await this.dependencies.machineOf(tx, arbiter)), certificateId: null };
+      await this.dependencies.change(tx, clusterId, (before) => [
+        ...before,
+        newDependency('unfinished-move', instance, host),
+      ]);
+    }
   }
 
   private async discard(tx: Transaction, { id }: Job, states: readonly CertificateState[]): Promise<void> {

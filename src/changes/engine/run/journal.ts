@@ -1,8 +1,8 @@
 import { evidenceText } from '../../rules/jobs/evidence.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import type { Finding } from '../../../kernel/finding.ts';
-import { advance, type JobProgress, type ProgressEvent } from '../../rules/jobs/progress.ts';
-import type { Clock } from '../../../kernel/time.ts';
+import { advance, type JobProgress, type ProgressEvent, type StepEventKind } from '../../rules/jobs/progress.ts';
+import type { Instant } from '../../../kernel/time.ts';
 import { sha256 } from '../../../platform/crypto/digest.ts';
 import type { Transaction } from '../../../platform/database/database.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
@@ -10,29 +10,20 @@ import type { Job, JobStep, Lease } from '../records/job.entity.ts';
 import { presentJob, presentStep } from '../records/jobs.schema.ts';
 import type { JobTools } from '../job-tools.ts';
 
-type StepEvent = Extract<ProgressEvent, { position: number }>['kind'];
-
 /** What changes in a step's row besides its state. */
-interface StepChange {
-  readonly output?: Readonly<Record<string, unknown>> | null;
-  readonly finding?: Finding | null;
-}
+type StepChange = Partial<Pick<JobStep, 'output' | 'finding'>>;
 
 /**
  * The journal of one running job. Each step is recorded as begun before it takes effect, and its outcome afterwards. Every entry is a
  * transaction that also checks the lease, so a runner that lost it can write nothing more.
  */
 export class Journal {
-  private currentSteps: JobStep[];
-
   constructor(
     private readonly tools: JobTools,
     private readonly lease: Lease,
     private currentJob: Job,
-    steps: readonly JobStep[],
-  ) {
-    this.currentSteps = [...steps];
-  }
+    private currentSteps: readonly JobStep[],
+  ) {}
 
   get job(): Job {
     return this.currentJob;
@@ -110,7 +101,7 @@ export class Journal {
 
   /** Records the outcome of a step. */
   async settle(
-    kind: Exclude<StepEvent, 'step-begun' | 'undo-begun'>,
+    kind: Exclude<StepEventKind, 'step-begun' | 'undo-begun'>,
     position: number,
     change: StepChange = {},
   ): Promise<void> {
@@ -144,12 +135,8 @@ export class Journal {
         version: this.currentJob.version + 1,
       };
       await this.tools.jobs.updateJob(tx, job);
-      await this.tools.jobs.appendEvent(tx, {
-        jobId: job.id,
-        at,
-        kind: 'job',
-        data: presentJob(job, this.currentSteps),
-      });
+      const data = presentJob(job, this.currentSteps);
+      await this.tools.jobs.appendEvent(tx, { jobId: job.id, at, kind: 'job', data });
       if (ends) await this.recordEnd(tx, job);
       await also(tx);
       return () => (this.currentJob = job);
@@ -178,7 +165,7 @@ export class Journal {
     });
   }
 
-  private moved(kind: StepEvent, positions: readonly number[]): JobStep[] {
+  private moved(kind: StepEventKind, positions: readonly number[]): JobStep[] {
     let progress = this.progress;
     for (const position of positions) progress = legal(progress, { kind, position });
     return this.currentSteps
@@ -204,7 +191,7 @@ export class Journal {
   }
 
   /** Writes one entry, and updates the state in memory only once the entry is durable. */
-  private async write(entry: (tx: Transaction, at: ReturnType<Clock['now']>) => Promise<() => void>): Promise<void> {
+  private async write(entry: (tx: Transaction, at: Instant) => Promise<() => void>): Promise<void> {
     const follow = await this.tools.database.write(async (tx) => {
       await this.tools.leases.hold(tx, this.lease);
       return entry(tx, this.tools.clock.now());

@@ -1,13 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
-import { gatherFacts } from '../hosts/gather-facts.ts';
+import { glanceAt } from '../hosts/gather-facts.ts';
 import type { OpenSessions } from '../hosts/job-sessions.ts';
 import type { JobTarget } from '../job-kind.ts';
 import { JobTools } from '../job-tools.ts';
 import type { Job } from '../records/job.entity.ts';
-import { hasVote, nodeGlance } from '../../rules/gates/step-gates.ts';
+import { hasVote } from '../../rules/gates/step-gates.ts';
 import { withMissingVotes, type VotelessNode } from '../../rules/jobs/after-undo.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
@@ -67,9 +66,7 @@ export class MissingVotes {
     const { id, address, wasHealthy } = voter;
     const name = voter.name ?? address;
     for (;;) {
-      const found = await gatherFacts(of(id), SCRIPTS.lookGates, this.tools.clock, (sections) =>
-        nodeGlance(sections, address),
-      );
+      const found = await glanceAt(of(id), address, this.tools.clock);
       signal.throwIfAborted();
       if (hasVote({ found })) return null;
       const quorum = 'facts' in found ? found.facts.quorum.kind : 'unknown';

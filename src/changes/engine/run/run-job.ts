@@ -13,7 +13,7 @@ import { JobLeftovers } from './job-leftovers.ts';
 import { MissingVotes } from './missing-votes.ts';
 import { JobEnds } from '../records/job-ends.ts';
 import { absentNodesOf, type JobTarget } from '../job-kind.ts';
-import type { Job, JobStep } from '../records/job.entity.ts';
+import type { Job } from '../records/job.entity.ts';
 import { Journal } from './journal.ts';
 import { LeaseKeeper } from '../hosts/lease-keeper.ts';
 import { leaseSubject } from '../hosts/leases.ts';
@@ -22,11 +22,12 @@ import { JobTools } from '../job-tools.ts';
 import { JobContext } from '../plan/job-context.ts';
 import { ProofsStore } from '../proofs/proofs.store.ts';
 import { rejoinNodes } from '../config/rejoin-nodes.ts';
-import { StepGates, type GatedNode } from './step-gates.ts';
+import { StepGates } from './step-gates.ts';
 import { StepRunner } from './step-runner.ts';
 import { Steps } from '../steps.ts';
 import { takeOver } from '../hosts/fence-hosts.ts';
 import { RUN_JOB } from '../waking.ts';
+import type { GatedNode } from '../../rules/gates/shared-address.ts';
 
 /**
  * Jobs mostly wait for hosts, for minutes if a host drops packets. With this many in parallel, a job on healthy hosts never queues behind
@@ -170,7 +171,7 @@ export class RunJob implements OnModuleInit {
       case 'undo':
         return runner.undoAll(move.positions);
       case 'turn-back':
-        return journal.turn({ kind: 'turned-back' }, firstFinding(journal.steps, 'failed'));
+        return journal.turn({ kind: 'turned-back' }, journal.steps.find(({ state }) => state === 'failed')?.finding);
       case 'end':
         if (move.as === 'frozen') {
           await runner.prepareFreeze();
@@ -201,9 +202,6 @@ const resume = async (journal: Journal, sessions: OpenSessions): Promise<void> =
 /** Every node has a vote, so all of them count, even those that the job does not change. Only nodes known to be dead are left out. */
 const livingNodes = (job: Job, { nodes }: OpenSessions): GatedNode[] =>
   nodes.filter(({ id }) => !absentNodesOf(job).includes(id));
-
-const firstFinding = (steps: readonly JobStep[], state: JobStep['state']) =>
-  steps.find((step) => step.state === state)?.finding ?? null;
 
 /** A running job now waits for a person. A job that had not begun just waits for the freeze to be released. */
 const halt = async (journal: Journal): Promise<void> => {

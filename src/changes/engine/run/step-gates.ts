@@ -1,19 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { nodeGlance, stepFindings, undoFindings, type GlancedNode } from '../../rules/gates/step-gates.ts';
+import { stepFindings, undoFindings, type GlancedNode } from '../../rules/gates/step-gates.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { proveOneCluster, type Claimant, type MembershipProof } from '../../../inventory/clusters/prove-one-cluster.ts';
 import { assumesOneCluster, notOneCluster, notProven } from '../../rules/gates/one-cluster.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { JobStep } from '../records/job.entity.ts';
-import { gatherFacts } from '../hosts/gather-facts.ts';
+import { glanceAt } from '../hosts/gather-facts.ts';
 import { StepFailure } from '../step.ts';
-
-export interface GatedNode {
-  readonly id: string;
-  readonly address: string;
-}
+import type { GatedNode } from '../../rules/gates/shared-address.ts';
 
 /** A forming membership may look bad for a moment, so a closed gate is checked once more. */
 const RECHECK_MS = 500;
@@ -67,9 +62,7 @@ export class StepGates {
       nodes.map(async ({ id, address }) => ({
         id,
         address,
-        found: await gatherFacts(this.session(id), SCRIPTS.lookGates, this.clock, (sections) =>
-          nodeGlance(sections, address),
-        ),
+        found: await glanceAt(this.session(id), address, this.clock),
       })),
     );
   }

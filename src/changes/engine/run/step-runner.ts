@@ -130,7 +130,7 @@ export class StepRunner {
     isWorthRetrying: (finding: Finding) => boolean,
     work: () => Promise<T>,
   ): Promise<Outcome<T>> {
-    for (const [tries] of [...pausesMs, null].entries()) {
+    for (let tries = 0; ; tries += 1) {
       try {
         return { value: await work() };
       } catch (thrown) {
@@ -142,7 +142,6 @@ export class StepRunner {
         await this.journal.tryAgain(position, finding);
       }
     }
-    throw new Error('unreachable: the last try returns');
   }
 
   private findingOf(thrown: unknown, step: JobStep): Finding {

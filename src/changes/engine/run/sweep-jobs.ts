@@ -17,9 +17,12 @@ import { JobEnds } from '../records/job-ends.ts';
 import { JobTools } from '../job-tools.ts';
 import type { Job } from '../records/job.entity.ts';
 import { RUN_JOB } from '../waking.ts';
+import { JobArchivesStore } from '../archive/job-archives.store.ts';
 
 /** If there are more unfinished jobs, later sweeps wake the rest. */
 const MAX_JOBS = 500;
+/** The records of old jobs are compressed, because they would otherwise be more than half of the database. */
+const ARCHIVE_AFTER_DAYS = 30;
 
 /**
  * Brings the queue back in line with the journal at startup and every minute, so a lost or flushed queue loses no job. Each worker has its
@@ -38,6 +41,7 @@ export class SweepJobs implements OnModuleInit, OnApplicationBootstrap, BeforeAp
     private readonly certificates: WatchCertificates,
     private readonly hostKeys: ReadHostKeys,
     private readonly history: PruneHistory,
+    private readonly archives: JobArchivesStore,
     @Inject(CONFIG) private readonly config: Config,
     loops: Loops,
   ) {
@@ -45,6 +49,7 @@ export class SweepJobs implements OnModuleInit, OnApplicationBootstrap, BeforeAp
   }
 
   onModuleInit(): void {
+    this.history.register(ARCHIVE_AFTER_DAYS, (tx, before, limit) => this.archives.archiveEnded(tx, before, limit));
     this.ends.listen((job) => void this.afterJob(job).catch((thrown: unknown) => this.repeat.logFailure(thrown)));
     // Jobs that were queued during a freeze continue by themselves.
     this.freezes.listen(() => void this.wakeJobs().catch((thrown: unknown) => this.repeat.logFailure(thrown)));

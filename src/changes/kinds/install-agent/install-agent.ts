@@ -145,11 +145,9 @@ const startAgent = hostStep({
     await host().change(SCRIPTS.startAgent, { args: [String(PATIENCE_S)], timeoutMs: (PATIENCE_S + 15) * 1000 });
     const token = await tokens.ofNode(database.read, EVERYTHING, hostId);
     // Something other than this service answered the node.
-    if (!token || token.reportedAt === null) throw new StepFailure(elsewhere(subject));
+    if (!token || token.reportedAt === null) throw new StepFailure(error('agent_heard_elsewhere', subject));
   },
 
   /** The undo of `install-agent` removes the agent as a whole. */
   undo: null,
 });
-
-const elsewhere = (subject: string) => error('agent_heard_elsewhere', subject);

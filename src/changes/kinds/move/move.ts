@@ -1,24 +1,22 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { restoreAfterSeconds } from '../../engine/config/config-change.ts';
 import { probeArbiter, probeCluster } from '../../engine/hosts/probe-hosts.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
-import { decideMove, type MovingDecision } from './rules/decide.ts';
+import { decideMove } from './rules/decide.ts';
 import { noInstance } from '../../rules/gates/instance-rules.ts';
-import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
-import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
+import { seenNodes } from '../../rules/gates/situation.ts';
+import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { deviceStages } from '../../steps/device/device-stages.ts';
 import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
-import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
+import { watchdogOptions, watchdogsWithDevice } from '../../steps/watchdogs/watchdogs.ts';
 import { noteDevices } from '../../steps/note-unit.ts';
-import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { info } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Clock } from '../../../kernel/time.ts';
@@ -34,14 +32,6 @@ const options = z.strictObject({
   disarmHa: watchdogOptions.disarmHa,
 });
 type Options = z.output<typeof options>;
-
-interface Decided {
-  readonly decision: MovingDecision;
-  readonly nodes: readonly SeenNode[];
-  readonly to: QnetdInstance;
-  readonly certificates: readonly Certificate[];
-  readonly watchdogs: WatchdogPlan;
-}
 
 @Injectable()
 export class Move implements JobKind<Options> {
@@ -68,7 +58,7 @@ export class Move implements JobKind<Options> {
     const to = await this.arbiters.instanceFor(this.database.read, target.arbiter.id, owner);
     if (!to) return refusal([noInstance(target.arbiter, cluster, owner === null)]);
     if (to.id === cluster.instanceId && cluster.state === 'onboarded')
-      return { steps: [], findings: [alreadyThere(cluster.name)], quorum: null };
+      return { steps: [], findings: [info('already_there', cluster.name)], quorum: null };
     const [situation, next] = await Promise.all([
       probeCluster(request, cluster, this.clock),
       probeArbiter(target.arbiter, to, openHost, this.clock),
@@ -76,7 +66,7 @@ export class Move implements JobKind<Options> {
     const there = await this.clusters.namesAtInstance(this.database.read, EVERYTHING, to.id);
     const namesThere = there.map(({ name }) => name);
     const { decision, findings, quorum } = decideMove({ ...situation, to: next, namesThere });
-    if (!decision) return { steps: [], findings, quorum };
+    if (!decision) return refusal(findings, quorum);
     const certificates = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
     const nodes = seenNodes(situation.nodes);
     const watchdogs = watchdogsWithDevice({
@@ -86,43 +76,23 @@ export class Move implements JobKind<Options> {
       changesConfig: true,
       handsOver: true,
     });
-    const decided = { decision, nodes, to, certificates, watchdogs };
+    const { arbiter } = target;
+    const { votes, sides } = decision;
+    const device = cluster.device ?? deviceFor(nodes.length);
+    const edit = { ...decision, how: 'follow', votesRestored: votes } as const;
+    const stages = deviceStages(
+      { ...request, cluster, nodes, watchdogs, to: { arbiter, instance: to } },
+      { device, votes, edit, certify: nodes, start: nodes, stop: [], sides },
+      [distrustCertificates(arbiter.name, arbiter.id, certificates)],
+      [recordRotation(cluster.name, { replacedIds: certificates.map(({ id }) => id), instanceId: null })],
+    );
     const plan = {
-      steps: stepsFor(request, cluster, decided),
+      steps: inStages(noteDevices(nodes, true), ...stages),
       findings: [...findings, ...watchdogs.findings],
       quorum,
       toInstanceId: to.id,
     };
-    const clients = { to: { arbiter: target.arbiter, instance: to }, nodes: asClients(nodes, cluster, openHost) };
+    const clients = { to: { arbiter, instance: to }, nodes: asClients(nodes, cluster, openHost) };
     return this.port.requireReachable(await this.firewall.afterChange(plan, target, to, nodes), request, clients);
   }
 }
-
-const stepsFor = (
-  request: PlanRequest<Options>,
-  cluster: ClusterWithNodes,
-  { decision, nodes, to, certificates, watchdogs }: Decided,
-): PlannedStep[] => {
-  const { arbiter } = request.target;
-  const { votes, sides } = decision;
-  const device = cluster.device ?? deviceFor(nodes.length);
-  return inStages(
-    noteDevices(nodes, true),
-    ...deviceStages(
-      { ...request, cluster, nodes, watchdogs, to: { arbiter, instance: to } },
-      {
-        device,
-        votes,
-        edit: { ...decision, how: 'follow', votesRestored: votes },
-        certify: nodes,
-        start: nodes,
-        stop: [],
-        sides,
-      },
-      [distrustCertificates(arbiter.name, arbiter.id, certificates)],
-      [recordRotation(cluster.name, { replacedIds: certificates.map(({ id }) => id), instanceId: null })],
-    ),
-  );
-};
-
-const alreadyThere = (cluster: string) => info('already_there', cluster);

@@ -1,4 +1,4 @@
-import type { ConfigText } from '../../engine/config/config-change.ts';
+import { LOCAL, type ConfigText } from '../../engine/config/config-change.ts';
 import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';

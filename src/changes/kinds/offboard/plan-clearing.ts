@@ -1,6 +1,6 @@
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { seenNodes } from '../../rules/gates/situation.ts';
+import { seenNodes, whyUnreachable } from '../../rules/gates/situation.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { decideClearing, type Clearing, type InspectedNode } from './rules/leftovers.ts';
 import type { Clock } from '../../../kernel/time.ts';
@@ -21,7 +21,7 @@ export const planClearing = async (
 ): Promise<Plan> => {
   const present = cluster.nodes.filter((node) => !absentNodes.includes(node.id));
   const found = await probeNodes(present, openHost, clock);
-  const unreachable = found.flatMap((node) => ('unreachable' in node.found ? [node.found.unreachable] : []));
+  const unreachable = found.flatMap(whyUnreachable);
   if (unreachable.length > 0) return refusal(unreachable);
   const inspected = seenNodes(found).map((node) => ({ node, configSha256: digestOf(node.facts.config) }));
   const rowOf = ({ node }: InspectedNode): Node | undefined => present.find(({ id }) => id === node.id);

@@ -1,5 +1,6 @@
-import { hostStep, type HostStepWork } from '../../engine/step.ts';
+import { hostStep } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { runScript } from '../../steps/run-script.ts';
 
 interface Input {
   /** Where the database is kept until it is deleted or put back. */
@@ -12,11 +13,7 @@ export const setAsideDatabase = hostStep({
   title: 'Set the NSS database aside',
   undoTitle: 'Put it back',
 
-  async do({ host, input }: HostStepWork<Input>): Promise<void> {
-    await host().change(SCRIPTS.setAsideDatabase, { args: [input.aside] });
-  },
+  do: runScript<Input>(SCRIPTS.setAsideDatabase, ({ input }) => [input.aside]),
 
-  async undo({ host, input }: HostStepWork<Input>): Promise<void> {
-    await host().change(SCRIPTS.putBackDatabase, { args: [input.aside] });
-  },
+  undo: runScript<Input>(SCRIPTS.putBackDatabase, ({ input }) => [input.aside]),
 });

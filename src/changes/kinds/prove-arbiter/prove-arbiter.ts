@@ -1,14 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import {
-  hostStep,
-  jobStep,
-  passedOn,
-  StepFailure,
-  type HostStepWork,
-  type PassedOn,
-  type StepWork,
-} from '../../engine/step.ts';
+import { hostStep, jobStep, passedOn, StepFailure, type PassedOn, type StepWork } from '../../engine/step.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
 import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
@@ -22,6 +14,7 @@ import { hasSeparateVoteAddress, voteAddressOf, votePortOf } from '../../../inve
 import { tryIfReached } from '../../steps/certificates/try-certificate.ts';
 import { missedQnetd, type Trial } from '../../../corosync/qnetd/trial.ts';
 import { error, warning } from '../../../kernel/finding.ts';
+import { runScript } from '../../steps/run-script.ts';
 
 const options = z.strictObject(customerOption);
 
@@ -67,9 +60,7 @@ const renewSettings = hostStep({
   /** The proof needs no SSH. */
   ifItFails: (cause) => ({ ...cause, severity: 'warning', params: {} }),
 
-  async do({ host, qnetd, input }: HostStepWork<Settings>): Promise<void> {
-    await host().change(SCRIPTS.renewSettings, { args: [qnetd.key, input.address] });
-  },
+  do: runScript<Settings>(SCRIPTS.renewSettings, ({ qnetd, input }) => [qnetd.key, input.address]),
 
   /** The present settings are right whatever the job finds. */
   undo: null,

@@ -27,6 +27,11 @@ import type { ReachedNode } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { nameOf, type ReconcilingSituation } from './rules/membership.ts';
 import { isClientOf } from './rules/rules.ts';
+import { isLeftBehind } from '../../../inventory/arbiters/rules/dependency.ts';
+import { awaitsNewHost } from '../../../inventory/arbiters/rules/former-host.ts';
+import { departureFindings, type ServingHost } from '../../steps/former-hosts/rules/departure.ts';
+import { qnetdArguments } from '../../steps/former-hosts/rules/needs.ts';
+import { ServerCertificates } from '../../steps/former-hosts/server-certificates.ts';
 
 export interface Inspection {
   readonly situation: ReconcilingSituation;
@@ -60,6 +65,7 @@ export class InspectCluster {
     private readonly dependencies: DependenciesStore,
     private readonly certificates: CertificatesStore,
     private readonly nodes: FindNodes,
+    private readonly servers: ServerCertificates,
     private readonly clock: Clock,
   ) {}
 
@@ -120,6 +126,29 @@ export class InspectCluster {
         ...unseen.map((finding): Finding => ({ ...finding, severity: 'warning' })),
       ],
     );
+  }
+
+  /** Checks that the nodes of a cluster can be made to tell the former hosts of its instance from the present one. */
+  async checkDeparture(
+    cluster: Cluster,
+    { arbiter, instance }: Destination,
+    oldHostIsOff: boolean,
+  ): Promise<Finding[]> {
+    const left = cluster.dependencies.filter((dependency) => isLeftBehind(dependency, instance.id));
+    if (left.length === 0) return [];
+    return departureFindings({
+      cluster: cluster.name,
+      qnetd: qnetdArguments(arbiter.address, instance.customerId),
+      from: await Promise.all(left.map(({ address, certificateId }) => this.hostWith(address, certificateId))),
+      to: awaitsNewHost(instance) ? null : await this.hostWith(voteAddressOf(arbiter), instance.serverCertificateId),
+      oldHostIsOff,
+      now: this.clock.now(),
+    });
+  }
+
+  private async hostWith(address: string, certificateId: string | null): Promise<ServingHost> {
+    const [certificate] = await this.servers.withIds([certificateId]);
+    return { address, notBefore: certificate?.notBefore ?? null, notAfter: certificate?.notAfter ?? null };
   }
 
   /** After several moves that were given up, the one that the nodes use comes first. A job works on two arbiters at most. */

@@ -29,7 +29,6 @@ import { adviceFor } from '../../../votes/rules/advice.ts';
 import { answer } from '../../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
-import { CheckDeparture } from './check-departure.ts';
 import { InspectCluster, type Inspection } from './inspect-cluster.ts';
 import { reconcileOptions, type ReconcileOptions } from './reconcile-options.ts';
 import { planRejoin } from './rejoin-step.ts';
@@ -69,7 +68,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     private readonly arbiters: ArbitersStore,
     private readonly inspect: InspectCluster,
     private readonly port: CheckArbiterPort,
-    private readonly departure: CheckDeparture,
+
     private readonly access: Departure,
     private readonly firewall: LeaveFirewall,
   ) {}
@@ -92,7 +91,11 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     if (restoring) return restoring;
     const { decision, findings, quorum } = decideReconciliation(situation);
     if (!decision) return refusal(findings, quorum);
-    const leaving = await this.departure.run(clusterOf(request.target), to.value, request.options.oldHostIsOff);
+    const leaving = await this.inspect.checkDeparture(
+      clusterOf(request.target),
+      to.value,
+      request.options.oldHostIsOff,
+    );
     if (hasError(leaving)) return refusal(leaving, quorum);
     const work = planWork(request, to.value, inspected.value, decision);
     const left = hasError(work.findings) ? [] : await this.formerNodeFindings(request.target, inspected.value);

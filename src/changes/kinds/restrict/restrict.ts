@@ -29,6 +29,7 @@ import { liftRestriction, proveRestriction, restrictKey } from './key-steps.ts';
 import { decideLift } from './rules/decide-lift.ts';
 import { decideRestriction, droppedSigners, usesGate } from './rules/decide.ts';
 import { seenAmong, type NodeAccess, type SeenAccess } from './rules/situation.ts';
+import { runScript } from '../../steps/run-script.ts';
 
 const options = z.strictObject({
   lift: z.boolean().default(false).describe('End the restriction, and remove the gate.'),
@@ -199,9 +200,7 @@ const installGate = hostStep({
   uses,
   do: running(SCRIPTS.installGate),
 
-  async undo({ host }: HostStepWork<GateInput>): Promise<void> {
-    await host().change(SCRIPTS.removeGate);
-  },
+  undo: runScript(SCRIPTS.removeGate),
 });
 
 /** Lets the job turn back while no node has changed. */

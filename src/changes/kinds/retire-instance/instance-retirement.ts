@@ -4,6 +4,7 @@ import { startInstance, type RunInput } from '../../steps/qnetd/run-qnetd.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { warning } from '../../../kernel/finding.ts';
 import { moveServerCertificate, recordStep, type Records } from '../../steps/record-step.ts';
+import { runScript } from '../../steps/run-script.ts';
 
 interface Input {
   readonly instanceId: string;
@@ -18,9 +19,7 @@ export const stopInstance = hostStep({
   title: 'Stop qnetd',
   undoTitle: 'Start it again, if it was running',
 
-  async do({ host, qnetd }: HostStepWork<StopInput>): Promise<void> {
-    await host().change(SCRIPTS.stopInstance, { args: [qnetd.key] });
-  },
+  do: runScript<StopInput>(SCRIPTS.stopInstance, ({ qnetd }) => [qnetd.key]),
 
   async undo({ host, qnetd, input }: HostStepWork<StopInput>): Promise<void> {
     await startInstance(host(), qnetd, input, input.wasStopped);

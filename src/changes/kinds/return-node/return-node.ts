@@ -13,11 +13,10 @@ import { lastStateOf } from '../../../inventory/reboot-locks/rules/states.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
+import { glanceAt } from '../../engine/hosts/gather-facts.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
 import { hostStep, jobStep, type HostStepWork, type StepWork } from '../../engine/step.ts';
 import { quorateFinding } from '../../rules/gates/node-gates.ts';
-import { nodeGlance } from '../../rules/gates/step-gates.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { isHostAway } from '../../rules/jobs/resumption.ts';
 import { moveGuestBack, startGuest } from '../../steps/reboot-lock/guest-steps.ts';
@@ -154,9 +153,7 @@ export class ReturnNode implements JobKind<Options> {
   /** HA recovers no guest on a node that is in maintenance mode. */
   private async planRescue({ target, openHost }: PlanRequest<Options>, node: Node): Promise<Plan> {
     const name = nameOf(node);
-    const found = await gatherFacts(openHost(node.id, node.address), SCRIPTS.lookGates, this.clock, (sections) =>
-      nodeGlance(sections, name),
-    );
+    const found = await glanceAt(openHost(node.id, node.address), name, this.clock);
     if ('unreachable' in found) return refusal([found.unreachable]);
     const { quorum } = found.facts;
     if (quorum.kind !== 'known') return refusal([quorum.finding]);

@@ -3,7 +3,7 @@ import { hostStep, StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { section } from '../../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { qnetdListTool } from '../../../corosync/tools/qnetd-tool.ts';
-import { error, warning, type Finding } from '../../../kernel/finding.ts';
+import { error, warning } from '../../../kernel/finding.ts';
 
 interface Input {
   /** Node votes that must be online, so that the cluster keeps quorum whatever the device does. */
@@ -28,7 +28,7 @@ export const endConnection = hostStep({
   needsNoWindow: true,
   touchesQuorum: (direction) => direction === 'do',
   /** If a stolen node is unplugged now, that must not undo the revocation of its certificate. */
-  ifItFails: (cause) => leftOpen(cause),
+  ifItFails: (cause) => warning('connection_not_ended', cause.subject, { cause: cause.code, detail: cause.message }),
 
   async do(work: HostStepWork<Input>): Promise<void> {
     await work.host().change(SCRIPTS.endConnection, { args: [String(work.input.votes)] });
@@ -54,6 +54,3 @@ const isConnected = async ({ hostOf, qnetd, subject, input }: HostStepWork<Input
 };
 
 const stillConnected = (subject: string) => error('connection_still_listed', subject, { seconds: PATIENCE_MS / 1000 });
-
-const leftOpen = (cause: Finding) =>
-  warning('connection_not_ended', cause.subject, { cause: cause.code, detail: cause.message });

@@ -61,7 +61,7 @@ export class Revoke implements JobKind<Options> {
   async plan(request: PlanRequest<Options>): Promise<Plan> {
     const cluster = clusterOf(request.target);
     const certificate = await this.named(cluster, request.options);
-    if (!certificate) return refusal([notThere(cluster.name)]);
+    if (!certificate) return refusal([error('certificate_not_of_cluster', cluster.name)]);
     const verdict = judgeRevocation(certificate, this.clock.now());
     if (verdict) return { steps: [], findings: [verdict], quorum: null };
     const node = nodeOf(cluster, certificate);
@@ -139,8 +139,6 @@ const consequenceOf = ({ name }: ClusterWithNodes, node: Node | null, { serial }
   const about = { subject: node.address, called: node.name ?? node.address };
   return warning('certificate_to_revoke', about, { serial, isInUse: true });
 };
-
-const notThere = (cluster: string): Finding => error('certificate_not_of_cluster', cluster);
 
 const noConnection = (cluster: string): Finding => error('no_connection_to_end', cluster);
 

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { hostStep, StepFailure, type HostStepWork, type ServicesOf, type StepWork } from '../../engine/step.ts';
+import { hostStep, StepFailure, type HostStepWork, type StepWork } from '../../engine/step.ts';
 import { ConnectedClients, type HeldClients } from '../../steps/qnetd/connected-clients.ts';
 import { restartFindings } from '../../steps/qnetd/rules/restart.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
@@ -30,9 +30,6 @@ const NOBODY_ASKED = 'none';
 const NO_CLIENTS = sha256('');
 /** Tells the script that the votes are about to expire, and that an earlier run has done all that could be done before. */
 const HELD = 'held';
-
-const USES = { clients: ConnectedClients };
-type Services = ServicesOf<typeof USES>;
 
 /** What the step stores while a device may be held. */
 type RestartProgress = { readonly held?: HeldClients & { readonly order: Order } };
@@ -119,44 +116,42 @@ export const replaceServerCertificate = hostStep({
   name: 'replace-server-certificate',
   title: 'Restart qnetd with the new certificate, and corosync-qdevice on its nodes',
   undoTitle: 'Restart it with the old one',
-  uses: USES,
+  uses: { clients: ConnectedClients },
 
-  async do(work: Work, services): Promise<RestartProgress> {
-    await swapAndRestart(services, work, SCRIPTS.replaceQnetdDatabase);
+  async do(work: Work, { clients }): Promise<RestartProgress> {
+    await swapAndRestart(clients, work, SCRIPTS.replaceQnetdDatabase);
     return {};
   },
 
-  async undo(work: Work, services): Promise<void> {
-    await swapAndRestart(services, work, SCRIPTS.restoreQnetdDatabase);
-  },
+  undo: (work: Work, { clients }) => swapAndRestart(clients, work, SCRIPTS.restoreQnetdDatabase),
 });
 
 /**
  * If qnetd has no clients or needs no restart, as in a second run, the clusters do not have to be checked. Otherwise the first run of the
  * script prepares the restart, so that less is left to do while the devices are held.
  */
-const swapAndRestart = async (services: Services, work: Work, script: Script): Promise<void> => {
+const swapAndRestart = async (clients: ConnectedClients, work: Work, script: Script): Promise<void> => {
   await releaseHeldClients(work);
   try {
     await send(work, script, NOBODY_ASKED);
   } catch (thrown) {
     if (!hasClientsToLose(thrown)) throw thrown;
-    if (!(await byHandOver(services, work, script))) await whileAffordable(services, work, script);
+    if (!(await byHandOver(clients, work, script))) await whileAffordable(clients, work, script);
   }
 };
 
 /** @returns false if the clusters do not allow a hand-over, or if it had to be given up before the restart */
-const byHandOver = async (services: Services, work: Work, script: Script): Promise<boolean> => {
+const byHandOver = async (clients: ConnectedClients, work: Work, script: Script): Promise<boolean> => {
   const { instanceId } = work.input;
-  const reading = await services.clients.read(work, instanceId);
+  const reading = await clients.read(work, instanceId);
   if (reading.kind !== 'known') return false;
-  const clients = await services.clients.readyForHandOver(work.hostOf, instanceId, reading.value);
-  return clients !== null && restartInHandOver(work, clients, () => send(work, script, NO_CLIENTS, HELD));
+  const held = await clients.readyForHandOver(work.hostOf, instanceId, reading.value);
+  return held !== null && restartInHandOver(work, held, () => send(work, script, NO_CLIENTS, HELD));
 };
 
-const whileAffordable = async (services: Services, work: Work, script: Script): Promise<void> => {
+const whileAffordable = async (clients: ConnectedClients, work: Work, script: Script): Promise<void> => {
   for (let tries = 1; ; tries += 1) {
-    const { shut, digest } = await evaluate(services, work);
+    const { shut, digest } = await evaluate(clients, work);
     try {
       if (shut) throw new StepFailure(shut);
       return await send(work, script, digest);
@@ -172,7 +167,7 @@ const whileAffordable = async (services: Services, work: Work, script: Script): 
  * Why qnetd may not be restarted now, or null, and the digest of the clients that this is based on.
  * @throws StepFailure if a node could not connect again
  */
-const evaluate = async ({ clients }: Services, work: Work): Promise<{ shut: Finding | null; digest: string }> => {
+const evaluate = async (clients: ConnectedClients, work: Work): Promise<{ shut: Finding | null; digest: string }> => {
   const reading = await clients.read(work, work.input.instanceId);
   // A qnetd that is down has no clients. One that does not answer may have many.
   if (reading.kind === 'down') return { shut: null, digest: NOBODY_ASKED };

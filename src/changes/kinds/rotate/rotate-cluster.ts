@@ -1,21 +1,16 @@
-import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
-import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { inStages, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
+import { inStages, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import { Clock } from '../../../kernel/time.ts';
-import { Database } from '../../../platform/database/database.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { PlanRequest } from '../../engine/job-kind.ts';
-import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
 import { buildDatabase, issueCertificate, nodePlace, requestKey } from '../../steps/certificates/host-certificate.ts';
 import { confirmVote } from '../../steps/device/confirm-vote.ts';
 import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { trialOf, tryCertificate, type TrialInput } from '../../steps/certificates/try-certificate.ts';
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
-import { hostStep, requireOutput, StepFailure, type HostStepWork, type ServicesOf } from '../../engine/step.ts';
+import { hostStep, requireOutput, StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import { VOTE_S } from '../../steps/device/qdevice.ts';
@@ -26,12 +21,10 @@ import { qdeviceTool } from '../../../corosync/tools/qdevice-tool.ts';
 import { qnetdListTool } from '../../../corosync/tools/qnetd-tool.ts';
 import { quorumtool } from '../../../corosync/tools/quorumtool.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
-import { decideRotation, type RotationDecision } from './rules/decide.ts';
-import type { RotateOptions } from './rotate-options.ts';
+import type { RotationDecision } from './rules/decide.ts';
 import { nodeVoteFinding } from './rules/node-vote.ts';
 import type { RotationProof } from './rules/proof.ts';
-
-type Request = PlanRequest<RotateOptions>;
+import { runScript } from '../../steps/run-script.ts';
 
 interface Input {
   /** The new database, and the live one. */
@@ -63,31 +56,12 @@ const adoptCertificate = hostStep({
   },
 
   /** Restores the live database byte for byte. The next time the device connects, it uses the old certificate. */
-  async undo({ host, input: { stage, live } }: HostStepWork<Input>): Promise<void> {
-    await host().change(SCRIPTS.giveBackDatabase, { args: [stage, live] });
-  },
+  undo: runScript<Input>(SCRIPTS.giveBackDatabase, ({ input: { stage, live } }) => [stage, live]),
 });
 
-/** Plans new certificates for the nodes of a cluster. They are created in parallel, and installed on one node at a time. */
-@Injectable()
-export class PlanClusterRotation {
-  constructor(
-    private readonly database: Database,
-    private readonly certificates: CertificatesStore,
-    private readonly clock: Clock,
-  ) {}
-
-  async plan(request: Request, cluster: ClusterWithNodes): Promise<Plan> {
-    const situation = { ...(await probeCluster(request, cluster, this.clock)), proof: request.options.proof };
-    const { decision, findings, quorum } = decideRotation(situation);
-    if (!decision) return { steps: [], findings, quorum };
-    const replaced = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
-    return { steps: stepsFor(request, cluster, decision, replaced), findings, quorum };
-  }
-}
-
-const stepsFor = (
-  { jobId, target }: Request,
+/** The new certificates are created in parallel, and installed on one node at a time. */
+export const clusterRotationSteps = (
+  { jobId, target }: PlanRequest<unknown>,
   cluster: ClusterWithNodes,
   { proofs, votes }: RotationDecision,
   replaced: readonly Certificate[],
@@ -121,9 +95,6 @@ interface ProofInput extends TrialInput {
   readonly votes: number;
 }
 
-const USES = { clock: Clock } as const;
-type Services = ServicesOf<typeof USES>;
-
 /**
  * Proves that qnetd accepts the new certificate of one node, and waits until both the node and qnetd confirm its vote. Only then is it the
  * next node's turn.
@@ -132,14 +103,14 @@ const proveCertificate = hostStep({
   name: 'prove-certificate',
   title: 'Check that qnetd accepts the new certificate',
   needsNoWindow: true,
-  uses: USES,
+  uses: { clock: Clock },
   touchesQuorum: (direction, { proof }: ProofInput) => direction === 'do' && proof === 'restart',
 
-  async do(work: HostStepWork<ProofInput>, services): Promise<void> {
+  async do(work: HostStepWork<ProofInput>, { clock }): Promise<void> {
     if (work.input.proof === 'handshake') await requireAccepted(work);
     else await restart(work);
     // A device that had lost its connection tries again within 8 s (measured). The rest is for a slow host.
-    await untilStable(() => check(services, work), { patienceMs: 40_000, pauseMs: 100, signal: work.signal });
+    await untilStable(() => check(clock, work), { patienceMs: 40_000, pauseMs: 100, signal: work.signal });
   },
 
   /** The device reads the old certificate when it next connects, so nothing has to be restarted. */
@@ -147,7 +118,7 @@ const proveCertificate = hostStep({
 });
 
 const check = async (
-  { clock }: Services,
+  clock: Clock,
   { job, subject, hostId, input, hostOf, qnetd }: HostStepWork<ProofInput>,
 ): Promise<Finding | null> => {
   const clients = (sections: Sections) => qnetdListTool.parse(section(sections, `clients.${qnetd.key}`), 'arbiter');

@@ -1,4 +1,3 @@
-import { Injectable } from '@nestjs/common';
 import { SERVER_COMMON_NAME } from '../../../certificates/rules/subject.ts';
 import { hasError, error, warning, type Finding } from '../../../kernel/finding.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
@@ -27,50 +26,39 @@ import { admitNodes } from '../../steps/port/firewall.ts';
 import { proveQnetd } from '../../steps/qnetd/probe-qnetd.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { probedPort } from '../../steps/qnetd/probed-port.ts';
-import { hostStep, requireOutput, StepFailure, type HostStepWork, type ServicesOf } from '../../engine/step.ts';
+import { hostStep, requireOutput, StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { untilStable } from '../../steps/until-stable.ts';
 import { serverFindings } from './rules/decide-server.ts';
 import { refusedFindings } from './rules/refused.ts';
 import { replaceServerCertificate } from './replace-server-certificate.ts';
-import type { RotateOptions } from './rotate-options.ts';
-
-type Request = PlanRequest<RotateOptions>;
+import type { ProofOption } from './rules/proof.ts';
 
 /** Plans a new certificate for an arbiter's qnetd, which has to be restarted for it. */
-@Injectable()
-export class PlanServerRotation {
-  constructor(
-    private readonly clients: ConnectedClients,
-    private readonly clock: Clock,
-  ) {}
+export const planServerRotation = async (
+  request: PlanRequest<{ readonly proof: ProofOption }>,
+  clients: ConnectedClients,
+  clock: Clock,
+): Promise<Plan> => {
+  const { target, options, openHost } = request;
+  const arbiter = await probeArbiter(target.arbiter, target.instance, openHost, clock);
+  const probe = await probeClients({ ...target.arbiter, instance: target.instance }, target.served, openHost, clock);
+  const connected = probe.kind === 'known' ? probe.value.connected : [];
+  const findings = serverFindings({ arbiter, connected, proof: options.proof });
+  if (hasError(findings)) return refusal(findings);
+  // The two checks may differ: the first one could read the list of clients, the second could not.
+  if (probe.kind !== 'known') return refusal([...findings, probe.finding]);
+  const { clusters } = probe.value;
+  const refused = await clients.refused(target.instance.id);
+  const all = [...findings, ...refusedFindings(refused.filter((client) => isConnected(client, clusters)))];
+  if (hasError(all)) return refusal(all);
+  const { obstacles } = await clients.tryAll(openHost, target.instance.id, probe.value);
+  if (obstacles.length > 0) return refusal([...obstacles, ...all]);
+  const held = allowsHandOver(connected) ? connected.map(({ name }) => name) : [];
+  const restarts = held.length > 0 ? [warning('devices_restart_too', arbiter.name, { clusters: held })] : [];
+  return { steps: stepsFor(request), findings: [...all, ...restarts], quorum: null };
+};
 
-  async plan(request: Request): Promise<Plan> {
-    const { target, options, openHost } = request;
-    const arbiter = await probeArbiter(target.arbiter, target.instance, openHost, this.clock);
-    const clients = await probeClients(
-      { ...target.arbiter, instance: target.instance },
-      target.served,
-      openHost,
-      this.clock,
-    );
-    const connected = clients.kind === 'known' ? clients.value.connected : [];
-    const findings = serverFindings({ arbiter, connected, proof: options.proof });
-    if (hasError(findings)) return refusal(findings);
-    // The two checks may differ: the first one could read the list of clients, the second could not.
-    if (clients.kind !== 'known') return refusal([...findings, clients.finding]);
-    const { clusters } = clients.value;
-    const refused = await this.clients.refused(target.instance.id);
-    const all = [...findings, ...refusedFindings(refused.filter((client) => isConnected(client, clusters)))];
-    if (hasError(all)) return refusal(all);
-    const { obstacles } = await this.clients.tryAll(openHost, target.instance.id, clients.value);
-    if (obstacles.length > 0) return refusal([...obstacles, ...all]);
-    const held = allowsHandOver(connected) ? connected.map(({ name }) => name) : [];
-    const restarts = held.length > 0 ? [warning('devices_restart_too', arbiter.name, { clusters: held })] : [];
-    return { steps: stepsFor(request), findings: [...all, ...restarts], quorum: null };
-  }
-}
-
-const stepsFor = ({ jobId, target: { arbiter, instance } }: Request): PlannedStep[] => {
+const stepsFor = ({ jobId, target: { arbiter, instance } }: PlanRequest<unknown>): PlannedStep[] => {
   const { id, name } = arbiter;
   const place = { ...instancePlace(jobId, placeOf(instance)), inherits: true };
   const { stage, live } = place;
@@ -123,9 +111,6 @@ const noteClients = hostStep({
 
 const MAX_NAMED = 10;
 
-const USES = { clients: ConnectedClients };
-type Services = ServicesOf<typeof USES>;
-
 /**
  * Waits until all previous clients are connected again with the votes that they had, according to both qnetd and the nodes. A node that its
  * own cluster has lost in the meantime is not waited for: an undo would restart qnetd once more, which that cluster could not afford.
@@ -133,20 +118,20 @@ type Services = ServicesOf<typeof USES>;
 const confirmClients = hostStep({
   name: 'confirm-clients',
   title: 'Check that every node has its vote again',
-  uses: USES,
+  uses: { clients: ConnectedClients },
 
-  async do(work: HostStepWork<Input>, services): Promise<void> {
+  async do(work: HostStepWork<Input>, { clients }): Promise<void> {
     const { clients: noted } = requireOutput(noteClients, work);
     // Even fifty nodes have their votes back within 6 s after qnetd restarts (measured). The rest is for lost first connections.
     const pace = { patienceMs: 60_000, pauseMs: 250, signal: work.signal };
-    await untilStable(() => check(services, work, noted), pace);
+    await untilStable(() => check(clients, work, noted), pace);
   },
 
   undo: null,
 });
 
 const check = async (
-  { clients }: Services,
+  clients: ConnectedClients,
   work: HostStepWork<Input>,
   noted: readonly NotedClient[],
 ): Promise<Finding | null> => {

@@ -1,9 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
-import { PlanClusterRotation } from './rotate-cluster.ts';
+import { clusterRotationSteps } from './rotate-cluster.ts';
 import { rotateOptions, type RotateOptions } from './rotate-options.ts';
-import { PlanServerRotation } from './rotate-server.ts';
-import type { Plan } from '../../rules/jobs/plan.ts';
+import { planServerRotation } from './rotate-server.ts';
+import { refusal, type Plan } from '../../rules/jobs/plan.ts';
+import { decideRotation } from './rules/decide.ts';
+import { CertificatesStore } from '../../../certificates/certificates.store.ts';
+import { Clock } from '../../../kernel/time.ts';
+import { ConnectedClients } from '../../steps/qnetd/connected-clients.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
 
 @Injectable()
 export class Rotate implements JobKind<RotateOptions> {
@@ -14,12 +21,19 @@ export class Rotate implements JobKind<RotateOptions> {
   readonly options = rotateOptions;
 
   constructor(
-    private readonly ofCluster: PlanClusterRotation,
-    private readonly ofServer: PlanServerRotation,
+    private readonly database: Database,
+    private readonly certificates: CertificatesStore,
+    private readonly clients: ConnectedClients,
+    private readonly clock: Clock,
   ) {}
 
-  plan(request: PlanRequest<RotateOptions>): Promise<Plan> {
+  async plan(request: PlanRequest<RotateOptions>): Promise<Plan> {
     const { cluster } = request.target;
-    return cluster ? this.ofCluster.plan(request, cluster) : this.ofServer.plan(request);
+    if (!cluster) return planServerRotation(request, this.clients, this.clock);
+    const situation = { ...(await probeCluster(request, cluster, this.clock)), proof: request.options.proof };
+    const { decision, findings, quorum } = decideRotation(situation);
+    if (!decision) return refusal(findings, quorum);
+    const replaced = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
+    return { steps: clusterRotationSteps(request, cluster, decision, replaced), findings, quorum };
   }
 }

@@ -20,10 +20,7 @@ export class Verify implements JobKind<z.output<typeof options>> {
     if (cluster?.state !== 'onboarded') {
       return Promise.resolve(refusal([error('not_onboarded', cluster?.name ?? '', { reason: 'nothing-to-verify' })]));
     }
-    return Promise.resolve({
-      steps: inStages([confirmVote(cluster.name, { clusterId: cluster.id, needsSettledNodes: true })]),
-      findings: [],
-      quorum: null,
-    });
+    const steps = inStages([confirmVote(cluster.name, { clusterId: cluster.id, needsSettledNodes: true })]);
+    return Promise.resolve({ steps, findings: [], quorum: null });
   }
 }

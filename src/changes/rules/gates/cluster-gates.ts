@@ -119,9 +119,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
   },
   {
     because: 'a qnetd that hangs gives no votes',
-    check: ({ arbiter }) => {
-      if (!signOf(seenArbiter(arbiter)?.signs ?? null, 'hung')) return NO_FINDINGS;
-      return [error('qnetd_hung', arbiter.name)];
-    },
+    check: ({ arbiter }) =>
+      signOf(seenArbiter(arbiter)?.signs ?? null, 'hung') ? [error('qnetd_hung', arbiter.name)] : NO_FINDINGS,
   },
 ];

@@ -58,17 +58,13 @@ export const CONFIG_GATES: readonly ConfigGate[] = [
   },
   {
     because: 'a job sends the file to Umpire and back, and keys must not leave the nodes',
-    check: ({ conf }, { cluster }) => {
-      if (!cmapOf(conf).has('totem.key')) return NO_FINDINGS;
-      return [error('inline_key', cluster.name)];
-    },
+    check: ({ conf }, { cluster }) =>
+      cmapOf(conf).has('totem.key') ? [error('inline_key', cluster.name)] : NO_FINDINGS,
   },
   {
     because: 'qnetd and the certificates use the name from corosync.conf',
-    check: ({ view: { clusterName: actual } }, { cluster: { name } }) => {
-      if (actual === name) return NO_FINDINGS;
-      return [error('cluster_name_differs', name, { actual })];
-    },
+    check: ({ view: { clusterName: actual } }, { cluster: { name } }) =>
+      actual === name ? NO_FINDINGS : [error('cluster_name_differs', name, { actual })],
   },
   {
     because: 'an unregistered node would get no certificate and no device',

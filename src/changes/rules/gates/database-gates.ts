@@ -7,21 +7,20 @@ import { hostFindings } from './host-gates.ts';
 import { KEPT_DEVICE_GATES } from './kept-device-gates.ts';
 import { configOf } from './node-config.ts';
 import { deviceFindings } from './own-device.ts';
-import { seenArbiter, type SeenNode, type DeviceSituation, seenNodes, type ArbiterFound } from './situation.ts';
+import { seenArbiter, seenNodes, type SeenNode, type DeviceSituation, type ArbiterFound } from './situation.ts';
 import type { QuorumForecast } from '../jobs/plan.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { figures, quorumOf } from '../../../votes/rules/arithmetic.ts';
+import { notPrepared } from './arbiter-gates.ts';
 
 /** Conditions for replacing a cluster's certificates, in addition to the gates of every change. */
-export const ROTATION_RULES: readonly Gate<[situation: DeviceSituation]>[] = [
+const ROTATION_RULES: readonly Gate<[situation: DeviceSituation]>[] = [
   {
     because:
       'Umpire replaces only certificates that it issued; a cluster that was set up by hand has those of other tools',
-    check: ({ cluster: { name, onboarded } }) => {
-      if (onboarded) return NO_FINDINGS;
-      return [error('not_onboarded', name, { reason: 'nothing-to-rotate' })];
-    },
+    check: ({ cluster: { name, onboarded } }) =>
+      onboarded ? NO_FINDINGS : [error('not_onboarded', name, { reason: 'nothing-to-rotate' })],
   },
   {
     because: 'a certificate is proven against qnetd, so qnetd has to answer',
@@ -80,16 +79,12 @@ export const forecastOf = ({ nodes, device }: DeviceSituation): QuorumForecast |
 };
 
 /** Why the NSS database of an arbiter's qnetd cannot be changed now. */
-export const qnetdFindings = (arbiter: ArbiterFound): Finding[] =>
-  'unreachable' in arbiter.found
-    ? [arbiter.found.unreachable]
-    : [...hostFindings(arbiter.found.facts, arbiter.name), ...ofQnetd(arbiter)];
-
-const ofQnetd = (arbiter: ArbiterFound): Finding[] => {
-  const { name } = arbiter;
-  const facts = seenArbiter(arbiter);
-  if (!arbiter.prepared) return [error('arbiter_not_prepared', name, { reason: 'no-qnetd' })];
-  if (facts === null) return [];
+export const qnetdFindings = (arbiter: ArbiterFound): Finding[] => {
+  const { name, found } = arbiter;
+  if ('unreachable' in found) return [found.unreachable];
+  const { facts } = found;
+  const ofHost = hostFindings(facts, name);
+  if (!arbiter.prepared) return [...ofHost, notPrepared(name)];
   // Without nodes, only the gates about the arbiter can report anything.
   const gates = CLUSTER_GATES.flatMap((gate) =>
     gate.check({ cluster: { name, kind: 'corosync', onboarded: false }, nodes: [], arbiter }),
@@ -98,5 +93,5 @@ const ofQnetd = (arbiter: ArbiterFound): Finding[] => {
   const readings = [facts.status, facts.clusters].flatMap((reading) =>
     reading.kind === 'known' ? [] : [{ ...reading.finding, subject: name }],
   );
-  return [...gates, ...(foreign ? [foreign] : []), ...readings.slice(0, 1)];
+  return [...ofHost, ...gates, ...(foreign ? [foreign] : []), ...readings.slice(0, 1)];
 };

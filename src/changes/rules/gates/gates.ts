@@ -19,10 +19,7 @@ export const DEVICE_GATES: readonly NodeGate[] = [
   },
   {
     because: 'a device that hangs casts no vote and cannot be controlled',
-    check: ({ address, facts }) => {
-      if (!signOf(facts.signs, 'hung', 'qdevice')) return null;
-      return error('qdevice_hung', address);
-    },
+    check: ({ address, facts }) => (signOf(facts.signs, 'hung', 'qdevice') ? error('qdevice_hung', address) : null),
   },
 ];
 

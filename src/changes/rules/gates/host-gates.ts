@@ -7,7 +7,7 @@ import { withoutNulls, type Gate } from './gate.ts';
 export type HostGate = Gate<[facts: HostFacts, subject: string], Finding | null>;
 
 /** With a greater difference, no certificate is issued, because the two sides would disagree on its validity (invariant 19). */
-export const MAX_SKEW_MS = 30_000;
+const MAX_SKEW_MS = 30_000;
 
 /** A package with its dependencies needs less than 30 MiB, an NSS database less than 100 KiB. */
 const MIN_FREE_KIB = 50 * 1024;
@@ -17,10 +17,7 @@ export const signsUnknown = (subject: string): Finding => error('signs_unknown',
 export const HOST_GATES: readonly HostGate[] = [
   {
     because: 'every job needs root, which owns certificates, configuration, packages and units',
-    check: ({ isRoot }, subject) => {
-      if (isRoot) return null;
-      return error('missing_rights', subject);
-    },
+    check: ({ isRoot }, subject) => (isRoot ? null : error('missing_rights', subject)),
   },
   {
     because: 'all hosts must agree on when a certificate is valid',
@@ -92,13 +89,10 @@ export const HOST_GATES: readonly HostGate[] = [
 ];
 
 /** Warnings, which do not prevent a change. */
-export const HOST_WARNINGS: readonly HostGate[] = [
+const HOST_WARNINGS: readonly HostGate[] = [
   {
     because: 'a host that needs a reboot will soon go down, and the cluster must keep quorum then',
-    check: ({ signs }, subject) => {
-      if (!signOf(signs, 'reboot-required')) return null;
-      return warning('reboot_required', subject);
-    },
+    check: ({ signs }, subject) => (signOf(signs, 'reboot-required') ? warning('reboot_required', subject) : null),
   },
 ];
 

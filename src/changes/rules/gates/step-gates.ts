@@ -8,7 +8,7 @@ import { viewsDiffer } from './cluster-gates.ts';
 import { NO_FINDINGS, withoutNulls, type Gate } from './gate.ts';
 import { goingDown, otherUmpire, signsUnknown } from './host-gates.ts';
 import { beingEdited, corosyncDown, corosyncHung, membershipFinding, quorateFinding } from './node-gates.ts';
-import { ofNode } from './shared-address.ts';
+import { ofNode, type GatedNode } from './shared-address.ts';
 import { whyUnreachable, type Found } from './situation.ts';
 
 /** The state of a node right before a step that can affect quorum. */
@@ -21,9 +21,7 @@ export interface NodeGlance {
   readonly startObstacles?: readonly StartObstacle[];
 }
 
-export interface GlancedNode {
-  readonly id: string;
-  readonly address: string;
+export interface GlancedNode extends GatedNode {
   readonly found: Found<NodeGlance>;
 }
 
@@ -39,15 +37,11 @@ export const nodeGlance = (sections: Sections, subject: string): NodeGlance => (
 export const hasVote = ({ found }: Pick<GlancedNode, 'found'>): boolean =>
   'facts' in found && found.facts.quorum.kind === 'known' && (found.facts.quorum.value.device?.votes ?? 0) > 0;
 
-interface Glanced {
-  readonly id: string;
-  readonly address: string;
+interface Glanced extends GatedNode {
   readonly glance: NodeGlance;
 }
 
-interface Known {
-  readonly id: string;
-  readonly address: string;
+interface Known extends GatedNode {
   readonly status: QuorumStatus;
 }
 

@@ -25,12 +25,12 @@ export interface JobProgress {
   readonly steps: readonly StepProgress[];
 }
 
+export type StepEventKind = 'step-begun' | 'step-done' | 'step-failed' | 'undo-begun' | 'step-undone' | 'undo-failed';
+type StepEvent = { readonly kind: StepEventKind; readonly position: number };
+
 export type ProgressEvent =
   | { readonly kind: 'taken' }
-  | {
-      readonly kind: 'step-begun' | 'step-done' | 'step-failed' | 'undo-begun' | 'step-undone' | 'undo-failed';
-      readonly position: number;
-    }
+  | StepEvent
   | { readonly kind: 'turned-back' }
   | { readonly kind: 'ended' }
   | { readonly kind: 'cancel-requested' }
@@ -46,12 +46,7 @@ export type NextAction =
   | { readonly kind: 'end'; readonly as: 'done' | 'undone' | 'cancelled' | 'frozen' };
 
 /** The states in which each event is legal, and the state that it leads to. */
-const STEP_MOVES: Readonly<
-  Record<
-    'step-begun' | 'step-done' | 'step-failed' | 'undo-begun' | 'step-undone' | 'undo-failed',
-    { from: readonly StepState[]; to: StepState }
-  >
-> = {
+const STEP_MOVES: Readonly<Record<StepEventKind, { from: readonly StepState[]; to: StepState }>> = {
   // A `running` step begins again if its process died. Running a step twice has the same result as running it once.
   'step-begun': { from: ['pending', 'running'], to: 'running' },
   'step-done': { from: ['running'], to: 'done' },
@@ -74,7 +69,7 @@ export const nextMove = (progress: JobProgress): NextAction | null => {
 };
 
 /** Whether a step has begun that cannot be undone. */
-export const isPastReturn = (steps: readonly StepProgress[]): boolean =>
+const isPastReturn = (steps: readonly StepProgress[]): boolean =>
   steps.some((step) => step.lasting === true && step.state !== 'pending');
 
 const forward = ({ steps, cancelRequested }: JobProgress): NextAction => {
@@ -95,14 +90,8 @@ const backward = ({ steps, cancelRequested }: JobProgress): NextAction => {
   return { kind: 'undo', positions: begun.filter((step) => step.stage === stage).map((step) => step.position) };
 };
 
-const illegal = (progress: JobProgress, event: ProgressEvent) =>
-  fail(
-    error('illegal_job_event', 'job', {
-      state: progress.state,
-      direction: progress.direction,
-      event: event.kind,
-    }),
-  );
+const illegal = ({ state, direction }: JobProgress, event: ProgressEvent) =>
+  fail(error('illegal_job_event', 'job', { state, direction, event: event.kind }));
 
 /** The progress after an event. An event that is illegal in this state returns a finding. */
 export const advance = (progress: JobProgress, event: ProgressEvent): Result<JobProgress> => {
@@ -130,7 +119,7 @@ export const advance = (progress: JobProgress, event: ProgressEvent): Result<Job
     case 'abandoned':
       return progress.state === 'frozen' ? succeed({ ...progress, state: 'cancelled' }) : illegal(progress, event);
     default:
-      return moveStep(progress, event.kind, event.position, event);
+      return moveStep(progress, event);
   }
 };
 
@@ -162,12 +151,8 @@ const thawed = (progress: JobProgress, direction: Direction): JobProgress => {
   };
 };
 
-const moveStep = (
-  progress: JobProgress,
-  kind: keyof typeof STEP_MOVES,
-  position: number,
-  event: ProgressEvent,
-): Result<JobProgress> => {
+const moveStep = (progress: JobProgress, event: StepEvent): Result<JobProgress> => {
+  const { kind, position } = event;
   const step = progress.steps.find((candidate) => candidate.position === position);
   const rule = STEP_MOVES[kind];
   const direction: Direction = kind.startsWith('step-') && kind !== 'step-undone' ? 'forward' : 'backward';

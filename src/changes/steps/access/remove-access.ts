@@ -40,32 +40,15 @@ export class RemoveKey implements Access {
 
   async evaluate(node: Node): Promise<KeyVerdict> {
     const credential = await this.authorized.credentialOf(node);
-    const login = {
-      user: credential.user,
-      isRestricted: await this.users.isRestricted(this.database.read, node.clusterId),
-    };
+    const isRestricted = await this.users.isRestricted(this.database.read, node.clusterId);
+    const login = { user: credential.user, isRestricted };
     const keys = keysOf(credential);
-    const leaving = (some: readonly KeyOnNode[], why: WhyLeft) =>
-      some.length > 0 ? keyLeft(node, login, some, why) : null;
-    if (await this.users.isNeededByOthers(this.database.read, credential.id, node.clusterId))
-      return {
-        credential,
-        login,
-        removable: [],
-        isNeeded: true,
-        isRemovable: false,
-        left: leaving(keys, { reason: 'needed' }),
-      };
-    const supplied = keys.filter(({ isOurs }) => !isOurs);
-    const removable = keys.filter(({ isOurs }) => isOurs);
-    return {
-      credential,
-      login,
-      removable,
-      isNeeded: false,
-      isRemovable: removable.length > 0,
-      left: leaving(supplied, { reason: 'supplied' }),
-    };
+    const isNeeded = await this.users.isNeededByOthers(this.database.read, credential.id, node.clusterId);
+    const removable = isNeeded ? [] : keys.filter(({ isOurs }) => isOurs);
+    const staying = keys.filter((key) => !removable.includes(key));
+    const left =
+      staying.length > 0 ? keyLeft(node, login, staying, { reason: isNeeded ? 'needed' : 'supplied' }) : null;
+    return { credential, login, removable, isNeeded, isRemovable: removable.length > 0, left };
   }
 
   /** A refused login does not show that the key is gone: Proxmox VE refuses it while pve-cluster is stopped. */

@@ -6,6 +6,7 @@ import { SERVER_COMMON_NAME } from '../../../certificates/rules/subject.ts';
 import type { InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
 import { CertutilUsage, DatabaseDirectory, Nickname, TrustFlags } from '../../../corosync/qnetd/nss.ts';
 import { trustCa } from './trust-authority.ts';
+import { runScript } from '../run-script.ts';
 
 /** Where a host's NSS database is and what it has to contain. Nodes and arbiters use the same steps. */
 export interface NssPlace {
@@ -69,9 +70,7 @@ export const requestKey = hostStep({
     return { request: printed.trim() };
   },
 
-  async undo({ host, input }: HostStepWork<NssPlace, Requested>): Promise<void> {
-    await host().change(SCRIPTS.removeCertificates, { args: [input.stage, input.live] });
-  },
+  undo: runScript<NssPlace>(SCRIPTS.removeCertificates, ({ input }) => [input.stage, input.live]),
 });
 
 interface IssueInput {
@@ -141,9 +140,7 @@ export const installCertificate = hostStep({
   },
 
   /** Restores the previous database. The undo of `request-key` does the same again and deletes the key. */
-  async undo({ host, input }: HostStepWork<NssPlace>): Promise<void> {
-    await host().change(SCRIPTS.removeCertificates, { args: [input.stage, input.live] });
-  },
+  undo: runScript<NssPlace>(SCRIPTS.removeCertificates, ({ input }) => [input.stage, input.live]),
 });
 
 /**

@@ -5,9 +5,8 @@ import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import { readTrial, type Trial } from '../../../corosync/qnetd/trial.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
-import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 import { error, warning } from '../../../kernel/finding.ts';
-import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
 
 /** Where to test a certificate, and for which cluster. */
 export interface TrialInput {
@@ -17,7 +16,6 @@ export interface TrialInput {
   /** The database with the certificate. Defaults to the live one of the device. */
   readonly database?: string;
 }
-type Input = TrialInput;
 
 /** Tests against the qnetd instance of the job. */
 export const trialOf = ({ arbiter, instance, cluster }: JobTarget): TrialInput => ({
@@ -55,9 +53,9 @@ export const tryIfReached = async (work: TrialWork): Promise<Trial> => {
   try {
     return await tryOnce(work);
   } catch (thrown) {
-    if (!(thrown instanceof SshFailure || thrown instanceof HostRefusal) || thrown.finding.code === 'ssh_aborted')
-      throw thrown;
-    return { verdict: 'unclear', why: thrown.finding.message };
+    const { code, message } = hostFailure(thrown);
+    if (code === 'ssh_aborted') throw thrown;
+    return { verdict: 'unclear', why: message };
   }
 };
 
@@ -75,15 +73,13 @@ export const proveAcceptance = hostStep({
   needsNoWindow: true,
 
   /** A certificate that is not accepted now can still be revoked. */
-  async do(work: HostStepWork<Input, Trial>): Promise<Trial> {
-    return tryCertificate(work, 'accepted');
-  },
+  do: (work: HostStepWork<TrialInput, Trial>) => tryCertificate(work, 'accepted'),
 
   /**
    * By now the arbiter's database trusts the certificate again. This checks that qnetd really accepts it; otherwise the job would end
    * successfully with a node that has lost its vote. An unclear result is no reason to freeze the job.
    */
-  async undo(work: HostStepWork<Input, Trial>): Promise<void> {
+  async undo(work: HostStepWork<TrialInput, Trial>): Promise<void> {
     if (work.output?.verdict !== 'accepted') return;
     const until = performance.now() + LIST_FORGOTTEN_MS;
     for (;;) {
@@ -96,7 +92,7 @@ export const proveAcceptance = hostStep({
   },
 });
 
-const stillRefused = ({ subject, input, qnetd }: HostStepWork<Input, Trial>, alert: string) =>
+const stillRefused = ({ subject, input, qnetd }: HostStepWork<TrialInput, Trial>, alert: string) =>
   error('certificate_still_refused', subject, { alert, unit: qnetd.unit, arbiter: input.address });
 
 /** Tests that qnetd refuses the node's certificate (invariant 27). */
@@ -105,10 +101,10 @@ export const proveRefusal = hostStep({
   title: 'Check that qnetd refuses the certificate',
   needsNoWindow: true,
 
-  async do(work: HostStepWork<Input, Trial & PassedOn>): Promise<Trial & PassedOn> {
+  async do(work: HostStepWork<TrialInput, Trial & PassedOn>): Promise<Trial & PassedOn> {
     const { subject, hostId, outputOf } = work;
     const trial = await tryCertificate(work, 'refused');
-    if (trial.verdict === 'accepted') throw new StepFailure(stillAccepted(subject));
+    if (trial.verdict === 'accepted') throw new StepFailure(error('certificate_still_accepted', subject));
     const control = outputOf(proveAcceptance, hostId);
     const isProof = trial.verdict === 'refused' && control?.verdict === 'accepted';
     return isProof ? trial : { ...trial, ...passedOn(notProven(subject, control, trial)) };
@@ -116,8 +112,6 @@ export const proveRefusal = hostStep({
 
   undo: null,
 });
-
-const stillAccepted = (subject: string) => error('certificate_still_accepted', subject);
 
 const wordsOf = (trial: Trial | null): string =>
   trial === null || trial.verdict === 'accepted' ? '' : trial.verdict === 'refused' ? trial.alert : trial.why;

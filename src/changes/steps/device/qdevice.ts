@@ -1,6 +1,7 @@
 import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { type HostSession, HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
+import { runScript } from '../run-script.ts';
 
 interface Input {
   /** Node votes that must be online, so that the cluster keeps quorum whatever the device does. */
@@ -41,9 +42,7 @@ export const startQdevice = hostStep({
     await startDevice(host());
   },
 
-  async undo({ host, input }: HostStepWork<Input>): Promise<void> {
-    await host().change(SCRIPTS.stopQdevice, { args: [String(input.votes)] });
-  },
+  undo: runScript<Input>(SCRIPTS.stopQdevice, ({ input }) => [String(input.votes)]),
 });
 
 interface HoldInput {
@@ -61,9 +60,7 @@ export const holdQdevice = hostStep({
   title: 'Keep corosync-qdevice from restarting',
   undoTitle: 'Start it again',
 
-  async do({ host }: HostStepWork<HoldInput>): Promise<void> {
-    await host().change(SCRIPTS.holdQdevice);
-  },
+  do: runScript(SCRIPTS.holdQdevice),
 
   /** If the device never stopped, this only checks its vote. */
   async undo({ host, input }: HostStepWork<HoldInput>): Promise<void> {
@@ -78,11 +75,6 @@ export const holdQdevice = hostStep({
   },
 });
 
-interface StopInput {
-  /** Node votes that must be online, so that the cluster keeps quorum whatever the device does. */
-  readonly votes: number;
-}
-
 /** Stops the device on one node, now and at boot, once corosync no longer uses it. */
 export const stopQdevice = hostStep({
   name: 'stop-qdevice',
@@ -90,7 +82,7 @@ export const stopQdevice = hostStep({
   undoTitle: 'Start it again',
   touchesQuorum: (direction) => direction === 'do',
 
-  async do({ host, input }: HostStepWork<StopInput>): Promise<void> {
+  async do({ host, input }: HostStepWork<Input>): Promise<void> {
     await host().change(SCRIPTS.stopQdevice, { args: [String(input.votes)] });
     await host().change(SCRIPTS.releaseQdevice);
   },

@@ -3,14 +3,7 @@ import type { Destination, JobTarget } from '../../engine/job-kind.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
 import type { NssPlace } from '../certificates/host-certificate.ts';
-import {
-  jobStep,
-  hostStep,
-  StepFailure,
-  type StepWork,
-  type HostStepWork,
-  type ServicesOf,
-} from '../../engine/step.ts';
+import { jobStep, hostStep, StepFailure, type StepWork, type HostStepWork } from '../../engine/step.ts';
 import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { databaseUnreadable, readCertificates } from '../../../certificates/seen-certificates.ts';
@@ -106,22 +99,18 @@ interface Added {
   readonly nicknames: readonly string[];
 }
 
-const USES = { servers: ServerCertificates };
-type Services = ServicesOf<typeof USES>;
-
 /** Keeps a node from getting the new host's vote before the hand-over gives it the new database (invariant 32). */
 const refuseNewHost = hostStep({
   name: 'refuse-new-host',
   title: 'Make the present NSS database refuse the new host of qnetd',
   undoTitle: 'Take that back',
-  uses: USES,
+  uses: { servers: ServerCertificates },
 
-  async do(work: HostStepWork<NewInput, Added>, services): Promise<Added> {
+  async do(work: HostStepWork<NewInput, Added>, { servers }): Promise<Added> {
     const { host, input, output, remember } = work;
-    const nicknames = output?.nicknames ?? (await missingEntries(services, work));
+    const nicknames = output?.nicknames ?? (await missingEntries(servers, work));
     await remember({ nicknames });
-    if (nicknames.length > 0)
-      await refuseServers(host(), input.database, await services.servers.withIds([input.certificateId]));
+    if (nicknames.length > 0) await refuseServers(host(), input.database, await servers.withIds([input.certificateId]));
     return { nicknames };
   },
 
@@ -132,7 +121,7 @@ const refuseNewHost = hostStep({
 });
 
 const missingEntries = async (
-  { servers }: Services,
+  servers: ServerCertificates,
   { host, subject, input }: HostStepWork<NewInput, Added>,
 ): Promise<string[]> => {
   const seen = await readCertificates(host(), 'node', input.database);

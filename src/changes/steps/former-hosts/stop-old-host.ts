@@ -1,4 +1,4 @@
-import { hostStep, type HostStepWork } from '../../engine/step.ts';
+import { hostStep } from '../../engine/step.ts';
 import type { UnstagedStep } from '../../rules/jobs/plan.ts';
 import { oldHostUnconfirmed } from './rules/departure.ts';
 import { probeClients } from '../qnetd/connected-clients.ts';
@@ -11,6 +11,7 @@ import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
 import { fail, succeed, type Result } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
+import { runScript } from '../run-script.ts';
 
 interface Input {
   /** The argument of `stop-arbiter.sh`: the instance, and the digest of its clients. */
@@ -42,9 +43,7 @@ const stopOldHost = hostStep({
   name: 'stop-old-host',
   title: 'Stop qnetd on the old host for good',
 
-  async do({ host, input }: HostStepWork<Input>): Promise<void> {
-    await host().change(SCRIPTS.stopArbiter, { args: [input.instance] });
-  },
+  do: runScript<Input>(SCRIPTS.stopArbiter, ({ input }) => [input.instance]),
 
   /** Nodes may have reached the new host by then, so it must not vote again. */
   undo: null,

@@ -2,6 +2,7 @@ import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { prepareNode, type HandedNode } from './node-orders.ts';
 import type { Sides } from './rules/sides.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { runScript } from '../run-script.ts';
 
 interface Input {
   readonly node: HandedNode;
@@ -16,13 +17,9 @@ export const prepareDevice = hostStep({
   title: 'Prepare the node for a hand-over',
   undoTitle: 'Let corosync.conf decide where the device connects',
 
-  do({ host, input: { node, sides } }: HostStepWork<Input>): Promise<void> {
-    return prepareNode(host(), node, sides, sides.previous);
-  },
+  do: ({ host, input: { node, sides } }: HostStepWork<Input>) => prepareNode(host(), node, sides, sides.previous),
 
-  async undo({ host, input }: HostStepWork<Input>): Promise<void> {
-    await host().change(SCRIPTS.finishDevice, { args: input.hadSide ? ['keep-side'] : [] });
-  },
+  undo: runScript<Input>(SCRIPTS.finishDevice, ({ input }) => (input.hadSide ? ['keep-side'] : [])),
 });
 
 /** Lets corosync.conf decide the device's address again, now that it has the right one. */
@@ -31,14 +28,10 @@ export const finishDevice = hostStep({
   title: 'Let corosync.conf decide where the device connects',
   undoTitle: 'Let the hand-over decide it again',
 
-  async do({ host }: HostStepWork<Input>): Promise<void> {
-    await host().change(SCRIPTS.finishDevice);
-  },
+  do: runScript(SCRIPTS.finishDevice),
 
   /** The file is restored before the devices go back. */
-  undo({ host, input: { node, sides } }: HostStepWork<Input>): Promise<void> {
-    return prepareNode(host(), node, sides, sides.next);
-  },
+  undo: ({ host, input: { node, sides } }: HostStepWork<Input>) => prepareNode(host(), node, sides, sides.next),
 });
 
 /** Removes what an unfinished hand-over has left, after someone took the device out of corosync.conf and all devices have stopped. */
@@ -46,9 +39,7 @@ export const clearHandOver = hostStep({
   name: 'clear-hand-over',
   title: 'Remove what an unfinished hand-over has left',
 
-  async do({ host }: HostStepWork<object>): Promise<void> {
-    await host().change(SCRIPTS.removeDeviceControl);
-  },
+  do: runScript(SCRIPTS.removeDeviceControl),
 
   undo: null,
 });

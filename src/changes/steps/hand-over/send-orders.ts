@@ -66,7 +66,7 @@ export const sendOrders = async <Node extends { readonly subject: string }>(
     const cause = failures.find(({ code }) => code !== 'hand_over_too_slow');
     const mayBeginAgain = cause === undefined && sent.hold < attempts.length && sent.claim < MAX_CLAIMS;
     if (next === 'failed' || (['claim', 'hold'].includes(next.kind) && !mayBeginAgain))
-      throw new StepFailure(cause ?? failures[0] ?? superseded(handOver.subject));
+      throw new StepFailure(cause ?? failures[0] ?? error('hand_over_superseded', handOver.subject));
     order = next;
   }
 };
@@ -103,5 +103,3 @@ const within = async (ms: number, subject: string, answer: Promise<OrderAnswer>)
   });
   return Promise.race([answer, timedOut]).finally(() => answered.abort());
 };
-
-const superseded = (subject: string): Finding => error('hand_over_superseded', subject);

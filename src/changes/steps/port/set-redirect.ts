@@ -30,9 +30,7 @@ const setRedirectStep = hostStep({
   title: 'Set the redirect of the port',
   undoTitle: 'Restore the previous rules',
 
-  do(work: HostStepWork<OnHost>): Promise<void> {
-    return apply(work, work.input.after);
-  },
+  do: (work: HostStepWork<OnHost>) => apply(work, work.input.after),
 
   /** Rules that were only loaded again stay: whatever has made the step fail would make its undo fail too. */
   async undo(work: HostStepWork<OnHost>): Promise<void> {

@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { RefusedClients } from '../../../certificates/refused-clients.ts';
 import type { RefusedClient } from '../../../certificates/rules/refusal.ts';
-import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
+import { gatherFacts, glanceAt } from '../../engine/hosts/gather-facts.ts';
 import { StepFailure, type HostStepWork } from '../../engine/step.ts';
-import { nodeGlance, type GlancedNode } from '../../rules/gates/step-gates.ts';
+import type { GlancedNode } from '../../rules/gates/step-gates.ts';
 import { minutesForJob } from '../../rules/jobs/window.ts';
 import type { HandedNode } from '../hand-over/node-orders.ts';
 import type { QnetdAddress } from '../hand-over/rules/sides.ts';
@@ -17,7 +17,7 @@ import { qnetdListTool, type QnetdCluster } from '../../../corosync/tools/qnetd-
 import type { ToolReading } from '../../../corosync/tools/tool.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
-import { type ClusterWithNodes, ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
 import type { Finding } from '../../../kernel/finding.ts';
@@ -73,9 +73,7 @@ const checkNodes = async (
   const nodes = clusters.flatMap(({ name }) => ours.get(name)?.nodes ?? []);
   const glances = new Map<string, GlancedNode>();
   await sideBySide(nodes, AT_ONCE, async ({ id, address }) => {
-    const found = await gatherFacts(session(id, address), SCRIPTS.lookGates, clock, (sections) =>
-      nodeGlance(sections, address),
-    );
+    const found = await glanceAt(session(id, address), address, clock);
     glances.set(id, { id, address, found });
   });
   return clusters.map(({ name }) => ({

@@ -5,17 +5,16 @@ import { gateFindings } from '../../../rules/gates/gates.ts';
 import { nameFindings, INSTANCE_RULES } from '../../../rules/gates/instance-rules.ts';
 import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
 import { deviceFindings, nodeObstacle } from '../../../rules/gates/own-device.ts';
-import { seenNodes, type ArbiterFound, type ClusterSituation } from '../../../rules/gates/situation.ts';
+import { seenNodes, type ArbiterFound, type DeviceSituation } from '../../../rules/gates/situation.ts';
 import type { PlanResult } from '../../../rules/jobs/plan.ts';
 import { handOverObstacles, commonQnetd, type Sides } from '../../../steps/hand-over/rules/sides.ts';
 import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.ts';
 import { withDevicePort } from '../../../../corosync/conf/edit.ts';
 import { DatabaseDirectory } from '../../../../corosync/qnetd/nss.ts';
 import { error, succeed, type Finding, type Result } from '../../../../kernel/finding.ts';
-import { quorumOf, type Device } from '../../../../votes/rules/arithmetic.ts';
+import { quorumOf } from '../../../../votes/rules/arithmetic.ts';
 
-export interface MovingSituation extends ClusterSituation {
-  readonly device: Device | null;
+export interface MovingSituation extends DeviceSituation {
   /** The new instance. `arbiter` is the current one. */
   readonly to: ArbiterFound;
   /** The names of the clusters that are registered for the new instance, connected or not. */

@@ -8,7 +8,7 @@ import { deviceFindings, nodeObstacle } from '../../../rules/gates/own-device.ts
 import type { QuorumForecast, PlanResult } from '../../../rules/jobs/plan.ts';
 import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.ts';
 import { removeDevice, restoresTwoNode } from '../../../../corosync/conf/edit.ts';
-import { info, succeed, warning, type Finding, type Result } from '../../../../kernel/finding.ts';
+import { info, succeed, warning, type Result } from '../../../../kernel/finding.ts';
 import { figures, type Device } from '../../../../votes/rules/arithmetic.ts';
 
 export interface OffboardingDecision extends ConfTexts {
@@ -59,7 +59,7 @@ const edit = (situation: OffboardingSituation, { conf, view }: ReadConfig): Resu
   // Once two_node is restored, one vote would be enough. But nothing is changed without a majority.
   return succeed({ ...texts.value, votesAfter: without, votesRestored: withDevice }, [
     ...removed.findings,
-    ...situation.absent.map(({ address }) => leftBehind(address)),
+    ...situation.absent.map(({ address }) => warning('node_left_behind', address)),
     ...(situation.arbiter.isGone ? [arbiterLeftBehind(situation.arbiter)] : []),
   ]);
 };
@@ -73,5 +73,3 @@ const forecastOf = ({ nodes, absent, device, setAside }: OffboardingSituation): 
   const after = figures({ ...shape(null), arbiter: 'down' });
   return { now: figuresNow(nodes, shape(device)), after, afterWithoutQdevice: after };
 };
-
-const leftBehind = (address: string): Finding => warning('node_left_behind', address);

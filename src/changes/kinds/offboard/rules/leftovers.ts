@@ -46,7 +46,7 @@ export const decideClearing = (
   const reference = whole.find(({ node }) => runsCorosync(node));
   const findings = [
     ...left.flatMap(({ node }) => hostFindings(node.facts, node.address)),
-    ...(reference ? withDevice(reference.node, name) : [noReference(name)]),
+    ...(reference ? withDevice(reference.node, name) : [error('no_whole_node', name)]),
     ...left.flatMap((node) => obstaclesOf(node, reference)),
   ];
   if (hasError(findings) || !reference) return { clearings: [], findings };
@@ -81,7 +81,6 @@ const clearingOf = ({ node, configSha256, leftovers }: LeftoverNode, reference: 
   return { id, address, leftovers, config };
 };
 
-const noReference = (name: string): Finding => error('no_whole_node', name);
 const apart = (address: string): Finding => error('node_apart', address);
 const foreign = (address: string): Finding => error('leftover_config_differs', address);
 const startIt = (address: string): Finding => info('corosync_to_be_started', address);

@@ -2,15 +2,14 @@ import { NO_FINDINGS, withoutNulls, type Gate } from '../../../rules/gates/gate.
 import { notGone } from '../../../rules/gates/gone-arbiter.ts';
 import { configOf } from '../../../rules/gates/node-config.ts';
 import { deviceStateOf } from '../../../rules/gates/own-device.ts';
-import { seenNodes, type SeenNode, type AbsentNode, type ClusterSituation } from '../../../rules/gates/situation.ts';
+import { seenNodes, type SeenNode, type AbsentNode, type DeviceSituation } from '../../../rules/gates/situation.ts';
 import { error } from '../../../../kernel/finding.ts';
-import { quorumOf, type Device } from '../../../../votes/rules/arithmetic.ts';
+import { quorumOf } from '../../../../votes/rules/arithmetic.ts';
 import type { SetAside } from '../../../../corosync/conf/edit.ts';
 
-export interface OffboardingSituation extends ClusterSituation {
+export interface OffboardingSituation extends DeviceSituation {
   readonly absent: readonly AbsentNode[];
-  /** The device that this service set up, or null. */
-  readonly device: Device | null;
+
   readonly setAside: SetAside | null;
 }
 

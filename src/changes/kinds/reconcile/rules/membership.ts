@@ -23,7 +23,7 @@ export interface ReconcilingSituation extends ClusterSituation {
   readonly acceptOddNodeRisk: boolean;
 }
 
-export const statusOf = ({ facts: { quorum } }: SeenNode): QuorumStatus | null =>
+const statusOf = ({ facts: { quorum } }: SeenNode): QuorumStatus | null =>
   quorum.kind === 'known' ? quorum.value : null;
 
 /** The cluster according to the hosts that were reached. */
@@ -88,11 +88,7 @@ export const membershipFindings = (
 ): Finding[] =>
   config.view.nodes.flatMap((node) => {
     const isDead = dead.includes(node);
-    if (absent.includes(node)) return isDead ? [] : nodeAbsent(nameOf(node));
+    if (absent.includes(node)) return isDead ? [] : error('node_absent', nameOf(node));
     if (isDead) return error('dead_node_online', nameOf(node), { seenBy: 'cluster' });
-    return unreached.includes(node) ? nodeNotFound(nameOf(node)) : [];
+    return unreached.includes(node) ? error('node_not_found', nameOf(node)) : [];
   });
-
-const nodeAbsent = (node: string): Finding => error('node_absent', node);
-
-const nodeNotFound = (node: string): Finding => error('node_not_found', node);

@@ -2,6 +2,7 @@ import { seenAmong, type NodeAccess, type SeenAccess } from './situation.ts';
 import { hasGate, linesWith } from '../../../../corosync/facts/access.ts';
 import { outdatedParts, type Restriction } from '../../../../inventory/permits/rules/restriction.ts';
 import { error, warning, type Finding } from '../../../../kernel/finding.ts';
+import { whyUnreachable } from '../../../rules/gates/situation.ts';
 
 export interface RestrictSituation {
   readonly nodes: readonly NodeAccess[];
@@ -31,7 +32,7 @@ export const decideRestriction = (situation: RestrictSituation): RestrictDecisio
     update: seen.filter((node) => usesGate(node) && !isCurrent(node, situation)),
     restrict: seen.filter(({ ownLines }) => ownLines.some(({ state }) => state !== 'gated')),
     findings: [
-      ...situation.nodes.flatMap(({ found }) => ('unreachable' in found ? [found.unreachable] : [])),
+      ...situation.nodes.flatMap(whyUnreachable),
       ...seen.flatMap((node) => [keyObstacle(node), hostObstacle(node, situation)].filter((one) => one !== null)),
       ...seen.flatMap((node) => otherOpenKeys(node, situation)),
     ],

@@ -18,7 +18,7 @@ export interface ServerSituation {
 
 /** Why an arbiter cannot get a new server certificate now, with a finding for each cluster that it has to wait for. */
 export const serverFindings = ({ arbiter, connected, proof }: ServerSituation): Finding[] => {
-  if (proof === 'handshake') return [startOnly(arbiter.name)];
+  if (proof === 'handshake') return [error('proof_not_possible', arbiter.name, { target: 'arbiter' })];
   const findings = [
     ...qnetdFindings(arbiter),
     ...startFindings(arbiter.name, arbiter.place.unit, seenArbiter(arbiter)?.startObstacles),
@@ -30,5 +30,3 @@ export const serverFindings = ({ arbiter, connected, proof }: ServerSituation): 
     ...(allowsHandOver(connected) ? deviceStartFindings(connected) : []),
   ];
 };
-
-const startOnly = (subject: string): Finding => error('proof_not_possible', subject, { target: 'arbiter' });

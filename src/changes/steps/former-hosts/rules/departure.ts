@@ -36,7 +36,7 @@ export const departureFindings = ({ cluster, qnetd, from, to, oldHostIsOff, now 
   const ending = from.filter((host) => endsSoon(host, now));
   return [
     ...ending.map((host) => oldCertificateEnds(cluster, host, oldHostIsOff)),
-    ...(endsSoon(to, now) ? [newCertificateEnds(qnetd, to)] : []),
+    ...(endsSoon(to, now) ? [error('new_host_certificate_ends', to.address, { validUntil: endOf(to), qnetd })] : []),
   ];
 };
 
@@ -44,9 +44,6 @@ const endOf = ({ notAfter }: ServingHost): string => (notAfter === null ? 'unkno
 
 const oldCertificateEnds = (cluster: string, host: ServingHost, isOff: boolean): Finding =>
   (isOff ? warning : error)('old_host_certificate_ends', host.address, { validUntil: endOf(host), cluster, isOff });
-
-const newCertificateEnds = (qnetd: string, host: ServingHost): Finding =>
-  error('new_host_certificate_ends', host.address, { validUntil: endOf(host), qnetd });
 
 export const oldHostUnconfirmed = (address: string, cause: string): Finding =>
   error('old_host_unconfirmed', address, { detail: cause });

@@ -10,34 +10,35 @@ export interface FailedDial {
   readonly port: number;
 }
 
-const called = ({ name, subject }: FailedDial): string => (name && name !== subject ? `${name} (${subject})` : subject);
+const nodeOf = ({ name, subject }: FailedDial): CalledSubject => ({
+  subject,
+  called: name && name !== subject ? `${name} (${subject})` : subject,
+});
 
 /** @param reason null if the error is not a usual one; then its text is quoted */
 export const portClosed = (attempt: FailedDial, reason: ConnectFailure | null, printed = ''): Finding => {
-  const { subject, address, port } = attempt;
-  return error(
-    'arbiter_port_closed',
-    { subject, called: called(attempt) },
-    { address, port, reason: reason ?? 'other', detail: printed },
-  );
+  const { address, port } = attempt;
+  return error('arbiter_port_closed', nodeOf(attempt), { address, port, reason: reason ?? 'other', detail: printed });
 };
 
 /** The port is closed by Umpire's own firewall, or may be, as the given finding says. */
 export const portFirewalled = (attempt: FailedDial, { message, params }: Finding): Finding => {
-  const { subject, address, port } = attempt;
-  return error(
-    'arbiter_port_closed',
-    { subject, called: called(attempt) },
-    { ...params, address, port, reason: 'umpire-firewall', detail: message },
-  );
+  const { address, port } = attempt;
+  return error('arbiter_port_closed', nodeOf(attempt), {
+    ...params,
+    address,
+    port,
+    reason: 'umpire-firewall',
+    detail: message,
+  });
 };
 
 export const loopbackAddress = (attempt: FailedDial): Finding => {
-  const { subject, address, port } = attempt;
-  return error('arbiter_address_loopback', { subject, called: called(attempt) }, { address, port });
+  const { address, port } = attempt;
+  return error('arbiter_address_loopback', nodeOf(attempt), { address, port });
 };
 
 export const handshakeFailed = (attempt: FailedDial, why: string): Finding => {
-  const { subject, address, port } = attempt;
-  return error('handshake_failed', { subject, called: called(attempt) }, { why, address, port });
+  const { address, port } = attempt;
+  return error('handshake_failed', nodeOf(attempt), { why, address, port });
 };

@@ -15,8 +15,6 @@ export interface ConnectedCluster {
 const refusing = ({ impact, reason }: RestartImpact): readonly Finding[] =>
   impact === 'stays-quorate' ? [] : [{ ...reason, severity: 'error' }];
 
-const stranger = (name: string): Finding => error('restart_impact_unknown', name, { reason: 'not-onboarded' });
-
 const ofNode = (name: string, status: QuorumStatus): readonly Finding[] =>
   refusing(
     status.quorate && !status.activityBlocked
@@ -33,7 +31,7 @@ const unknown = (name: string, why = 'none of its nodes was read recently.'): re
  * cluster has no quorum: a rotation can wait, and qnetd may be what brings that cluster back.
  */
 const clusterFindings = ({ name, nodes }: ConnectedCluster): readonly Finding[] => {
-  if (nodes === null) return [stranger(name)];
+  if (nodes === null) return [error('restart_impact_unknown', name, { reason: 'not-onboarded' })];
   const seen = nodes.flatMap(({ found }) => ('facts' in found ? [found.facts.quorum] : []));
   if (seen.length === 0 || seen.some(({ kind }) => kind === 'unknown')) return unknown(name);
   const known = seen.flatMap((quorum) => (quorum.kind === 'known' ? [quorum.value] : []));
