@@ -51,12 +51,11 @@ import { ServerCertificates } from './steps/former-hosts/server-certificates.ts'
 import { CheckArbiterPort } from './steps/port/check-arbiter-port.ts';
 import { DecideAdmitted } from './steps/port/decide-admitted.ts';
 import { LeaveFirewall } from './steps/port/leave-firewall.ts';
-import { FirewallRules } from './steps/port/firewall-rules.ts';
+import { FirewallRules } from './steps/port/firewall.ts';
 import { MissingVotes } from './engine/run/missing-votes.ts';
 import { ConnectedClients } from './steps/qnetd/connected-clients.ts';
 import { InstanceContents } from './steps/qnetd/instance-contents.ts';
-import { LockWork } from './steps/reboot-lock/lock-work.ts';
-import { ReadNodes } from './steps/reboot-lock/read-nodes.ts';
+import { LockWork, ReadNodes } from './steps/reboot-lock/lock-work.ts';
 import { GuestsModule } from '../guests/guests.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';

@@ -84,7 +84,7 @@ export const JOBS: readonly SafetyPromise[] = [
     mutations: [
       {
         what: 'does not check for a freeze before each change',
-        file: 'src/changes/engine/hosts/change-guard.ts',
+        file: 'src/changes/engine/hosts/lease-keeper.ts',
         from: '    await freezes.requireNone();\n',
         to: '',
       },

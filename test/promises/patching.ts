@@ -44,7 +44,7 @@ export const PATCHING: readonly SafetyPromise[] = [
       },
       {
         what: 'grants a lock without reading the arbiter again',
-        file: 'src/changes/kinds/drain-node/drain-steps.ts',
+        file: 'src/changes/kinds/drain-node/drain-node.ts',
         from: "whyNotDrained, 'fully')",
         to: 'whyNotDrained)',
         first: ['features/changes/drain-node.spec.ts', 'grant nothing if the arbiter fails after the plan'],

@@ -168,7 +168,7 @@ export const SAFEGUARDS: readonly SafetyPromise[] = [
     mutations: [
       {
         what: 'only warns of the short timeout',
-        file: 'src/changes/rules/gates/kept-device-gates.ts',
+        file: 'src/changes/rules/gates/config-gates.ts',
         from: "return error('sbd_timeout_too_short', address, { ...params, setting })",
         to: "return { ...error('sbd_timeout_too_short', address, { ...params, setting }), severity: 'warning' }",
       },

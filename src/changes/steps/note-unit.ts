@@ -3,6 +3,7 @@ import type { SeenNode } from '../rules/gates/situation.ts';
 import type { Stage } from '../rules/jobs/plan.ts';
 import { answer } from '../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
+import { runScript } from './run-script.ts';
 
 interface Input {
   readonly unit: string;
@@ -56,3 +57,30 @@ export const hasUnusualUnit = ({ facts }: SeenNode, hasDevice: boolean): boolean
 
 export const noteDevices = (nodes: readonly SeenNode[], hasDevice: boolean): Stage =>
   nodes.filter((node) => hasUnusualUnit(node, hasDevice)).map(noteDevice);
+
+interface QnetdInput {
+  /** What the nodes have as `host:`. */
+  readonly address: string;
+}
+
+/** Makes a qnetd start at boot, without touching its process. */
+export const enableQnetd = hostStep({
+  name: 'enable-qnetd',
+  title: 'Make qnetd start at boot',
+
+  do: runScript<QnetdInput>(SCRIPTS.enableQnetd, ({ qnetd, input }) => [qnetd.key, input.address]),
+
+  /** See `note-unit`. */
+  undo: null,
+});
+
+/** Makes a node's device start at boot, without touching its process. */
+export const enableQdevice = hostStep({
+  name: 'enable-qdevice',
+  title: 'Make corosync-qdevice start at boot',
+
+  do: runScript(SCRIPTS.enableQdevice),
+
+  /** See `note-unit`. */
+  undo: null,
+});

@@ -1,8 +1,7 @@
 import { addAbortListener, setMaxListeners } from 'node:events';
 import { Injectable } from '@nestjs/common';
-import { LeaseKeeper } from './lease-keeper.ts';
+import { LeaseKeeper, guardUnder } from './lease-keeper.ts';
 import { Leases } from './leases.ts';
-import { guardUnder } from './change-guard.ts';
 import { FreezeWatch } from '../../freeze/freeze-watch.ts';
 import { HostSession, type ChangeGuard } from '../../../inventory/hosts/host-session.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';

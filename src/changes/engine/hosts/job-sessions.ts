@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ConnectionShelf } from './connection-shelf.ts';
 import { Interruption } from './interruption.ts';
-import type { LeaseKeeper } from './lease-keeper.ts';
-import { guardUnder } from './change-guard.ts';
+import { guardUnder, type LeaseKeeper } from './lease-keeper.ts';
 import { hostsOf, type JobTarget } from '../job-kind.ts';
 import { JobTools } from '../job-tools.ts';
 import { Transcriber } from '../records/transcriber.ts';
@@ -14,7 +13,7 @@ import { ChangeTurns } from '../../../inventory/hosts/change-turns.ts';
 import { HostSession, type ChangeGuard } from '../../../inventory/hosts/host-session.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
-import type { GatedNode } from '../../rules/gates/shared-address.ts';
+import type { GatedNode } from '../../rules/gates/gate.ts';
 
 /** The hosts of one running job. Disposing closes the connections. */
 export interface OpenSessions extends AsyncDisposable {

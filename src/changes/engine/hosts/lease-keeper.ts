@@ -1,6 +1,8 @@
-import type { Session } from '../../../platform/database/database.ts';
+import type { Session, Database } from '../../../platform/database/database.ts';
 import type { Lease } from '../records/job.entity.ts';
 import { LEASE_MS, LeaseLost, RENEW_MS, type Leases } from './leases.ts';
+import type { FreezeWatch } from '../../freeze/freeze-watch.ts';
+import type { ChangeGuard } from '../../../inventory/hosts/host-session.ts';
 
 export type LeaseRows = Pick<Leases, 'renew' | 'release' | 'require'>;
 
@@ -70,3 +72,13 @@ export class LeaseKeeper implements AsyncDisposable {
     if (!this.lost.signal.aborted) await this.leases.release(this.lease).catch(() => undefined);
   }
 }
+
+/** The right to change hosts, in a job or outside one: it lasts while the lease is held and the service is not frozen. */
+export const guardUnder = (keeper: LeaseKeeper, database: Database, freezes: FreezeWatch): ChangeGuard => ({
+  subject: keeper.lease.subject,
+  fence: keeper.lease.fence,
+  check: async () => {
+    await keeper.require(database.read);
+    await freezes.requireNone();
+  },
+});

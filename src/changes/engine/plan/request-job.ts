@@ -13,16 +13,13 @@ import { hostsOf, type JobKind, type JobTarget, type PlanRequest } from '../job-
 import { ConnectionShelf, type JobConnections } from '../hosts/connection-shelf.ts';
 import { JobPermits } from '../hosts/job-permits.ts';
 import { JobLeftovers } from '../run/job-leftovers.ts';
-import { JobKinds } from '../job-kinds.ts';
+import { JobKinds, parseOptions } from '../job-kinds.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';
 import type { NewJob } from '../records/job-requests.schema.ts';
-import { planDigest } from './plan-digest.ts';
-import { outlineOf, requireConfirmedOutline } from './plan-outline.ts';
+import { planDigest, outlineOf, requireConfirmedOutline } from './plan-outline.ts';
 import { planWithProof } from './plan-with-proof.ts';
 import { JobContext, type Write } from './job-context.ts';
 import { LastChange } from './last-change.ts';
-import { parseOptions } from './parse-options.ts';
-import { pendingSteps } from './pending-steps.ts';
 import { Transcriber, type HeldTranscript } from '../records/transcriber.ts';
 import { RUN_JOB } from '../waking.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
@@ -227,3 +224,18 @@ const requestOf = (
   };
   return { jobId: id, target, options, openHost, openOther, scope };
 };
+
+/** The steps of a plan, as they are stored before the job begins. */
+const pendingSteps = (jobId: string, plan: Plan): JobStep[] =>
+  plan.steps.map((step, position) => ({
+    ...step,
+    lasting: step.lasting ?? false,
+    jobId,
+    position,
+    output: null,
+    state: 'pending',
+    attempts: 0,
+    finding: null,
+    startedAt: null,
+    endedAt: null,
+  }));

@@ -13,8 +13,7 @@ import { JobContext } from './job-context.ts';
 import { LastChange } from './last-change.ts';
 import { presentPlan } from '../records/jobs.schema.ts';
 import { newJob, type NewJob } from '../records/job-requests.schema.ts';
-import { planDigest } from './plan-digest.ts';
-import { outlineOf } from './plan-outline.ts';
+import { planDigest, outlineOf } from './plan-outline.ts';
 import { RequestJob, type Requested } from './request-job.ts';
 
 export type Asked = Requested | { readonly kind: 'approval'; readonly approval: Approval };

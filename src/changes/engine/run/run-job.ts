@@ -27,7 +27,7 @@ import { StepRunner } from './step-runner.ts';
 import { Steps } from '../steps.ts';
 import { takeOver } from '../hosts/fence-hosts.ts';
 import { RUN_JOB } from '../waking.ts';
-import type { GatedNode } from '../../rules/gates/shared-address.ts';
+import type { GatedNode } from '../../rules/gates/gate.ts';
 
 /**
  * Jobs mostly wait for hosts, for minutes if a host drops packets. With this many in parallel, a job on healthy hosts never queues behind

@@ -8,7 +8,7 @@ import { assumesOneCluster, notOneCluster, notProven } from '../../rules/gates/o
 import type { JobStep } from '../records/job.entity.ts';
 import { glanceAt } from '../hosts/gather-facts.ts';
 import { StepFailure } from '../step.ts';
-import type { GatedNode } from '../../rules/gates/shared-address.ts';
+import type { GatedNode } from '../../rules/gates/gate.ts';
 
 /** A forming membership may look bad for a moment, so a closed gate is checked once more. */
 const RECHECK_MS = 500;

@@ -15,7 +15,7 @@ import { Database } from '../../../platform/database/database.ts';
 import { Authorities } from '../../../certificates/authorities.ts';
 import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { restoreDatabase, trustCa, type TrustPlace } from '../../steps/certificates/trust-authority.ts';
-import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { deleteForGood } from '../../steps/run-script.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 
 @Injectable()

@@ -1,6 +1,6 @@
 import { LOCAL, type ConfigText } from '../../engine/config/config-change.ts';
 import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
-import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { deleteForGood, runScript } from '../../steps/run-script.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { Leftovers } from '../../../inventory/clusters/rules/leftovers.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
@@ -60,3 +60,19 @@ const clear = async (session: HostSession, { leftovers, config }: Input): Promis
   if (leftovers.packages.length > 0)
     await session.change(SCRIPTS.purgePackages, { args: leftovers.packages, timeoutMs: PURGE_MS });
 };
+
+interface AsideInput {
+  /** Where the database is kept until it is deleted or put back. */
+  readonly aside: string;
+}
+
+/** Moves the NSS database with the node's key out of the way. It is deleted only when nothing can fail any more. */
+export const setAsideDatabase = hostStep({
+  name: 'set-aside-database',
+  title: 'Set the NSS database aside',
+  undoTitle: 'Put it back',
+
+  do: runScript<AsideInput>(SCRIPTS.setAsideDatabase, ({ input }) => [input.aside]),
+
+  undo: runScript<AsideInput>(SCRIPTS.putBackDatabase, ({ input }) => [input.aside]),
+});

@@ -14,12 +14,11 @@ import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
 import { recordPreparation } from './record-preparation.ts';
 import { servesOurs } from './rules/obstacles.ts';
 import { inStages, type PinnedHost, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
-import { proveQnetd } from '../../steps/qnetd/probe-qnetd.ts';
+import { proveQnetd, probedPort } from '../../steps/qnetd/probe-qnetd.ts';
 import { trustAuthority } from '../../steps/certificates/trust-authority.ts';
 import { needsOfOthers, stillNeeded } from '../../steps/former-hosts/rules/needs.ts';
 import { ServerCertificates } from '../../steps/former-hosts/server-certificates.ts';
 import { planStop } from '../../steps/former-hosts/stop-old-host.ts';
-import { probedPort } from '../../steps/qnetd/probed-port.ts';
 
 /** What has to happen before qnetd starts on a host. */
 export interface BeforeStart {

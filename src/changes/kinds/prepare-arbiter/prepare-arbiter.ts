@@ -14,11 +14,9 @@ import {
   unknownCertificate,
 } from './rules/obstacles.ts';
 import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
-import { enableQnetd } from '../../steps/enable-at-boot.ts';
-import { noteUnit } from '../../steps/note-unit.ts';
+import { enableQnetd, noteUnit } from '../../steps/note-unit.ts';
 import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
-import { proveQnetd } from '../../steps/qnetd/probe-qnetd.ts';
-import { probedPort } from '../../steps/qnetd/probed-port.ts';
+import { proveQnetd, probedPort } from '../../steps/qnetd/probe-qnetd.ts';
 import { startQnetd } from '../../steps/qnetd/run-qnetd.ts';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';

@@ -4,7 +4,7 @@ import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind
 import { inStages, type Plan } from '../../rules/jobs/plan.ts';
 import { revokeAgents } from '../../steps/revoke-agents.ts';
 import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
-import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { deleteForGood } from '../../steps/run-script.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { warning } from '../../../kernel/finding.ts';
 

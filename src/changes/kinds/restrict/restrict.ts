@@ -20,16 +20,14 @@ import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { jobStep, hostStep, StepFailure, type StepWork, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { theJob } from '../../../kernel/actor.ts';
-import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { deleteForGood, runScript } from '../../steps/run-script.ts';
 import { SCRIPTS, UMPIRE_GATE } from '../../../corosync/scripts.ts';
 import { randomNonceText } from '../../../platform/crypto/random.ts';
 import { gateRequest } from '../../../platform/ssh/gate-request.ts';
 import type { Script } from '../../../platform/ssh/script.ts';
 import { liftRestriction, proveRestriction, restrictKey } from './key-steps.ts';
-import { decideLift } from './rules/decide-lift.ts';
-import { decideRestriction, droppedSigners, usesGate } from './rules/decide.ts';
+import { decideLift, decideRestriction, droppedSigners, usesGate } from './rules/decide.ts';
 import { seenAmong, type NodeAccess, type SeenAccess } from './rules/situation.ts';
-import { runScript } from '../../steps/run-script.ts';
 
 const options = z.strictObject({
   lift: z.boolean().default(false).describe('End the restriction, and remove the gate.'),

@@ -1,10 +1,9 @@
 import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
-import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { deleteForGood, runScript } from '../../steps/run-script.ts';
 import { startInstance, type RunInput } from '../../steps/qnetd/run-qnetd.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { warning } from '../../../kernel/finding.ts';
 import { moveServerCertificate, recordStep, type Records } from '../../steps/record-step.ts';
-import { runScript } from '../../steps/run-script.ts';
 
 interface Input {
   readonly instanceId: string;

@@ -20,8 +20,7 @@ import { quorateFinding } from '../../rules/gates/node-gates.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { isHostAway } from '../../rules/jobs/resumption.ts';
 import { moveGuestBack, startGuest } from '../../steps/reboot-lock/guest-steps.ts';
-import { LockWork } from '../../steps/reboot-lock/lock-work.ts';
-import { forecastFor, nameOf, ReadNodes } from '../../steps/reboot-lock/read-nodes.ts';
+import { LockWork, forecastFor, nameOf, ReadNodes } from '../../steps/reboot-lock/lock-work.ts';
 import {
   guestsLeftBehind,
   movedGuestsOff,

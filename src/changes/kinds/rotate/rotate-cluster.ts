@@ -21,9 +21,8 @@ import { qdeviceTool } from '../../../corosync/tools/qdevice-tool.ts';
 import { qnetdListTool } from '../../../corosync/tools/qnetd-tool.ts';
 import { quorumtool } from '../../../corosync/tools/quorumtool.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
-import type { RotationDecision } from './rules/decide.ts';
+import type { RotationDecision, RotationProof } from './rules/decide.ts';
 import { nodeVoteFinding } from './rules/node-vote.ts';
-import type { RotationProof } from './rules/proof.ts';
 import { runScript } from '../../steps/run-script.ts';
 
 interface Input {

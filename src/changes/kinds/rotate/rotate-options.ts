@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
-import { PROOF_OPTIONS } from './rules/proof.ts';
+import { PROOF_OPTIONS } from './rules/decide.ts';
 
 export const rotateOptions = z.strictObject({
   ...customerOption,

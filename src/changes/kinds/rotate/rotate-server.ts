@@ -23,15 +23,14 @@ import {
 } from '../../steps/certificates/host-certificate.ts';
 import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
 import { admitNodes } from '../../steps/port/firewall.ts';
-import { proveQnetd } from '../../steps/qnetd/probe-qnetd.ts';
+import { proveQnetd, probedPort } from '../../steps/qnetd/probe-qnetd.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
-import { probedPort } from '../../steps/qnetd/probed-port.ts';
 import { hostStep, requireOutput, StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { untilStable } from '../../steps/until-stable.ts';
 import { serverFindings } from './rules/decide-server.ts';
 import { refusedFindings } from './rules/refused.ts';
 import { replaceServerCertificate } from './replace-server-certificate.ts';
-import type { ProofOption } from './rules/proof.ts';
+import type { ProofOption } from './rules/decide.ts';
 
 /** Plans a new certificate for an arbiter's qnetd, which has to be restarted for it. */
 export const planServerRotation = async (

@@ -3,17 +3,14 @@ import { z } from 'zod';
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
 import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
-import { parkInstance, reachStandby, recordStandby, tryInstance } from './standby-steps.ts';
 import { arbiterHostFindings, notPrepared } from '../../rules/gates/arbiter-gates.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
 import { needsOf, needsOfOthers, standbyInUse } from '../../steps/former-hosts/rules/needs.ts';
 import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
-import { nodesToTry } from '../../steps/qnetd/nodes-to-try.ts';
-import { probedPort } from '../../steps/qnetd/probed-port.ts';
-import { proveVote } from '../../steps/qnetd/prove-vote.ts';
+import { nodesToTry, probedPort, proveVote } from '../../steps/qnetd/probe-qnetd.ts';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
-import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
+import { placeOf, STOCK_INSTANCE } from '../../../corosync/qnetd/instance-place.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
@@ -22,6 +19,14 @@ import { error, hasError, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Clock } from '../../../kernel/time.ts';
 import { Database } from '../../../platform/database/database.ts';
+import { CertificatesStore } from '../../../certificates/certificates.store.ts';
+import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
+import { hostStep, jobStep, StepFailure, type HostStepWork, type StepWork } from '../../engine/step.ts';
+import { QNETD_PORT } from '../../../corosync/qnetd/nss.ts';
+import type { PortTest } from '../../../corosync/qnetd/port-test.ts';
+import { standInName } from '../../../corosync/qnetd/voting.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { testPort } from '../../../votes/read/test-port.ts';
 
 const options = z.strictObject(customerOption);
 type Request = PlanRequest<z.output<typeof options>>;
@@ -100,3 +105,87 @@ const hasClients = ({ status }: ArbiterFacts, standby: string): Finding[] => {
   if (status.kind !== 'known' || status.value.connectedClients === 0) return [];
   return [error('standby_in_use', standby, { reason: 'connected' })];
 };
+
+interface Parked {
+  /** The keys of all instances of the arbiter. */
+  readonly instances: readonly string[];
+}
+
+const park = async ({ host, qnetd, input }: HostStepWork<Parked>): Promise<void> => {
+  await host().change(SCRIPTS.parkInstance, { args: [qnetd.key, ...input.instances] });
+};
+
+/** Makes sure that the standby's qnetd is stopped, and stays so after a boot. */
+const parkInstance = hostStep({
+  name: 'park-instance',
+  title: 'Keep qnetd stopped on the standby',
+  do: park,
+  /** It must not run there, whatever became of the job. */
+  undo: null,
+});
+
+/** Runs the standby's qnetd for a test. Only the job's stand-in cluster can connect to it (invariant 32). */
+const tryInstance = hostStep({
+  name: 'try-instance',
+  title: 'Test qnetd on the standby',
+  undoTitle: 'Stop it',
+
+  async do({ job, host, qnetd }: HostStepWork<Parked>): Promise<void> {
+    const port = qnetd.key === STOCK_INSTANCE.key ? String(QNETD_PORT) : qnetd.key;
+    await host().change(SCRIPTS.tryInstance, { args: [qnetd.key, port, standInName(job.id)] });
+  },
+
+  undo: park,
+});
+
+interface Reached {
+  readonly address: string;
+  readonly port: number;
+  /** Whether the port has Umpire's firewall. */
+  readonly firewalled: boolean;
+  readonly nodes: readonly { readonly id: string; readonly address: string }[];
+}
+
+const hasFailed = (test: PortTest | null | undefined): boolean =>
+  !['connected', 'unclear'].includes(test?.result ?? 'unclear');
+
+/** Has real nodes connect to the port. One that is away says nothing about the standby. */
+const reachStandby = jobStep({
+  name: 'reach-standby',
+  title: 'Check that the node can reach the standby',
+  needsNoWindow: true,
+
+  async do({ subject, hostOf, input, signal }: StepWork<Reached>): Promise<void> {
+    const { address, port, nodes, firewalled } = input;
+    const tests = await Promise.all(nodes.map(({ id }) => testPort(hostOf(id), { address, port })));
+    signal.throwIfAborted();
+    const cutOff = nodes.filter((_, index) => hasFailed(tests[index])).map((node) => node.address);
+    if (cutOff.length === 0) return;
+    throw new StepFailure(error('standby_port_closed', subject, { address, port, nodes: cutOff, firewalled }));
+  },
+
+  undo: null,
+});
+
+interface Recorded {
+  readonly standbyId: string;
+}
+
+/** Records that the certificates of earlier copies are gone. */
+const recordStandby = jobStep({
+  name: 'record-standby',
+  title: 'Record that the standby is ready',
+  needsNoWindow: true,
+  uses: { database: Database, store: CertificatesStore, certificates: IssueCertificate },
+
+  do({ job, instanceId, input }: StepWork<Recorded>, { database, store, certificates }): Promise<void> {
+    return database.write(async (tx) => {
+      const caIds = (await store.generationsOf(tx, instanceId)).map(({ id }) => id);
+      for (const certificate of await store.notInstalledOn(tx, input.standbyId, caIds))
+        if (certificate.jobId !== job.id) await certificates.drop(tx, certificate);
+    });
+  },
+
+  /** It follows a step that cannot be undone. */
+  undo: null,
+});

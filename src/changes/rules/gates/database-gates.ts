@@ -1,10 +1,9 @@
 import { CLUSTER_GATES } from './cluster-gates.ts';
-import { CONFIG_GATES } from './config-gates.ts';
+import { CONFIG_GATES, KEPT_DEVICE_GATES } from './config-gates.ts';
 import { figuresNow } from './figures-now.ts';
 import { NO_FINDINGS, withoutNulls, type Gate } from './gate.ts';
 import { gateFindings } from './gates.ts';
 import { hostFindings } from './host-gates.ts';
-import { KEPT_DEVICE_GATES } from './kept-device-gates.ts';
 import { configOf } from './node-config.ts';
 import { deviceFindings } from './own-device.ts';
 import { seenArbiter, seenNodes, type SeenNode, type DeviceSituation, type ArbiterFound } from './situation.ts';

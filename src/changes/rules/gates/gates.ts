@@ -1,10 +1,9 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
 import { CLUSTER_GATES } from './cluster-gates.ts';
-import { withoutNulls } from './gate.ts';
+import { withoutNulls, ofNode } from './gate.ts';
 import { hostFindings } from './host-gates.ts';
 import { NODE_GATES, type NodeGate } from './node-gates.ts';
-import { ofNode } from './shared-address.ts';
 import { seenArbiter, seenNodes, whyUnreachable, type ClusterSituation, type SeenNode } from './situation.ts';
 
 /** Conditions for the device on each node of a cluster that has one. */

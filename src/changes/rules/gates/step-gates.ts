@@ -5,10 +5,9 @@ import { signOf, signsOf, type Sign } from '../../../corosync/facts/signs.ts';
 import { startObstaclesIn, type StartObstacle } from '../../../corosync/facts/start-needs.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { viewsDiffer } from './cluster-gates.ts';
-import { NO_FINDINGS, withoutNulls, type Gate } from './gate.ts';
+import { NO_FINDINGS, withoutNulls, ofNode, type Gate, type GatedNode } from './gate.ts';
 import { goingDown, otherUmpire, signsUnknown } from './host-gates.ts';
 import { beingEdited, corosyncDown, corosyncHung, membershipFinding, quorateFinding } from './node-gates.ts';
-import { ofNode, type GatedNode } from './shared-address.ts';
 import { whyUnreachable, type Found } from './situation.ts';
 
 /** The state of a node right before a step that can affect quorum. */

@@ -13,9 +13,8 @@ import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { Access, AccessVerdict, RemovalAttempt } from './access.ts';
 import { accepts, AuthorizedKeys } from './authorized-keys.ts';
 import { KeyUsersStore } from './key-users.store.ts';
-import { keyLeft, keysOf, removalCommand, type KeyOnNode, type NodeLogin } from './rules/keys-on-node.ts';
+import { keyLeft, keysOf, removalCommand, gateLeft, type KeyOnNode, type NodeLogin } from './rules/keys-on-node.ts';
 import { RemoveTunnel } from './remove-tunnel.ts';
-import { gateLeft } from './rules/gate-on-node.ts';
 
 interface KeyVerdict extends AccessVerdict {
   readonly credential: SshCredential;

@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Access, AccessVerdict, RemovalAttempt } from './access.ts';
 import { KeyUsersStore } from './key-users.store.ts';
-import { gateLeft, withGateRemoval } from './rules/gate-on-node.ts';
-import { offeredCommand } from './rules/offered-command.ts';
+import { gateLeft, withGateRemoval, offeredCommand } from './rules/keys-on-node.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';

@@ -1,5 +1,5 @@
 import { hostStep, type HostStepWork, type PassedOn } from '../../engine/step.ts';
-import { deleteForGood } from '../delete-for-good.ts';
+import { deleteForGood } from '../run-script.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { warning } from '../../../kernel/finding.ts';
 

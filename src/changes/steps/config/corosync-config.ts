@@ -7,13 +7,28 @@ import {
   type ConfigNode,
   type ConfigText,
 } from '../../engine/config/config-change.ts';
-import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { rejoinNodes } from '../../engine/config/rejoin-nodes.ts';
-import { armAndWrite, disarm } from '../../engine/config/restore-timer.ts';
+import { armAndWrite, disarm, keep } from '../../engine/config/restore-timer.ts';
 import { configStateOf, ensureRunning, type ConfigState } from '../../engine/config/running-config.ts';
 import { hostStep, jobStep, type HostStepWork, type StepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
+import type { Stage } from '../../rules/jobs/plan.ts';
+
+/** pmxcfs restarts a lock's 120 s timeout when it starts or synchronises, so even an old lock may last that long. */
+const EXPIRY_S = 130;
+/** Enough for a node that has just booted to join. An undo must not wait longer, because it may be what restores quorum. */
+const WITHOUT_QUORUM_S = 15;
+
+/** On Proxmox VE, removes what an interrupted write of ours has left, and waits for any other lock. Never call it while devices are held. */
+export const awaitPveLock = async (
+  hostOf: (hostId: string) => HostSession,
+  { master, nodes: [writer] }: ConfigChange,
+): Promise<void> => {
+  if (!master || !writer) return;
+  const args = [EXPIRY_S, WITHOUT_QUORUM_S].map(String);
+  await hostOf(writer.hostId).change(SCRIPTS.awaitPveLock, { args, timeoutMs: (EXPIRY_S + 45) * 1000 });
+};
 
 /** The nodes on which a file is written: all of them, or only the first one if there is a master copy. */
 export const writtenOn = (change: ConfigChange): readonly ConfigNode[] =>
@@ -201,6 +216,28 @@ const reloadStep = hostStep({
 
   async do({ host, input: { change } }: HostStepWork<WriteInput>): Promise<void> {
     await reload(host(), change);
+  },
+
+  /** See `guard-config`. */
+  undo: null,
+});
+
+/**
+ * The stages that confirm a change. The node that would reload for all is confirmed first. After that, a node whose timer still fires can
+ * only write a file, which this step reverts.
+ */
+export const keepConfig = (change: ConfigChange): Stage[] => {
+  const steps = change.nodes.map((node) => keepConfigStep(node.subject, node.hostId, { change }));
+  return [steps.slice(0, 1), steps.slice(1)];
+};
+
+/** Confirms the change on a node: removes its timer and makes sure that the file matches what corosync runs. */
+const keepConfigStep = hostStep({
+  name: 'keep-config',
+  title: 'Confirm the new corosync.conf',
+
+  async do({ host, input: { change } }: HostStepWork<WriteInput>): Promise<void> {
+    await keep(host(), change);
   },
 
   /** See `guard-config`. */

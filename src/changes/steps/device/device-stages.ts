@@ -13,11 +13,10 @@ import {
   type NssPlace,
 } from '../certificates/host-certificate.ts';
 import { proveHandshake } from '../certificates/prove-handshake.ts';
-import { awaitConfig, guardConfig, reloadConfig, writeConfig } from '../config/corosync-config.ts';
-import { keepConfig } from '../config/keep-config.ts';
+import { awaitConfig, guardConfig, reloadConfig, writeConfig, keepConfig } from '../config/corosync-config.ts';
 import { arrivalStage, refusalStages } from '../former-hosts/stages.ts';
 import { handOverStages } from '../hand-over/hand-over-stages.ts';
-import { clearHandOver } from '../hand-over/prepare-device.ts';
+import { clearHandOver } from '../hand-over/node-orders.ts';
 import { isInHandOver, type Sides } from '../hand-over/rules/sides.ts';
 import { checkPackages, forgetPackages, installPackages } from '../install-packages.ts';
 import { admitNodes } from '../port/firewall.ts';
@@ -26,8 +25,7 @@ import { voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vot
 import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { confirmVote } from './confirm-vote.ts';
-import { supportStage } from './install-support.ts';
-import { holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
+import { supportStage, holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
 import type { ConfigEdit, DeviceWork } from './rules/device-work.ts';
 import { valuesOf } from '../../../audit/rules/values.ts';
 import { recordStep, type Records } from '../record-step.ts';

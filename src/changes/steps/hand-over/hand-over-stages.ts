@@ -12,9 +12,9 @@ import {
   swap,
   writeConfig,
   writtenOn,
+  awaitPveLock,
 } from '../config/corosync-config.ts';
 import type { ConfigEdit } from '../device/rules/device-work.ts';
-import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { jobStep, StepFailure, type StepWork } from '../../engine/step.ts';
 import { startDevice, stopDeviceAgain } from '../device/qdevice.ts';
 import { onEach } from '../on-each.ts';
@@ -24,8 +24,7 @@ import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { error } from '../../../kernel/finding.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { ensureRunning } from '../../engine/config/running-config.ts';
-import { sendOrder, type HandedNode } from './node-orders.ts';
-import { finishDevice, prepareDevice } from './prepare-device.ts';
+import { sendOrder, finishDevice, prepareDevice, type HandedNode } from './node-orders.ts';
 import { kindOfReload, type Goal, type Order, type Side } from './rules/protocol.ts';
 import { changesQnetd, hasStoredSide, type Sides } from './rules/sides.ts';
 import { sendOrders } from './send-orders.ts';

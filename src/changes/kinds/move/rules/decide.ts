@@ -1,9 +1,8 @@
-import { CONFIG_GATES, decideConfig, type ReadConfig } from '../../../rules/gates/config-gates.ts';
+import { CONFIG_GATES, decideConfig, KEPT_DEVICE_GATES, type ReadConfig } from '../../../rules/gates/config-gates.ts';
 import { forecastOf, nodeObstacles } from '../../../rules/gates/database-gates.ts';
 import { withoutNulls } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { nameFindings, INSTANCE_RULES } from '../../../rules/gates/instance-rules.ts';
-import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
 import { deviceFindings, nodeObstacle } from '../../../rules/gates/own-device.ts';
 import { seenNodes, type ArbiterFound, type DeviceSituation } from '../../../rules/gates/situation.ts';
 import type { PlanResult } from '../../../rules/jobs/plan.ts';

@@ -2,10 +2,9 @@ import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.
 import { addDevice, type SetAside } from '../../../../corosync/conf/edit.ts';
 import { netDevice } from '../../../../corosync/conf/net-device.ts';
 import { succeed, error, type Result, type Finding } from '../../../../kernel/finding.ts';
-import { CONFIG_GATES, decideConfig, type ReadConfig } from '../../../rules/gates/config-gates.ts';
+import { CONFIG_GATES, decideConfig, KEPT_DEVICE_GATES, type ReadConfig } from '../../../rules/gates/config-gates.ts';
 import { withoutNulls, type Gate } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
-import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
 import type { PlanResult } from '../../../rules/jobs/plan.ts';
 import type { HostAddress } from '../../../../kernel/names.ts';
 import { adviceFor } from '../../../../votes/rules/advice.ts';

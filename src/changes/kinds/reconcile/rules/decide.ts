@@ -1,10 +1,9 @@
 import { notRenamed, RECONCILE_RULES } from './rules.ts';
 import type { ReconcilingSituation } from './membership.ts';
-import { CONFIG_GATES, decideConfig } from '../../../rules/gates/config-gates.ts';
+import { CONFIG_GATES, decideConfig, KEPT_DEVICE_GATES } from '../../../rules/gates/config-gates.ts';
 import { figuresNow } from '../../../rules/gates/figures-now.ts';
 import { NO_FINDINGS } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
-import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
 import { deviceStateOf } from '../../../rules/gates/own-device.ts';
 import { seenNodes, type SeenNode } from '../../../rules/gates/situation.ts';
 import type { QuorumForecast, PlanResult } from '../../../rules/jobs/plan.ts';
@@ -159,3 +158,11 @@ const adapted = (conf: CorosyncConf, wanted: NetDevice): Result<{ conf: Corosync
   const obstacles = deviceObstacles(without(changed, (path) => isWithin(path, 'quorum.device')));
   return obstacles.length > 0 ? fail(...obstacles) : succeed({ conf: changed });
 };
+
+/** The nodes whose device would not start after a reboot. One that is stopped is enabled by the step that starts it, unless it is masked. */
+export const nodesToEnable = (nodes: readonly SeenNode[], { stop }: Pick<DeviceWork, 'stop'>): SeenNode[] =>
+  nodes.filter((node) => {
+    const state = node.facts.units.get('corosync-qdevice.service')?.enabled ?? '';
+    const keepsRunning = deviceStateOf(node) !== 'stopped' && !stop.some(({ id }) => id === node.id);
+    return state.startsWith('masked') || (keepsRunning && ['disabled', 'enabled-runtime'].includes(state));
+  });

@@ -1,4 +1,4 @@
-import type { ProofOption } from './proof.ts';
+import type { ProofOption } from './decide.ts';
 import { qnetdFindings } from '../../../rules/gates/database-gates.ts';
 import { seenArbiter, type ArbiterFound } from '../../../rules/gates/situation.ts';
 import {

@@ -2,8 +2,7 @@ import { isGenerated } from '../../../../inventory/hosts/rules/default-credentia
 import { warning, type Finding } from '../../../../kernel/finding.ts';
 import type { WhyLeft } from '../../../../kernel/findings/departure.ts';
 import { quoted } from '../../../../kernel/shell-word.ts';
-import { withGateRemoval } from './gate-on-node.ts';
-import { offeredCommand, type LeftNode } from './offered-command.ts';
+import { onFormerNode } from '../../../../kernel/guarded-commands.ts';
 
 interface PublicKey {
   readonly publicKey: string;
@@ -58,3 +57,24 @@ export const keyLeft = (node: LeftNode, login: NodeLogin, keys: readonly PublicK
     user: login.user,
     ...offeredCommand(node, why, removalCommand(login, keys, why.reason === 'not-a-member')),
   });
+
+export interface LeftNode {
+  readonly address: string;
+  readonly machineId: string | null;
+}
+
+/** The command that removes what stays on a node. There is none while Umpire still needs that way in (invariant 40). */
+export const offeredCommand = ({ machineId }: LeftNode, { reason }: WhyLeft, command: string): { command?: string } => {
+  if (reason === 'needed' || reason === 'leftovers') return {};
+  return { command: reason === 'not-a-member' ? onFormerNode(machineId, command) : command };
+};
+
+const REMOVAL = 'rm -rf /usr/local/sbin/umpire-gate /etc/umpire-gate /var/lib/umpire-gate';
+
+/** On a restricted node, a command that ends the service's access also removes the gate. */
+export const withGateRemoval = (command: string, isRestricted: boolean): string =>
+  isRestricted ? `${command} && ${REMOVAL}` : command;
+
+/** For a node that the service has left. While it may still need the gate, no command is offered (invariant 40). */
+export const gateLeft = (address: string, { code, message }: Pick<Finding, 'code' | 'message'>): Finding =>
+  warning('gate_left_on_node', address, { cause: code, detail: message, command: REMOVAL });
