@@ -15,7 +15,6 @@ import type { JobKind } from './engine/job-kind.ts';
 import { JobKinds } from './engine/job-kinds.ts';
 import { JobTools } from './engine/job-tools.ts';
 import { InstanceOfJob } from './engine/plan/instance-of-job.ts';
-import { JobLocks } from './engine/plan/job-locks.ts';
 import { JobContext } from './engine/plan/job-context.ts';
 import { LastChange } from './engine/plan/last-change.ts';
 import { RequestJob } from './engine/plan/request-job.ts';
@@ -35,7 +34,6 @@ import { StepWatch } from './engine/run/step-watch.ts';
 import { SweepJobs } from './engine/run/sweep-jobs.ts';
 import { provideSteps } from './engine/steps.ts';
 import { FreezeModule } from './freeze/freeze.module.ts';
-import { PlanNewHost } from './kinds/prepare-arbiter/plan-new-host.ts';
 import { FindNodes } from './kinds/reconcile/find-nodes.ts';
 import { InspectCluster } from './kinds/reconcile/inspect-cluster.ts';
 import { RestrictKey } from './kinds/restrict/key-steps.ts';
@@ -67,7 +65,6 @@ import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
 import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { JobPermits } from './engine/hosts/job-permits.ts';
-import { JobsInWindows } from './engine/hosts/jobs-in-windows.ts';
 import { RestrictionsModule } from '../inventory/permits/restrictions.module.ts';
 
 const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, RemoveTunnel, Departure];
@@ -99,11 +96,9 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     ConnectionShelf,
     JobSessions,
     JobPermits,
-    JobsInWindows,
     InstanceOfJob,
     JobContext,
     LastChange,
-    JobLocks,
     JobTools,
     Transcriber,
     RequestJob,
@@ -125,7 +120,6 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     HostWork,
     CheckArbiterPort,
     ServerCertificates,
-    PlanNewHost,
     RestrictKey,
     ...NODE_ACCESS,
     { provide: JobKinds, useFactory: (...kinds: JobKind[]) => new JobKinds(kinds), inject: Object.values(KINDS) },

@@ -32,7 +32,7 @@ export const PATCHING: readonly SafetyPromise[] = [
       },
       {
         what: 'stores a job that was planned before the lock',
-        file: 'src/changes/engine/plan/job-locks.ts',
+        file: 'src/changes/engine/plan/job-context.ts',
         from: 'if (obstacle) throw conflict(obstacle);',
         to: '',
       },

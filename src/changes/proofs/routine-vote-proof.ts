@@ -3,7 +3,7 @@ import { unwrap } from '../../certificates/authorities.ts';
 import { IssueCertificate, type BriefCredentials } from '../../certificates/issue-certificate.ts';
 import type { SerialNumber } from '../../certificates/rules/serial.ts';
 import type { Step, StepWork } from '../engine/step.ts';
-import { chooseTarget, proveVote, type ProbedPort, type Split } from '../steps/qnetd/probe-qnetd.ts';
+import { chooseTarget, proveVote, type ProbedPort, type Split } from '../steps/qnetd/prove-qnetd.ts';
 import { splitStandIns } from '../../corosync/probe/split-stand-ins.ts';
 import { standInName } from '../../corosync/qnetd/voting.ts';
 import { Routes } from '../../inventory/hosts/routes.ts';

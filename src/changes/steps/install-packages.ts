@@ -3,6 +3,7 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import type { Transaction } from '../../platform/database/session.ts';
+import { runScript } from './run-script.ts';
 
 interface Input {
   readonly packages: readonly string[];
@@ -23,9 +24,8 @@ export const checkPackages = hostStep({
   name: 'check-packages',
   title: 'Check that apt would change no installed package',
 
-  async do({ host, input }: HostStepWork<Pick<Input, 'packages'>, null>): Promise<null> {
+  async do({ host, input }: HostStepWork<Pick<Input, 'packages'>>): Promise<void> {
     await host().change(SCRIPTS.checkPackages, { args: input.packages, timeoutMs: INSTALL_MS });
-    return null;
   },
 
   undo: null,
@@ -55,10 +55,7 @@ export const forgetPackages = hostStep({
   name: 'forget-packages',
   title: 'Keep the installed packages',
 
-  async do({ host, input }: HostStepWork<Pick<Input, 'record'>, null>): Promise<null> {
-    await host().change(SCRIPTS.forgetPackages, { args: [input.record] });
-    return null;
-  },
+  do: runScript<Pick<Input, 'record'>>(SCRIPTS.forgetPackages, ({ input }) => [input.record]),
 
   /** No later step can fail, so no undo will need the list again. */
   undo: null,

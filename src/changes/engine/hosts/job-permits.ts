@@ -1,18 +1,23 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
 import { isGenerallyMissing } from '../../../inventory/permits/rules/missing-permits.ts';
 import { refusalOfWindow } from '../../../inventory/permits/window-probe.ts';
-import type { Finding } from '../../../kernel/finding.ts';
+import { warning, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { Database } from '../../../platform/database/database.ts';
+import { Database, type Session } from '../../../platform/database/database.ts';
 import type { PermitWait } from '../../rules/jobs/frozen.ts';
 import { isAllowed, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { clustersReachedBy, minutesForJob, minutesForStage } from '../../rules/jobs/window.ts';
 import { needsWindow } from '../step.ts';
 import type { JobKind, JobTarget } from '../job-kind.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';
+import { CloseWindows, type WindowUse } from '../../../inventory/permits/close-windows.ts';
+import { JobsStore } from '../records/jobs.store.ts';
+
+/** Nothing but Umpire releases a device that one of these steps has held. */
+const HAND_OVERS: readonly string[] = ['hand-over-devices', 'replace-server-certificate'];
 
 type Steps = readonly Pick<PlannedStep, 'name' | 'hostId'>[];
 
@@ -32,12 +37,18 @@ export class PermitMissing extends Error {
 
 /** Decides for every kind of job which permit it needs on restricted nodes. */
 @Injectable()
-export class JobPermits {
+export class JobPermits implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly clusters: ClustersStore,
     private readonly check: CheckPermits,
+    private readonly jobs: JobsStore,
+    private readonly closing: CloseWindows,
   ) {}
+
+  onModuleInit(): void {
+    this.closing.consider((session, customerId) => this.usesOfWindows(session, customerId));
+  }
 
   /** Adds what has to be signed first. The steps stay, so that a dry run shows them. */
   async addTo(plan: Plan, { kind, target, sessionWith }: Planning): Promise<Plan> {
@@ -88,6 +99,23 @@ export class JobPermits {
     const minutes = plan.windowMinutes ?? minutesForJob(2);
     const params = { ...finding.params, ...(customerId !== null && { customerId }), minutes };
     return { missing: { ...finding, params }, version: await this.check.version() };
+  }
+
+  /**
+   * The jobs that are running in a window, so that closing it can warn about them. A job about an arbiter belongs to no customer, but may
+   * hold the devices of any.
+   */
+  private async usesOfWindows(session: Session, customerId: string | null): Promise<WindowUse[]> {
+    const uses: WindowUse[] = [];
+    for (const job of await this.jobs.open(session)) {
+      if (job.state === 'frozen' || (customerId ?? job.customerId) !== (job.customerId ?? customerId)) continue;
+      const steps = await this.jobs.stepsOf(session, job.id);
+      const atWork = steps.filter(({ state }) => state === 'running' || state === 'undoing');
+      const isInHandOver = atWork.some(({ name }) => HAND_OVERS.includes(name));
+      if (job.plan.windowMinutes === undefined && !(isInHandOver && job.clusterId === null)) continue;
+      uses.push({ isInHandOver, finding: warning('job_in_window', job.kind, { jobId: job.id }) });
+    }
+    return uses;
   }
 
   /** If the gates have refused the very readings for the plan, one signature is the whole answer. */

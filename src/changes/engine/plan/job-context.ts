@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../../audit/audit.store.ts';
 import type { JobKind, JobTarget } from '../job-kind.ts';
-import { JobLocks } from './job-locks.ts';
 import { LastChange } from './last-change.ts';
 import { InstanceOfJob } from './instance-of-job.ts';
 import { ProofsStore } from '../proofs/proofs.store.ts';
@@ -21,6 +20,9 @@ import { error, type Finding } from '../../../kernel/finding.ts';
 import { invalid, conflict, notFound } from '../../../kernel/refusal.ts';
 import { covers, EVERYTHING, type Scope } from '../../../kernel/scope.ts';
 import { Database, type Session, type Transaction } from '../../../platform/database/database.ts';
+import { RebootLocksStore } from '../../../inventory/reboot-locks/reboot-locks.store.ts';
+import { lockHeld } from '../../../inventory/reboot-locks/rules/owner.ts';
+import { VotesStore } from '../../../votes/store/votes.store.ts';
 
 export type Write = (tx: Transaction) => Promise<unknown>;
 
@@ -37,7 +39,8 @@ export class JobContext {
     private readonly audit: AuditStore,
     private readonly freezes: FreezeStore,
     private readonly proofs: ProofsStore,
-    private readonly locks: JobLocks,
+    private readonly locks: RebootLocksStore,
+    private readonly votes: VotesStore,
     private readonly lastChange: LastChange,
   ) {}
 
@@ -68,7 +71,7 @@ export class JobContext {
   /** Which reboot lock or other job is in the way, or null. */
   async busy(scope: Scope, kind: JobKind, target: JobTarget): Promise<Finding | null> {
     const { arbiter, instance, cluster } = target;
-    const lock = await this.locks.inTheWay(this.database.read, kind, target);
+    const lock = await this.lockInTheWay(this.database.read, kind, target);
     if (lock) return lock;
     const jobId =
       cluster?.jobId ?? instance.jobId ?? (kind.name === 'prepare-arbiter' ? await this.standbyJobOf(instance) : null);
@@ -86,6 +89,32 @@ export class JobContext {
 
   private async requireFree(tx: Transaction, jobId: string | typeof ANOTHER | null, subject: string): Promise<void> {
     if (jobId !== null) throw conflict(await this.inTheWay(tx, jobId, subject));
+  }
+
+  /** While a node may be rebooted at any moment, no other job changes its cluster or its qnetd (invariant 55). */
+  private async lockInTheWay(
+    session: Session,
+    kind: JobKind,
+    { arbiter, instance, cluster }: JobTarget,
+  ): Promise<Finding | null> {
+    if (!kind.changes || kind.rebootLock) return null;
+    if (cluster) {
+      const lock = await this.locks.heldOn(session, cluster.id);
+      return lock && lockHeld(lock);
+    }
+    if ((await this.locks.heldAt(session, instance.id)).length === 0) return null;
+    // A lock must not delay the replacement of a qnetd that is gone.
+    const isGone = (await this.votes.findInstanceState(session, instance.id))?.clients === null;
+    return isGone && kind.name === 'prepare-arbiter' ? null : error('lock_at_qnetd', arbiter.name);
+  }
+
+  /** Call it after the job has occupied its target. A lock is stored together with a job, so none can come in between. */
+  private async requireRoom(tx: Transaction, kind: JobKind, target: JobTarget, jobId: string): Promise<void> {
+    const obstacle = await this.lockInTheWay(tx, kind, target);
+    if (obstacle) throw conflict(obstacle);
+    if (kind.rebootLock !== 'needs' || !target.cluster) return;
+    const lock = await this.locks.heldOn(tx, target.cluster.id);
+    if (lock?.jobId !== jobId) throw conflict(error('lock_missing', target.cluster.name));
   }
 
   /** Why a record that is not onboarded must not change its hosts: they have their vote through another record (invariant 33). */
@@ -141,7 +170,7 @@ export class JobContext {
       if (kind.changes) await this.occupy(tx, caller.scope, job, target);
       // Another job may have begun and ended while this one was planned.
       await this.lastChange.requireNoneSince(caller.scope, asked, target, tx);
-      await this.locks.requireRoom(tx, kind, target, job.id);
+      await this.requireRoom(tx, kind, target, job.id);
       await this.requireSameStandby(tx, job);
       await this.jobs.insert(tx, job, steps);
       await transcript(tx);

@@ -118,14 +118,21 @@ export class RunJob implements OnModuleInit {
       const { reason } = sessions.signal as { reason: unknown };
       if (reason instanceof CutOff) throw reason;
       if (!(reason instanceof ServiceFrozen)) throw thrown;
-      await halt(journal);
+      // A running job now waits for a person. A job that had not begun just waits for the freeze to be released.
+      if (journal.job.state === 'running') await journal.turn({ kind: 'halted' }, stoppedByFreeze(journal.status));
     }
   }
 
   private async begin(journal: Journal, sessions: OpenSessions): Promise<void> {
-    if (journal.job.state === 'running') return resume(journal, sessions);
-    await sessions.guard.check();
-    await journal.turn({ kind: 'taken' });
+    if (journal.job.state !== 'running') {
+      await sessions.guard.check();
+      return journal.turn({ kind: 'taken' });
+    }
+    await takeOver(journal, sessions);
+    // A node that was off while the job changed corosync.conf cannot come back by itself, and the gates of most steps need it.
+    if (!journal.steps.some(({ name, state }) => name === 'write-config' && state !== 'pending')) return;
+    const hostIds = livingNodes(journal.job, sessions).map(({ id }) => id);
+    await rejoinNodes(hostIds, sessions.of);
   }
 
   /** Returns when the job has ended, or after the current step if the service should stop. */
@@ -191,22 +198,9 @@ export class RunJob implements OnModuleInit {
   }
 }
 
-/** A node that was off while the job changed corosync.conf cannot come back by itself, and the gates of most steps need it. */
-const resume = async (journal: Journal, sessions: OpenSessions): Promise<void> => {
-  await takeOver(journal, sessions);
-  if (!journal.steps.some(({ name, state }) => name === 'write-config' && state !== 'pending')) return;
-  const hostIds = livingNodes(journal.job, sessions).map(({ id }) => id);
-  await rejoinNodes(hostIds, sessions.of);
-};
-
 /** Every node has a vote, so all of them count, even those that the job does not change. Only nodes known to be dead are left out. */
 const livingNodes = (job: Job, { nodes }: OpenSessions): GatedNode[] =>
   nodes.filter(({ id }) => !absentNodesOf(job).includes(id));
-
-/** A running job now waits for a person. A job that had not begun just waits for the freeze to be released. */
-const halt = async (journal: Journal): Promise<void> => {
-  if (journal.job.state === 'running') await journal.turn({ kind: 'halted' }, stoppedByFreeze(journal.status));
-};
 
 /** Without its target, the job can neither continue nor be undone. */
 const haltWithoutTarget = async (journal: Journal): Promise<void> => {

@@ -45,19 +45,27 @@ export class Firewall implements JobKind<Options> {
     const { target, options: asked, openHost } = request;
     const { arbiter, instance } = target;
     if (instance.state !== 'prepared') return refusal([notPrepared(arbiter.name)]);
-    if (!asked.on && !instance.firewalled) return { steps: [], findings: [openAlready(target)], quorum: null };
+    const { id: instanceId, port } = instance;
+    if (!asked.on && !instance.firewalled)
+      return { steps: [], findings: [info('no_firewall', arbiter.name, { port })], quorum: null };
     const { found } = await probeArbiter(arbiter, instance, openHost, this.clock);
     if ('unreachable' in found) return refusal([found.unreachable]);
     const named = standardRanges([...(asked.admit ?? instance.admit), ...(asked.alsoAdmit ?? [])]);
-    if (asked.on && named.length > MAX_NAMED) return refusal([listFull(target)]);
+    if (asked.on && named.length > MAX_NAMED)
+      return refusal([error('firewall_list_full', arbiter.name, { most: MAX_NAMED, port })]);
     const decision = await this.admitted.run(target, { connected: found.facts.clusters, further: named });
     // Unexpected clients are a reason not to shut others out, but no reason against opening the port.
     const findings = [...hostFindings(found.facts, arbiter.name), ...(asked.on ? decision.findings : [])];
     if (hasError(findings)) return refusal(findings);
-    const steps = asked.on
-      ? stepsToPut(request, { ...decision, named }, found.facts.packages.has('nftables'))
-      : stepsToDrop(request, decision.admitted);
-    const warnings = asked.on ? await this.translationWarnings(target, named, found.facts.clusters) : [];
+    if (!asked.on) {
+      const steps = inStages(
+        [dropFirewall(arbiter.name, arbiter.id, { port, admitted: decision.admitted })],
+        [recordFirewall(arbiter.name, { instanceId, firewalled: false })],
+      );
+      return { steps, findings, quorum: null };
+    }
+    const steps = stepsToPut(request, { ...decision, named }, found.facts.packages.has('nftables'));
+    const warnings = await this.translationWarnings(target, named, found.facts.clusters);
     return { steps, findings: [...warnings, ...findings], quorum: null };
   }
 
@@ -87,18 +95,3 @@ const stepsToPut = (
     hasNft ? [] : [forgetPackages(name, id, packages)],
   );
 };
-
-const stepsToDrop = (
-  { target: { arbiter, instance } }: PlanRequest<Options>,
-  admitted: readonly string[],
-): PlannedStep[] =>
-  inStages(
-    [dropFirewall(arbiter.name, arbiter.id, { port: instance.port, admitted })],
-    [recordFirewall(arbiter.name, { instanceId: instance.id, firewalled: false })],
-  );
-
-const listFull = ({ arbiter, instance }: JobTarget): Finding =>
-  error('firewall_list_full', arbiter.name, { most: MAX_NAMED, port: instance.port });
-
-const openAlready = ({ arbiter, instance }: JobTarget): Finding =>
-  info('no_firewall', arbiter.name, { port: instance.port });

@@ -14,7 +14,7 @@ import { deviceStages } from '../../steps/device/device-stages.ts';
 import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { watchdogOptions, watchdogsWithDevice } from '../../steps/watchdogs/watchdogs.ts';
-import { noteDevices } from '../../steps/note-unit.ts';
+import { noteDevices } from '../../steps/start-at-boot.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { info } from '../../../kernel/finding.ts';

@@ -22,12 +22,12 @@ import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../.
 import { Departure } from '../../steps/access/departure.ts';
 import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
 import { proveAcceptance, proveRefusal, trialOf } from '../../steps/certificates/try-certificate.ts';
-import { awaitConfig, guardConfig, reloadConfig, writeConfig, keepConfig } from '../../steps/config/corosync-config.ts';
+import { keepConfig, configStages } from '../../steps/config/corosync-config.ts';
 import { holdQdevice, stopQdevice } from '../../steps/device/qdevice.ts';
 import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { revokeAgents } from '../../steps/revoke-agents.ts';
 import { watchdogOptions, watchdogsWithoutDevice } from '../../steps/watchdogs/watchdogs.ts';
-import { hasUnusualUnit, noteDevice } from '../../steps/note-unit.ts';
+import { hasUnusualUnit, noteDevice } from '../../steps/start-at-boot.ts';
 import { restoresTwoNode } from '../../../corosync/conf/edit.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
@@ -208,10 +208,7 @@ const removal = (name: string, change: ConfigChange, present: readonly SeenNode[
   ...present.map((node) => [
     holdQdevice(node.address, node.id, { arbiterGone: isGone || isRenamed(node, name), wasStopped: isStopped(node) }),
   ]),
-  [guardConfig(name, change)],
-  writeConfig(change),
-  reloadConfig(change),
-  awaitConfig(change),
+  ...configStages(name, change),
   // The cluster now relies on the votes of its nodes only, so nothing else has to be confirmed.
   ...keepConfig(change),
   ...present.map((node) => [stopQdevice(node.address, node.id, { votes: change.votesAfter })]),

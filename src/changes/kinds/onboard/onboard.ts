@@ -7,12 +7,12 @@ import { decideOnboarding, type OnboardingDecision } from './rules/decide.ts';
 import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { acceptOddNodeRisk, deviceStages } from '../../steps/device/device-stages.ts';
-import { recordOf, recordNodes, recordOnboarding } from '../../steps/device/record-onboarding.ts';
+import { recordOf, recordNodes, recordOnboarding } from '../../steps/device/record-cluster.ts';
 import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
-import { noteDevices } from '../../steps/note-unit.ts';
+import { noteDevices } from '../../steps/start-at-boot.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { error, hasError, info, type Finding } from '../../../kernel/finding.ts';
+import { error, hasError, info } from '../../../kernel/finding.ts';
 import { Clock } from '../../../kernel/time.ts';
 
 const options = z.strictObject({ acceptOddNodeRisk, restoreAfterSeconds, ...watchdogOptions });
@@ -35,7 +35,7 @@ export class Onboard implements JobKind<Options> {
   async plan(request: PlanRequest<Options>): Promise<Plan> {
     const cluster = clusterOf(request.target);
     // Otherwise the gates would report our own device and advise to remove it.
-    if (cluster.state === 'onboarded') return refusal([alreadyOnboarded(cluster)]);
+    if (cluster.state === 'onboarded') return refusal([error('already_onboarded', cluster.name)]);
     const situation = { ...(await probeCluster(request, cluster, this.clock)), ...request.options };
     const { decision, findings, quorum } = decideOnboarding(situation);
     if (!decision) return refusal(findings, quorum);
@@ -47,8 +47,6 @@ export class Onboard implements JobKind<Options> {
     return this.port.requireReachable(plan, request, clients);
   }
 }
-
-const alreadyOnboarded = ({ name }: ClusterWithNodes): Finding => error('already_onboarded', name);
 
 const stepsFor = (
   request: PlanRequest<Options>,

@@ -6,7 +6,7 @@ import { customerOption } from '../../engine/plan/instance-of-job.ts';
 import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
 import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
 import { admitNodes } from '../../steps/port/firewall.ts';
-import { nodesToTry, probedPort, proveVote, type NodeToTry } from '../../steps/qnetd/probe-qnetd.ts';
+import { nodesToTry, probedPort, proveVote, type NodeToTry } from '../../steps/qnetd/prove-qnetd.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { hasSeparateVoteAddress, voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { tryIfReached } from '../../steps/certificates/try-certificate.ts';

@@ -64,11 +64,8 @@ export class FindNodes {
     const { deadNodes } = request.options;
     const isDead = (node: Node): boolean => isAmong(deadNodes, node);
     const keys = await this.confirmedKeys(cluster);
-    const visits = await this.search(
-      request,
-      { ...cluster, nodes: cluster.nodes.filter((node) => !isDead(node)) },
-      keys,
-    );
+    const living = cluster.nodes.filter((node) => !isDead(node));
+    const visits = await this.search(request, { ...cluster, nodes: living }, keys);
     const reached = visits.filter(isReached);
     const failures = visits.filter((visit): visit is Finding => !isReached(visit));
     const outdated = reached.flatMap((node) => configOutdated(node) ?? []);
@@ -221,10 +218,8 @@ const unreachedAsListed = async ({ witness, unreached }: Membership<Reached>): P
 };
 
 const whyNoWitness = (node: SeenNode): readonly Finding[] => {
-  const {
-    address,
-    facts: { quorum },
-  } = node;
+  const { address } = node;
+  const { quorum } = node.facts;
   const ofFile = configOf(node)?.findings ?? [];
   if (ofFile.length > 0 || quorum.kind === 'known') return ofFile;
   return [quorum.kind === 'down' ? corosyncDown(address) : { ...quorum.finding, subject: address }];

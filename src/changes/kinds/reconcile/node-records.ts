@@ -1,5 +1,5 @@
 import type { SeenNode } from '../../rules/gates/situation.ts';
-import { recordOf } from '../../steps/device/record-onboarding.ts';
+import { recordOf } from '../../steps/device/record-cluster.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { FoundNode } from '../../../inventory/clusters/rules/found-cluster.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';

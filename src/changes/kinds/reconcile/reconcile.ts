@@ -9,9 +9,9 @@ import { Departure } from '../../steps/access/departure.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { deviceStages } from '../../steps/device/device-stages.ts';
 import { lacksSupport, supportStage } from '../../steps/device/qdevice.ts';
-import { recordNodes, recordOnboarding } from '../../steps/device/record-onboarding.ts';
+import { recordNodes, recordOnboarding } from '../../steps/device/record-cluster.ts';
 import type { DeviceWork } from '../../steps/device/rules/device-work.ts';
-import { enableQdevice, noteDevices } from '../../steps/note-unit.ts';
+import { enableQdevice, noteDevices } from '../../steps/start-at-boot.ts';
 import { arrivalStage } from '../../steps/former-hosts/stages.ts';
 import { CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
@@ -75,35 +75,27 @@ export class Reconcile implements JobKind<ReconcileOptions> {
   }
 
   async plan(request: PlanRequest<ReconcileOptions>): Promise<Plan> {
+    const { target } = request;
     const to = await this.destination(request);
     if (!to.ok) return refusal(to.findings);
     const inspected = await this.inspect.run(request, to.value);
     if (!inspected.ok) return planAgainst(inspected.findings, request, to.value);
     const { situation } = inspected.value;
-    if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value, inspected.findings);
+    if (situation.nodes.length === 1) return planForSurvivor(target, inspected.value, inspected.findings);
     // A request for more must not end as done after just that.
     const asksForMore = situation.isNewThere || situation.dead.length > 0 || situation.nodesWillChange;
     const restoring = asksForMore ? null : await planRestore(inspected.value);
     if (restoring) return restoring;
     const { decision, findings, quorum } = decideReconciliation(situation);
     if (!decision) return refusal(findings, quorum);
-    const leaving = await this.inspect.checkDeparture(
-      clusterOf(request.target),
-      to.value,
-      request.options.oldHostIsOff,
-    );
+    const leaving = await this.inspect.checkDeparture(clusterOf(target), to.value, request.options.oldHostIsOff);
     if (hasError(leaving)) return refusal(leaving, quorum);
     const work = planWork(request, to.value, inspected.value, decision);
-    const left = hasError(work.findings) ? [] : await this.formerNodeFindings(request.target, inspected.value);
-    const unrestricted = await unrestrictedNodes(clusterOf(request.target), inspected.value.members);
+    const left = hasError(work.findings) ? [] : await this.formerNodeFindings(target, inspected.value);
+    const unrestricted = await unrestrictedNodes(clusterOf(target), inspected.value.members);
     const all = [...work.findings, ...left, ...unrestricted, ...findings, ...inspected.findings, ...leaving];
     const planned = { ...work, findings: all, quorum };
-    const plan = await this.firewall.afterChange(
-      planned,
-      request.target,
-      to.value.instance,
-      seenNodes(situation.nodes),
-    );
+    const plan = await this.firewall.afterChange(planned, target, to.value.instance, seenNodes(situation.nodes));
     const nodes = inspected.value.members
       .filter(({ id }) => decision.start.some((node) => node.id === id))
       .map((member) => ({ ...member, name: member.record.name }));

@@ -8,7 +8,7 @@ import { arbiterLeftBehind, notGone } from '../../rules/gates/gone-arbiter.ts';
 import { hostFindings } from '../../rules/gates/host-gates.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { needsOf, stillNeeded } from '../../steps/former-hosts/rules/needs.ts';
-import { noteUnit } from '../../steps/note-unit.ts';
+import { noteUnit } from '../../steps/start-at-boot.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
 import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';

@@ -30,13 +30,6 @@ import { recordStep, type Records } from '../../steps/record-step.ts';
 
 type Options = z.output<typeof revokeOptions>;
 
-interface Decided {
-  readonly certificate: Certificate;
-  readonly cluster: ClusterWithNodes;
-  /** The node that uses this certificate and can test it; null if it cannot be reached. */
-  readonly witness: Node | null;
-}
-
 @Injectable()
 export class Revoke implements JobKind<Options> {
   readonly name = 'revoke';
@@ -69,7 +62,7 @@ export class Revoke implements JobKind<Options> {
     if (hasError(findings)) return refusal(findings);
     const witness = isReached ? node : null;
     const reported = witness ? findings : [...findings, cannotBeTried(node?.address ?? cluster.name)];
-    const steps = stepsFor(request, { certificate, cluster, witness });
+    const steps = stepsFor(request, certificate, witness);
     return { steps, findings: [...reported, consequenceOf(cluster, node, certificate)], quorum: null };
   }
 
@@ -109,12 +102,15 @@ export class Revoke implements JobKind<Options> {
 const nodeOf = (cluster: ClusterWithNodes, { nodeId, state }: Certificate): Node | null =>
   state === 'installed' ? (cluster.nodes.find(({ id }) => id === nodeId) ?? null) : null;
 
+/** @param witness the node that uses this certificate and can test it; null if it cannot be reached */
 const stepsFor = (
   { target, options: { reason, now } }: PlanRequest<Options>,
-  { certificate, cluster, witness }: Decided,
+  certificate: Certificate,
+  witness: Node | null,
 ): PlannedStep[] => {
   const { id: certificateId, caId, state } = certificate;
   const { arbiter } = target;
+  const cluster = clusterOf(target);
   const trial = trialOf(target);
   const connection = {
     votes: quorumOf(cluster.nodes.length),

@@ -23,7 +23,7 @@ import {
 } from '../../steps/certificates/host-certificate.ts';
 import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
 import { admitNodes } from '../../steps/port/firewall.ts';
-import { proveQnetd, probedPort } from '../../steps/qnetd/probe-qnetd.ts';
+import { proveQnetd, probedPort } from '../../steps/qnetd/prove-qnetd.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { hostStep, requireOutput, StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { untilStable } from '../../steps/until-stable.ts';

@@ -8,7 +8,7 @@ import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
 import { needsOf, needsOfOthers, standbyInUse } from '../../steps/former-hosts/rules/needs.ts';
 import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
-import { nodesToTry, probedPort, proveVote } from '../../steps/qnetd/probe-qnetd.ts';
+import { nodesToTry, probedPort, proveVote } from '../../steps/qnetd/prove-qnetd.ts';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
 import { placeOf, STOCK_INSTANCE } from '../../../corosync/qnetd/instance-place.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
@@ -27,6 +27,7 @@ import type { PortTest } from '../../../corosync/qnetd/port-test.ts';
 import { standInName } from '../../../corosync/qnetd/voting.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { testPort } from '../../../votes/read/test-port.ts';
+import { runScript } from '../../steps/run-script.ts';
 
 const options = z.strictObject(customerOption);
 type Request = PlanRequest<z.output<typeof options>>;
@@ -111,9 +112,7 @@ interface Parked {
   readonly instances: readonly string[];
 }
 
-const park = async ({ host, qnetd, input }: HostStepWork<Parked>): Promise<void> => {
-  await host().change(SCRIPTS.parkInstance, { args: [qnetd.key, ...input.instances] });
-};
+const park = runScript<Parked>(SCRIPTS.parkInstance, ({ qnetd, input }) => [qnetd.key, ...input.instances]);
 
 /** Makes sure that the standby's qnetd is stopped, and stays so after a boot. */
 const parkInstance = hostStep({

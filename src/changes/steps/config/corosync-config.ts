@@ -13,7 +13,7 @@ import { configStateOf, ensureRunning, type ConfigState } from '../../engine/con
 import { hostStep, jobStep, type HostStepWork, type StepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
-import type { Stage } from '../../rules/jobs/plan.ts';
+import type { Stage, UnstagedStep } from '../../rules/jobs/plan.ts';
 
 /** pmxcfs restarts a lock's 120 s timeout when it starts or synchronises, so even an old lock may last that long. */
 const EXPIRY_S = 130;
@@ -74,7 +74,7 @@ interface Written {
  * from here would be older than that one. It would also block the undo because of a node whose loss costs no quorum, although most undos
  * only restore bytes and reload nothing.
  */
-export const guardConfig = jobStep({
+const guardConfig = jobStep({
   name: 'guard-config',
   title: 'Keep the current corosync.conf',
   undoTitle: 'Restore it on every node',
@@ -150,11 +150,6 @@ export interface WriteInput {
   readonly change: ConfigChange;
 }
 
-export const writeConfig = (change: ConfigChange) =>
-  (change.restore ? change.nodes : writtenOn(change)).map((node) =>
-    writeConfigStep(node.subject, node.hostId, { change }),
-  );
-
 /**
  * Replaces corosync.conf only if it is unchanged, so edits by others win. If the change has a timer, the node reverts it unless it is
  * confirmed.
@@ -186,9 +181,6 @@ export const reload = (session: HostSession, change: ConfigChange, timeoutMs?: n
   return session.change(SCRIPTS.reload, { args, timeoutMs });
 };
 
-export const awaitConfig = (change: ConfigChange) =>
-  change.nodes.map((node) => awaitConfigStep(node.subject, node.hostId, { change }));
-
 /** Waits until corosync on the node runs the new configuration. */
 const awaitConfigStep = hostStep({
   name: 'await-config',
@@ -200,11 +192,6 @@ const awaitConfigStep = hostStep({
 
   undo: null,
 });
-
-export const reloadConfig = (change: ConfigChange) => {
-  const first = change.nodes[0];
-  return change.master || !first ? [] : [reloadStep(first.subject, first.hostId, { change })];
-};
 
 /** Makes corosync read the new configuration. One command reloads it on all nodes. */
 const reloadStep = hostStep({
@@ -243,3 +230,17 @@ const keepConfigStep = hostStep({
   /** See `guard-config`. */
   undo: null,
 });
+
+/** The stages that write a new corosync.conf, and wait until every node runs it. */
+export const configStages = (cluster: string, change: ConfigChange): Stage[] => {
+  const on = (
+    nodes: readonly ConfigNode[],
+    step: (subject: string, hostId: string, input: WriteInput) => UnstagedStep,
+  ): Stage => nodes.map(({ subject, hostId }) => step(subject, hostId, { change }));
+  return [
+    [guardConfig(cluster, change)],
+    on(change.restore ? change.nodes : writtenOn(change), writeConfigStep),
+    on(change.master ? [] : change.nodes.slice(0, 1), reloadStep),
+    on(change.nodes, awaitConfigStep),
+  ];
+};

@@ -13,7 +13,7 @@ import {
   type NssPlace,
 } from '../certificates/host-certificate.ts';
 import { proveHandshake } from '../certificates/prove-handshake.ts';
-import { awaitConfig, guardConfig, reloadConfig, writeConfig, keepConfig } from '../config/corosync-config.ts';
+import { keepConfig, configStages } from '../config/corosync-config.ts';
 import { arrivalStage, refusalStages } from '../former-hosts/stages.ts';
 import { handOverStages } from '../hand-over/hand-over-stages.ts';
 import { clearHandOver } from '../hand-over/node-orders.ts';
@@ -99,10 +99,7 @@ const adding = (
   ...stop.map(({ address, id }) => [stopQdevice(address, id, { votes: change.votesRestored })]),
   start.filter(isInHandOver).map(({ address, id }) => clearHandOver(address, id)),
   certify.map((node) => installCertificate(node.address, node.id, { ...place, replaces: hasDatabase(node) })),
-  [guardConfig(scene.cluster.name, change)],
-  writeConfig(change),
-  reloadConfig(change),
-  awaitConfig(change),
+  ...configStages(scene.cluster.name, change),
   moving(scene),
   // One node at a time. The next one follows only after this one's vote was seen twice (invariant 7).
   ...start.map(({ address, id }) => [startQdevice(address, id, { votes })]),

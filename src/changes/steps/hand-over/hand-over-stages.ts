@@ -3,17 +3,7 @@ import { votesToReload, type ConfigChange, type ConfigNode } from '../../engine/
 import { deviceStateOf } from '../../rules/gates/own-device.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
-import {
-  awaitConfig,
-  guardConfig,
-  reload,
-  reloadConfig,
-  restoreConfig,
-  swap,
-  writeConfig,
-  writtenOn,
-  awaitPveLock,
-} from '../config/corosync-config.ts';
+import { reload, restoreConfig, swap, writtenOn, awaitPveLock, configStages } from '../config/corosync-config.ts';
 import type { ConfigEdit } from '../device/rules/device-work.ts';
 import { jobStep, StepFailure, type StepWork } from '../../engine/step.ts';
 import { startDevice, stopDeviceAgain } from '../device/qdevice.ts';
@@ -138,14 +128,7 @@ export const handOverStages = (plan: HandOverPlan): Stage[] => {
   const { cluster, nodes, sides, config } = plan;
   const inputs = nodes.map((node) => ({ node: handed(plan, node), sides, hadSide: hasStoredSide(node) }));
   const changingFile = (how: ConfigEdit['how']): Stage[] =>
-    config?.how === how
-      ? [
-          [guardConfig(cluster, config.change)],
-          writeConfig(config.change),
-          reloadConfig(config.change),
-          awaitConfig(config.change),
-        ]
-      : [];
+    config?.how === how ? configStages(cluster, config.change) : [];
   return [
     inputs.map((input) => prepareDevice(input.node.subject, input.node.hostId, input)),
     // With dead nodes on the list, quorum may depend on the devices, so the shorter list is reloaded while they run.

@@ -125,21 +125,17 @@ export class InstanceContents {
     ];
   }
 
-  async portStages(request: PlanRequest<unknown>, host: Arbiter): Promise<Stage[]> {
-    const { instance } = request.target;
+  async portStages({ target }: PlanRequest<unknown>, host: Arbiter): Promise<Stage[]> {
+    const { instance } = target;
     const redirecting = instance.redirect ? [setRedirect(host, instance, instance.redirect)] : [];
-    return [await this.firewallStage(request, host), redirecting];
-  }
-
-  private async firewallStage({ target }: PlanRequest<unknown>, { id, name }: Arbiter): Promise<Stage> {
-    const { firewalled, port, admit, serviceAddresses } = target.instance;
-    if (!firewalled) return [];
+    const { firewalled, port, admit, serviceAddresses } = instance;
+    if (!firewalled) return [redirecting];
     const further = [...admit, ...serviceAddresses];
     const { admitted, keepsOthers } = await this.admitted.run(target, {
       connected: { kind: 'known', value: [] },
       further,
     });
-    return [putFirewall(name, id, { port, admitted, keepsOthers, wasFirewalled: true })];
+    return [[putFirewall(host.name, host.id, { port, admitted, keepsOthers, wasFirewalled: true })], redirecting];
   }
 
   private async trustOf({ id }: QnetdInstance) {

@@ -3,6 +3,7 @@ import type { SbdChange, SbdNode } from './rules/sbd-change.ts';
 import type { SettingChange } from '../../../corosync/sbd/raised-settings.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
+import { runScript } from '../run-script.ts';
 
 /** The scripts wait 90 s for Pacemaker, and SBD_DELAY_START may hold back a start for even longer. */
 const SETTLE_MS = 130_000;
@@ -128,9 +129,7 @@ const setSbdTimeout = hostStep({
 export const refreshSbd = (nodes: readonly SbdNode[]) =>
   nodes.filter(({ isActive }) => isActive).map(({ address, id }) => refreshSbdStep(address, id, {}));
 
-const refresh = async ({ host }: HostStepWork<object>): Promise<void> => {
-  await host().change(SCRIPTS.refreshSbd);
-};
+const refresh = runScript(SCRIPTS.refreshSbd);
 
 /** Tells sbd that two_node is gone, if it is: after a device was added, or after its removal was undone. */
 const refreshSbdStep = hostStep({

@@ -3,7 +3,7 @@ import { STEPS } from '../../../../src/changes/catalogue.ts';
 import { FORMER_STEPS, jobStep, wordsFor } from '../../../../src/changes/engine/step.ts';
 import { deleteOldDatabases } from '../../../../src/changes/steps/certificates/delete-old-databases.ts';
 import { confirmVote } from '../../../../src/changes/steps/device/confirm-vote.ts';
-import { enableQdevice } from '../../../../src/changes/steps/note-unit.ts';
+import { enableQdevice } from '../../../../src/changes/steps/start-at-boot.ts';
 import { pathsIn, read } from '../../../architecture/house.ts';
 
 describe('the catalogue', () => {
