@@ -240,7 +240,6 @@ describe('outgoing connections', () => {
     const dialling = files.filter((path) => DIALS.test(withoutComments(readFileSync(join(root, path), 'utf8'))));
     expect(dialling.toSorted()).toEqual([
       'changes/steps/qnetd/prove-qnetd.ts',
-      'changes/steps/qnetd/prove-qnetd.ts',
       'corosync/probe/qnetd-probe.ts',
       'corosync/probe/split-stand-ins.ts',
       'inventory/hosts/host-keys.ts',
