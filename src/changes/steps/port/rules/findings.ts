@@ -1,5 +1,5 @@
 import type { ConnectFailure } from '../../../../corosync/qnetd/port-test.ts';
-import { error, type Finding } from '../../../../kernel/finding.ts';
+import { error, type CalledSubject, type Finding } from '../../../../kernel/finding.ts';
 
 /** A node, and the port to which it cannot connect. */
 export interface FailedDial {
