@@ -6,7 +6,6 @@ import { AdviceModule } from './advice/advice.module.ts';
 import { JobsController } from './api/jobs.controller.ts';
 import { RevokeCertificateController } from './api/revoke-certificate.controller.ts';
 import { KINDS, STEPS } from './catalogue.ts';
-import { ArchiveJobs } from './engine/archive/archive-jobs.ts';
 import { JobArchivesStore } from './engine/archive/job-archives.store.ts';
 import { ConnectionShelf } from './engine/hosts/connection-shelf.ts';
 import { HostWork } from './engine/hosts/host-work.ts';
@@ -16,7 +15,6 @@ import type { JobKind } from './engine/job-kind.ts';
 import { JobKinds } from './engine/job-kinds.ts';
 import { JobTools } from './engine/job-tools.ts';
 import { InstanceOfJob } from './engine/plan/instance-of-job.ts';
-import { JobLocks } from './engine/plan/job-locks.ts';
 import { JobContext } from './engine/plan/job-context.ts';
 import { LastChange } from './engine/plan/last-change.ts';
 import { RequestJob } from './engine/plan/request-job.ts';
@@ -27,7 +25,7 @@ import { JobEnds } from './engine/records/job-ends.ts';
 import { JobRecords } from './engine/records/job-records.ts';
 import { JobsStore } from './engine/records/jobs.store.ts';
 import { Transcriber } from './engine/records/transcriber.ts';
-import { AbandonJob, RecordUnfinishedMove } from './engine/run/abandon-job.ts';
+import { AbandonJob } from './engine/run/abandon-job.ts';
 import { JobControl } from './engine/run/job-control.ts';
 import { JobLeftovers } from './engine/run/job-leftovers.ts';
 import { ResumeJobs } from './engine/run/resume-jobs.ts';
@@ -36,13 +34,9 @@ import { StepWatch } from './engine/run/step-watch.ts';
 import { SweepJobs } from './engine/run/sweep-jobs.ts';
 import { provideSteps } from './engine/steps.ts';
 import { FreezeModule } from './freeze/freeze.module.ts';
-import { PlanNewHost } from './kinds/prepare-arbiter/plan-new-host.ts';
-import { CheckDeparture } from './kinds/reconcile/check-departure.ts';
 import { FindNodes } from './kinds/reconcile/find-nodes.ts';
 import { InspectCluster } from './kinds/reconcile/inspect-cluster.ts';
 import { RestrictKey } from './kinds/restrict/key-steps.ts';
-import { PlanClusterRotation } from './kinds/rotate/rotate-cluster.ts';
-import { PlanServerRotation } from './kinds/rotate/rotate-server.ts';
 import { ProveWithoutJob } from './proofs/prove-without-job.ts';
 import { RoutineVoteProof } from './proofs/routine-vote-proof.ts';
 import { AuthorizedKeys } from './steps/access/authorized-keys.ts';
@@ -55,12 +49,11 @@ import { ServerCertificates } from './steps/former-hosts/server-certificates.ts'
 import { CheckArbiterPort } from './steps/port/check-arbiter-port.ts';
 import { DecideAdmitted } from './steps/port/decide-admitted.ts';
 import { LeaveFirewall } from './steps/port/leave-firewall.ts';
-import { FirewallRules } from './steps/port/firewall-rules.ts';
+import { FirewallRules } from './steps/port/firewall.ts';
 import { MissingVotes } from './engine/run/missing-votes.ts';
 import { ConnectedClients } from './steps/qnetd/connected-clients.ts';
 import { InstanceContents } from './steps/qnetd/instance-contents.ts';
-import { LockWork } from './steps/reboot-lock/lock-work.ts';
-import { ReadNodes } from './steps/reboot-lock/read-nodes.ts';
+import { LockWork, ReadNodes } from './steps/reboot-lock/lock-work.ts';
 import { GuestsModule } from '../guests/guests.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
@@ -72,7 +65,6 @@ import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
 import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { JobPermits } from './engine/hosts/job-permits.ts';
-import { JobsInWindows } from './engine/hosts/jobs-in-windows.ts';
 import { RestrictionsModule } from '../inventory/permits/restrictions.module.ts';
 
 const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, RemoveTunnel, Departure];
@@ -104,11 +96,9 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     ConnectionShelf,
     JobSessions,
     JobPermits,
-    JobsInWindows,
     InstanceOfJob,
     JobContext,
     LastChange,
-    JobLocks,
     JobTools,
     Transcriber,
     RequestJob,
@@ -119,11 +109,8 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     JobRecords,
     JobStream,
     JobArchivesStore,
-    ArchiveJobs,
     ...Object.values(KINDS),
     CaTrust,
-    PlanClusterRotation,
-    PlanServerRotation,
     ConnectedClients,
     InspectCluster,
     FindNodes,
@@ -133,10 +120,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveGate, Remov
     HostWork,
     CheckArbiterPort,
     ServerCertificates,
-    CheckDeparture,
-    PlanNewHost,
     RestrictKey,
-    RecordUnfinishedMove,
     ...NODE_ACCESS,
     { provide: JobKinds, useFactory: (...kinds: JobKind[]) => new JobKinds(kinds), inject: Object.values(KINDS) },
     DecideAdmitted,

@@ -32,7 +32,7 @@ export const PATCHING: readonly SafetyPromise[] = [
       },
       {
         what: 'stores a job that was planned before the lock',
-        file: 'src/changes/engine/plan/job-locks.ts',
+        file: 'src/changes/engine/plan/job-context.ts',
         from: 'if (obstacle) throw conflict(obstacle);',
         to: '',
       },
@@ -44,7 +44,7 @@ export const PATCHING: readonly SafetyPromise[] = [
       },
       {
         what: 'grants a lock without reading the arbiter again',
-        file: 'src/changes/kinds/drain-node/drain-steps.ts',
+        file: 'src/changes/kinds/drain-node/drain-node.ts',
         from: "whyNotDrained, 'fully')",
         to: 'whyNotDrained)',
         first: ['features/changes/drain-node.spec.ts', 'grant nothing if the arbiter fails after the plan'],

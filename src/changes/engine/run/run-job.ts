@@ -13,7 +13,7 @@ import { JobLeftovers } from './job-leftovers.ts';
 import { MissingVotes } from './missing-votes.ts';
 import { JobEnds } from '../records/job-ends.ts';
 import { absentNodesOf, type JobTarget } from '../job-kind.ts';
-import type { Job, JobStep } from '../records/job.entity.ts';
+import type { Job } from '../records/job.entity.ts';
 import { Journal } from './journal.ts';
 import { LeaseKeeper } from '../hosts/lease-keeper.ts';
 import { leaseSubject } from '../hosts/leases.ts';
@@ -22,11 +22,12 @@ import { JobTools } from '../job-tools.ts';
 import { JobContext } from '../plan/job-context.ts';
 import { ProofsStore } from '../proofs/proofs.store.ts';
 import { rejoinNodes } from '../config/rejoin-nodes.ts';
-import { StepGates, type GatedNode } from './step-gates.ts';
+import { StepGates } from './step-gates.ts';
 import { StepRunner } from './step-runner.ts';
 import { Steps } from '../steps.ts';
 import { takeOver } from '../hosts/fence-hosts.ts';
 import { RUN_JOB } from '../waking.ts';
+import type { GatedNode } from '../../rules/gates/gate.ts';
 
 /**
  * Jobs mostly wait for hosts, for minutes if a host drops packets. With this many in parallel, a job on healthy hosts never queues behind
@@ -117,14 +118,21 @@ export class RunJob implements OnModuleInit {
       const { reason } = sessions.signal as { reason: unknown };
       if (reason instanceof CutOff) throw reason;
       if (!(reason instanceof ServiceFrozen)) throw thrown;
-      await halt(journal);
+      // A running job now waits for a person. A job that had not begun just waits for the freeze to be released.
+      if (journal.job.state === 'running') await journal.turn({ kind: 'halted' }, stoppedByFreeze(journal.status));
     }
   }
 
   private async begin(journal: Journal, sessions: OpenSessions): Promise<void> {
-    if (journal.job.state === 'running') return resume(journal, sessions);
-    await sessions.guard.check();
-    await journal.turn({ kind: 'taken' });
+    if (journal.job.state !== 'running') {
+      await sessions.guard.check();
+      return journal.turn({ kind: 'taken' });
+    }
+    await takeOver(journal, sessions);
+    // A node that was off while the job changed corosync.conf cannot come back by itself, and the gates of most steps need it.
+    if (!journal.steps.some(({ name, state }) => name === 'write-config' && state !== 'pending')) return;
+    const hostIds = livingNodes(journal.job, sessions).map(({ id }) => id);
+    await rejoinNodes(hostIds, sessions.of);
   }
 
   /** Returns when the job has ended, or after the current step if the service should stop. */
@@ -170,7 +178,7 @@ export class RunJob implements OnModuleInit {
       case 'undo':
         return runner.undoAll(move.positions);
       case 'turn-back':
-        return journal.turn({ kind: 'turned-back' }, firstFinding(journal.steps, 'failed'));
+        return journal.turn({ kind: 'turned-back' }, journal.steps.find(({ state }) => state === 'failed')?.finding);
       case 'end':
         if (move.as === 'frozen') {
           await runner.prepareFreeze();
@@ -190,25 +198,9 @@ export class RunJob implements OnModuleInit {
   }
 }
 
-/** A node that was off while the job changed corosync.conf cannot come back by itself, and the gates of most steps need it. */
-const resume = async (journal: Journal, sessions: OpenSessions): Promise<void> => {
-  await takeOver(journal, sessions);
-  if (!journal.steps.some(({ name, state }) => name === 'write-config' && state !== 'pending')) return;
-  const hostIds = livingNodes(journal.job, sessions).map(({ id }) => id);
-  await rejoinNodes(hostIds, sessions.of);
-};
-
 /** Every node has a vote, so all of them count, even those that the job does not change. Only nodes known to be dead are left out. */
 const livingNodes = (job: Job, { nodes }: OpenSessions): GatedNode[] =>
   nodes.filter(({ id }) => !absentNodesOf(job).includes(id));
-
-const firstFinding = (steps: readonly JobStep[], state: JobStep['state']) =>
-  steps.find((step) => step.state === state)?.finding ?? null;
-
-/** A running job now waits for a person. A job that had not begun just waits for the freeze to be released. */
-const halt = async (journal: Journal): Promise<void> => {
-  if (journal.job.state === 'running') await journal.turn({ kind: 'halted' }, stoppedByFreeze(journal.status));
-};
 
 /** Without its target, the job can neither continue nor be undone. */
 const haltWithoutTarget = async (journal: Journal): Promise<void> => {

@@ -1,27 +1,18 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import {
-  hostStep,
-  jobStep,
-  passedOn,
-  StepFailure,
-  type HostStepWork,
-  type PassedOn,
-  type StepWork,
-} from '../../engine/step.ts';
+import { hostStep, jobStep, passedOn, StepFailure, type PassedOn, type StepWork } from '../../engine/step.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
 import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
 import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
 import { admitNodes } from '../../steps/port/firewall.ts';
-import { nodesToTry, type NodeToTry } from '../../steps/qnetd/nodes-to-try.ts';
-import { probedPort } from '../../steps/qnetd/probed-port.ts';
-import { proveVote } from '../../steps/qnetd/prove-vote.ts';
+import { nodesToTry, probedPort, proveVote, type NodeToTry } from '../../steps/qnetd/prove-qnetd.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { hasSeparateVoteAddress, voteAddressOf, votePortOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { tryIfReached } from '../../steps/certificates/try-certificate.ts';
 import { missedQnetd, type Trial } from '../../../corosync/qnetd/trial.ts';
 import { error, warning } from '../../../kernel/finding.ts';
+import { runScript } from '../../steps/run-script.ts';
 
 const options = z.strictObject(customerOption);
 
@@ -67,9 +58,7 @@ const renewSettings = hostStep({
   /** The proof needs no SSH. */
   ifItFails: (cause) => ({ ...cause, severity: 'warning', params: {} }),
 
-  async do({ host, qnetd, input }: HostStepWork<Settings>): Promise<void> {
-    await host().change(SCRIPTS.renewSettings, { args: [qnetd.key, input.address] });
-  },
+  do: runScript<Settings>(SCRIPTS.renewSettings, ({ qnetd, input }) => [qnetd.key, input.address]),
 
   /** The present settings are right whatever the job finds. */
   undo: null,

@@ -8,16 +8,14 @@ import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.
 import { Departure } from '../../steps/access/departure.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { deviceStages } from '../../steps/device/device-stages.ts';
-import { lacksSupport, supportStage } from '../../steps/device/install-support.ts';
-import { recordNodes } from '../../steps/device/record-nodes.ts';
-import { recordOnboarding } from '../../steps/device/record-onboarding.ts';
+import { lacksSupport, supportStage } from '../../steps/device/qdevice.ts';
+import { recordNodes, recordOnboarding } from '../../steps/device/record-cluster.ts';
 import type { DeviceWork } from '../../steps/device/rules/device-work.ts';
-import { enableQdevice } from '../../steps/enable-at-boot.ts';
+import { enableQdevice, noteDevices } from '../../steps/start-at-boot.ts';
 import { arrivalStage } from '../../steps/former-hosts/stages.ts';
 import { CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { watchdogsWithDevice } from '../../steps/watchdogs/watchdogs.ts';
-import { noteDevices } from '../../steps/note-unit.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import type { Node, Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 import { recordChanges, type FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
@@ -29,15 +27,12 @@ import { adviceFor } from '../../../votes/rules/advice.ts';
 import { answer } from '../../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
-import { CheckDeparture } from './check-departure.ts';
 import { InspectCluster, type Inspection } from './inspect-cluster.ts';
 import { reconcileOptions, type ReconcileOptions } from './reconcile-options.ts';
-import { planRejoin } from './rejoin-step.ts';
-import { planRestore } from './restore-file.ts';
+import { planRejoin, planRestore } from './repairs.ts';
 import { retireStockQnetd } from './retire-stock-qnetd.ts';
 import { revocationStages, type Revocation } from './revocation-stages.ts';
-import { nodesToEnable } from './rules/boot.ts';
-import { decideReconciliation } from './rules/decide.ts';
+import { nodesToEnable, decideReconciliation } from './rules/decide.ts';
 import { formerNodes, nodeLeft } from './rules/former-nodes.ts';
 import { stillConnected } from './rules/rules.ts';
 import { awaitsReplacement, nothingToDo, summaryOf, supportPlanned } from './rules/summary.ts';
@@ -69,7 +64,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     private readonly arbiters: ArbitersStore,
     private readonly inspect: InspectCluster,
     private readonly port: CheckArbiterPort,
-    private readonly departure: CheckDeparture,
+
     private readonly access: Departure,
     private readonly firewall: LeaveFirewall,
   ) {}
@@ -80,31 +75,27 @@ export class Reconcile implements JobKind<ReconcileOptions> {
   }
 
   async plan(request: PlanRequest<ReconcileOptions>): Promise<Plan> {
+    const { target } = request;
     const to = await this.destination(request);
     if (!to.ok) return refusal(to.findings);
     const inspected = await this.inspect.run(request, to.value);
     if (!inspected.ok) return planAgainst(inspected.findings, request, to.value);
     const { situation } = inspected.value;
-    if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value, inspected.findings);
+    if (situation.nodes.length === 1) return planForSurvivor(target, inspected.value, inspected.findings);
     // A request for more must not end as done after just that.
     const asksForMore = situation.isNewThere || situation.dead.length > 0 || situation.nodesWillChange;
     const restoring = asksForMore ? null : await planRestore(inspected.value);
     if (restoring) return restoring;
     const { decision, findings, quorum } = decideReconciliation(situation);
     if (!decision) return refusal(findings, quorum);
-    const leaving = await this.departure.run(clusterOf(request.target), to.value, request.options.oldHostIsOff);
+    const leaving = await this.inspect.checkDeparture(clusterOf(target), to.value, request.options.oldHostIsOff);
     if (hasError(leaving)) return refusal(leaving, quorum);
     const work = planWork(request, to.value, inspected.value, decision);
-    const left = hasError(work.findings) ? [] : await this.formerNodeFindings(request.target, inspected.value);
-    const unrestricted = await unrestrictedNodes(clusterOf(request.target), inspected.value.members);
+    const left = hasError(work.findings) ? [] : await this.formerNodeFindings(target, inspected.value);
+    const unrestricted = await unrestrictedNodes(clusterOf(target), inspected.value.members);
     const all = [...work.findings, ...left, ...unrestricted, ...findings, ...inspected.findings, ...leaving];
     const planned = { ...work, findings: all, quorum };
-    const plan = await this.firewall.afterChange(
-      planned,
-      request.target,
-      to.value.instance,
-      seenNodes(situation.nodes),
-    );
+    const plan = await this.firewall.afterChange(planned, target, to.value.instance, seenNodes(situation.nodes));
     const nodes = inspected.value.members
       .filter(({ id }) => decision.start.some((node) => node.id === id))
       .map((member) => ({ ...member, name: member.record.name }));

@@ -13,22 +13,20 @@ import { Installation } from '../../../inventory/hosts/installation.ts';
 import { findAccess } from '../../../inventory/hosts/read-access.ts';
 import { Permits } from '../../../inventory/permits/permits.ts';
 import { signersFile, type Restriction } from '../../../inventory/permits/rules/restriction.ts';
-import { error, hasError, info, type Finding } from '../../../kernel/finding.ts';
+import { error, hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
 import { customerLabel } from '../../../kernel/permit.ts';
 import { notFound } from '../../../kernel/refusal.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { jobStep, hostStep, StepFailure, type StepWork, type HostStepWork, type PassedOn } from '../../engine/step.ts';
 import { theJob } from '../../../kernel/actor.ts';
-import { gateLeft } from '../../steps/access/rules/gate-on-node.ts';
-import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { deleteForGood, runScript } from '../../steps/run-script.ts';
 import { SCRIPTS, UMPIRE_GATE } from '../../../corosync/scripts.ts';
 import { randomNonceText } from '../../../platform/crypto/random.ts';
 import { gateRequest } from '../../../platform/ssh/gate-request.ts';
 import type { Script } from '../../../platform/ssh/script.ts';
 import { liftRestriction, proveRestriction, restrictKey } from './key-steps.ts';
-import { decideLift } from './rules/decide-lift.ts';
-import { decideRestriction, droppedSigners, usesGate } from './rules/decide.ts';
+import { decideLift, decideRestriction, droppedSigners, usesGate } from './rules/decide.ts';
 import { seenAmong, type NodeAccess, type SeenAccess } from './rules/situation.ts';
 
 const options = z.strictObject({
@@ -200,9 +198,7 @@ const installGate = hostStep({
   uses,
   do: running(SCRIPTS.installGate),
 
-  async undo({ host }: HostStepWork<GateInput>): Promise<void> {
-    await host().change(SCRIPTS.removeGate);
-  },
+  undo: runScript(SCRIPTS.removeGate),
 });
 
 /** Lets the job turn back while no node has changed. */
@@ -233,7 +229,7 @@ const deleteGate = hostStep({
   do({ host, subject }: HostStepWork<object, PassedOn>): Promise<PassedOn> {
     return deleteForGood(
       () => host().change(SCRIPTS.removeGate),
-      (cause) => gateLeft(subject, cause),
+      (cause) => warning('gate_left_on_node', subject, cause),
     );
   },
 

@@ -7,13 +7,28 @@ import {
   type ConfigNode,
   type ConfigText,
 } from '../../engine/config/config-change.ts';
-import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { rejoinNodes } from '../../engine/config/rejoin-nodes.ts';
-import { armAndWrite, disarm } from '../../engine/config/restore-timer.ts';
+import { armAndWrite, disarm, keep } from '../../engine/config/restore-timer.ts';
 import { configStateOf, ensureRunning, type ConfigState } from '../../engine/config/running-config.ts';
 import { hostStep, jobStep, type HostStepWork, type StepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
+import type { Stage, UnstagedStep } from '../../rules/jobs/plan.ts';
+
+/** pmxcfs restarts a lock's 120 s timeout when it starts or synchronises, so even an old lock may last that long. */
+const EXPIRY_S = 130;
+/** Enough for a node that has just booted to join. An undo must not wait longer, because it may be what restores quorum. */
+const WITHOUT_QUORUM_S = 15;
+
+/** On Proxmox VE, removes what an interrupted write of ours has left, and waits for any other lock. Never call it while devices are held. */
+export const awaitPveLock = async (
+  hostOf: (hostId: string) => HostSession,
+  { master, nodes: [writer] }: ConfigChange,
+): Promise<void> => {
+  if (!master || !writer) return;
+  const args = [EXPIRY_S, WITHOUT_QUORUM_S].map(String);
+  await hostOf(writer.hostId).change(SCRIPTS.awaitPveLock, { args, timeoutMs: (EXPIRY_S + 45) * 1000 });
+};
 
 /** The nodes on which a file is written: all of them, or only the first one if there is a master copy. */
 export const writtenOn = (change: ConfigChange): readonly ConfigNode[] =>
@@ -59,7 +74,7 @@ interface Written {
  * from here would be older than that one. It would also block the undo because of a node whose loss costs no quorum, although most undos
  * only restore bytes and reload nothing.
  */
-export const guardConfig = jobStep({
+const guardConfig = jobStep({
   name: 'guard-config',
   title: 'Keep the current corosync.conf',
   undoTitle: 'Restore it on every node',
@@ -135,11 +150,6 @@ export interface WriteInput {
   readonly change: ConfigChange;
 }
 
-export const writeConfig = (change: ConfigChange) =>
-  (change.restore ? change.nodes : writtenOn(change)).map((node) =>
-    writeConfigStep(node.subject, node.hostId, { change }),
-  );
-
 /**
  * Replaces corosync.conf only if it is unchanged, so edits by others win. If the change has a timer, the node reverts it unless it is
  * confirmed.
@@ -171,9 +181,6 @@ export const reload = (session: HostSession, change: ConfigChange, timeoutMs?: n
   return session.change(SCRIPTS.reload, { args, timeoutMs });
 };
 
-export const awaitConfig = (change: ConfigChange) =>
-  change.nodes.map((node) => awaitConfigStep(node.subject, node.hostId, { change }));
-
 /** Waits until corosync on the node runs the new configuration. */
 const awaitConfigStep = hostStep({
   name: 'await-config',
@@ -185,11 +192,6 @@ const awaitConfigStep = hostStep({
 
   undo: null,
 });
-
-export const reloadConfig = (change: ConfigChange) => {
-  const first = change.nodes[0];
-  return change.master || !first ? [] : [reloadStep(first.subject, first.hostId, { change })];
-};
 
 /** Makes corosync read the new configuration. One command reloads it on all nodes. */
 const reloadStep = hostStep({
@@ -206,3 +208,39 @@ const reloadStep = hostStep({
   /** See `guard-config`. */
   undo: null,
 });
+
+/**
+ * The stages that confirm a change. The node that would reload for all is confirmed first. After that, a node whose timer still fires can
+ * only write a file, which this step reverts.
+ */
+export const keepConfig = (change: ConfigChange): Stage[] => {
+  const steps = change.nodes.map((node) => keepConfigStep(node.subject, node.hostId, { change }));
+  return [steps.slice(0, 1), steps.slice(1)];
+};
+
+/** Confirms the change on a node: removes its timer and makes sure that the file matches what corosync runs. */
+const keepConfigStep = hostStep({
+  name: 'keep-config',
+  title: 'Confirm the new corosync.conf',
+
+  async do({ host, input: { change } }: HostStepWork<WriteInput>): Promise<void> {
+    await keep(host(), change);
+  },
+
+  /** See `guard-config`. */
+  undo: null,
+});
+
+/** The stages that write a new corosync.conf, and wait until every node runs it. */
+export const configStages = (cluster: string, change: ConfigChange): Stage[] => {
+  const on = (
+    nodes: readonly ConfigNode[],
+    step: (subject: string, hostId: string, input: WriteInput) => UnstagedStep,
+  ): Stage => nodes.map(({ subject, hostId }) => step(subject, hostId, { change }));
+  return [
+    [guardConfig(cluster, change)],
+    on(change.restore ? change.nodes : writtenOn(change), writeConfigStep),
+    on(change.master ? [] : change.nodes.slice(0, 1), reloadStep),
+    on(change.nodes, awaitConfigStep),
+  ];
+};

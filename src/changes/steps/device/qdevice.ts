@@ -1,6 +1,11 @@
 import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { type HostSession, HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
+import { runScript } from '../run-script.ts';
+import type { SeenNode } from '../../rules/gates/situation.ts';
+import type { Stage } from '../../rules/jobs/plan.ts';
+import { needsNameServer } from '../../../corosync/facts/support-state.ts';
+import { SUPPORT_DIGEST, SUPPORT_FILES } from '../../../corosync/node-support.ts';
 
 interface Input {
   /** Node votes that must be online, so that the cluster keeps quorum whatever the device does. */
@@ -41,9 +46,7 @@ export const startQdevice = hostStep({
     await startDevice(host());
   },
 
-  async undo({ host, input }: HostStepWork<Input>): Promise<void> {
-    await host().change(SCRIPTS.stopQdevice, { args: [String(input.votes)] });
-  },
+  undo: runScript<Input>(SCRIPTS.stopQdevice, ({ input }) => [String(input.votes)]),
 });
 
 interface HoldInput {
@@ -61,9 +64,7 @@ export const holdQdevice = hostStep({
   title: 'Keep corosync-qdevice from restarting',
   undoTitle: 'Start it again',
 
-  async do({ host }: HostStepWork<HoldInput>): Promise<void> {
-    await host().change(SCRIPTS.holdQdevice);
-  },
+  do: runScript(SCRIPTS.holdQdevice),
 
   /** If the device never stopped, this only checks its vote. */
   async undo({ host, input }: HostStepWork<HoldInput>): Promise<void> {
@@ -78,11 +79,6 @@ export const holdQdevice = hostStep({
   },
 });
 
-interface StopInput {
-  /** Node votes that must be online, so that the cluster keeps quorum whatever the device does. */
-  readonly votes: number;
-}
-
 /** Stops the device on one node, now and at boot, once corosync no longer uses it. */
 export const stopQdevice = hostStep({
   name: 'stop-qdevice',
@@ -90,7 +86,7 @@ export const stopQdevice = hostStep({
   undoTitle: 'Start it again',
   touchesQuorum: (direction) => direction === 'do',
 
-  async do({ host, input }: HostStepWork<StopInput>): Promise<void> {
+  async do({ host, input }: HostStepWork<Input>): Promise<void> {
     await host().change(SCRIPTS.stopQdevice, { args: [String(input.votes)] });
     await host().change(SCRIPTS.releaseQdevice);
   },
@@ -98,3 +94,33 @@ export const stopQdevice = hostStep({
   /** See `hold-qdevice`. */
   undo: null,
 });
+
+interface SupportInput {
+  /** Whether the node had none of the files. Otherwise an undo leaves the newer ones, which the node needs however the job ends. */
+  readonly isFirst: boolean;
+}
+
+/** Neither starts nor stops the device, so it cannot cost a vote. */
+const installSupport = hostStep({
+  name: 'install-support',
+  title: 'Install the support files, and start their service as root',
+  undoTitle: 'Remove them, if the node had none',
+
+  async do({ host }: HostStepWork<SupportInput>): Promise<void> {
+    await host().change(SCRIPTS.installSupport, { payload: SUPPORT_FILES, timeoutMs: 60_000 });
+  },
+
+  async undo({ host, input }: HostStepWork<SupportInput>): Promise<void> {
+    if (input.isFirst) await host().change(SCRIPTS.removeSupport);
+  },
+});
+
+export const lacksSupport = ({ facts: { support, device } }: SeenNode): boolean => {
+  if (support?.digest !== SUPPORT_DIGEST || !support.isSupervised || !support.canRunAlone) return true;
+  return device.kind === 'known' && needsNameServer(support, device.value.net.host);
+};
+
+export const supportStage = (nodes: readonly SeenNode[]): Stage =>
+  nodes
+    .filter(lacksSupport)
+    .map(({ address, id, facts }) => installSupport(address, id, { isFirst: facts.support?.digest === null }));

@@ -3,18 +3,8 @@ import { votesToReload, type ConfigChange, type ConfigNode } from '../../engine/
 import { deviceStateOf } from '../../rules/gates/own-device.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
-import {
-  awaitConfig,
-  guardConfig,
-  reload,
-  reloadConfig,
-  restoreConfig,
-  swap,
-  writeConfig,
-  writtenOn,
-} from '../config/corosync-config.ts';
+import { reload, restoreConfig, swap, writtenOn, awaitPveLock, configStages } from '../config/corosync-config.ts';
 import type { ConfigEdit } from '../device/rules/device-work.ts';
-import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { jobStep, StepFailure, type StepWork } from '../../engine/step.ts';
 import { startDevice, stopDeviceAgain } from '../device/qdevice.ts';
 import { onEach } from '../on-each.ts';
@@ -24,8 +14,7 @@ import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { error } from '../../../kernel/finding.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { ensureRunning } from '../../engine/config/running-config.ts';
-import { sendOrder, type HandedNode } from './node-orders.ts';
-import { finishDevice, prepareDevice } from './prepare-device.ts';
+import { sendOrder, finishDevice, prepareDevice, type HandedNode } from './node-orders.ts';
 import { kindOfReload, type Goal, type Order, type Side } from './rules/protocol.ts';
 import { changesQnetd, hasStoredSide, type Sides } from './rules/sides.ts';
 import { sendOrders } from './send-orders.ts';
@@ -139,14 +128,7 @@ export const handOverStages = (plan: HandOverPlan): Stage[] => {
   const { cluster, nodes, sides, config } = plan;
   const inputs = nodes.map((node) => ({ node: handed(plan, node), sides, hadSide: hasStoredSide(node) }));
   const changingFile = (how: ConfigEdit['how']): Stage[] =>
-    config?.how === how
-      ? [
-          [guardConfig(cluster, config.change)],
-          writeConfig(config.change),
-          reloadConfig(config.change),
-          awaitConfig(config.change),
-        ]
-      : [];
+    config?.how === how ? configStages(cluster, config.change) : [];
   return [
     inputs.map((input) => prepareDevice(input.node.subject, input.node.hostId, input)),
     // With dead nodes on the list, quorum may depend on the devices, so the shorter list is reloaded while they run.

@@ -1,13 +1,86 @@
-import { AuditStore } from '../../../audit/audit.store.ts';
-import { hostStep, jobStep, type HostStepWork, type ServicesOf, type StepWork } from '../../engine/step.ts';
+import { Injectable } from '@nestjs/common';
+import { hostStep, type HostStepWork } from '../../engine/step.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
-import { FirewallRules, type Port } from './firewall-rules.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import { theJob } from '../../../kernel/actor.ts';
-import { Database } from '../../../platform/database/database.ts';
 import { sourceAddresses } from '../../../votes/rules/firewall/source-addresses.ts';
 import { numericAddresses } from '../../../votes/rules/addresses.ts';
+import { recordStep, type Records } from '../record-step.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { ipAddress } from '../../../kernel/ip-address.ts';
+import { Database } from '../../../platform/database/database.ts';
+
+export interface Port {
+  readonly port: number;
+  /** The addresses that are admitted in addition to this service. */
+  readonly admitted: readonly string[];
+}
+
+type Work = Pick<HostStepWork<Port>, 'host' | 'hostId' | 'qnetd' | 'input'>;
+
+/**
+ * Changes the firewall of a port on the arbiter and records which addresses it admits besides nodes. Only the arbiter sees the address from
+ * which this service connects, and each worker process may have a different one.
+ */
+@Injectable()
+export class FirewallRules {
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+  ) {}
+
+  /** Makes the port admit only these addresses. @param keepsOthers also keeps those that are already admitted */
+  async put(work: Work, keepsOthers = false): Promise<void> {
+    const { host, qnetd, input } = work;
+    const args = [qnetd.key, String(input.port), ...(keepsOthers ? ['keep'] : [])];
+    const service = serviceIn(await host().change(SCRIPTS.putFirewall, { args, payload: payloadOf(input) }));
+    await this.note(work, service, keepsOthers);
+  }
+
+  /** Admits these addresses as well, if the port has a firewall. */
+  async add(work: Work): Promise<void> {
+    const { host, input } = work;
+    const payload = payloadOf(input);
+    const service = serviceIn(await host().change(SCRIPTS.admitNodes, { args: [String(input.port)], payload }));
+    if (service.length > 0) await this.note(work, service, true);
+  }
+
+  /** No longer admits these addresses, if the port has a firewall. One from which a client is connected stays. */
+  async remove(
+    { host, qnetd }: Pick<Work, 'host' | 'qnetd'>,
+    port: number,
+    addresses: readonly string[],
+  ): Promise<void> {
+    const payload = payloadOf({ port, admitted: addresses });
+    await host().change(SCRIPTS.putFirewall, { args: [qnetd.key, String(port), 'remove'], payload });
+  }
+
+  async drop({ host, input }: Work): Promise<void> {
+    await host().change(SCRIPTS.dropFirewall, { args: [String(input.port)] });
+  }
+
+  /** Records the addresses that a person has added. */
+  async name({ hostId, input }: Work, admit: readonly string[]): Promise<void> {
+    await this.database.write((tx) => this.arbiters.changeAdmitted(tx, portOf(hostId, input), () => ({ admit })));
+  }
+
+  private async note({ hostId, input }: Work, service: readonly string[], besideOthers: boolean): Promise<void> {
+    await this.database.write((tx) =>
+      this.arbiters.changeAdmitted(tx, portOf(hostId, input), ({ serviceAddresses: before }) => ({
+        serviceAddresses: besideOthers ? [...new Set([...before, ...service])] : service,
+      })),
+    );
+  }
+}
+
+const payloadOf = ({ admitted }: Port) => ({ PAYLOAD_ADMITTED: admitted.join('\n') });
+const portOf = (arbiterId: string, { port }: Port) => ({ arbiterId, port });
+
+/** The address from which this service connected, as printed by the script. */
+const serviceIn = (output: string): readonly string[] => {
+  const address = /^service (\S+)$/m.exec(output)?.[1] ?? '';
+  return ipAddress(address) ? [address] : [];
+};
 
 interface Replaced extends Port {
   /** Whether addresses that are already admitted stay. */
@@ -47,13 +120,8 @@ export const dropFirewall = hostStep({
   undoTitle: 'Restrict the port to the nodes',
   uses: { rules: FirewallRules },
 
-  async do(work: HostStepWork<Port>, { rules }): Promise<void> {
-    await rules.drop(work);
-  },
-
-  async undo(work: HostStepWork<Port>, { rules }): Promise<void> {
-    await rules.put(work);
-  },
+  do: (work: HostStepWork<Port>, { rules }) => rules.drop(work),
+  undo: (work: HostStepWork<Port>, { rules }) => rules.put(work),
 });
 
 /** Admits these nodes and this service, if the port has a firewall. */
@@ -71,9 +139,7 @@ const admitNodesStep = hostStep({
   title: 'Let the nodes through the firewall',
   uses: { rules: FirewallRules },
 
-  async do(work: HostStepWork<Port>, { rules }): Promise<void> {
-    await rules.add(work);
-  },
+  do: (work: HostStepWork<Port>, { rules }) => rules.add(work),
 
   /** The nodes are still registered, so they stay admitted. */
   undo: null,
@@ -84,39 +150,25 @@ interface Recorded {
   readonly firewalled: boolean;
 }
 
-const USES = { database: Database, arbiters: ArbitersStore, audit: AuditStore };
-type Services = ServicesOf<typeof USES>;
-
 /** Records whether the port has a firewall, so that new nodes are admitted in time. */
-export const recordFirewall = jobStep({
+export const recordFirewall = recordStep<Recorded>({
   name: 'record-firewall',
   title: 'Record the firewall',
-  undoTitle: 'Restore the previous record',
-  needsNoWindow: true,
-  uses: USES,
-
-  async do(work: StepWork<Recorded>, services): Promise<void> {
-    await storeFirewalled(services, work, work.input.firewalled);
-  },
-
-  undo(work: StepWork<Recorded>, services): Promise<void> {
-    return storeFirewalled(services, work, !work.input.firewalled);
-  },
+  do: ({ input }, records) => storeFirewalled(records, input, input.firewalled),
+  undo: ({ input }, records) => storeFirewalled(records, input, !input.firewalled),
 });
 
 const storeFirewalled = async (
-  { database, arbiters, audit }: Services,
-  { job, input: { instanceId } }: StepWork<Recorded>,
+  { tx, arbiters, audit }: Records,
+  { instanceId }: Recorded,
   firewalled: boolean,
 ): Promise<void> => {
-  await database.write(async (tx) => {
-    const instance = await arbiters.findInstance(tx, instanceId);
-    if (!instance || instance.firewalled === firewalled) return;
-    await arbiters.updateInstance(tx, { ...instance, firewalled });
-    const { arbiterId, port, customerId } = instance;
-    await audit.record(tx, theJob(job.id), customerId, {
-      kind: firewalled ? 'instance.firewalled' : 'instance.opened',
-      data: { instanceId, arbiterId, port },
-    });
+  const instance = await arbiters.findInstance(tx, instanceId);
+  if (!instance || instance.firewalled === firewalled) return;
+  await arbiters.updateInstance(tx, { ...instance, firewalled });
+  const { arbiterId, port, customerId } = instance;
+  await audit(customerId, {
+    kind: firewalled ? 'instance.firewalled' : 'instance.opened',
+    data: { instanceId, arbiterId, port },
   });
 };

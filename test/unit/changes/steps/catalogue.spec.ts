@@ -3,13 +3,13 @@ import { STEPS } from '../../../../src/changes/catalogue.ts';
 import { FORMER_STEPS, jobStep, wordsFor } from '../../../../src/changes/engine/step.ts';
 import { deleteOldDatabases } from '../../../../src/changes/steps/certificates/delete-old-databases.ts';
 import { confirmVote } from '../../../../src/changes/steps/device/confirm-vote.ts';
-import { enableQdevice } from '../../../../src/changes/steps/enable-at-boot.ts';
+import { enableQdevice } from '../../../../src/changes/steps/start-at-boot.ts';
 import { pathsIn, read } from '../../../architecture/house.ts';
 
 describe('the catalogue', () => {
   it('has every step that is declared, and none with the name of a former one', () => {
     const declared = pathsIn('src', '.ts').flatMap(
-      (path) => read(path).match(/(?<=(host|job)Step\(\{\s+name: ')[a-z-]+/g) ?? [],
+      (path) => read(path).match(/(?<=(host|job|record)Step(<\w+>)?\(\{\s+name: ')[a-z-]+/g) ?? [],
     );
     expect(STEPS.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
     expect(declared.filter((name) => FORMER_STEPS.has(name))).toEqual([]);
