@@ -21,6 +21,22 @@ export class Stop extends Error {
 
 export const wrongUsage = (message: string): Stop => new Stop(EXIT.usage, 'wrong_usage', message);
 
+export const notFound = (message: string): Stop => new Stop(EXIT.usage, 'not_found', message);
+
+/** @param choices one line for each thing that fits */
+export const ambiguous = (headline: string, choices: readonly string[] = []): Stop =>
+  new Stop(EXIT.usage, 'ambiguous', [headline, ...choices.map((choice) => `  ${choice}`)].join('\n'));
+
+export const declined = (): Stop => new Stop(EXIT.no, 'declined', 'Stopped.');
+
+export const isStop = (thrown: unknown, code: string): thrown is Stop => thrown instanceof Stop && thrown.code === code;
+
+/** For `catch`, where a no does not end the command. */
+export const nullIfDeclined = (thrown: unknown): null => {
+  if (isStop(thrown, 'declined')) return null;
+  throw thrown;
+};
+
 export const yesIf = (condition: boolean): ExitCode => (condition ? EXIT.yes : EXIT.no);
 
 /** The result of several changes: the one that needs the most attention. */

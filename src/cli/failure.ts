@@ -41,3 +41,9 @@ export const problemOf = (thrown: unknown): Partial<Problem> => {
     findings: thrown instanceof Stop ? thrown.findings : undefined,
   };
 };
+
+/** For `catch`, where the service may not have the thing. */
+export const nullIfMissing = (thrown: unknown): null => {
+  if (thrown instanceof UmpireError && thrown.status === 404) return null;
+  throw thrown;
+};

@@ -2,7 +2,7 @@ import type { Cluster, Hit } from '../../client/umpire.ts';
 import { closestTo } from '../kernel/closest.ts';
 import { exactHits } from '../kernel/exact-hits.ts';
 import { folded } from '../kernel/folded.ts';
-import { EXIT, Stop, wrongUsage } from './exit.ts';
+import { ambiguous, notFound, wrongUsage } from './exit.ts';
 import type { Session } from './session.ts';
 
 export type Kind = Hit['type'];
@@ -39,17 +39,15 @@ export const findPreferring = async (
   const [one, ...others] = [ofPreferred, exactHits(hits), begun].find(({ length }) => length > 0) ?? [];
   if (one && others.length === 0) return one;
   if (!one)
-    throw new Stop(
-      EXIT.usage,
-      'not_found',
+    throw notFound(
       `No ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(kinds)} is called "${text}".${await suggestion(session, text, kinds, hits)}`,
     );
   const all = [one, ...others];
   // Typing such a path would be refused again, so only its id chooses it.
   const needsId = (hit: Hit): boolean =>
     all.some((other) => other !== hit && [pathOf(other), other.name].map(folded).includes(folded(pathOf(hit))));
-  const lines = all.map((hit) => `  ${pathOf(hit)}${needsId(hit) ? `  ${hit.type} ${hit.id}` : ''}`);
-  throw new Stop(EXIT.usage, 'ambiguous', `"${text}" fits several:\n${lines.join('\n')}`);
+  const lines = all.map((hit) => `${pathOf(hit)}${needsId(hit) ? `  ${hit.type} ${hit.id}` : ''}`);
+  throw ambiguous(`"${text}" fits several:`, lines);
 };
 
 /**

@@ -1,6 +1,6 @@
 import { Umpire } from '../../client/umpire.ts';
 import { VERSION } from '../platform/version.ts';
-import { EXIT, Stop, wrongUsage } from './exit.ts';
+import { declined, wrongUsage } from './exit.ts';
 import { changeContexts } from './sign-in/contexts.ts';
 import { ServiceLogin, type Target } from './sign-in/service-login.ts';
 import { Terminal } from './terminal/terminal.ts';
@@ -46,7 +46,7 @@ export class Session {
     for (;;) {
       const answer = await this.terminal.ask(`${question} [y/N${details ? `, d shows ${details.label}` : ''}]`);
       if (/^y(es)?$/i.test(answer)) return;
-      if (!details || !/^d$/i.test(answer)) throw new Stop(EXIT.no, 'declined', 'Stopped.');
+      if (!details || !/^d$/i.test(answer)) throw declined();
       this.terminal.say(details.text);
     }
   }

@@ -116,8 +116,7 @@ export const verifyService = async (session: Session, flags: VerifyFlags): Promi
       ? tampered(thrown.problem.detail)
       : unchecked(failureText(thrown)),
   );
-  session.terminal.done(result.lines.join('\n'), result);
-  return EXITS[result.verdict];
+  return session.terminal.conclude(result.lines.join('\n'), result, EXITS[result.verdict]);
 };
 
 /** The state of a service's log when this user last verified it. */

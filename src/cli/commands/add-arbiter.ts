@@ -33,11 +33,10 @@ const addArbiter = async (session: Session, text: string, flags: ArbiterFlags): 
   const login = await arbiterLoginOf(session, text, flags);
   const trust = new Trust(session, flags);
   const records = await Records.of(session.umpire);
-  const twin = records.arbiters.find((one) => hostLabel(one) === hostLabel(login) && one.via === (login.via ?? null));
+  const twin = records.arbiterAt(login);
   if (twin) throw new Stop(EXIT.no, 'host_taken', `${login.address} is already the arbiter "${twin.name}".`);
   const standbyFor = await idOf(session, flags.standbyFor, 'arbiter');
-  const host = await trust.scan(login);
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
+  const host = await trust.reach(login);
   if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${host.user}@${hostLabel(host)}?`);
   const newRecords = new NewRecords(session, records, trust);
   const arbiter = await newRecords

@@ -37,14 +37,13 @@ const adviceFor = ({ name, hasKey }: StandbyCopy): string =>
   ].join('\n');
 
 const awaitCopy = async ({ umpire, terminal }: Session, isDetached: boolean): Promise<StandbyCopy | null> => {
-  for (let shown = ''; ; await pause(POLL_MS)) {
+  const say = terminal.sayingChanges();
+  for (; ; await pause(POLL_MS)) {
     const { standbyCopy: copy } = await umpire.fleet.summary();
     if (!copy || isDetached || copy.state !== 'copying') return copy;
     // A former server whose Umpire has run since the take-over causes one, because it looks like a restore.
     if ((await umpire.freeze.get()).frozen) throw new Stop(EXIT.no, 'service_frozen', FROZEN);
-    const progress = `Copying and testing: ${copy.qnetds.ready} of ${copy.qnetds.total} qnetds. Ctrl-C only ends the waiting.`;
-    if (progress !== shown) terminal.say(progress);
-    shown = progress;
+    say(`Copying and testing: ${copy.qnetds.ready} of ${copy.qnetds.total} qnetds. Ctrl-C only ends the waiting.`);
   }
 };
 
@@ -56,30 +55,17 @@ const addStandby = async (session: Session, text: string, flags: StandbyFlags): 
   if (!isOwn) throw wrongUsage(NO_LOCAL_ARBITER);
   const login = await arbiterLoginOf(session, text, flags);
   const trust = new Trust(session, flags);
-  const present = records.arbiters.find(
-    (one) => hostLabel(one) === hostLabel(login) && one.via === (login.via ?? null),
-  );
+  const present = records.arbiterAt(login);
   const known = present && (await umpire.hostKeys.get(present.hostKeyId));
   if (known?.status === 'confirmed' && known.fingerprint) trust.add([known.fingerprint]);
-  const host = await trust.scan(login);
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
+  const host = await trust.reach(login);
   await trust.confirm([host]);
   const sent = flags.copyKey ? 'its backups, its settings and the key file' : 'its backups and settings';
   await session.confirm(`Stop Umpire on ${hostLabel(host)}, add this one’s SSH key there, and send it ${sent}?`);
   const credential = await new NewRecords(session, records, trust).providerCredential(host.user);
   await trust.letIn(host, credential);
-  const { address, sshPort, via, fingerprint: hostKeyFingerprint } = host;
-  const { voteAddress, name = voteAddress ?? address, copyKey: copiesKey } = flags;
-  const standby = {
-    name,
-    address,
-    sshPort,
-    via,
-    voteAddress,
-    hostKeyFingerprint,
-    credentialId: credential.id,
-    copiesKey,
-  };
+  const { voteAddress, name = voteAddress ?? host.address, copyKey: copiesKey } = flags;
+  const standby = { name, ...hostFields(host, credential), voteAddress, copiesKey };
   const added = await trust
     .withAccess([host], () => umpire.standby.add(standby))
     .catch(async (thrown: unknown) => {

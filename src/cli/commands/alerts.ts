@@ -1,14 +1,14 @@
 import type { Command } from 'commander';
 import type { Alert, AlertChange, Incident } from '../../../client/umpire.ts';
 import { action, milliseconds } from '../command.ts';
-import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { EXIT, isStop, Stop, wrongUsage, yesIf } from '../exit.ts';
 import { find, findCluster, findToShow, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import { localTime } from '../parse-time.ts';
 import type { Session } from '../session.ts';
 import { handlingOf, subjectText } from '../terminal/incidents.ts';
 import { age, counted, duration, fullName, oneLine } from '../terminal/text.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const SEVERITIES: readonly Alert['severity'][] = ['critical', 'error', 'warning', 'info'];
 
@@ -17,9 +17,7 @@ const list = async (session: Session, name: string | undefined) => {
   const whose = await customerFilter(session);
   const open = await Array.fromAsync(session.umpire.alerts.all({ ...whose, ...subject, state: 'open', limit: 500 }));
   const items = open.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: {
       customer: ({ customerName }) => customerName,
       severity: ({ severity }) => severity,
@@ -37,8 +35,7 @@ const list = async (session: Session, name: string | undefined) => {
 /** A cluster may be named after its customer, and is then meant. */
 const findSubject = (session: Session, name: string): ReturnType<typeof find> =>
   find(session, name, 'cluster', 'arbiter').catch((thrown: unknown) => {
-    if (thrown instanceof Stop && thrown.code === 'not_found')
-      return find(session, name, 'cluster', 'arbiter', 'customer');
+    if (isStop(thrown, 'not_found')) return find(session, name, 'cluster', 'arbiter', 'customer');
     throw thrown;
   });
 

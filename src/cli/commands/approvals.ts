@@ -1,17 +1,17 @@
 import type { Command } from 'commander';
 import type { Approval, NewCampaign, NewJob, Plan, Waves } from '../../../client/umpire.ts';
-import { tokenLabel } from '../../kernel/bearer.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
+import { tokenLabel } from '../../kernel/bearer.ts';
 import { folded } from '../../kernel/folded.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop } from '../exit.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { ambiguous, EXIT, notFound, Stop } from '../exit.ts';
 import { pathOf } from '../find.ts';
 import { planDetails, planSummary, wavesText } from '../jobs/plan-text.ts';
 import { canOfferWindow, neededWindow, needsIn, offerAwaitedWindow, planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, fullName, oneLine } from '../terminal/text.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
   subject ? nameWithSubject(subject, userName) : tokenLabel(tokenName ?? 'somebody');
@@ -34,12 +34,9 @@ const named = async (session: Session, text: string): Promise<Approval> => {
       ? exact
       : all.filter(({ subject }) => folded(subject).startsWith(folded(text)));
   if (fitting.length === 1 && fitting[0]) return fitting[0];
-  if (fitting.length === 0) throw new Stop(EXIT.usage, 'not_found', `Nothing called "${text}" waits for approval.`);
-  throw new Stop(
-    EXIT.usage,
-    'ambiguous',
-    `"${text}" fits several:\n${fitting.map((one) => `  ${one.kind} ${pathOf(subjectOf(one))}  ${one.id}`).join('\n')}`,
-  );
+  if (fitting.length === 0) throw notFound(`Nothing called "${text}" waits for approval.`);
+  const choices = fitting.map((one) => `${one.kind} ${pathOf(subjectOf(one))}  ${one.id}`);
+  throw ambiguous(`"${text}" fits several:`, choices);
 };
 
 const EFFECTS: Readonly<Record<Approval['kind'], string>> = {
@@ -82,9 +79,7 @@ export const addApprovals = (program: Command): void => {
     .action(
       action(async (session) => {
         const items = await awaiting(session, await customerFilter(session));
-        session.terminal.show({
-          json: { items },
-          rows: items,
+        session.terminal.list(items, {
           columns: {
             kind: ({ kind }) => kind,
             name: ({ subject }) => subject,

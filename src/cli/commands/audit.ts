@@ -91,9 +91,9 @@ const show = async (session: Session, { kind, customer, by, since, follow }: Aud
         ? (await umpire.audit.activity(ofAll)).items
         : await Array.fromAsync(umpire.audit.allActivity(ofAll));
     const rows = newestFirst.toReversed();
-    return terminal.show({ json: { items: rows }, rows, columns: TEXT_COLUMNS });
+    return terminal.list(rows, { columns: TEXT_COLUMNS });
   }
-  if (!follow) return past().then((items) => terminal.show({ json: { items }, rows: items, columns: COLUMNS }));
+  if (!follow) return past().then((items) => terminal.list(items, { columns: COLUMNS }));
   let last = -1;
   for await (const { event, data } of umpire.events.follow({ types: 'audit' })) {
     if (event === 'resync' && last >= 0) terminal.say('Events may be missing here. "umpire audit --since" shows them.');

@@ -10,17 +10,17 @@ import {
 } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
-import { idOf } from '../find.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { ambiguous, EXIT, notFound, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
+import { find, idOf } from '../find.ts';
+import { wavesText } from '../jobs/plan-text.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
 import { unchangedOf, unchangedText } from '../jobs/unchanged-members.ts';
 import { offerCampaignWindow } from '../permits/campaign-window.ts';
-import { wavesText } from '../jobs/plan-text.ts';
 import { planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 interface CampaignFlags extends JobFlags {
   readonly customer?: string;
@@ -57,7 +57,7 @@ export const followCampaign = async (
 ): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   let campaign = started;
-  let said = '';
+  const say = terminal.sayingChanges();
   let wasWaiting = false;
   process.once('SIGINT', () => {
     terminal.say(
@@ -66,8 +66,7 @@ export const followCampaign = async (
     process.exit(130);
   });
   while (campaign.state === 'running' && !detach) {
-    const status = [progressOf(campaign, name), ...(campaign.waitsFor ? [findingsText([campaign.waitsFor])] : [])];
-    if (status.join('\n') !== said) terminal.say((said = status.join('\n')));
+    say([progressOf(campaign, name), ...(campaign.waitsFor ? [findingsText([campaign.waitsFor])] : [])].join('\n'));
     if (campaign.waitsFor && !wasWaiting) await offerCampaignWindow(session, campaign, key);
     wasWaiting = campaign.waitsFor !== null;
     await pause(SECOND_MS);
@@ -89,26 +88,9 @@ export const selectorOf = async (
   const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
   if (!(customerId ?? arbiterId ?? flags.tag ?? flags.all) && clusters.length === 0)
     throw wrongUsage('Name the clusters, or choose them with --customer, --arbiter, --tag or --all.');
-  const clusterIds =
-    clusters.length > 0
-      ? ((await Promise.all(clusters.map((name) => idOf(session, name, 'cluster')))) as string[])
-      : undefined;
+  const named = await Promise.all(clusters.map((name) => find(session, name, 'cluster')));
+  const clusterIds = named.length > 0 ? named.map(({ id }) => id) : undefined;
   return { customerId, arbiterId, tag: flags.tag, clusterIds, everything: flags.all };
-};
-
-const requestOf = async (
-  session: Session,
-  kind: NewCampaign['kind'],
-  clusters: readonly string[],
-  flags: CampaignFlags,
-): Promise<NewCampaign> => {
-  const selector = await selectorOf(session, clusters, flags);
-  const asked = { reason: flags.reason, pace: { canaries: flags.canaries } };
-  if (kind === 'ca-rollover')
-    return { kind, arbiterId: selector.arbiterId ?? '', customerId: selector.customerId, ...asked };
-  return kind === 'move'
-    ? { kind, selector, toArbiterId: await idOf(session, flags.to, 'arbiter'), ...asked }
-    : { kind, selector, ...asked };
 };
 
 /** Shows the waves, asks, starts the campaign and follows it. */
@@ -123,10 +105,7 @@ export const runCampaign = async (
   const plan = await planInWindow(session, dryRun, flags);
   const waves = wavesText(plan);
   const isRefused = plan.findings?.some(({ severity }) => severity === 'error') ?? false;
-  if (flags.plan) {
-    terminal.done(waves, plan);
-    return yesIf(!isRefused);
-  }
+  if (flags.plan) return terminal.conclude(waves, plan, yesIf(!isRefused));
   terminal.say(waves);
   await session.confirm(
     `Start the ${name} of ${counted(plan.waves.flatMap((wave) => wave.clusters).length, 'cluster')}?`,
@@ -146,26 +125,28 @@ const start = async (
   clusters: readonly string[],
   flags: CampaignFlags,
   name?: string,
-): Promise<ExitCode> => runCampaign(session, await requestOf(session, kind, clusters, flags), flags, name);
+): Promise<ExitCode> => {
+  const selector = await selectorOf(session, clusters, flags);
+  const asked = { reason: flags.reason, pace: { canaries: flags.canaries } };
+  const run = (request: NewCampaign): Promise<ExitCode> => runCampaign(session, request, flags, name);
+  if (kind === 'ca-rollover')
+    return run({ kind, arbiterId: selector.arbiterId ?? '', customerId: selector.customerId, ...asked });
+  if (kind === 'move') return run({ kind, selector, toArbiterId: await idOf(session, flags.to, 'arbiter'), ...asked });
+  return run({ kind, selector, ...asked });
+};
 
 /** The one campaign that is not over, or else one that has skipped targets. @param text its kind, reason or id */
 const current = async ({ umpire }: Session, text = ''): Promise<CampaignSummary> => {
-  const open = (
-    await Promise.all(
-      (['running', 'paused', 'stopped'] as const).map((state) => Array.fromAsync(umpire.campaigns.all({ state }))),
-    )
-  ).flat();
+  const inState = (state: Campaign['state']) => Array.fromAsync(umpire.campaigns.all({ state }));
+  const open = (await Promise.all([inState('running'), inState('paused'), inState('stopped')])).flat();
   const fits = ({ id, kind, reason }: CampaignSummary): boolean =>
     id === text || `${kind} ${reason}`.toLowerCase().includes(text.toLowerCase());
   const incomplete = async () => (await umpire.campaigns.list({ state: 'done' })).items.filter((one) => one.leftToDo);
   const fitting = (open.some(fits) ? open : await incomplete()).filter(fits);
   if (fitting.length === 1 && fitting[0]) return fitting[0];
-  if (fitting.length === 0) throw new Stop(EXIT.usage, 'not_found', 'No such campaign is under way.');
-  throw new Stop(
-    EXIT.usage,
-    'ambiguous',
-    `Choose one by a word of its reason:\n${fitting.map(({ id, kind, reason }) => `  ${kind}: ${reason}  ${id}`).join('\n')}`,
-  );
+  if (fitting.length === 0) throw notFound('No such campaign is under way.');
+  const choices = fitting.map(({ id, kind, reason }) => `${kind}: ${reason}  ${id}`);
+  throw ambiguous('Choose one by a word of its reason:', choices);
 };
 
 const list = async (session: Session): Promise<void> => {

@@ -1,9 +1,10 @@
 import { Option, type Command } from 'commander';
 import type { Cluster, NewJob, NewRevocation } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
-import { wrongUsage, EXIT, Stop, worstOf, type ExitCode } from '../exit.ts';
+import { EXIT, isStop, worstOf, wrongUsage, type ExitCode } from '../exit.ts';
 import { find, findCluster, idOf } from '../find.ts';
-import { fullName } from '../terminal/text.ts';
+import { fingerprintsInFile } from '../hosts/fingerprints.ts';
+import { partsIn } from '../hosts/login.ts';
 import {
   completeJob,
   jobCommand,
@@ -14,10 +15,9 @@ import {
   withQnetdFlag,
   type JobFlags,
 } from '../jobs/run-job.ts';
-import type { Session } from '../session.ts';
-import { fingerprintsInFile } from '../hosts/fingerprints.ts';
-import { partsIn } from '../hosts/login.ts';
 import { nameKey } from '../onboarding/records.ts';
+import type { Session } from '../session.ts';
+import { fullName } from '../terminal/text.ts';
 
 const REASONS = [
   'keyCompromise',
@@ -134,7 +134,7 @@ const rotateUnlessRefused = async (session: Session, name: string, request: NewJ
     await completeJob(session, name, request, 'Restart it?');
     return EXIT.yes;
   } catch (thrown) {
-    if (!(thrown instanceof Stop) || thrown.code !== 'refused') throw thrown;
+    if (!isStop(thrown, 'refused')) throw thrown;
     session.terminal.say(thrown.message);
     return EXIT.no;
   }

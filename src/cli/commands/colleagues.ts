@@ -3,21 +3,19 @@ import type { Token } from '../../../client/umpire.ts';
 import { nameKey } from '../../kernel/folded.ts';
 import { TOKEN_SCOPES, type TokenScope } from '../../kernel/token-scopes.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop } from '../exit.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { notFound } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
 import { isInContainer } from '../in-container.ts';
 import type { Session } from '../session.ts';
 import { addressForPeople, forwardingLine, isLoopback } from '../sign-in/address-for-people.ts';
 import { age } from '../terminal/text.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const isColleague = ({ origin }: Token): boolean => origin === 'colleague';
 
 const list = async (session: Session): Promise<void> => {
   const items = (await Array.fromAsync(session.umpire.tokens.all(await customerFilter(session)))).filter(isColleague);
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: {
       name: ({ name }) => name,
       may: ({ scopes, suspended }) => (suspended ? 'nothing, until "umpire tokens keep"' : scopes.join(', ')),
@@ -56,7 +54,7 @@ const findColleague = (tokens: readonly Token[], name: string): Token => {
   const found = colleagues.find((one) => nameKey(pathOf(one)) === nameKey(name));
   if (found) return found;
   const names = colleagues.map(pathOf).join(', ') || 'none';
-  throw new Stop(EXIT.usage, 'not_found', `No colleague is called "${name}". There are: ${names}.`);
+  throw notFound(`No colleague is called "${name}". There are: ${names}.`);
 };
 
 /** The tokens that a colleague could go on using. That of the caller stays valid, or nobody might be left to replace the others. */

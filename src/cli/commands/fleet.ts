@@ -66,10 +66,8 @@ const apply = async (
   // The service has not checked these keys yet.
   if (file.readKeysFor(changes)) await send({ dryRun: true });
   const text = outline.map(oneLine).join('\n');
-  if (changes.length === 0 || flags.plan) {
-    terminal.done(text || 'Nothing to change.', { changes });
-    return yesIf(changes.length === 0 || !showsDrift);
-  }
+  if (changes.length === 0 || flags.plan)
+    return terminal.conclude(text || 'Nothing to change.', { changes }, yesIf(changes.length === 0 || !showsDrift));
   terminal.say(text);
   const hasJobs = changes.some((change) => change.action === 'job');
   await session.confirm(

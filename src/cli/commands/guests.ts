@@ -34,7 +34,7 @@ const showFleet = async (session: Session, customer: string | undefined): Promis
   const customerId = await idOf(session, customer, 'customer');
   const rows = await Array.fromAsync(session.umpire.fleet.allGuests({ customerId, limit: 500 }));
   const none = 'No onboarded Proxmox VE cluster has a guest that would not restart.';
-  session.terminal.show({ json: { items: rows }, rows, columns: FLEET_COLUMNS, none });
+  session.terminal.list(rows, { columns: FLEET_COLUMNS, none });
   return GUEST_EXITS[rows[0]?.verdict ?? 'protected'];
 };
 

@@ -1,9 +1,10 @@
 import type { Command } from 'commander';
 import { eventText, isExplainedBy, lockText } from '../../../client/history-text.ts';
-import { UmpireError, type HistoryRow, type Incident, type Timeline } from '../../../client/umpire.ts';
+import type { HistoryRow, Incident, Timeline } from '../../../client/umpire.ts';
 import { DAY_MS, HOUR_MS, SECOND_MS } from '../../kernel/time.ts';
 import { inUnits } from '../../kernel/written-span.ts';
 import { action, milliseconds } from '../command.ts';
+import { nullIfMissing } from '../failure.ts';
 import { pathOf, subjectIn, type ListSubject } from '../find.ts';
 import type { Session } from '../session.ts';
 import { subjectText } from '../terminal/incidents.ts';
@@ -84,15 +85,6 @@ const showTimelines = async ({ umpire, terminal }: Session, records: { items: In
   });
 };
 
-/** @returns null for a name, or for the id of something else */
-const incidentCalled = async ({ umpire }: Session, name: string): Promise<Incident | null> => {
-  if (!ID.test(name)) return null;
-  return umpire.incidents.get(name).catch((thrown: unknown) => {
-    if (thrown instanceof UmpireError && thrown.status === 404) return null;
-    throw thrown;
-  });
-};
-
 /** The incidents and the events as their own lists have them, oldest first. Programs get these instead of the rows. */
 const recordsOf = async ({ umpire, terminal }: Session, subject: ListSubject, start: string | undefined) => {
   const items: Incident[] = [];
@@ -111,7 +103,8 @@ const recordsOf = async ({ umpire, terminal }: Session, subject: ListSubject, st
 
 const show = async (session: Session, name: string | undefined, flags: Flags): Promise<void> => {
   const { umpire, terminal } = session;
-  const incident = await incidentCalled(session, name ?? '');
+  // It may also be the id of something else.
+  const incident = name && ID.test(name) ? await umpire.incidents.get(name).catch(nullIfMissing) : null;
   if (incident) return showTimelines(session, { items: [incident] });
   const subject = await subjectIn(session, name, flags.customer);
   const from = flags.since === undefined ? undefined : new Date(Date.now() - flags.since).toISOString();

@@ -30,18 +30,15 @@ const aColumn = (text: string, earlier: Chosen = new Map()): Chosen => {
 
 type ImportFlags = ClusterFlags & OnboardFlags & Defaults & SheetFlags & ListFlags & { check?: boolean };
 
+const loginText = ({ user, address, sshPort }: Wanted['nodes'][number]): string =>
+  `${user ? `${user}@` : ''}${address}${sshPort === 22 ? '' : ` port ${sshPort}`}`;
+
 const READ_COLUMNS = {
   from: ({ where }: Wanted) => where,
   customer: ({ customer }: Wanted) => customer,
   reference: ({ reference }: Wanted) => reference && `${reference.system}:${reference.id}`,
   name: ({ name }: Wanted) => name,
-  nodes: ({ nodes }: Wanted) =>
-    nodes
-      .map(
-        ({ user, address, sshPort }) =>
-          `${user ? `${user}@` : ''}${address}${sshPort === 22 ? '' : ` port ${sshPort}`}`,
-      )
-      .join(', ') || 'needs an invitation',
+  nodes: ({ nodes }: Wanted) => nodes.map(loginText).join(', ') || 'needs an invitation',
   arbiter: ({ arbiter }: Wanted) => arbiter,
 };
 
@@ -53,7 +50,7 @@ const OPTIONAL_COLUMNS = {
 const showUnderstood = ({ terminal }: Session, wanted: readonly Wanted[]): ExitCode => {
   const used = Object.entries(OPTIONAL_COLUMNS).filter(([, valueOf]) => wanted.some(valueOf));
   const columns = { ...READ_COLUMNS, ...Object.fromEntries(used) };
-  terminal.show({ json: { items: wanted }, rows: wanted, columns, text: table(wanted, columns) });
+  terminal.list(wanted, { columns, text: table(wanted, columns) });
   return EXIT.yes;
 };
 
@@ -97,7 +94,7 @@ const importSheet = async (session: Session, file: string, flags: ImportFlags): 
   if (flags.check) return showUnderstood(session, wanted);
   const trust = new Trust(session, flags);
   const exitCode = await onboardAll(session, trust, wanted, flags);
-  if (!flags.plan) await addSummaryRecipients(session, trust, wanted);
+  if (!flags.plan) await addSummaryRecipients(session, wanted);
   return exitCode;
 };
 

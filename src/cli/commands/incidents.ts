@@ -31,9 +31,7 @@ const list = async (session: Session, name: string | undefined, { state, custome
     state === 'open'
       ? await Array.fromAsync(incidents.all({ ...query, limit: 500 }))
       : (await incidents.list({ ...query, limit: MOST_RESOLVED })).items;
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: COLUMNS,
     forPeople: { since: ({ since }) => age(since) },
     none: `No incident is ${state}.`,

@@ -17,9 +17,7 @@ const timeLeft = ({ state, expiresAt }: Invitation): string =>
 const list = async (session: Session, customer: string | undefined): Promise<void> => {
   const { umpire, terminal } = session;
   const items = await Array.fromAsync(umpire.invitations.all(await customerFilter(session, customer)));
-  terminal.show({
-    json: { items },
-    rows: items,
+  terminal.list(items, {
     columns: {
       customer: ({ customerName }) => customerName,
       state: ({ state, suspended }) => (suspended ? 'suspended' : state),

@@ -64,7 +64,7 @@ const log = async (session: Session, name: string, { follow }: { follow?: boolea
         command: (one: HostCommand) => one.command,
         exit: (one: HostCommand) => one.exitCode,
       };
-      terminal.show({ json: { items }, rows: items, columns, text: outcomeOf(job) });
+      terminal.list(items, { columns, text: outcomeOf(job) });
       return isOver ? exitCodeOfJob(job) : EXIT.yes;
     }
     await pause(SECOND_MS);
@@ -82,8 +82,7 @@ const showJob = async ({ umpire, terminal }: Session, job: JobSummary): Promise<
 /** Unlike `awaitJob`, it never continues a job: watching changes nothing. */
 const watch = async (session: Session, name: string): Promise<ExitCode> => {
   const job = await followJob(session, await jobOf(session, name));
-  session.terminal.done(outcomeOf(job), job);
-  return exitCodeOfJob(job);
+  return session.terminal.conclude(outcomeOf(job), job, exitCodeOfJob(job));
 };
 
 const steer = (verb: 'cancel' | 'retry' | 'undo') =>

@@ -1,27 +1,18 @@
 import type { Command } from 'commander';
-import type { Credential, Customer } from '../../../client/umpire.ts';
+import type { Customer } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { wrongUsage } from '../exit.ts';
 import { hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import { jumpLoginOf } from '../onboarding/jump-logins.ts';
 import { nameKey, Records } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { loginOf, withTrustFlags } from './onboard.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 /** A jump host is often the first thing that a new customer gets. */
 const customerCalled = async ({ umpire }: Session, name: string): Promise<Customer> =>
   (await Records.of(umpire)).customer(name) ?? umpire.customers.create({ name });
-
-const credentialFor = async (
-  { umpire }: Session,
-  customerId: string | undefined,
-  user: string,
-): Promise<Credential> => {
-  if (customerId !== undefined) return umpire.credentials.defaultFor({ customerId, user });
-  return (await Records.of(umpire)).providerCredential(umpire, user);
-};
 
 /** The same host, reached through the jump host with this name, both by the service and by the user's own `ssh`. */
 export const through = async (
@@ -41,32 +32,26 @@ const addJumpHost = async (
   text: string,
   flags: TrustFlags & { name?: string; customer?: string },
 ): Promise<void> => {
+  const { umpire, terminal } = session;
   const login = loginOf(text);
   const trust = new Trust(session, flags);
-  const host = await trust.scan(login);
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
-  const { user, address, sshPort, fingerprint: hostKeyFingerprint } = host;
+  const host = await trust.reach(login);
+  const { user, address } = host;
   if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${user}@${hostLabel(host)}?`);
   const customerId = flags.customer === undefined ? undefined : (await customerCalled(session, flags.customer)).id;
-  const credential = await credentialFor(session, customerId, user);
-  const jumpHost = await session.umpire.jumpHosts.create({
-    name: flags.name ?? address,
-    customerId,
-    address,
-    sshPort,
-    hostKeyFingerprint,
-    credentialId: credential.id,
-  });
+  const credential = await (customerId === undefined
+    ? (await Records.of(umpire)).providerCredential(umpire, user)
+    : umpire.credentials.defaultFor({ customerId, user }));
+  const name = flags.name ?? address;
+  const jumpHost = await umpire.jumpHosts.create({ name, customerId, ...hostFields(host, credential) });
   await trust.letIn(host, credential);
   await trust.openAll();
-  session.terminal.done(`Added the jump host ${jumpHost.name}.`, jumpHost);
+  terminal.done(`Added the jump host ${jumpHost.name}.`, jumpHost);
 };
 
 const listJumpHosts = async (session: Session): Promise<void> => {
   const items = await Array.fromAsync(session.umpire.jumpHosts.all(await customerFilter(session)));
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: {
       name: ({ name }) => name,
       address: hostLabel,

@@ -26,13 +26,7 @@ export const addLocalArbiter = async (session: Session, voteAddress: string): Pr
   const credential = await (present
     ? umpire.credentials.get(present.credentialId)
     : records.providerCredential(session.umpire, 'root'));
-  const entry = {
-    ...host,
-    name: voteAddress,
-    voteAddress,
-    credentialId: credential.id,
-    hostKeyFingerprint: fingerprint,
-  };
+  const entry = { ...hostFields({ ...host, fingerprint }, credential), name: voteAddress, voteAddress };
   const arbiter = present ?? (await umpire.arbiters.create(entry));
   authoriseLocally(credential.publicKey);
   terminal.done(`This server is the arbiter ${arbiter.name}.\n${ADVICE}`, arbiter);

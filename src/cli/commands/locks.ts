@@ -34,9 +34,7 @@ export const lockLine = (lock: RebootLock): string =>
 const list = async (session: Session, name: string | undefined): Promise<void> => {
   const clusterId = await idOf(session, name, 'cluster');
   const items = await heldLocks(session, { clusterId, ...(await customerFilter(session)) });
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: {
       name: (lock) => pathOf(clusterOf(lock)),
       node: ({ nodeName }) => nodeName,

@@ -67,12 +67,7 @@ const context = ({ terminal }: Session, name: string | undefined): void => {
     name: (one: { name: string }) => one.name,
     url: (one: { url: string }) => one.url,
   };
-  terminal.show({
-    json: { items },
-    rows: items,
-    columns,
-    none: 'You are not signed in anywhere. Run "umpire login URL".',
-  });
+  terminal.list(items, { columns, none: 'You are not signed in anywhere. Run "umpire login URL".' });
 };
 
 const logout = ({ terminal, flags }: Session): void =>

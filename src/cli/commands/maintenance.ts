@@ -2,13 +2,13 @@ import type { Command } from 'commander';
 import type { Hit, MaintenanceWindow } from '../../../client/umpire.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { action, milliseconds } from '../command.ts';
-import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { ambiguous, EXIT, Stop, wrongUsage } from '../exit.ts';
 import { findPreferring, pathOf, quoted, subjectOf } from '../find.ts';
 import { localTime, parseTime } from '../parse-time.ts';
 import { serviceNow } from '../service-time.ts';
 import type { Session } from '../session.ts';
 import { fullName, oneLine } from '../terminal/text.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 /** A cluster may be named after its customer, and is then meant. */
 const findSubject = (session: Session, name: string): Promise<Hit> =>
@@ -97,9 +97,7 @@ const purposeOf = ({ reason, stopsCluster, allowsRenewals, arbiterId }: Maintena
 const list = async (session: Session, name: string | undefined): Promise<void> => {
   const hit = name === undefined ? null : await findSubject(session, name);
   const items = await windowsOf(session, hit, await serviceNow(session));
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: {
       name: nameOf,
       from: ({ from }) => from,
@@ -122,8 +120,8 @@ const windowCalled = async (session: Session, text: string): Promise<Maintenance
   const [window, another] = planned.length > 0 ? planned : own;
   if (!window) throw new Stop(EXIT.no, 'no_maintenance', `No maintenance is announced for ${fullName(hit)} itself.`);
   if (!another) return window;
-  const lines = own.map((one) => `  ${one.id}  ${periodOf(one)}  ${oneLine(one.reason)}`);
-  throw new Stop(EXIT.usage, 'ambiguous', `${fullName(hit)} has several. Give the id of one:\n${lines.join('\n')}`);
+  const lines = own.map((one) => `${one.id}  ${periodOf(one)}  ${oneLine(one.reason)}`);
+  throw ambiguous(`${fullName(hit)} has several. Give the id of one:`, lines);
 };
 
 const cancel = async (session: Session, text: string): Promise<void> => {

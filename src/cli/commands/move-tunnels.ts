@@ -3,9 +3,10 @@ import type { Command } from 'commander';
 import type { TunnelAddress } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, type ExitCode } from '../exit.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { needsIn, offerAwaitedWindow } from '../permits/offer-window.ts';
+import { requireNoFreeze } from '../restore-behind.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { counted, fullName, indented, oneLine } from '../terminal/text.ts';
@@ -40,12 +41,7 @@ const moveAndFollow = async ({ umpire }: Session, customerId: string | undefined
   const isAwaited = ({ state }: UnmovedTunnel): boolean =>
     state === 'pending' || (state === 'absent' && performance.now() < absentUntil);
   while (progress.tunnels.some(isAwaited)) {
-    if ((await umpire.freeze.get()).frozen)
-      throw new Stop(
-        EXIT.person,
-        'service_frozen',
-        'A change freeze is in force. This continues after "umpire unfreeze".',
-      );
+    await requireNoFreeze(umpire);
     await pause(SECOND_MS);
     progress = only(customerId, await umpire.tunnelAddress.get());
   }
@@ -70,8 +66,7 @@ const moveTunnels = async (
     tunnels.length === 0
       ? `Every node${customer === undefined ? '' : ' of this customer'} connects to ${address}.`
       : `These do not use ${address} yet, so keep their address working:\n${indented(tunnels.map(nodeText).join('\n'))}`;
-  session.terminal.done(text, progress);
-  return tunnels.length === 0 ? EXIT.yes : EXIT.person;
+  return session.terminal.conclude(text, progress, tunnels.length === 0 ? EXIT.yes : EXIT.person);
 };
 
 export const addMoveTunnels = (tunnels: Command): void => {

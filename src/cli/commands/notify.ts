@@ -34,14 +34,13 @@ const COLUMNS: Columns<ListedReceiver> = {
 const list = async (session: Session): Promise<void> => {
   const items = await allReceivers(session, await customerFilter(session));
   const none = 'There are no receivers. Add one with: umpire notify';
-  session.terminal.show({ json: { items }, rows: items, columns: COLUMNS, none });
+  session.terminal.list(items, { columns: COLUMNS, none });
   if (items.length > 0) await warnOfSilence(session);
 };
 
 const test = async (session: Session, receiver: ListedReceiver): Promise<ExitCode> => {
   const { exitCode, text, delivery } = await sendTest(session, receiver);
-  session.terminal.done(text, delivery);
-  return exitCode;
+  return session.terminal.conclude(text, delivery, exitCode);
 };
 
 const enable = async (session: Session, name: string): Promise<ExitCode> => {

@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import type { Cluster } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
+import { EXIT, isStop, notFound, wrongUsage, type ExitCode } from '../exit.ts';
 import { findCluster } from '../find.ts';
 import type { HostLogin } from '../hosts/login.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
@@ -87,13 +87,9 @@ const onboard = async (session: Session, names: string[], flags: Flags): Promise
   const known = isAddress
     ? undefined
     : await findCluster(session, flags.customer ? `${flags.customer}/${name}` : name).catch((thrown: unknown) => {
-        if (!(thrown instanceof Stop && thrown.code === 'not_found')) throw thrown;
+        if (!isStop(thrown, 'not_found')) throw thrown;
         if (flags.customer !== undefined && configuredLoginIn(name)?.alias) return undefined;
-        throw new Stop(
-          EXIT.usage,
-          'not_found',
-          `${thrown.message}\nFor a new cluster: umpire onboard --customer NAME root@NODE`,
-        );
+        throw notFound(`${thrown.message}\nFor a new cluster: umpire onboard --customer NAME root@NODE`);
       });
   if (known && flags.arbiter !== undefined)
     throw wrongUsage(

@@ -57,9 +57,7 @@ const show = ({ terminal }: Session, rows: readonly ClusterPatch[]): void => {
   const items = rows.map(({ cluster: { id, name, customerName }, state, nodes, findings, failure = null }) => {
     return { clusterId: id, name, customerName, state, nodesLeft: namesOf(nodes), findings, failure };
   });
-  terminal.show({
-    json: { items },
-    rows: items,
+  terminal.list(items, {
     columns: { name: pathOf, state: ({ state }) => state, left: ({ nodesLeft }) => nodesLeft.join(' ') },
     text: rows.map(textOf).join('\n'),
   });

@@ -110,9 +110,7 @@ const confirmKeys = async (
             : 'DIFFERS from your known_hosts',
     };
   });
-  terminal.show({
-    json: { items },
-    rows: items,
+  terminal.list(items, {
     columns: { ...KEY_COLUMNS, verdict: ({ verdict }) => verdict },
     none: 'Every host key is confirmed.',
   });
@@ -121,9 +119,7 @@ const confirmKeys = async (
 
 const listKeys = async (session: Session, name: string | undefined): Promise<void> => {
   const items = await keysOf(session, name);
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: { ...KEY_COLUMNS, status: ({ status, changedTo }) => (changedTo ? `CHANGED to ${changedTo}` : status) },
     none: 'Every host key is confirmed.',
   });
@@ -175,9 +171,7 @@ export const addRecords = (program: Command): void => {
     .action(
       action(async ({ umpire, terminal }) => {
         const items = await Array.fromAsync(umpire.customers.all());
-        terminal.show({
-          json: { items },
-          rows: items,
+        terminal.list(items, {
           columns: { name: ({ name }: Customer) => name, references: (one) => referencesOf(one).join(' ') },
         });
       }),
@@ -189,9 +183,7 @@ export const addRecords = (program: Command): void => {
       action(async ({ umpire, terminal }) => {
         const items = await Array.fromAsync(umpire.arbiters.all());
         const qnetds = ({ instances }: Arbiter) => instances.filter(({ state }) => state === 'prepared').length;
-        terminal.show({
-          json: { items },
-          rows: items,
+        terminal.list(items, {
           columns: {
             name: ({ name }) => name,
             address: hostLabel,

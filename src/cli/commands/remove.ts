@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import { AwaitsApproval, type Arbiter, type Cluster, type Hit, type Removal } from '../../../client/umpire.ts';
 import { exactHits } from '../../kernel/exact-hits.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
+import { EXIT, isStop, notFound, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find, findPreferring, pathOf, quoted } from '../find.ts';
 import { awaitJobs, completeJob, showPlan } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
@@ -55,8 +55,7 @@ const removeCluster = async (session: Session, cluster: Cluster, flags: RemoveFl
   }
   const removal = await umpire.clusters.remove(cluster.id, { keepKey });
   const left = findingsText(removal.findings) || 'Umpire can no longer log in to its nodes.';
-  terminal.done(`Deleted ${name}.\n${left}`, removal);
-  return EXIT.yes;
+  return terminal.conclude(`Deleted ${name}.\n${left}`, removal);
 };
 
 const requireNoClusters = async (
@@ -91,10 +90,7 @@ const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Pr
   if (qnetds.some(({ customerId }) => customerId === null))
     throw new Stop(EXIT.no, 'arbiter_not_empty', `Umpire cannot stop a shared qnetd. Run: umpire forget ${name}`);
   const work = `stop ${counted(qnetds.length, 'qnetd')} on ${arbiter.name}, and delete this arbiter`;
-  if (flags.plan) {
-    terminal.done(`This would ${work}.`, arbiter);
-    return EXIT.yes;
-  }
+  if (flags.plan) return terminal.conclude(`This would ${work}.`, arbiter);
   for (const { customerId, customerName } of qnetds)
     await retire(session, arbiter, { id: customerId ?? '', name: customerName ?? '' }, flags.arbiterGone);
   await session.confirm(`Delete the arbiter ${arbiter.name}?`);
@@ -107,11 +103,11 @@ const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Pr
 /** For a customer's name, the usual suggestion would be to remove a cluster with a similar one. */
 const findRemoved = (session: Session, name: string): Promise<Hit> =>
   findPreferring(session, name, ['cluster'], ['arbiter']).catch(async (thrown: unknown) => {
-    if (!(thrown instanceof Stop) || thrown.code !== 'not_found') throw thrown;
+    if (!isStop(thrown, 'not_found')) throw thrown;
     const [customer] = exactHits((await session.umpire.search.find({ q: name, type: 'customer' })).items);
     if (!customer) throw thrown;
     const advice = `${oneLine(customer.name)} is a customer. To remove it: umpire remove --customer ${quoted(customer.name)}`;
-    throw new Stop(EXIT.usage, 'not_found', advice);
+    throw notFound(advice);
   });
 
 const remove = async (session: Session, name: string | undefined, flags: RemoveFlags): Promise<ExitCode> => {
@@ -155,8 +151,7 @@ const forget = async (session: Session, text: string, flags: ForgetFlags): Promi
   }
   if (plan.findings.length > 0) terminal.say(findingsText(plan.findings));
   await session.confirm(`Forget ${work}? There is no way back.`);
-  terminal.done(`Forgot ${name}${clusters}.`, await request(false));
-  return EXIT.yes;
+  return terminal.conclude(`Forgot ${name}${clusters}.`, await request(false));
 };
 
 const erase = async (session: Session, text: string, flags: { arbiterGone?: boolean }): Promise<void> => {

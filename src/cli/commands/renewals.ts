@@ -41,9 +41,7 @@ const list = async (session: Session, customerId: string | undefined, endsWithin
   const items = all
     .filter(({ endsAt }) => Date.parse(endsAt ?? '') <= Date.now() + endsWithin)
     .toSorted((a, b) => Date.parse(a.endsAt ?? '') - Date.parse(b.endsAt ?? ''));
-  terminal.show({
-    json: { items },
-    rows: items,
+  terminal.list(items, {
     columns: {
       ends: ({ endsAt }) => endsAt?.slice(0, 10),
       name: ({ clusterName, arbiterName }) => clusterName ?? `qnetd on ${arbiterName ?? ''}`,

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Arbiter, Credential, Promotion, Replacement } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
+import { wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find } from '../find.ts';
 import { authoriseLocally, canAuthoriseLocally } from '../hosts/local-sshd.ts';
 import { hostLabel, type HostLogin } from '../hosts/login.ts';
@@ -69,8 +69,7 @@ const rebuild = async (session: Session, name: string, text: string | undefined,
   const login = await newLogin(session, arbiter, text, flags.via);
   const credential = await credentialFor(session, arbiter, login.user);
   const trust = new Trust(session, flags);
-  const host = await trust.scan({ ...login, user: credential.user });
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
+  const host = await trust.reach({ ...login, user: credential.user });
   const isLocal = canAuthoriseLocally(host);
   if (isLocal) trust.add([host.fingerprint]);
   const wasAsked = await trust.confirm([host]);
@@ -79,9 +78,8 @@ const rebuild = async (session: Session, name: string, text: string | undefined,
     if (isLocal) authoriseLocally(credential.publicKey);
     else await trust.letIn(host, credential);
   }
-  const { address, sshPort, via, fingerprint: hostKeyFingerprint } = host;
   const { voteAddress, oldHostIsOff, oldHostAddress } = flags;
-  const newHost = { address, sshPort, via, hostKeyFingerprint, voteAddress, credentialId: credential.id };
+  const newHost = { ...hostFields(host, credential), voteAddress };
   const request = (dryRun: boolean): Promise<Replacement> =>
     trust.withAccess([host], () => arbiters.rebuild(arbiter, { ...newHost, oldHostIsOff, oldHostAddress, dryRun }));
   const question = `Rebuild ${arbiter.name} on ${hostLabel(host)}?`;

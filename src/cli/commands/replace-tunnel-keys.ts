@@ -3,8 +3,9 @@ import type { Command } from 'commander';
 import type { TunnelKeys } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, type ExitCode } from '../exit.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
 import { needsIn, offerAwaitedWindow } from '../permits/offer-window.ts';
+import { requireNoFreeze } from '../restore-behind.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, counted, duration, fullName, indented, oneLine } from '../terminal/text.ts';
@@ -67,12 +68,7 @@ const follow = async ({ umpire, terminal }: Session, begun: TunnelKeys): Promise
     const text = progressText(keys);
     if (text === null) return keys;
     if (text !== said) terminal.say((said = text));
-    else if ((await umpire.freeze.get()).frozen)
-      throw new Stop(
-        EXIT.person,
-        'service_frozen',
-        'A change freeze is in force. This continues after "umpire unfreeze".',
-      );
+    else await requireNoFreeze(umpire);
     await pause(SECOND_MS);
   }
 };

@@ -5,12 +5,12 @@ import { Argument, InvalidArgumentError, Option, type Command } from 'commander'
 import type { NewReport, ReportSchedule } from '../../../client/umpire.ts';
 import { LANGUAGES } from '../../kernel/language.ts';
 import { action, several } from '../command.ts';
-import { EXIT, Stop } from '../exit.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { EXIT, notFound, Stop } from '../exit.ts';
 import { idOf } from '../find.ts';
+import { localTime } from '../parse-time.ts';
 import { periodOf, withPeriodFlags, type PeriodFlags } from '../report-period.ts';
 import type { Session } from '../session.ts';
-import { localTime } from '../parse-time.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const KINDS: readonly NewReport['kind'][] = [
   'summary',
@@ -108,9 +108,7 @@ const allSchedules = ({ umpire }: Session, whose = {}): Promise<ReportSchedule[]
 
 const list = async (session: Session): Promise<void> => {
   const items = await allSchedules(session, await customerFilter(session));
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: {
       kind: ({ kind }) => kind,
       for: audienceOf,
@@ -167,7 +165,7 @@ const remove = async (session: Session, kind: NewReport['kind'], flags: Audience
   const items = (await allSchedules(session)).filter(
     (one) => one.kind === kind && one.customerId === customerId && (one.forEachCustomer || !flags.eachCustomer),
   );
-  if (items.length === 0) throw new Stop(EXIT.usage, 'not_found', 'No schedule fits. "umpire schedules" lists them.');
+  if (items.length === 0) throw notFound('No schedule fits. "umpire schedules" lists them.');
   const names = items.map((one) => `${nameOf(one)} (each ${one.covers})`).join(', and ');
   await session.confirm(`Stop sending ${names}?`);
   for (const schedule of items) await session.umpire.reportSchedules.delete(schedule);

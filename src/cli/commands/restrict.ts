@@ -68,10 +68,7 @@ const update = async (session: Session, flags: RestrictFlags): Promise<ExitCode>
   const { umpire, terminal } = session;
   const state = await umpire.restrictions.get();
   const clusterIds = outdatedIn(state).map(({ clusterId }) => clusterId);
-  if (clusterIds.length === 0) {
-    terminal.done('No restricted cluster needs an update.', state);
-    return EXIT.yes;
-  }
+  if (clusterIds.length === 0) return terminal.conclude('No restricted cluster needs an update.', state);
   const exitCode = await restrict(session, { clusterIds }, flags, 'update').catch((thrown: unknown) => {
     // A signer may have been removed just now.
     terminal.say(outdatedText(outdatedIn(state)));

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { nameKey } from '../../kernel/folded.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop } from '../exit.ts';
+import { EXIT, notFound, Stop } from '../exit.ts';
 import { pathOf } from '../find.ts';
 import { suspendedTokensText, tokensTable, type SuspendedToken } from '../keep-suspended.ts';
 import type { Session } from '../session.ts';
@@ -13,7 +13,7 @@ const findSuspended = async ({ umpire }: Session, names: readonly string[]): Pro
     const found = all.filter((one) => [one.id, one.name, pathOf(one)].map(nameKey).includes(nameKey(name)));
     if (found.length === 1) return found;
     const problem = found.length === 0 ? 'No suspended token is' : 'Give an id, because several tokens are';
-    throw new Stop(EXIT.usage, 'not_found', `${problem} called "${name}". "umpire tokens keep" lists them.`);
+    throw notFound(`${problem} called "${name}". "umpire tokens keep" lists them.`);
   });
   return names.length === 0 ? all : [...new Set(named)];
 };

@@ -2,12 +2,12 @@ import type { Command } from 'commander';
 import type { Tunnel } from '../../../client/umpire.ts';
 import { leftOnHost } from '../../kernel/guarded-commands.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop } from '../exit.ts';
-import { fullName } from '../terminal/text.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { ambiguous, notFound } from '../exit.ts';
 import type { Session } from '../session.ts';
+import { fullName } from '../terminal/text.ts';
 import { addMoveTunnels } from './move-tunnels.ts';
 import { addReplaceTunnelKeys } from './replace-tunnel-keys.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const tunnelsOf = async (session: Session, customer: string | undefined): Promise<Tunnel[]> =>
   Array.fromAsync(session.umpire.tunnels.all(await customerFilter(session, customer)));
@@ -16,9 +16,7 @@ const nameOf = ({ hostname: name, customerName }: Tunnel): string => fullName({ 
 
 const listTunnels = async (session: Session, customer: string | undefined): Promise<void> => {
   const items = await tunnelsOf(session, customer);
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: {
       node: ({ hostname }) => hostname,
       customer: ({ customerName }) => customerName,
@@ -34,11 +32,9 @@ const deleteTunnel = async (session: Session, name: string, { customer }: { cust
   const all = await tunnelsOf(session, customer);
   const matches = all.filter(({ id, hostname }) => id === name || hostname.toLowerCase() === name.toLowerCase());
   const [tunnel] = matches;
-  if (!tunnel) throw new Stop(EXIT.usage, 'not_found', `No node called "${name}" has a tunnel.`);
-  if (matches.length > 1) {
-    const lines = matches.map((one) => `  ${nameOf(one)}  ${one.id}`);
-    throw new Stop(EXIT.usage, 'ambiguous', `"${name}" fits several. Give one of these ids:\n${lines.join('\n')}`);
-  }
+  if (!tunnel) throw notFound(`No node called "${name}" has a tunnel.`);
+  const choices = matches.map((one) => `${nameOf(one)}  ${one.id}`);
+  if (choices.length > 1) throw ambiguous(`"${name}" fits several. Give one of these ids:`, choices);
   await session.confirm(`Delete the tunnel of ${nameOf(tunnel)}? It will need a new invitation to connect again.`);
   await session.umpire.tunnels.delete(tunnel);
   session.terminal.done(`Deleted. ${leftOnHost(tunnel)}`, tunnel);

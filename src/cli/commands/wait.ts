@@ -65,10 +65,7 @@ const waitFor = async (
         if (thrown instanceof Unreachable) return { text: thrown.message };
         throw thrown;
       });
-      if (exitCode !== undefined) {
-        session.terminal.done(text, json);
-        return exitCode;
-      }
+      if (exitCode !== undefined) return session.terminal.conclude(text, json, exitCode);
       if (text !== said) session.terminal.say(`Waiting. ${(said = text)}`);
       await pause(SECOND_MS);
     }

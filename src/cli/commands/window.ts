@@ -30,12 +30,7 @@ const aLength = (text: string): number => {
 
 const list = async ({ umpire, terminal }: Session): Promise<void> => {
   const { windows } = await umpire.restrictions.get();
-  terminal.show({
-    json: { items: windows },
-    rows: windows,
-    columns: WINDOW_COLUMNS,
-    none: 'No access window is open.',
-  });
+  terminal.list(windows, { columns: WINDOW_COLUMNS, none: 'No access window is open.' });
 };
 
 const closingText = ({ closed, confirmed, unconfirmed }: ClosedWindows): string => {

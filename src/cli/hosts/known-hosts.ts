@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtempDisposable, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -25,26 +25,21 @@ const linesFor = async (name: string, file: string): Promise<string[]> => {
  * without authenticating. A host can add lines to the log, but none after the last, which is a refusal only once the check has passed.
  */
 const isCertified = async (host: PinnedHost, files: readonly string[], flags: SshFlags): Promise<boolean> => {
-  const directory = await mkdtemp(join(tmpdir(), 'umpire-'));
-  try {
-    const log = join(directory, 'log');
-    const options = asOptions(
-      `UserKnownHostsFile=${files.map((file) => `"${file}"`).join(' ')}`,
-      `HostKeyAlgorithms=${algorithmsOf(host.publicKey)
-        .map((name) => `${name}-cert-v01@openssh.com`)
-        .join()}`,
-      'PreferredAuthentications=none',
-      'FingerprintHash=sha256',
-      'LogLevel=DEBUG1',
-    );
-    await callSsh(host, { flags, mayAsk: false, args: () => ['-E', log, ...options], script: ':' });
-    const text = await readFile(log, 'utf8').catch(() => '');
-    const shown = [...text.matchAll(/Server host (?:certificate|key): \S+ (SHA256:[\w+/]+)/g)];
-    const isChecked = /^\S+: Permission denied \(/.test(text.trim().split('\n').at(-1) ?? '');
-    return isChecked && shown.length > 0 && shown.every(([, fingerprint]) => fingerprint === host.fingerprint);
-  } finally {
-    await rm(directory, { recursive: true });
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'umpire-'));
+  const log = join(directory.path, 'log');
+  const algorithms = algorithmsOf(host.publicKey).map((name) => `${name}-cert-v01@openssh.com`);
+  const options = asOptions(
+    `UserKnownHostsFile=${files.map((file) => `"${file}"`).join(' ')}`,
+    `HostKeyAlgorithms=${algorithms.join()}`,
+    'PreferredAuthentications=none',
+    'FingerprintHash=sha256',
+    'LogLevel=DEBUG1',
+  );
+  await callSsh(host, { flags, mayAsk: false, args: () => ['-E', log, ...options], script: ':' });
+  const text = await readFile(log, 'utf8').catch(() => '');
+  const shown = [...text.matchAll(/Server host (?:certificate|key): \S+ (SHA256:[\w+/]+)/g)];
+  const isChecked = /^\S+: Permission denied \(/.test(text.trim().split('\n').at(-1) ?? '');
+  return isChecked && shown.length > 0 && shown.every(([, fingerprint]) => fingerprint === host.fingerprint);
 };
 
 /** What the user's `known_hosts` files say about the key that a host presents. */

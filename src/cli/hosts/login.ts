@@ -13,11 +13,8 @@ export interface HostLogin {
   readonly jump?: JumpLogin;
 }
 
-export interface JumpLogin {
+export interface JumpLogin extends Pick<HostLogin, 'address' | 'sshPort' | 'alias'> {
   readonly user: string;
-  readonly address: string;
-  readonly sshPort: number;
-  readonly alias?: string;
   /** The only host key to accept. Without it, the user's `known_hosts` decides. */
   readonly publicKey?: string;
 }
@@ -57,3 +54,9 @@ export const placeOf = (login: HostLogin): string => `${login.via ?? ''} ${hostL
 /** As the API takes them. */
 export const placesOf = (logins: readonly HostLogin[]): Pick<HostLogin, 'address' | 'sshPort' | 'via'>[] =>
   logins.map(({ address, sshPort, via }) => ({ address, sshPort, via }));
+
+/** The fields with which the API registers a host. */
+export const hostFields = (
+  { address, sshPort, via, fingerprint }: HostLogin & { readonly fingerprint: string },
+  credential: { readonly id: string },
+) => ({ address, sshPort, via, hostKeyFingerprint: fingerprint, credentialId: credential.id });

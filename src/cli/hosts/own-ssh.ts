@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtempDisposable, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { JumpLogin, HostLogin } from './login.ts';
+import type { HostLogin, JumpLogin } from './login.ts';
 import { configArguments, settingsOf } from './ssh-config.ts';
 
 /* The user's own `ssh`, with their keys and their configuration. */
@@ -27,10 +27,13 @@ export interface SshOutput {
   readonly stderr: string;
 }
 
-interface Call {
+export interface SshUse {
   readonly flags: SshFlags;
   /** Whether ssh may ask for a password or a passphrase. */
   readonly mayAsk: boolean;
+}
+
+interface Call extends SshUse {
   /** Further arguments, given the file that has the host's key. They win over all others. */
   readonly args: (knownHosts: string) => readonly string[];
   /** Goes to `sh` on standard input, so that the login shell does not matter. */
@@ -136,18 +139,14 @@ const outputOf = (args: readonly string[], { script, mayAsk }: Call): Promise<Ss
   });
 
 export const callSsh = async (host: PinnedHost, call: Call): Promise<SshOutput> => {
-  const directory = await mkdtemp(join(tmpdir(), 'umpire-'));
-  try {
-    const { jump } = host;
-    // A file for each, because the two hosts may have the same address.
-    const knownHosts = join(directory, 'known_hosts');
-    const knownJumpHosts = join(directory, 'known_jump_hosts');
-    await writeFile(knownHosts, `${host.address} ${host.publicKey}\n`);
-    if (jump?.publicKey) await writeFile(knownJumpHosts, `${jump.address} ${jump.publicKey}\n`);
-    const proxy = jump ? through(jump, knownJumpHosts, call) : [];
-    const args = [...call.args(knownHosts), ...plainSession(host), ...proxy, ...loginArguments(host, call), 'sh'];
-    return await outputOf(args, call);
-  } finally {
-    await rm(directory, { recursive: true });
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'umpire-'));
+  const { jump } = host;
+  // A file for each, because the two hosts may have the same address.
+  const knownHosts = join(directory.path, 'known_hosts');
+  const knownJumpHosts = join(directory.path, 'known_jump_hosts');
+  await writeFile(knownHosts, `${host.address} ${host.publicKey}\n`);
+  if (jump?.publicKey) await writeFile(knownJumpHosts, `${jump.address} ${jump.publicKey}\n`);
+  const proxy = jump ? through(jump, knownJumpHosts, call) : [];
+  const args = [...call.args(knownHosts), ...plainSession(host), ...proxy, ...loginArguments(host, call), 'sh'];
+  return await outputOf(args, call);
 };

@@ -1,5 +1,5 @@
 import { UmpireError, type Credential, type Finding } from '../../../client/umpire.ts';
-import { EXIT, Stop } from '../exit.ts';
+import { declined, EXIT, Stop } from '../exit.ts';
 import { isInContainer } from '../in-container.ts';
 import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
@@ -22,6 +22,8 @@ const whatSshSaid = (outcome: KeyOutcome | undefined, login: string): string =>
   outcome?.state === 'failed' && outcome.said !== ''
     ? `${isInContainer() ? `The container's ssh has none of your keys. For ${login}, it` : `Your own ssh to ${login}`} said:\n${indented(outcome.said)}\n`
     : '';
+
+const otherKey = (message: string): Stop => new Stop(EXIT.no, 'host_key_differs', message);
 
 /** Which hosts the user trusts, and which of them let the service in. */
 export class Trust {
@@ -51,18 +53,23 @@ export class Trust {
   /** A host with its key, as the service sees it; null if it does not answer. @throws Stop if more is known, or the user knows another key */
   async scan(login: HostLogin): Promise<PinnedHost | null> {
     const { user = 'root', address, sshPort, alias, via, jump } = login;
-    const { fingerprint, publicKey, finding } = await this.session.umpire.hostKeys.scan({
-      address,
-      sshPort,
-      via: via ?? undefined,
-    });
+    const { hostKeys } = this.session.umpire;
+    const { fingerprint, publicKey, finding } = await hostKeys.scan({ address, sshPort, via: via ?? undefined });
     if (fingerprint === null) return requireSilence(login, finding);
     const host = { user, address, sshPort, alias, via, jump, fingerprint, publicKey: publicKey ?? '' };
     const known = this.has(host) || publicKey === null ? 'unknown' : await inKnownHosts(host, this.flags);
     if (known === 'same') this.trusted.add(fingerprint);
     if (known !== 'differs') return host;
-    const message = `${hostLabel(host)} presents ${fingerprint}, but your known_hosts has another key. Compare it on the host itself, and pass it with --host-keys.`;
-    throw new Stop(EXIT.no, 'host_key_differs', message);
+    throw otherKey(
+      `${hostLabel(host)} presents ${fingerprint}, but your known_hosts has another key. Compare it on the host itself, and pass it with --host-keys.`,
+    );
+  }
+
+  /** As `scan`. @throws Stop also if it does not answer */
+  async reach(login: HostLogin): Promise<PinnedHost> {
+    const host = await this.scan(login);
+    if (host) return host;
+    throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
   }
 
   /**
@@ -86,14 +93,9 @@ export class Trust {
     const answer = await terminal.ask(question, { goesOn });
     // What is pasted also vouches for the nodes that are found later.
     const vouched = /^y(es)?$/i.test(answer) ? open.map(({ fingerprint }) => fingerprint) : fingerprintsIn(answer);
-    if (vouched.length === 0 || /^no?$/im.test(answer)) throw new Stop(EXIT.no, 'declined', 'Stopped.');
+    if (vouched.length === 0 || /^no?$/im.test(answer)) throw declined();
     const [other] = open.filter(({ fingerprint }) => !vouched.includes(fingerprint));
-    if (other)
-      throw new Stop(
-        EXIT.no,
-        'host_key_differs',
-        `${hostLabel(other)} presents a key that is not among those you pasted. Stopped.`,
-      );
+    if (other) throw otherKey(`${hostLabel(other)} presents a key that is not among those you pasted. Stopped.`);
     this.add(vouched);
     return true;
   }

@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { savedText } from '../../kernel/saved-text.ts';
-import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { declined, EXIT, Stop, wrongUsage } from '../exit.ts';
 import { SYSTEMD_SERVICE, type InstalledService } from './service.ts';
 import { withValues, type Values } from './settings.ts';
 
@@ -103,10 +103,8 @@ export const changeSettings = async (
   service: InstalledService = SYSTEMD_SERVICE,
 ): Promise<boolean> => {
   const unlock = service.lock();
-  let interrupt = (): void => undefined;
-  const interrupted = new Promise<Stop>((resolve) => {
-    interrupt = () => resolve(new Stop(EXIT.no, 'declined', 'Stopped.'));
-  });
+  const { promise: interrupted, resolve } = Promise.withResolvers<Stop>();
+  const interrupt = (): void => resolve(declined());
   for (const signal of SIGNALS) process.on(signal, interrupt);
   try {
     const { isKept, failure, note } = await apply(service, change, async () => {

@@ -1,5 +1,5 @@
 import type { Plan } from '../../../client/umpire.ts';
-import { EXIT, Stop } from '../exit.ts';
+import { declined } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 
@@ -26,7 +26,7 @@ export const askQuestions = async (
     const other = alternative ? `, ${key} to ${alternative.text}` : '';
     const answer = (await terminal.ask(`${text} [y/N${other}]`)).toLowerCase();
     if (alternative && answer === key) return alternative;
-    if (!/^y(es)?$/.test(answer)) throw new Stop(EXIT.no, 'declined', 'Stopped.');
+    if (!/^y(es)?$/.test(answer)) throw declined();
   }
   return { options: Object.fromEntries(questions.flatMap(({ options }) => Object.entries(options))) };
 };

@@ -7,15 +7,16 @@ import {
   type NewJob,
   type Plan,
 } from '../../../client/umpire.ts';
+import { resultOf } from '../../kernel/job-result.ts';
 import { parseJson } from '../../kernel/json.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
-import { find, pathOf, quoted, subjectOf, idOf } from '../find.ts';
-import { fullName } from '../terminal/text.ts';
+import { nullIfMissing } from '../failure.ts';
+import { find, idOf, pathOf, quoted, subjectOf } from '../find.ts';
 import { needsIn, offerAwaitedWindow, planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { action } from '../command.ts';
-import { resultOf } from '../../kernel/job-result.ts';
+import { fullName } from '../terminal/text.ts';
 import { jobName } from './job-name.ts';
 import { askQuestions, type Alternative } from './plan-questions.ts';
 import { bootWaitOf, planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
@@ -97,10 +98,7 @@ export const runJob = async (session: Session, name: string, asked: NewJob, flag
   if (flags.plan || (!plan.allowed && terminal.format === 'json')) return showPlan(session, name, plan);
   terminal.say(planSummary(name, plan));
   if (!plan.allowed) return EXIT.no;
-  if (plan.steps.length === 0) {
-    terminal.done(`${name} needs no change.`, plan);
-    return EXIT.yes;
-  }
+  if (plan.steps.length === 0) return terminal.conclude(`${name} needs no change.`, plan);
   const keyStays = plan.findings.find(({ code }) => code === 'key_not_removed');
   if (keyStays) terminal.say(`${keyStays.message} To remove it too: ${keyStays.action?.command ?? ''}`);
   if (request.kind !== 'verify') await confirmPlan(session, 'Continue?', plan);
@@ -133,8 +131,7 @@ export const awaitJob = async (
   { detach, key }: JobFlags = {},
 ): Promise<ExitCode> => {
   const job = detach ? started : await followInWindow(session, started, key);
-  session.terminal.done(outcomeOf(job), job);
-  return detach ? EXIT.yes : exitCodeOfJob(job);
+  return session.terminal.conclude(outcomeOf(job), job, detach ? EXIT.yes : exitCodeOfJob(job));
 };
 
 /** If the job waits for a window and the person signs one, it is continued in the direction that it had. */
@@ -197,16 +194,6 @@ export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string
 
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 
-const jobWithId = async ({ umpire }: Session, id: string): Promise<Job | null> => {
-  try {
-    return await umpire.jobs.get(id);
-  } catch (thrown) {
-    // It may be the id of a cluster or an arbiter.
-    if (thrown instanceof UmpireError && thrown.status === 404) return null;
-    throw thrown;
-  }
-};
-
 /**
  * The job with this id. Or the job of a cluster or an arbiter that is under way or frozen; otherwise its latest one.
  * @param first the state to look for first
@@ -216,7 +203,8 @@ export const jobOf = async (
   name: string,
   first: 'running' | 'frozen' = 'running',
 ): Promise<JobSummary> => {
-  const named = UUID.test(name) ? await jobWithId(session, name) : null;
+  // It may also be the id of a cluster or an arbiter.
+  const named = UUID.test(name) ? await session.umpire.jobs.get(name).catch(nullIfMissing) : null;
   if (named) return named;
   const hit = await find(session, name, 'cluster', 'arbiter');
   for (const state of new Set([first, 'running', 'frozen', 'queued', undefined] as const)) {

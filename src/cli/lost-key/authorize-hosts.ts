@@ -112,6 +112,5 @@ export const authorizeHosts = async (
     `Next: ${isRestored ? '"umpire unfreeze", and then ' : ''}"umpire lost-key rollover".`,
   ];
   const items = outcomes.map(({ host: { of, address, sshPort }, toDo }) => ({ of, address, sshPort, toDo }));
-  terminal.done(lines.join('\n'), { items });
-  return yesIf(open.length === 0);
+  return terminal.conclude(lines.join('\n'), { items }, yesIf(open.length === 0));
 };

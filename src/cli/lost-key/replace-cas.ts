@@ -1,7 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { UmpireError, type CampaignSummary, type Umpire } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
-import { EXIT, Stop, type ExitCode } from '../exit.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
+import { requireNoFreeze } from '../restore-behind.ts';
 import type { Session } from '../session.ts';
 import { counted, oneLine } from '../terminal/text.ts';
 
@@ -47,7 +48,7 @@ const awaitRollovers = async ({ umpire, terminal }: Session): Promise<void> => {
       const { rollover } = await umpire.campaigns.get(campaign);
       lines.push(...(rollover?.waitsFor ?? []).map(({ subject, message }) => oneLine(`  ${subject}: ${message}`)));
     }
-    for (const line of lines.filter((one) => !said.has(one))) terminal.say(line);
+    for (const line of lines) if (!said.has(line)) terminal.say(line);
     for (const line of lines) said.add(line);
     // A large fleet must not use up the rate limit of the token.
     await pause(SECOND_MS + running.length * PER_ROLLOVER_MS);
@@ -59,16 +60,12 @@ export const replaceCas = async (session: Session, { detach }: { detach?: true }
   const { umpire, terminal } = session;
   const qnetds = await qnetdsThatCannotIssue(umpire);
   if (qnetds.length > 0) {
-    if ((await umpire.freeze.get()).frozen)
-      throw new Stop(EXIT.person, 'service_frozen', 'A change freeze is in force. Run "umpire unfreeze" first.');
+    await requireNoFreeze(umpire, 'Run "umpire unfreeze" first.');
     terminal.say(qnetds.map(({ label }) => label).join('\n'));
     await session.confirm(`Replace the CA of ${counted(qnetds.length, 'qnetd')}?`);
     for (const qnetd of qnetds) await start(session, qnetd);
   }
-  if (detach) {
-    terminal.done('"umpire campaign" shows how far the rollovers are.', { items: qnetds });
-    return EXIT.yes;
-  }
+  if (detach) return terminal.conclude('"umpire campaign" shows how far the rollovers are.', { items: qnetds });
   await awaitRollovers(session);
   const halted = [...(await rollovers(umpire, 'stopped')), ...(await rollovers(umpire, 'paused'))];
   const left = await qnetdsThatCannotIssue(umpire);

@@ -38,10 +38,7 @@ export const awaitCalls = async (
   proxy: string | undefined,
 ): Promise<Onboarding & { clusterId: string }> => {
   const { umpire, terminal } = session;
-  let lastSaid = '';
-  const sayOnce = (text: string): void => {
-    if (text !== lastSaid) terminal.say((lastSaid = text));
-  };
+  const sayOnce = terminal.sayingChanges();
   const next = async (now: Onboarding): Promise<Onboarding> => {
     if (now.stage === 'ready') return umpire.onboardings.continue(now, { startQnetd: false });
     await wait(EVERY_MS);

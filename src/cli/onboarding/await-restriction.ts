@@ -22,9 +22,7 @@ export const awaitRestriction = async (session: Session, onboarding: Onboarding)
   const name = pathOf({ name: clusterName ?? '', customerName });
   const job = jobId === null ? null : await followJob(session, await umpire.jobs.get(jobId), true);
   if (stage === 'done' || job?.state === 'done') {
-    const text = `${oneLine(name)} is restricted.`;
-    if (terminal.format === 'text') terminal.print(text);
-    else terminal.say(text);
+    terminal.tell(`${oneLine(name)} is restricted.`);
     return EXIT.yes;
   }
   const why = job ? outcomeOf(job) : findingsText(findings);

@@ -80,8 +80,8 @@ class JumpHosts {
 
   async behind(jumpHost: JumpHost, wanted: Wanted, isPlan: boolean): Promise<Wanted> {
     const { id: via } = jumpHost;
-    if (!this.logins.has(via)) this.logins.set(via, this.open(jumpHost, isPlan ? undefined : wanted.nodes[0]));
-    const jump = (await this.logins.get(via)) ?? undefined;
+    const open = () => this.open(jumpHost, isPlan ? undefined : wanted.nodes[0]);
+    const jump = (await this.logins.getOrInsertComputed(via, open)) ?? undefined;
     return { ...wanted, nodes: wanted.nodes.map((node) => ({ ...node, via, jump })) };
   }
 
@@ -99,10 +99,10 @@ class JumpHosts {
   }
 }
 
-const understood = (all: readonly Surveyed[], survey: Survey) => ({
+const understood = (all: readonly Surveyed[], records: Records) => ({
   ...(all.length > 1 ? { from: ({ wanted }: Surveyed) => wanted.where } : {}),
   customer: ({ customer, wanted }: Surveyed) => {
-    const namesake = customer ? undefined : survey.namesake(wanted.customer);
+    const namesake = customer ? undefined : records.namesake(wanted.customer);
     return customer?.name ?? `${wanted.customer} (new${namesake ? `, beside "${namesake}"` : ''})`;
   },
   cluster: ({ registered, wanted }: Surveyed) =>
@@ -146,22 +146,22 @@ export const enrol = async (
   const jumpHosts = new JumpHosts(session, trust);
   const routed = await each(
     wanted.map((one) => ({ wanted: one })),
-    async (one) => ({ jumpHost: await jumpHosts.of(one.wanted, survey.customerOf(one.wanted), isPlan) }),
+    async (one) => ({ jumpHost: await jumpHosts.of(one.wanted, records.customerOf(one.wanted), isPlan) }),
   );
   await jumpHosts.confirm(routed.map(({ jumpHost }) => jumpHost).filter(isNew));
   const surveyed = await each(routed, async ({ wanted: one, jumpHost: named }) => {
-    const jumpHost = isNew(named) ? await newRecords.jumpHost(named, one, survey.customerOf(one)) : named;
+    const jumpHost = isNew(named) ? await newRecords.jumpHost(named, one, records.customerOf(one)) : named;
     return survey.of(jumpHost ? await jumpHosts.behind(jumpHost, one, isPlan) : one);
   });
   const known = surveyed.flatMap(({ registered }) => registered ?? []);
   const unknown = surveyed.filter(({ registered }) => !registered);
   if (isPlan && unknown.length > 0) {
-    terminal.show({ json: { items: surveyed }, rows: surveyed, columns: understood(surveyed, survey) });
+    terminal.list(surveyed, { columns: understood(surveyed, records) });
     return { clusters: [], mayPrepare: false, exitCode: worstOf(failures) };
   }
   if (unknown.length === 0) return { clusters: distinct(known), mayPrepare: false, exitCode: worstOf(failures) };
 
-  terminal.say(table(surveyed, understood(surveyed, survey)));
+  terminal.say(table(surveyed, understood(surveyed, records)));
   if (failures.length > 0) terminal.say(`${counted(failures.length, 'entry', 'entries')} above will be left out.`);
   terminal.say(
     `\nUmpire will add its SSH key to these hosts and the other nodes of their clusters${willOnboard ? ', and start a qnetd for the customer on the arbiter' : ''}. No cluster is changed yet.`,

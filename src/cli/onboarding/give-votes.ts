@@ -1,7 +1,7 @@
 import type { Arbiter, Cluster, Instance, Job, NewOnboarding, Onboarding, Plan } from '../../../client/umpire.ts';
 import { exitCodeOf } from '../command.ts';
+import { EXIT, nullIfDeclined, Stop, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import { failureText } from '../failure.ts';
-import { EXIT, Stop, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import type { Trust } from '../hosts/trust.ts';
 import { askQuestions } from '../jobs/plan-questions.ts';
 import { bootWaitOf, effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
@@ -10,8 +10,8 @@ import { neededWindow, planInWindow } from '../permits/offer-window.ts';
 import { ensureRoutineSigned } from '../permits/sign-permit.ts';
 import { readGuestsNow } from '../read-guests.ts';
 import type { Session } from '../session.ts';
-import { findingsText } from '../terminal/terminal.ts';
 import { guestsLine } from '../terminal/guests.ts';
+import { findingsText } from '../terminal/terminal.ts';
 import { counted, fullName } from '../terminal/text.ts';
 import { aFewAtOnce, IN_BULK } from './a-few-at-once.ts';
 import { awaitRestriction } from './await-restriction.ts';
@@ -94,10 +94,7 @@ export class GiveVotes {
 
   /** Plans again after a yes to the plan's questions. A no leaves only this cluster out. */
   private async afterQuestions(one: Planned): Promise<Planned> {
-    const answer = await askQuestions(this.session, fullName(one.cluster), one.plan).catch((thrown: unknown) => {
-      if (thrown instanceof Stop && thrown.code === 'declined') return null;
-      throw thrown;
-    });
+    const answer = await askQuestions(this.session, fullName(one.cluster), one.plan).catch(nullIfDeclined);
     return answer && 'options' in answer ? this.plan(one.cluster, answer.options) : one;
   }
 
@@ -213,9 +210,7 @@ export class GiveVotes {
     for (const job of jobs) {
       const text = job.state === 'done' ? `${fullName(cluster)} has its vote: ${effectOf(job)}` : outcomeOf(job);
       const guests = job.state === 'done' && (await this.guestsOf(cluster));
-      const whole = guests ? `${text}\n${guests}` : text;
-      if (terminal.format === 'text') terminal.print(whole);
-      else terminal.say(whole);
+      terminal.tell(guests ? `${text}\n${guests}` : text);
       if (job.state === 'done' && onboarding.restricted)
         this.failures.push(await awaitRestriction(this.session, onboarding));
     }

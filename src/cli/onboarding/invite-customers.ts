@@ -8,7 +8,7 @@ import { counted, oneLine } from '../terminal/text.ts';
 import { NewRecords } from './new-records.ts';
 import { nameKey, Records, referencesOf } from './records.ts';
 import { reusableRequest, type ReuseFlags } from './reusable-invitation.ts';
-import { Survey, type Wanted } from './survey.ts';
+import type { Wanted } from './survey.ts';
 
 /** A customer with many rows needs more than the usual number of hosts. */
 const HOSTS_PER_ROW = 4;
@@ -62,11 +62,10 @@ export const inviteCustomers = async (
 ): Promise<IssuedInvitation[]> => {
   const { umpire, terminal } = session;
   const records = await Records.of(umpire);
-  const survey = new Survey(session, records, trust);
-  const byCustomer = Map.groupBy(wanted, (row) => survey.customerOf(row)?.id ?? nameKey(row.customer));
+  const byCustomer = Map.groupBy(wanted, (row) => records.customerOf(row)?.id ?? nameKey(row.customer));
   const all = ([...byCustomer.values()] as [Wanted, ...Wanted[]][]).map((rows) => ({
     rows,
-    customer: survey.customerOf(rows[0]),
+    customer: records.customerOf(rows[0]),
     arbiterId: arbiterIdOf(records, rows),
   }));
   const earlier = flags.replace ? [] : await Array.fromAsync(umpire.invitations.all({ limit: 500 }));

@@ -1,4 +1,4 @@
-import { UmpireError } from '../../../client/umpire.ts';
+import { nullIfMissing } from '../failure.ts';
 import type { JumpLogin } from '../hosts/login.ts';
 import type { Session } from '../session.ts';
 
@@ -14,7 +14,6 @@ export const jumpLoginOf = async ({ umpire }: Session, via: string): Promise<Jum
     const isConfirmed = recorded.status === 'confirmed' && recorded.fingerprint === fingerprint;
     return { user, address, sshPort, publicKey: isConfirmed ? (publicKey ?? undefined) : undefined };
   } catch (thrown) {
-    if (thrown instanceof UmpireError && thrown.status === 404) return null;
-    throw thrown;
+    return nullIfMissing(thrown);
   }
 };

@@ -6,6 +6,8 @@ import type { Session } from '../session.ts';
 import { nameKey, type Records } from './records.ts';
 import type { Wanted } from './survey.ts';
 
+type ArbiterSettings = { name?: string; voteAddress?: string; isolation?: 'shared'; standbyFor?: string };
+
 /** Adds the customers, arbiters and jump hosts that the user names for the first time. Each is created only once. */
 export class NewRecords {
   private readonly made = new Map<string, Promise<unknown>>();
@@ -42,26 +44,11 @@ export class NewRecords {
     return this.inUse.has(placeOf(host));
   }
 
-  arbiter(
-    host: PinnedHost,
-    {
-      name = host.address,
-      ...more
-    }: { name?: string; voteAddress?: string; isolation?: 'shared'; standbyFor?: string } = {},
-  ): Promise<Arbiter> {
+  arbiter(host: PinnedHost, { name = host.address, ...more }: ArbiterSettings = {}): Promise<Arbiter> {
     return this.once(`arbiter ${host.fingerprint}`, async () => {
-      const { address, sshPort, via, fingerprint: hostKeyFingerprint } = host;
       const credential = await this.providerCredential(host.user);
       await this.trust.letIn(host, credential);
-      const arbiter = await this.session.umpire.arbiters.create({
-        name,
-        address,
-        sshPort,
-        via,
-        hostKeyFingerprint,
-        credentialId: credential.id,
-        ...more,
-      });
+      const arbiter = await this.session.umpire.arbiters.create({ name, ...hostFields(host, credential), ...more });
       this.use([host]);
       return arbiter;
     });
@@ -69,17 +56,10 @@ export class NewRecords {
 
   jumpHost(host: PinnedHost, wanted: Wanted, known: Customer | undefined): Promise<JumpHost> {
     return this.once(`jump host ${nameKey(known?.name ?? wanted.customer)} ${placeOf(host)}`, async () => {
-      const { user, address, sshPort, fingerprint: hostKeyFingerprint } = host;
+      const { credentials, jumpHosts } = this.session.umpire;
       const { id: customerId } = await this.customer(wanted, known);
-      const credential = await this.session.umpire.credentials.defaultFor({ customerId, user });
-      const jumpHost = await this.session.umpire.jumpHosts.create({
-        name: hostLabel(host),
-        customerId,
-        address,
-        sshPort,
-        hostKeyFingerprint,
-        credentialId: credential.id,
-      });
+      const credential = await credentials.defaultFor({ customerId, user: host.user });
+      const jumpHost = await jumpHosts.create({ name: hostLabel(host), customerId, ...hostFields(host, credential) });
       this.use([host]);
       await this.trust.letIn(host, credential);
       return jumpHost;
@@ -91,7 +71,6 @@ export class NewRecords {
   }
 
   private once<Thing>(key: string, make: () => Promise<Thing>): Promise<Thing> {
-    if (!this.made.has(key)) this.made.set(key, make());
-    return this.made.get(key) as Promise<Thing>;
+    return this.made.getOrInsertComputed(key, make) as Promise<Thing>;
   }
 }

@@ -1,7 +1,7 @@
 import type { Cluster, WaitingCluster } from '../../../client/umpire.ts';
 import { nameKey } from '../../kernel/folded.ts';
 import { exitCodeOf } from '../command.ts';
-import { EXIT, Stop, worstOf, yesIf, type ExitCode } from '../exit.ts';
+import { ambiguous, EXIT, notFound, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import { failureText } from '../failure.ts';
 import { idOf } from '../find.ts';
 import { Trust } from '../hosts/trust.ts';
@@ -29,11 +29,9 @@ const chosen = async (session: Session, names: readonly string[], flags: Waiting
     [id, name ?? id, `${customerName}/${name}`].map(nameKey).includes(nameKey(text));
   for (const text of names) {
     const fitting = all.filter((one) => isCalled(one, text));
-    if (fitting.length === 0)
-      throw new Stop(EXIT.usage, 'not_found', `No waiting cluster is called "${text}". See "umpire status".`);
-    const choices = fitting.map((one) => `  ${waitingName(one)}  ${one.id}`).join('\n');
-    if (fitting.length > 1)
-      throw new Stop(EXIT.usage, 'ambiguous', `"${text}" fits several. Give one of these ids:\n${choices}`);
+    if (fitting.length === 0) throw notFound(`No waiting cluster is called "${text}". See "umpire status".`);
+    const choices = fitting.map((one) => `${waitingName(one)}  ${one.id}`);
+    if (choices.length > 1) throw ambiguous(`"${text}" fits several. Give one of these ids:`, choices);
   }
   return names.length > 0 ? all.filter((one) => names.some((text) => isCalled(one, text))) : all;
 };

@@ -1,8 +1,10 @@
 import type { Arbiter, Credential, Customer, Umpire } from '../../../client/umpire.ts';
-import { nameKey } from '../../kernel/folded.ts';
+import { closestTo } from '../../kernel/closest.ts';
+import { folded, nameKey } from '../../kernel/folded.ts';
 import { wrongUsage } from '../exit.ts';
-import { loginIn } from '../hosts/login.ts';
+import { hostLabel, loginIn, type HostLogin } from '../hosts/login.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
+import type { Wanted } from './survey.ts';
 
 export { nameKey };
 
@@ -43,10 +45,39 @@ export class Records {
   /** By its whole name, a reference or its id. */
   customer(text: string): Customer | undefined {
     const names = (one: Customer): string[] => [one.name, one.id, ...referencesOf(one)].map(nameKey);
-    return onlyOne(
-      this.customers.filter((one) => names(one).includes(nameKey(text))),
-      `customers called "${text}"`,
+    const found = this.customers.filter((one) => names(one).includes(nameKey(text)));
+    return onlyOne(found, `customers called "${text}"`);
+  }
+
+  /** A customer on record whose name is so like a new one that it may be meant. */
+  namesake(name: string): string | undefined {
+    const text = folded(name);
+    const names = this.customers.map((one) => one.name);
+    const close = closestTo(text, names.map(folded), text.length > 5 ? 2 : 0);
+    return names.find(
+      (one) => folded(one) === close || folded(one).startsWith(`${text} `) || text.startsWith(`${folded(one)} `),
     );
+  }
+
+  customerOf({ customer: name, reference }: Wanted): Customer | undefined {
+    const byName = name ? this.customer(name) : undefined;
+    const byReference = reference ? this.customer(`${reference.system}:${reference.id}`) : undefined;
+    if (byReference && byName !== byReference)
+      throw wrongUsage(
+        `${reference?.system ?? ''}:${reference?.id ?? ''} is the reference of "${byReference.name}", not of "${name}".`,
+      );
+    if (!byName && /^[a-z0-9-]+:\S+$/.test(name)) throw wrongUsage(`No customer has the reference ${name}.`);
+    const other =
+      byName && !byReference && referencesOf(byName).find((one) => one.startsWith(`${reference?.system ?? ''}:`));
+    if (other)
+      throw wrongUsage(
+        `The customer "${name}" is on record as ${other}, not as ${reference?.id ?? ''}. If it is another customer, give it another name.`,
+      );
+    return byName;
+  }
+
+  arbiterAt(login: HostLogin): Arbiter | undefined {
+    return this.arbiters.find((one) => hostLabel(one) === hostLabel(login) && one.via === (login.via ?? null));
   }
 
   /** By its name, its address or its id. */
@@ -54,10 +85,8 @@ export class Records {
     const named = this.arbiters.find(({ id, name }) => id === text || nameKey(name) === nameKey(text));
     if (named) return named;
     const addresses = [loginIn(text)?.address, configuredLoginIn(text)?.address];
-    return onlyOne(
-      this.arbiters.filter(({ address }) => addresses.includes(address)),
-      `arbiters at ${text}`,
-    );
+    const found = this.arbiters.filter(({ address }) => addresses.includes(address));
+    return onlyOne(found, `arbiters at ${text}`);
   }
 
   /**

@@ -1,10 +1,9 @@
 import type { NewMailRecipient } from '../../../client/umpire.ts';
-import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
 import { counted } from '../terminal/text.ts';
 import { Records } from './records.ts';
-import { Survey, type Wanted } from './survey.ts';
+import type { Wanted } from './survey.ts';
 
 type Recipient = NewMailRecipient & { readonly customerName: string };
 
@@ -17,13 +16,13 @@ const keyOf = ({ customerId, address }: { customerId?: string | null; address: s
   `${customerId} ${address.toLowerCase()}`;
 
 /** Adds those that the list names for customers on record. A recipient that exists stays as it is. */
-export const addSummaryRecipients = async (session: Session, trust: Trust, rows: readonly Wanted[]): Promise<void> => {
+export const addSummaryRecipients = async (session: Session, rows: readonly Wanted[]): Promise<void> => {
   const { umpire, terminal } = session;
   if (!rows.some(({ summaryTo = [] }) => summaryTo.length > 0)) return;
-  const survey = new Survey(session, await Records.of(umpire), trust);
+  const records = await Records.of(umpire);
   const missing = new Map<string, Recipient>();
   for (const row of rows) {
-    const customer = survey.customerOf(row);
+    const customer = records.customerOf(row);
     if (!customer) continue;
     for (const address of row.summaryTo ?? []) {
       const recipient = { address, customerId: customer.id, customerName: customer.name };

@@ -1,14 +1,12 @@
 import type { Arbiter, Cluster, Customer } from '../../../client/umpire.ts';
-import { closestTo } from '../../kernel/closest.ts';
-import { folded } from '../../kernel/folded.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { fullName } from '../terminal/text.ts';
 import { hostLabel, placesOf, type HostLogin } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
-import { nameKey, referencesOf, type Records } from './records.ts';
+import { fullName } from '../terminal/text.ts';
+import { nameKey, type Records } from './records.ts';
 
 /** A cluster as a person describes it: on the command line, or in a row of a spreadsheet. */
 export interface Wanted {
@@ -62,7 +60,7 @@ export class Survey {
 
   async of(wanted: Wanted): Promise<Surveyed> {
     this.trust.add(wanted.hostKeys ?? []);
-    const customer = this.customerOf(wanted);
+    const customer = this.records.customerOf(wanted);
     const { onboardings, clusters } = this.session.umpire;
     const whose = customer ? { customerId: customer.id } : { customer: wanted.customer };
     const { clusterId, arbiterId } = await onboardings.preview({ ...whose, nodes: placesOf(wanted.nodes) });
@@ -78,33 +76,6 @@ export class Survey {
     return { wanted, customer, registered, hosts: [], arbiter: await this.arbiterOf(arbiterId) };
   }
 
-  /** A customer on record whose name is so like a new one that it may be meant. */
-  namesake(name: string): string | undefined {
-    const text = folded(name);
-    const names = this.records.customers.map((one) => one.name);
-    const close = closestTo(text, names.map(folded), text.length > 5 ? 2 : 0);
-    return names.find(
-      (one) => folded(one) === close || folded(one).startsWith(`${text} `) || text.startsWith(`${folded(one)} `),
-    );
-  }
-
-  customerOf({ customer: name, reference }: Wanted): Customer | undefined {
-    const byName = name ? this.records.customer(name) : undefined;
-    const byReference = reference ? this.records.customer(`${reference.system}:${reference.id}`) : undefined;
-    if (byReference && byName !== byReference)
-      throw wrongUsage(
-        `${reference?.system ?? ''}:${reference?.id ?? ''} is the reference of "${byReference.name}", not of "${name}".`,
-      );
-    if (!byName && /^[a-z0-9-]+:\S+$/.test(name)) throw wrongUsage(`No customer has the reference ${name}.`);
-    const other =
-      byName && !byReference && referencesOf(byName).find((one) => one.startsWith(`${reference?.system ?? ''}:`));
-    if (other)
-      throw wrongUsage(
-        `The customer "${name}" is on record as ${other}, not as ${reference?.id ?? ''}. If it is another customer, give it another name.`,
-      );
-    return byName;
-  }
-
   private async arbiterOf(text: string | null): Promise<Arbiter | PinnedHost> {
     const active = this.records.arbiters.filter(({ standbyFor }) => standbyFor === null);
     const known = text === null ? undefined : this.records.arbiter(text);
@@ -114,9 +85,9 @@ export class Survey {
     const login = configuredLoginIn(text);
     if (!login) throw wrongUsage(`No arbiter is called "${text}". ${choices}`);
     const user = login.user ?? this.records.credentialFor(null, undefined)?.user;
-    if (!this.newArbiters.has(hostLabel(login)))
-      this.newArbiters.set(hostLabel(login), this.trust.scan({ ...login, user }));
-    const host = await this.newArbiters.get(hostLabel(login));
+    const host = await this.newArbiters.getOrInsertComputed(hostLabel(login), () =>
+      this.trust.scan({ ...login, user }),
+    );
     if (host) return host;
     throw active.length > 0
       ? wrongUsage(`No arbiter is called "${text}", and no host answers there. ${choices}`)

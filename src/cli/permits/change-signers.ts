@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Restrictions, Signer } from '../../../client/umpire.ts';
-import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { ambiguous, EXIT, notFound, Stop, wrongUsage } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { counted, oneLine } from '../terminal/text.ts';
 import { isNoKey, noKey, parsePublicKey, requireFile, signerLine } from './choose-key.ts';
@@ -20,8 +20,8 @@ export const addSigner = async (session: Session, file: string, given: string | 
 
 const signerCalled = ({ signers }: Restrictions, text: string): Signer => {
   const [signer, another] = signers.filter(({ name, fingerprint }) => [name, fingerprint].includes(text));
-  if (another) throw new Stop(EXIT.usage, 'ambiguous', `Several signers are called "${text}". Give the fingerprint.`);
-  if (!signer) throw new Stop(EXIT.usage, 'not_found', `No signer is called "${text}". "umpire restrict" lists them.`);
+  if (another) throw ambiguous(`Several signers are called "${text}". Give the fingerprint.`);
+  if (!signer) throw notFound(`No signer is called "${text}". "umpire restrict" lists them.`);
   return signer;
 };
 

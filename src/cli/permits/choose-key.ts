@@ -5,7 +5,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { Option } from 'commander';
 import type { Restrictions, Signer } from '../../../client/umpire.ts';
-import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { EXIT, isStop, Stop, wrongUsage } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
 
@@ -99,7 +99,7 @@ export const notKnowing = (clusters: Clusters, { fingerprint }: OwnKey): Cluster
 
 export const signerLine = ({ name, fingerprint }: Signer): string => `  ${oneLine(`${name}  ${fingerprint}`)}`;
 
-export const isNoKey = (thrown: unknown): boolean => thrown instanceof Stop && thrown.code === 'no_signing_key';
+export const isNoKey = (thrown: unknown): boolean => isStop(thrown, 'no_signing_key');
 
 export const noKey = (lines: readonly string[]): Stop => {
   const sudo = process.env['SUDO_USER'] ? ['sudo hides your agent and your ~/.ssh. Run this without sudo.'] : [];

@@ -1,7 +1,7 @@
 import { UmpireError, type AccessWindow, type Finding } from '../../../client/umpire.ts';
 import { isForbiddenByOwner, LONGEST_WINDOW_MS } from '../../kernel/permit.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
-import { Stop } from '../exit.ts';
+import { nullIfDeclined } from '../exit.ts';
 import { failureText } from '../failure.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
@@ -114,8 +114,6 @@ export const offerAwaitedWindow = async (
   const { windows } = await session.umpire.restrictions.get();
   const unmet = needs.filter((need) => !isCovered(need, windows));
   if (!unmet[0]) return false;
-  return offerWindow(session, unmet[0].message, { ...windowFor(unmet), keyFile }).catch((thrown: unknown) => {
-    if (thrown instanceof Stop && thrown.code === 'declined') return false;
-    throw thrown;
-  });
+  const wanted = { ...windowFor(unmet), keyFile };
+  return (await offerWindow(session, unmet[0].message, wanted).catch(nullIfDeclined)) ?? false;
 };

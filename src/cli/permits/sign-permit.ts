@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { PermitDraft, Restrictions } from '../../../client/umpire.ts';
@@ -7,16 +7,16 @@ import {
   PERMIT_NAMESPACE,
   permitText,
   type Permit,
-  type SignedPermit,
   type ScriptDigest,
+  type SignedPermit,
 } from '../../kernel/permit.ts';
 import { instant, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { VERSION } from '../../platform/version.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { pathOf } from '../find.ts';
 import type { Session } from '../session.ts';
-import { counted, oneLine } from '../terminal/text.ts';
-import { VERSION } from '../../platform/version.ts';
 import { ownName } from '../sign-in/own-name.ts';
+import { counted, oneLine } from '../terminal/text.ts';
 import { firstKey, keyLabel, notKnowing, signerKey, sshKeygen, type Clusters, type OwnKey } from './choose-key.ts';
 
 /* A signature protects the nodes from the service, so nothing that the service says is signed unchecked or unseen. */
@@ -58,18 +58,14 @@ export const warningsAbout = ({ target }: Session, key: OwnKey, clusters: Cluste
 /** The text is in a file, so that ssh-keygen can use the terminal. */
 export const signPermit = ({ terminal }: Session, key: OwnKey, permit: Permit): SignedPermit => {
   const text = permitText(permit);
-  const directory = mkdtempSync(join(tmpdir(), 'umpire-'));
-  const [textFile, publicFile] = [join(directory, 'permit'), join(directory, 'key.pub')];
-  try {
-    writeFileSync(textFile, text);
-    writeFileSync(publicFile, `${key.publicKey}\n`);
-    if (key.publicKey.startsWith('sk-')) terminal.say('Touch your security key when it blinks.');
-    if (sshKeygen('-q', '-Y', 'sign', '-n', PERMIT_NAMESPACE, '-f', key.file ?? publicFile, textFile) === null)
-      throw new Stop(EXIT.no, 'not_signed', `ssh-keygen did not sign with ${keyLabel(key)}.`);
-    return { text, signature: readFileSync(`${textFile}.sig`, 'utf8').trim().split(/\r?\n/).slice(1, -1).join('') };
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'umpire-'));
+  const [textFile, publicFile] = [join(directory.path, 'permit'), join(directory.path, 'key.pub')];
+  writeFileSync(textFile, text);
+  writeFileSync(publicFile, `${key.publicKey}\n`);
+  if (key.publicKey.startsWith('sk-')) terminal.say('Touch your security key when it blinks.');
+  if (sshKeygen('-q', '-Y', 'sign', '-n', PERMIT_NAMESPACE, '-f', key.file ?? publicFile, textFile) === null)
+    throw new Stop(EXIT.no, 'not_signed', `ssh-keygen did not sign with ${keyLabel(key)}.`);
+  return { text, signature: readFileSync(`${textFile}.sig`, 'utf8').trim().split(/\r?\n/).slice(1, -1).join('') };
 };
 
 /** `rolldown.config.ts` computes it from the scripts of this release. */

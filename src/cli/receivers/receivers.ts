@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { FleetSummary, MailRecipient, Webhook } from '../../../client/umpire.ts';
-import { EXIT, Stop } from '../exit.ts';
+import { ambiguous, notFound } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
 
@@ -27,10 +27,10 @@ export const findReceiver = async (session: Session, text: string): Promise<List
   const all = await allReceivers(session);
   const [one, ...others] = all.filter((each) => each.id === text || nameOf(each).toLowerCase() === text.toLowerCase());
   // The text is not quoted, because it may be a URL with a secret.
-  if (!one) throw new Stop(EXIT.usage, 'not_found', 'No receiver has this name. "umpire notify list" shows them.');
+  if (!one) throw notFound('No receiver has this name. "umpire notify list" shows them.');
   if (others.length === 0) return one;
-  const lines = [one, ...others].map(({ id, customerName }) => `  ${id}  ${oneLine(customerName ?? 'all customers')}`);
-  throw new Stop(EXIT.usage, 'ambiguous', `Several receivers have this name. Give the id of one:\n${lines.join('\n')}`);
+  const lines = [one, ...others].map(({ id, customerName }) => `${id}  ${oneLine(customerName ?? 'all customers')}`);
+  throw ambiguous('Several receivers have this name. Give the id of one:', lines);
 };
 
 /** The warning that nobody would hear of a lost vote, if that is so. */

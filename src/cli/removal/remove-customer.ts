@@ -1,15 +1,16 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { UmpireError, type Approval, type CustomerRemoval, type CustomerRemovalPlan } from '../../../client/umpire.ts';
+import type { Approval, CustomerRemoval, CustomerRemovalPlan } from '../../../client/umpire.ts';
+import { exactHits } from '../../kernel/exact-hits.ts';
+import { folded } from '../../kernel/folded.ts';
 import type { OffboardFlags } from '../commands/cluster-jobs.ts';
-import { EXIT, Stop, yesIf, type ExitCode } from '../exit.ts';
-import { quoted, find } from '../find.ts';
+import { EXIT, notFound, Stop, yesIf, type ExitCode } from '../exit.ts';
+import { nullIfMissing } from '../failure.ts';
+import { find, quoted } from '../find.ts';
 import { awaitJobs, finishJob, waitingFor } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { oneLine } from '../terminal/text.ts';
-import { exactHits } from '../../kernel/exact-hits.ts';
-import { folded } from '../../kernel/folded.ts';
 import { customerPlanDetails, customerPlanText, type ClusterPlan } from './customer-plan.ts';
 
 export interface CustomerFlags extends OffboardFlags {
@@ -51,12 +52,8 @@ const follow = async (session: Session, begun: CustomerRemoval, wasUnderWay: boo
 };
 
 const isUnderWay = async ({ umpire }: Session, customerId: string): Promise<boolean> => {
-  try {
-    return (await umpire.customers.removal(customerId)).state !== 'stopped';
-  } catch (thrown) {
-    if (thrown instanceof UmpireError && thrown.status === 404) return false;
-    throw thrown;
-  }
+  const removal = await umpire.customers.removal(customerId).catch(nullIfMissing);
+  return removal !== null && removal.state !== 'stopped';
 };
 
 /** Its empty outline lets no new removal begin. */
@@ -99,16 +96,11 @@ export const removeCustomer = async (session: Session, text: string, flags: Cust
     findings: clusters.flatMap(({ findings }) => findings),
     erasure: null,
   });
-  if (isDeleted && !flags.erase) {
-    terminal.done(removed, answerAbout([]));
-    return EXIT.yes;
-  }
+  if (isDeleted && !flags.erase) return terminal.conclude(removed, answerAbout([]));
   const summary = customerPlanText(name, plan, flags.erase);
   const details = plan.allowed ? customerPlanDetails(plan) : '';
-  if (flags.plan || !plan.allowed) {
-    terminal.done(`${summary}\n\n${details}`.trimEnd(), answerAbout(plan.clusters));
-    return yesIf(plan.allowed);
-  }
+  if (flags.plan || !plan.allowed)
+    return terminal.conclude(`${summary}\n\n${details}`.trimEnd(), answerAbout(plan.clusters), yesIf(plan.allowed));
   if (wasUnderWay) terminal.say(`The removal of ${name} is under way.`);
   if (!wasUnderWay || flags.erase) {
     terminal.say(summary);
@@ -120,8 +112,7 @@ export const removeCustomer = async (session: Session, text: string, flags: Cust
   const erasure = flags.erase ? await umpire.customers.erase(customerId, { name: customer.name }) : null;
   const erased = `Removed ${name}, and erased its history. ${KEPT_BY_ERASURE}`;
   const answer = answerAbout(deleted.map(({ id, findings }) => ({ clusterId: id, findings })));
-  terminal.done(erasure ? erased : removed, { ...answer, erasure });
-  return EXIT.yes;
+  return terminal.conclude(erasure ? erased : removed, { ...answer, erasure });
 };
 
 interface LeavingCustomer {
@@ -142,7 +133,7 @@ const findDeleted = async (session: Session, text: string): Promise<LeavingCusto
   const erased = await findGone(session, text, 'erased');
   const deleted = (await findGone(session, text, 'deleted')).find(({ id }) => !erased.some((one) => one.id === id));
   if (deleted || !erased[0]) return deleted;
-  throw new Stop(EXIT.usage, 'not_found', `${oneLine(erased[0].name)} has already been erased.`);
+  throw notFound(`${oneLine(erased[0].name)} has already been erased.`);
 };
 
 /** The whole name of a deleted or erased customer must not be taken for the beginning of another name. */

@@ -1,9 +1,10 @@
-import { styleText } from 'node:util';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
+import { styleText } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import type { Finding } from '../../../client/umpire.ts';
 import { unsaid } from '../../kernel/unsaid.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
 import { indented, oneLine, printable } from './text.ts';
 
 export type OutputFormat = 'text' | 'json' | 'csv' | 'names';
@@ -55,6 +56,21 @@ export class Terminal {
     process.stdout.write(`${coloured(printable(this.withLinks(text)), process.stdout)}\n`);
   }
 
+  /** A result for people. It goes to standard error if a program reads standard output. */
+  tell(text: string): void {
+    if (this.format === 'text') this.print(text);
+    else this.say(text);
+  }
+
+  /** For progress: a function that says a text unless it has just said the same. */
+  sayingChanges(): (text: string) => void {
+    let last = '';
+    return (text) => {
+      if (text !== last) this.say(text);
+      last = text;
+    };
+  }
+
   show<Row>({ json, rows, columns, forPeople, nameOf, text, none }: Result<Row>): void {
     if (this.format === 'json') return this.json(json);
     if (this.format === 'csv') {
@@ -67,10 +83,21 @@ export class Terminal {
     this.print(text ?? table(rows, { ...columns, ...forPeople }, process.stdout.columns));
   }
 
+  /** As `show`, where the JSON is just these items. */
+  list<Row>(items: readonly Row[], look: Omit<Result<Row>, 'json' | 'rows'>): void {
+    this.show({ json: { items }, rows: items, ...look });
+  }
+
   /** The outcome of a change: a sentence for people, or the answer of the API. */
   done(sentence: string, json: unknown): void {
     if (this.format === 'json') this.json(json);
     else if (this.format === 'text') this.print(sentence);
+  }
+
+  /** As `done`, for an outcome that decides the exit code. */
+  conclude(sentence: string, json: unknown, exitCode: ExitCode = EXIT.yes): ExitCode {
+    this.done(sentence, json);
+    return exitCode;
   }
 
   json(value: unknown, indent = 2): void {
