@@ -1,13 +1,12 @@
-import { newCluster, clusterChange } from '../inventory/clusters/clusters.schema.ts';
+import { clusterChange, newCluster } from '../inventory/clusters/clusters.schema.ts';
 import { requireProviderForTags } from '../inventory/clusters/rules/tags.ts';
 import { hostChange } from '../inventory/hosts/hosts.schema.ts';
 import { versionTag } from '../kernel/expected-version.ts';
-import { plan, type Comparison, type Known } from './comparison.ts';
-import type { FleetEntry, FleetCluster, FleetHost } from './fleet-file.schema.ts';
+import { differences, plan, type Comparison, type Known } from './comparison.ts';
+import type { FleetCluster, FleetEntry, FleetHost } from './fleet-file.schema.ts';
 import type { StoredCluster } from './fleet-state.ts';
 import type { HostAccess } from './host-access.ts';
 import { distinctNodes } from './match-records.ts';
-import { differences } from './differences.ts';
 
 /** A cluster of the file, with its customer. */
 interface Wanted extends FleetCluster {

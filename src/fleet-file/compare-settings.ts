@@ -9,9 +9,8 @@ import { info } from '../kernel/finding.ts';
 import { parseJson } from '../kernel/json.ts';
 import { newPolicy } from '../renewal/renewal-policies.schema.ts';
 import { checkPolicy } from '../renewal/renewal-policies.ts';
-import type { Comparison } from './comparison.ts';
-import { differences, valuesText } from './differences.ts';
-import type { FleetEntry, Fleet } from './fleet-file.schema.ts';
+import { differences, valuesText, type Comparison } from './comparison.ts';
+import type { Fleet, FleetEntry } from './fleet-file.schema.ts';
 import { onlyOnce } from './match-records.ts';
 
 export const compareWebhooks = (fleet: Comparison, { webhooks }: Fleet): void =>

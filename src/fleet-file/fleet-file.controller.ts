@@ -2,18 +2,12 @@ import { Body, Controller, Get, Header, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { Caller } from '../kernel/caller.ts';
 import { Answers, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { ApplyFleet } from './apply-fleet.ts';
-import { appliedFleetSchema, fleetToApply, type FleetToApply } from './apply.schema.ts';
-import { exportFleet } from './export-fleet.ts';
-import { exportedFleetSchema } from './fleet-file.schema.ts';
-import { ReadFleetState } from './read-fleet-state.ts';
+import { appliedFleetSchema, exportedFleetSchema, fleetToApply, type FleetToApply } from './fleet-file.schema.ts';
+import { FleetFiles } from './fleet-files.ts';
 
 @Controller('v1/fleet')
 export class FleetFileController {
-  constructor(
-    private readonly state: ReadFleetState,
-    private readonly applyFleet: ApplyFleet,
-  ) {}
+  constructor(private readonly files: FleetFiles) {}
 
   @Post('apply')
   @Operation(
@@ -34,7 +28,7 @@ export class FleetFileController {
     @Body({ schema: fleetToApply }) body: FleetToApply,
     @Res({ passthrough: true }) response: Response,
   ) {
-    const applied = await this.applyFleet.run(caller, body);
+    const applied = await this.files.apply(caller, body);
     if (applied.remaining > 0) response.status(202);
     return applied;
   }
@@ -49,6 +43,6 @@ export class FleetFileController {
   @Answers(200, 'What `fleet.apply` takes as `fleet`.', exportedFleetSchema)
   @Header('Cache-Control', 'no-store')
   async export(@TheCaller() caller: Caller) {
-    return exportFleet(await this.state.run(caller), caller);
+    return this.files.export(caller);
   }
 }

@@ -9,11 +9,9 @@ import { JumpHostsModule } from '../inventory/jump-hosts/jump-hosts.module.ts';
 import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
 import { RenewalModule } from '../renewal/renewal.module.ts';
 import { ReportsModule } from '../reports/reports.module.ts';
-import { ApplyFleet } from './apply-fleet.ts';
 import { FleetFileController } from './fleet-file.controller.ts';
+import { FleetFiles } from './fleet-files.ts';
 import { FleetStateStore } from './fleet-state.store.ts';
-import { ListJobs } from './list-jobs.ts';
-import { ReadFleetState } from './read-fleet-state.ts';
 import { UseCases } from './use-cases.ts';
 
 @Module({
@@ -30,6 +28,6 @@ import { UseCases } from './use-cases.ts';
     ReportsModule,
   ],
   controllers: [FleetFileController],
-  providers: [FleetStateStore, ReadFleetState, UseCases, ListJobs, ApplyFleet],
+  providers: [FleetStateStore, UseCases, FleetFiles],
 })
 export class FleetFileModule {}

@@ -2,12 +2,13 @@ import { z } from 'zod';
 import { newRuleSettings } from '../alerts/alert-rules.schema.ts';
 import { ruleName } from '../alerts/alerts.schema.ts';
 import { chosenEvents, newWebhook } from '../delivery/webhooks.schema.ts';
+import { tag, tags } from '../inventory/clusters/clusters.schema.ts';
 import { parseJson } from '../kernel/json.ts';
 import { toJsonSchema } from '../platform/http/openapi/json-schema.ts';
+import { findingSchema, outline, uuid } from '../platform/http/schemas.ts';
 import { RENEWED_KINDS } from '../renewal/rules/policy.ts';
 import { newReportSchedule } from '../reports/report-schedules.schema.ts';
 import { address, entry, flag, label, list, text, time, unique, whole, word } from './written-values.ts';
-import { tag, tags } from '../inventory/clusters/clusters.schema.ts';
 
 const named = {
   name: label,
@@ -159,3 +160,52 @@ export type FleetEntry<Section extends keyof Fleet> = NonNullable<Fleet[Section]
 export type FleetHost = z.output<typeof node>;
 export type FleetCluster = z.output<typeof cluster>;
 export type NamedInFile = Partial<Record<keyof typeof subject, string>>;
+
+export const fleetToApply = z
+  .strictObject({
+    fleet: fleetSchema,
+    dryRun: z.boolean().default(false).describe('Only list the changes.'),
+    confirmed: z
+      .array(z.string())
+      .optional()
+      .describe('The `outline` of a dry run. If any other change is needed now, the answer is 409 `fleet_changed`.'),
+  })
+  .meta({ id: 'FleetToApply' });
+export type FleetToApply = z.output<typeof fleetToApply>;
+
+const job = z
+  .discriminatedUnion('kind', [
+    z.object({
+      kind: z.literal('prepare-arbiter'),
+      arbiterId: uuid,
+      options: z.object({ customerId: uuid.optional() }),
+    }),
+    z.object({ kind: z.literal('onboard'), clusterId: uuid }),
+    z.object({ kind: z.literal('reconcile'), clusterId: uuid, options: z.object({ toArbiterId: uuid }) }),
+  ])
+  .meta({ id: 'FleetJob' });
+export type FleetJob = z.output<typeof job>;
+
+const change = z
+  .object({
+    action: z.enum(['add', 'change', 'job']).describe('`job` changes hosts, which this request never does.'),
+    what: z.string(),
+    details: z.string().optional(),
+    entry: z.string().describe('Its place in the request, such as `fleet.customers.2`.'),
+    jobs: z
+      .array(job)
+      .optional()
+      .describe('Bodies for `jobs.create`, to run one after the other. Not in a dry run, or while changes remain.'),
+  })
+  .meta({ id: 'FleetChange' });
+
+export const appliedFleetSchema = z
+  .object({
+    changes: z.array(change).describe('Those that were made, or would be. Empty if the fleet matches.'),
+    outline,
+    remaining: z
+      .int()
+      .describe('The number of changes for which there was no time. Send the request again until it is 0.'),
+    findings: z.array(findingSchema).describe('Such as the public keys that were generated.'),
+  })
+  .meta({ id: 'AppliedFleet' });

@@ -1,9 +1,8 @@
-import type { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
 import { preferred } from '../inventory/hosts/rules/default-credential.ts';
+import type { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
 import { info } from '../kernel/finding.ts';
 import { nameKey } from '../kernel/folded.ts';
-import type { Comparison, Known } from './comparison.ts';
-import { differences } from './differences.ts';
+import { differences, type Comparison, type Known } from './comparison.ts';
 import type { FleetHost } from './fleet-file.schema.ts';
 import type { StoredHost } from './fleet-state.ts';
 
