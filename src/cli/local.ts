@@ -144,10 +144,8 @@ export const runLocal = async (args: readonly string[]): Promise<number> => {
     process.stdout.write(`${SERVE_USAGE}\n`);
     return 0;
   }
-  const {
-    argv: [program, ...rest],
-    env,
-  } = launchOf(packageRoot(), args);
+  const { argv, env } = launchOf(packageRoot(), args);
+  const [program, ...rest] = argv;
   // Listen before the child starts. Otherwise a signal could end this process and leave the child running.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => child.kill(signal));
   // The service's input ends with this process, even after kill -9.

@@ -73,47 +73,39 @@ const ensureWindow = async (session: Session, { kind, request }: Approval): Prom
   }
 };
 
+const list = async (session: Session): Promise<void> => {
+  const items = await awaiting(session, await customerFilter(session));
+  session.terminal.list(items, {
+    columns: {
+      kind: ({ kind }) => kind,
+      name: ({ subject }) => subject,
+      customer: ({ customerName }) => customerName,
+      by: askerOf,
+      age: ({ askedAt }) => age(askedAt),
+    },
+    none: 'Nothing waits for approval.',
+  });
+};
+
+const approve = async (session: Session, name: string): Promise<void> => {
+  const approval = await session.umpire.approvals.get((await named(session, name)).id);
+  session.terminal.say(
+    `${askerOf(approval)} asks for: ${approval.kind} ${fullName(subjectOf(approval))}\n${planText(approval)}`,
+  );
+  const { obstacle } = approval;
+  if (obstacle) throw new Stop(EXIT.no, obstacle.code, findingsText([obstacle]), [obstacle]);
+  await session.confirm('Approve it?');
+  await ensureWindow(session, approval);
+  session.terminal.done('Approved. It has begun.', await session.umpire.approvals.approve(approval));
+};
+
+const reject = async (session: Session, name: string, words: string[]): Promise<void> => {
+  const approval = await session.umpire.approvals.reject(await named(session, name), { reason: words.join(' ') });
+  session.terminal.done(`Rejected: ${approval.kind} ${fullName(subjectOf(approval))}`, approval);
+};
+
 export const addApprovals = (program: Command): void => {
-  withCustomerFilter(program.command('approvals'))
-    .description('what waits for a second person')
-    .action(
-      action(async (session) => {
-        const items = await awaiting(session, await customerFilter(session));
-        session.terminal.list(items, {
-          columns: {
-            kind: ({ kind }) => kind,
-            name: ({ subject }) => subject,
-            customer: ({ customerName }) => customerName,
-            by: askerOf,
-            age: ({ askedAt }) => age(askedAt),
-          },
-          none: 'Nothing waits for approval.',
-        });
-      }),
-    );
-  program
-    .command('approve <name>')
-    .description('see its plan, and approve it')
-    .action(
-      action(async (session, name: string) => {
-        const approval = await session.umpire.approvals.get((await named(session, name)).id);
-        session.terminal.say(
-          `${askerOf(approval)} asks for: ${approval.kind} ${fullName(subjectOf(approval))}\n${planText(approval)}`,
-        );
-        const { obstacle } = approval;
-        if (obstacle) throw new Stop(EXIT.no, obstacle.code, findingsText([obstacle]), [obstacle]);
-        await session.confirm('Approve it?');
-        await ensureWindow(session, approval);
-        session.terminal.done('Approved. It has begun.', await session.umpire.approvals.approve(approval));
-      }),
-    );
-  program
-    .command('reject <name> <reason...>')
-    .description('reject it')
-    .action(
-      action(async (session, name: string, words: string[]) => {
-        const approval = await session.umpire.approvals.reject(await named(session, name), { reason: words.join(' ') });
-        session.terminal.done(`Rejected: ${approval.kind} ${fullName(subjectOf(approval))}`, approval);
-      }),
-    );
+  withCustomerFilter(program.command('approvals')).description('what waits for a second person').action(action(list));
+  program.command('approve <name>').description('see its plan, and approve it').action(action(approve));
+  program.command('reject <name> <reason...>').description('reject it').action(action(reject));
 };

@@ -44,7 +44,10 @@ const TEXT_COLUMNS = {
   details: readableDetailsOf,
 };
 
-const FOLLOWED_COLUMNS = { ...COLUMNS, details: readableDetailsOf };
+const followedLine = (event: AuditEvent): string => {
+  const cells = Object.values({ ...COLUMNS, details: readableDetailsOf }).map((cell) => cell(event) ?? '-');
+  return oneLine(cells.join('  '));
+};
 
 interface AuditFlags extends Pick<NonNullable<AuditListData['query']>, 'kind'> {
   readonly customer?: string;
@@ -60,25 +63,18 @@ const tokenCalled = async ({ umpire }: Session, name: string): Promise<string> =
     ({ data }) => nameKey(String(data['name'])) === nameKey(name),
   );
   const ids = created.map(({ data }) => String(data['tokenId']));
-  if (ids.length !== 1)
-    throw wrongUsage(
-      ids.length === 0
-        ? `No token was ever called "${name}".`
-        : `Several tokens were called "${name}": ${ids.join(', ')}`,
-    );
-  return ids[0] ?? '';
+  const [id, another] = ids;
+  if (id === undefined) throw wrongUsage(`No token was ever called "${name}".`);
+  if (another !== undefined) throw wrongUsage(`Several tokens were called "${name}": ${ids.join(', ')}`);
+  return id;
 };
 
 const show = async (session: Session, { kind, customer, by, since, follow }: AuditFlags): Promise<void> => {
   const { umpire, terminal } = session;
   const customerId = await idOf(session, customer, 'customer');
   const tokenId = by === undefined ? undefined : await tokenCalled(session, by);
-  const query = {
-    kind,
-    customerId,
-    tokenId,
-    from: since === undefined ? undefined : new Date(Date.now() - since).toISOString(),
-  };
+  const from = since === undefined ? undefined : new Date(Date.now() - since).toISOString();
+  const query = { kind, customerId, tokenId, from };
   const past = async (): Promise<AuditEvent[]> =>
     (since === undefined
       ? (await umpire.audit.list(query)).items
@@ -90,8 +86,7 @@ const show = async (session: Session, { kind, customer, by, since, follow }: Aud
       since === undefined
         ? (await umpire.audit.activity(ofAll)).items
         : await Array.fromAsync(umpire.audit.allActivity(ofAll));
-    const rows = newestFirst.toReversed();
-    return terminal.list(rows, { columns: TEXT_COLUMNS });
+    return terminal.list(newestFirst.toReversed(), { columns: TEXT_COLUMNS });
   }
   if (!follow) return past().then((items) => terminal.list(items, { columns: COLUMNS }));
   let last = -1;
@@ -99,23 +94,11 @@ const show = async (session: Session, { kind, customer, by, since, follow }: Aud
     if (event === 'resync' && last >= 0) terminal.say('Events may be missing here. "umpire audit --since" shows them.');
     for (const entry of event === 'audit' ? [data] : await past()) {
       const isByToken = tokenId === undefined || (entry.actor.kind === 'token' && entry.actor.tokenId === tokenId);
-      if (
-        entry.seq <= last ||
-        entry.kind !== (kind ?? entry.kind) ||
-        entry.customerId !== (customerId ?? entry.customerId) ||
-        !isByToken
-      )
-        continue;
+      const isWanted = entry.kind === (kind ?? entry.kind) && entry.customerId === (customerId ?? entry.customerId);
+      if (entry.seq <= last || !isWanted || !isByToken) continue;
       last = entry.seq;
       if (terminal.format === 'json') terminal.json(entry, 0);
-      else
-        terminal.print(
-          oneLine(
-            Object.values(FOLLOWED_COLUMNS)
-              .map((cell) => cell(entry) ?? '-')
-              .join('  '),
-          ),
-        );
+      else terminal.print(followedLine(entry));
     }
   }
 };

@@ -76,51 +76,14 @@ const revoke = async (
   if (cluster.nodes.every(({ nodeId }) => nodeId === null))
     throw wrongUsage(`${fullName(cluster)} is not onboarded, so its nodes have no certificates.`);
   const options = { nodeId: flags.node, reason: flags.reason, now: flags.now };
-  return runJob(
-    session,
-    `${flags.node} of ${fullName(cluster)}`,
-    { kind: 'revoke', clusterId: cluster.id, options },
-    flags,
-  );
+  const request: NewJob = { kind: 'revoke', clusterId: cluster.id, options };
+  return runJob(session, `${flags.node} of ${fullName(cluster)}`, request, flags);
 };
 
 const installAgents = async (session: Session, name: string, flags: JobFlags & { reportTo: string }) => {
   const cluster = await find(session, name, 'cluster');
   const options = { reportTo: flags.reportTo };
   return runJob(session, fullName(cluster), { kind: 'install-agent', clusterId: cluster.id, options }, flags);
-};
-
-export const addClusterJobs = (program: Command): void => {
-  addReconcile(program);
-  withOffboardFlags(jobCommand(program, 'offboard <cluster>', "take a cluster's vote away, and keep its record"))
-    .option('--remove-key', "at the end, remove Umpire's SSH key and any tunnel from the nodes")
-    .action(action(offboard));
-  jobCommand(program, 'verify <cluster>', 'check a vote on the nodes and on the arbiter').action(
-    simpleJob('verify', 'cluster'),
-  );
-  jobCommand(program, 'start-device <cluster>', 'start corosync-qdevice on the nodes where it has stopped')
-    .option(
-      '--other-nodes-are-off',
-      'somebody has seen that the missing nodes are switched off, so end the wait for them',
-    )
-    .action(action(startDevice));
-  jobCommand(program, 'move <cluster>', 'let another qnetd cast the vote')
-    .option('--to <where>', 'another arbiter, or "own" or "shared" on the same one', 'own')
-    .action(action(move));
-  const agent = program.command('agent').description('let the nodes report a failure within seconds');
-  jobCommand(agent, 'install <cluster>', 'install the agent on each node')
-    .requiredOption('--report-to <url>', 'the address at which the nodes reach Umpire')
-    .action(action(installAgents));
-  jobCommand(agent, 'remove <cluster>', 'remove it').action(simpleJob('remove-agent', 'cluster'));
-};
-
-export const addCertificateJobs = (program: Command): void => {
-  addRotate(program);
-  jobCommand(program, 'revoke <cluster>', "make the arbiter refuse a node's certificate")
-    .requiredOption('--node <node>', 'whose certificate')
-    .addOption(new Option('--reason <reason>', 'for the revocation list').choices(REASONS).makeOptionMandatory())
-    .option('--now', 'also end its connection')
-    .action(action(revoke));
 };
 
 interface RotateFlags extends JobFlags {
@@ -162,22 +125,8 @@ const rotateOutdated = async (session: Session, name: string, flags: RotateFlags
   return worstOf(results);
 };
 
-const addRotate = (program: Command): void => {
-  withQnetdFlag(jobCommand(program, 'rotate <name>', 'replace the certificates of a cluster, or of a qnetd'))
-    .addOption(
-      new Option(
-        '--outdated',
-        'each qnetd of this arbiter that still runs the old program, which restarts it',
-      ).conflicts(['customer', 'detach', 'option']),
-    )
-    .action(
-      action((session, name: string, flags: RotateFlags) =>
-        flags.outdated
-          ? rotateOutdated(session, name, flags)
-          : runSimpleJob('rotate', 'cluster', 'arbiter')(session, name, flags),
-      ),
-    );
-};
+const rotate = (session: Session, name: string, flags: RotateFlags): Promise<ExitCode> =>
+  (flags.outdated ? rotateOutdated : runSimpleJob('rotate', 'cluster', 'arbiter'))(session, name, flags);
 
 interface ReconcileFlags extends JobFlags {
   readonly dead?: string[];
@@ -227,7 +176,7 @@ const reconcile = async (session: Session, name: string, flags: ReconcileFlags):
   return runJob(session, fullName(cluster), { kind: 'reconcile', clusterId: cluster.id, options }, flags);
 };
 
-const addReconcile = (program: Command): void => {
+export const addClusterJobs = (program: Command): void => {
   withJobFlags(program.command('reconcile <cluster>'))
     .description('catch up with a cluster that has changed, or take over its device')
     .option('--dead <nodes>', 'nodes that are switched off for good', several)
@@ -240,4 +189,40 @@ const addReconcile = (program: Command): void => {
     .option('--old-host-is-off', 'the former host of the arbiter is off, and stays off')
     .option('--take-back', 'take the cluster back from the qnetd of another provider or tool')
     .action(action(reconcile));
+  withOffboardFlags(jobCommand(program, 'offboard <cluster>', "take a cluster's vote away, and keep its record"))
+    .option('--remove-key', "at the end, remove Umpire's SSH key and any tunnel from the nodes")
+    .action(action(offboard));
+  jobCommand(program, 'verify <cluster>', 'check a vote on the nodes and on the arbiter').action(
+    simpleJob('verify', 'cluster'),
+  );
+  jobCommand(program, 'start-device <cluster>', 'start corosync-qdevice on the nodes where it has stopped')
+    .option(
+      '--other-nodes-are-off',
+      'somebody has seen that the missing nodes are switched off, so end the wait for them',
+    )
+    .action(action(startDevice));
+  jobCommand(program, 'move <cluster>', 'let another qnetd cast the vote')
+    .option('--to <where>', 'another arbiter, or "own" or "shared" on the same one', 'own')
+    .action(action(move));
+  const agent = program.command('agent').description('let the nodes report a failure within seconds');
+  jobCommand(agent, 'install <cluster>', 'install the agent on each node')
+    .requiredOption('--report-to <url>', 'the address at which the nodes reach Umpire')
+    .action(action(installAgents));
+  jobCommand(agent, 'remove <cluster>', 'remove it').action(simpleJob('remove-agent', 'cluster'));
+};
+
+export const addCertificateJobs = (program: Command): void => {
+  withQnetdFlag(jobCommand(program, 'rotate <name>', 'replace the certificates of a cluster, or of a qnetd'))
+    .addOption(
+      new Option(
+        '--outdated',
+        'each qnetd of this arbiter that still runs the old program, which restarts it',
+      ).conflicts(['customer', 'detach', 'option']),
+    )
+    .action(action(rotate));
+  jobCommand(program, 'revoke <cluster>', "make the arbiter refuse a node's certificate")
+    .requiredOption('--node <node>', 'whose certificate')
+    .addOption(new Option('--reason <reason>', 'for the revocation list').choices(REASONS).makeOptionMandatory())
+    .option('--now', 'also end its connection')
+    .action(action(revoke));
 };

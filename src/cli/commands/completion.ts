@@ -72,12 +72,8 @@ const candidates = async (program: Command, before: readonly string[], word: str
   const kinds = KINDS[slot?.name() ?? ''] ?? [];
   const context = before.includes('--context') ? before[before.indexOf('--context') + 1] : undefined;
   const inner = slot === option && option ? [] : position === 0 ? command.commands.map((one) => one.name()) : [];
-  const names =
-    kinds.length > 0
-      ? await Promise.resolve()
-          .then(() => namesOf(new Session({ context }).umpire, kinds, word))
-          .catch(() => [])
-      : [];
+  const lookUp = (): Promise<string[]> => namesOf(new Session({ context }).umpire, kinds, word);
+  const names = kinds.length > 0 ? await Promise.try(lookUp).catch(() => []) : [];
   return [...inner, ...(slot?.argChoices ?? []), ...names];
 };
 

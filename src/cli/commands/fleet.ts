@@ -93,6 +93,12 @@ const apply = async (
   return exitCode;
 };
 
+const exportFleet = async ({ umpire, terminal }: Session): Promise<void> => {
+  const fleet = await umpire.fleet.export();
+  if (terminal.format === 'json') terminal.json(fleet);
+  else process.stdout.write(stringify(fleet, { lineWidth: 0, aliasDuplicateObjects: false }));
+};
+
 export const addFleet = (program: Command): void => {
   withOnboardFlags(program.command('apply <file>'))
     .summary('make the fleet match a YAML file')
@@ -101,14 +107,5 @@ export const addFleet = (program: Command): void => {
     )
     .addOption(new Option('--exit-code', 'like --plan, but exit with 1 if anything differs').implies({ plan: true }))
     .action(action(apply));
-  program
-    .command('export')
-    .description('print the fleet as such a file')
-    .action(
-      action(async ({ umpire, terminal }) => {
-        const fleet = await umpire.fleet.export();
-        if (terminal.format === 'json') terminal.json(fleet);
-        else process.stdout.write(stringify(fleet, { lineWidth: 0, aliasDuplicateObjects: false }));
-      }),
-    );
+  program.command('export').description('print the fleet as such a file').action(action(exportFleet));
 };

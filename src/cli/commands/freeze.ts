@@ -35,29 +35,26 @@ export const releaseFreeze = async (session: Session, umpire: Umpire, freeze: Fr
   await offerToKeep(session, umpire);
 };
 
+const beginFreeze = async ({ umpire, terminal }: Session, words: string[]): Promise<void> => {
+  const freeze = await umpire.freeze.set({ reason: words.join(' ') });
+  terminal.done(`Change freeze: ${freeze.reason ?? ''}\nTo continue: umpire unfreeze`, freeze);
+};
+
+const unfreeze = async (session: Session): Promise<void> => {
+  const { umpire, terminal } = session;
+  const freeze = await umpire.freeze.get();
+  if (!freeze.frozen) return terminal.done('There is no change freeze.', freeze);
+  await releaseFreeze(session, umpire, freeze);
+  terminal.done(
+    'Jobs are allowed again. If the change freeze has stopped any, "umpire jobs --state frozen" says how to end each.',
+    await umpire.freeze.get(),
+  );
+};
+
 export const addFreeze = (program: Command): void => {
   program
     .command('freeze <reason...>')
     .description('stop all jobs at once; the votes continue')
-    .action(
-      action(async ({ umpire, terminal }, words: string[]) => {
-        const freeze = await umpire.freeze.set({ reason: words.join(' ') });
-        terminal.done(`Change freeze: ${freeze.reason ?? ''}\nTo continue: umpire unfreeze`, freeze);
-      }),
-    );
-  program
-    .command('unfreeze')
-    .description('allow jobs again')
-    .action(
-      action(async (session) => {
-        const { umpire, terminal } = session;
-        const freeze = await umpire.freeze.get();
-        if (!freeze.frozen) return terminal.done('There is no change freeze.', freeze);
-        await releaseFreeze(session, umpire, freeze);
-        terminal.done(
-          'Jobs are allowed again. If the change freeze has stopped any, "umpire jobs --state frozen" says how to end each.',
-          await umpire.freeze.get(),
-        );
-      }),
-    );
+    .action(action(beginFreeze));
+  program.command('unfreeze').description('allow jobs again').action(action(unfreeze));
 };

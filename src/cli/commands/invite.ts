@@ -13,7 +13,7 @@ import { Records } from '../onboarding/records.ts';
 import { reusableRequest, showReusable, withReuseFlags, type ReuseFlags } from '../onboarding/reusable-invitation.ts';
 import { ensureRoutineSigned } from '../permits/sign-permit.ts';
 import type { Session } from '../session.ts';
-import { giveVote, withOnboardFlags } from './onboard.ts';
+import { customerIn, giveVote, withOnboardFlags } from './onboard.ts';
 
 interface InviteFlags extends LineFlags, ReuseFlags {
   readonly reusable?: boolean;
@@ -29,20 +29,20 @@ const aCount = (text: string): number => {
   return Number(text);
 };
 
-const customerIn = ({ customer }: InviteFlags): string => {
-  if (!customer?.trim()) throw wrongUsage("Name the cluster's customer with --customer.");
-  return customer.trim();
+/** The service adds a customer that is given by its name. */
+const inviteeOf = async (session: Session, flags: InviteFlags) => {
+  const name = customerIn(flags);
+  const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
+  const customer = (await Records.of(session.umpire)).customer(name);
+  return { name, arbiterId, customer, whose: customer ? { customerId: customer.id } : { customer: name } };
 };
 
 const inviteAll = async (session: Session, flags: InviteFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const name = customerIn(flags);
-  const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
-  const customer = (await Records.of(umpire)).customer(name);
+  const { name, arbiterId, customer, whose } = await inviteeOf(session, flags);
   const revokeEarlier = !flags.new;
   const earlier =
     customer && revokeEarlier ? await Array.fromAsync(umpire.invitations.all({ customerId: customer.id })) : [];
-  const whose = customer ? { customerId: customer.id } : { customer: name };
   const invitation = await umpire.invitations.create({ ...whose, ...reusableRequest(flags, arbiterId), revokeEarlier });
   if (!customer && terminal.format !== 'names') terminal.say(`Added the customer ${name}.`);
   const hasReplaced = earlier.some(({ reusable, state }) => reusable && state === 'open');
@@ -54,14 +54,11 @@ const inviteAll = async (session: Session, flags: InviteFlags): Promise<ExitCode
 const begin = async (session: Session, flags: InviteFlags): Promise<Onboarding> => {
   const { umpire, terminal } = session;
   const { nodes, proxy, restricted } = flags;
-  const name = customerIn(flags);
-  const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
-  const customer = (await Records.of(umpire)).customer(name);
+  const { name, arbiterId, customer, whose } = await inviteeOf(session, flags);
   const earlier =
     customer && !flags.new ? await Array.fromAsync(umpire.onboardings.all({ customerId: customer.id })) : [];
   const unfinished = unfinishedInvitations(earlier)[0];
   if (!unfinished) {
-    const whose = customer ? { customerId: customer.id } : { customer: name };
     const created = await umpire.onboardings.create({ ...whose, arbiterId, restricted, invitation: { nodes, proxy } });
     if (!customer) terminal.say(`Added the customer ${name}.`);
     return created;

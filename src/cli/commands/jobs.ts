@@ -3,14 +3,17 @@ import { Option, type Command } from 'commander';
 import type { Command as HostCommand, JobSummary } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
+import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { find, subjectOf } from '../find.ts';
 import { jobName } from '../jobs/job-name.ts';
 import { awaitJob, exitCodeOfJob, followJob, jobOf, outcomeOf, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
-import { age, indented } from '../terminal/text.ts';
 import { actorName } from '../terminal/actors.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import type { Columns } from '../terminal/terminal.ts';
+import { age, indented } from '../terminal/text.ts';
+
+const STATES: readonly JobSummary['state'][] = ['queued', 'running', 'done', 'undone', 'frozen', 'cancelled'];
 
 const list = async (
   session: Session,
@@ -36,6 +39,12 @@ const list = async (
   });
 };
 
+const COMMAND_COLUMNS: Columns<HostCommand> = {
+  host: ({ host }) => host,
+  command: ({ command }) => command,
+  exit: ({ exitCode }) => exitCode,
+};
+
 const commandText = ({ host, step, command, exitCode, stdout, stderr, failure }: HostCommand): string =>
   [
     `${host}${step ? ` (${step})` : ''}$ ${command}`,
@@ -58,13 +67,7 @@ const log = async (session: Session, name: string, { follow }: { follow?: boolea
     }
     const isOver = job.state !== 'queued' && job.state !== 'running';
     if (isOver || !follow) {
-      const items = [...seen.values()];
-      const columns = {
-        host: (one: HostCommand) => one.host,
-        command: (one: HostCommand) => one.command,
-        exit: (one: HostCommand) => one.exitCode,
-      };
-      terminal.list(items, { columns, text: outcomeOf(job) });
+      terminal.list([...seen.values()], { columns: COMMAND_COLUMNS, text: outcomeOf(job) });
       return isOver ? exitCodeOfJob(job) : EXIT.yes;
     }
     await pause(SECOND_MS);
@@ -109,16 +112,7 @@ const abandon = async (session: Session, name: string): Promise<void> => {
 export const addJobs = (program: Command): void => {
   withCustomerFilter(program.command('jobs [name]'))
     .description('the latest jobs, of one cluster or arbiter or of all')
-    .addOption(
-      new Option('--state <state>', 'only in this state').choices([
-        'queued',
-        'running',
-        'done',
-        'undone',
-        'frozen',
-        'cancelled',
-      ]),
-    )
+    .addOption(new Option('--state <state>', 'only in this state').choices(STATES))
     .option('--limit <count>', 'how many', Number, 20)
     .action(action(list));
   program

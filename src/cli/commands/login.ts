@@ -62,12 +62,10 @@ const context = ({ terminal }: Session, name: string | undefined): void => {
     });
   const { contexts, current } = readContexts();
   const items = Object.entries(contexts).map(([one, { url }]) => ({ name: one, url, current: one === current }));
-  const columns = {
-    current: (one: (typeof items)[number]) => (one.current ? '*' : ''),
-    name: (one: { name: string }) => one.name,
-    url: (one: { url: string }) => one.url,
-  };
-  terminal.list(items, { columns, none: 'You are not signed in anywhere. Run "umpire login URL".' });
+  terminal.list(items, {
+    columns: { current: (one) => (one.current ? '*' : ''), name: (one) => one.name, url: (one) => one.url },
+    none: 'You are not signed in anywhere. Run "umpire login URL".',
+  });
 };
 
 const logout = ({ terminal, flags }: Session): void =>
@@ -78,6 +76,11 @@ const logout = ({ terminal, flags }: Session): void =>
     if (all.current === name) delete all.current;
     terminal.done(`Signed out of ${name}. The token stays valid until it is revoked.`, { name });
   });
+
+const whoami = async (session: Session): Promise<void> => {
+  const me = await session.umpire.me.get();
+  session.terminal.done(describe(me, session.target.url), me);
+};
 
 export const addLogin = (program: Command): void => {
   program
@@ -92,13 +95,5 @@ export const addLogin = (program: Command): void => {
     .description('list the servers that you are signed in to, or switch to one')
     .action(action(context));
   program.command('logout').description('forget the token').action(action(logout));
-  program
-    .command('whoami')
-    .description('who you are, and where')
-    .action(
-      action(async (session) => {
-        const me = await session.umpire.me.get();
-        session.terminal.done(describe(me, session.target.url), me);
-      }),
-    );
+  program.command('whoami').description('who you are, and where').action(action(whoami));
 };

@@ -60,23 +60,27 @@ export const loginOf = (text: string): HostLogin => {
   return login;
 };
 
-export const wantedAt = (
-  hosts: readonly string[],
-  { customer, ref, arbiter, credential, via }: ClusterFlags,
-): Wanted => {
+export const customerIn = ({ customer }: Pick<ClusterFlags, 'customer'>): string => {
   if (!customer?.trim()) throw wrongUsage("Name the cluster's customer with --customer.");
-  return {
-    where: hosts.join(' '),
-    customer: customer.trim(),
-    reference: ref ? referenceIn(ref) : undefined,
-    arbiter,
-    credential,
-    via,
-    nodes: hosts.map(loginOf),
-  };
+  return customer.trim();
+};
+
+export const wantedAt = (hosts: readonly string[], flags: ClusterFlags): Wanted => {
+  const { ref, arbiter, credential, via } = flags;
+  const customer = customerIn(flags);
+  const reference = ref ? referenceIn(ref) : undefined;
+  return { where: hosts.join(' '), customer, reference, arbiter, credential, via, nodes: hosts.map(loginOf) };
 };
 
 type Flags = ClusterFlags & OnboardFlags & { readonly waiting?: boolean };
+
+/** @returns undefined for an alias in the user's SSH configuration */
+const findRegistered = (session: Session, name: string, { customer }: Flags): Promise<Cluster | undefined> =>
+  findCluster(session, customer ? `${customer}/${name}` : name).catch((thrown: unknown) => {
+    if (!isStop(thrown, 'not_found')) throw thrown;
+    if (customer !== undefined && configuredLoginIn(name)?.alias) return undefined;
+    throw notFound(`${thrown.message}\nFor a new cluster: umpire onboard --customer NAME root@NODE`);
+  });
 
 const onboard = async (session: Session, names: string[], flags: Flags): Promise<ExitCode> => {
   if (flags.waiting) return onboardWaiting(session, names, flags);
@@ -84,25 +88,17 @@ const onboard = async (session: Session, names: string[], flags: Flags): Promise
   const trust = new Trust(session, flags);
   const [name = ''] = names;
   const isAddress = names.length > 1 || name.includes('@') || (flags.customer !== undefined && /[.:]/.test(name));
-  const known = isAddress
-    ? undefined
-    : await findCluster(session, flags.customer ? `${flags.customer}/${name}` : name).catch((thrown: unknown) => {
-        if (!isStop(thrown, 'not_found')) throw thrown;
-        if (flags.customer !== undefined && configuredLoginIn(name)?.alias) return undefined;
-        throw notFound(`${thrown.message}\nFor a new cluster: umpire onboard --customer NAME root@NODE`);
-      });
+  const known = isAddress ? undefined : await findRegistered(session, name, flags);
   if (known && flags.arbiter !== undefined)
     throw wrongUsage(
       `${fullName(known)} is registered for ${known.arbiterName ?? 'its arbiter'}. Leave out --arbiter.`,
     );
   if (known && flags.via !== undefined)
     throw wrongUsage(`${fullName(known)} is registered with the routes to its nodes. Leave out --via.`);
-  const {
-    clusters: [cluster],
-    mayPrepare,
-  } = known
-    ? { clusters: [known], mayPrepare: false }
-    : await enrol(session, trust, [wantedAt(names, flags)], { isPlan: flags.plan === true, willOnboard: true });
+  if (known) return giveVote(session, trust, known, flags, false);
+  const purpose = { isPlan: flags.plan === true, willOnboard: true };
+  const { clusters, mayPrepare } = await enrol(session, trust, [wantedAt(names, flags)], purpose);
+  const [cluster] = clusters;
   return cluster ? giveVote(session, trust, cluster, flags, mayPrepare) : EXIT.yes;
 };
 

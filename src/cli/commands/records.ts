@@ -93,22 +93,12 @@ const confirmKeys = async (
     const host = { address: key.address, sshPort: key.port };
     const { fingerprint, publicKey } = await umpire.hostKeys.scan({ ...host, via: key.via });
     if (fingerprint === null) return { ...key, verdict: 'does not answer' };
-    const known = compared
-      ? compared.includes(fingerprint)
-        ? 'same'
-        : 'differs'
-      : await inKnownHosts({ ...host, user: 'root', fingerprint, publicKey: publicKey ?? '' });
+    const amongCompared = compared && (compared.includes(fingerprint) ? 'same' : 'differs');
+    const known =
+      amongCompared ?? (await inKnownHosts({ ...host, user: 'root', fingerprint, publicKey: publicKey ?? '' }));
     if (known === 'same') return { ...(await umpire.hostKeys.confirm(key, { fingerprint })), verdict: 'confirmed' };
-    return {
-      ...key,
-      fingerprint,
-      verdict:
-        known === 'unknown'
-          ? 'not in your known_hosts'
-          : compared
-            ? 'NOT among yours'
-            : 'DIFFERS from your known_hosts',
-    };
+    const differs = compared ? 'NOT among yours' : 'DIFFERS from your known_hosts';
+    return { ...key, fingerprint, verdict: known === 'unknown' ? 'not in your known_hosts' : differs };
   });
   terminal.list(items, {
     columns: { ...KEY_COLUMNS, verdict: ({ verdict }) => verdict },
@@ -125,6 +115,27 @@ const listKeys = async (session: Session, name: string | undefined): Promise<voi
   });
   if (items.some(({ changedTo }) => changedTo))
     session.terminal.say('If that host was reinstalled, compare its new key: umpire keys confirm --from -');
+};
+
+const listCustomers = async ({ umpire, terminal }: Session): Promise<void> => {
+  const items = await Array.fromAsync(umpire.customers.all());
+  terminal.list(items, {
+    columns: { name: ({ name }: Customer) => name, references: (one) => referencesOf(one).join(' ') },
+  });
+};
+
+const listArbiters = async ({ umpire, terminal }: Session): Promise<void> => {
+  const items = await Array.fromAsync(umpire.arbiters.all());
+  const qnetds = ({ instances }: Arbiter) => instances.filter(({ state }) => state === 'prepared').length;
+  terminal.list(items, {
+    columns: {
+      name: ({ name }) => name,
+      address: hostLabel,
+      'vote address': ({ voteAddress }) => voteAddress,
+      qnetds,
+      'standby for': ({ standbyForName }) => standbyForName,
+    },
+  });
 };
 
 export const addRecords = (program: Command): void => {
@@ -165,33 +176,6 @@ export const addRecords = (program: Command): void => {
     .action(action(confirmKeys));
   addSeparateKeys(keys);
 
-  program
-    .command('customers')
-    .description('list customers')
-    .action(
-      action(async ({ umpire, terminal }) => {
-        const items = await Array.fromAsync(umpire.customers.all());
-        terminal.list(items, {
-          columns: { name: ({ name }: Customer) => name, references: (one) => referencesOf(one).join(' ') },
-        });
-      }),
-    );
-  program
-    .command('arbiters')
-    .description('list arbiters')
-    .action(
-      action(async ({ umpire, terminal }) => {
-        const items = await Array.fromAsync(umpire.arbiters.all());
-        const qnetds = ({ instances }: Arbiter) => instances.filter(({ state }) => state === 'prepared').length;
-        terminal.list(items, {
-          columns: {
-            name: ({ name }) => name,
-            address: hostLabel,
-            'vote address': ({ voteAddress }) => voteAddress,
-            qnetds,
-            'standby for': ({ standbyForName }) => standbyForName,
-          },
-        });
-      }),
-    );
+  program.command('customers').description('list customers').action(action(listCustomers));
+  program.command('arbiters').description('list arbiters').action(action(listArbiters));
 };

@@ -25,8 +25,8 @@ interface RemoveFlags extends CustomerFlags {
   readonly customer?: string;
 }
 
-const showRemoval = ({ terminal }: Session, headline: string, removal: Removal): void =>
-  terminal.done([headline, findingsText(removal.findings)].filter(Boolean).join('\n'), removal);
+const showRemoval = ({ terminal }: Session, headline: string, plan: Removal): ExitCode =>
+  terminal.conclude([headline, findingsText(plan.findings)].filter(Boolean).join('\n'), plan, yesIf(plan.allowed));
 
 const removeCluster = async (session: Session, cluster: Cluster, flags: RemoveFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
@@ -42,15 +42,14 @@ const removeCluster = async (session: Session, cluster: Cluster, flags: RemoveFl
     await completeJob(session, name, request, `Take its vote away, delete ${deletion}?`);
   } else {
     // Nobody should be asked about what would be refused.
-    const plan = await planInWindow(
-      session,
-      () => umpire.clusters.remove(cluster.id, { keepKey, dryRun: true }),
-      flags,
-    );
-    if (flags.plan || !plan.allowed) {
-      showRemoval(session, plan.allowed ? `This would delete ${deletion}.` : `${name} cannot be deleted now.`, plan);
-      return yesIf(plan.allowed);
-    }
+    const dryRun = () => umpire.clusters.remove(cluster.id, { keepKey, dryRun: true });
+    const plan = await planInWindow(session, dryRun, flags);
+    if (flags.plan || !plan.allowed)
+      return showRemoval(
+        session,
+        plan.allowed ? `This would delete ${deletion}.` : `${name} cannot be deleted now.`,
+        plan,
+      );
     await session.confirm(`Delete ${deletion}?`);
   }
   const removal = await umpire.clusters.remove(cluster.id, { keepKey });
@@ -80,11 +79,8 @@ const retire = (session: Session, arbiter: Arbiter, customer: Pick<Hit, 'id' | '
 const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const name = quoted(hit.name);
-  await requireNoClusters(
-    session,
-    hit,
-    `Move them first: umpire campaign move --arbiter ${name} --to OTHER --reason WHY`,
-  );
+  const advice = `Move them first: umpire campaign move --arbiter ${name} --to OTHER --reason WHY`;
+  await requireNoClusters(session, hit, advice);
   const arbiter = await umpire.arbiters.get(hit.id);
   const qnetds = arbiter.instances.filter(({ state }) => state === 'prepared');
   if (qnetds.some(({ customerId }) => customerId === null))
@@ -145,10 +141,8 @@ const forget = async (session: Session, text: string, flags: ForgetFlags): Promi
   const plan = await request(true);
   const clusters = hit.type === 'arbiter' ? ` with ${counted(plan.clusterIds.length, 'cluster')}` : '';
   const work = `${name}${clusters}, and revoke ${counted(plan.certificateIds.length, 'certificate')}`;
-  if (flags.plan || !plan.allowed) {
-    showRemoval(session, plan.allowed ? `This would forget ${work}.` : `${name}: Refused.`, plan);
-    return yesIf(plan.allowed);
-  }
+  if (flags.plan || !plan.allowed)
+    return showRemoval(session, plan.allowed ? `This would forget ${work}.` : `${name}: Refused.`, plan);
   if (plan.findings.length > 0) terminal.say(findingsText(plan.findings));
   await session.confirm(`Forget ${work}? There is no way back.`);
   return terminal.conclude(`Forgot ${name}${clusters}.`, await request(false));
@@ -158,11 +152,8 @@ const erase = async (session: Session, text: string, flags: { arbiterGone?: bool
   const { umpire, terminal } = session;
   const customer = await findLeavingCustomer(session, text);
   const name = oneLine(customer.name);
-  await requireNoClusters(
-    session,
-    { ...customer, type: 'customer' },
-    `To remove them too: umpire remove --customer ${quoted(customer.name)} --erase`,
-  );
+  const advice = `To remove them too: umpire remove --customer ${quoted(customer.name)} --erase`;
+  await requireNoClusters(session, { ...customer, type: 'customer' }, advice);
   for (const arbiter of await Array.fromAsync(umpire.arbiters.all()))
     if (arbiter.instances.some(({ customerId, state }) => customerId === customer.id && state === 'prepared'))
       await retire(session, arbiter, customer, flags.arbiterGone);

@@ -58,14 +58,8 @@ const report = async (
   const { umpire, terminal } = session;
   const format = flags.format ?? FORMATS.find((one) => `.${one}` === extname(output ?? '').toLowerCase());
   const period = await periodOf(session, kind, flags);
-  let made = await umpire.reports.create({
-    kind,
-    format,
-    language,
-    frameworks,
-    customerId: await idOf(session, flags.customer, 'customer'),
-    period,
-  });
+  const customerId = await idOf(session, flags.customer, 'customer');
+  let made = await umpire.reports.create({ kind, format, language, frameworks, customerId, period });
   terminal.say(`Report ID: ${made.id}`);
   while (made.state === 'queued' || made.state === 'running')
     made = await pause(500).then(() => umpire.reports.get(made));

@@ -50,14 +50,8 @@ const restrict = async (session: Session, selector: Selector, flags: RestrictFla
   const { lift, plan, key } = flags;
   if (!lift && !plan) await ensureRoutineSigned(session, key);
   const [clusterId, another] = selector.clusterIds ?? [];
-  if (clusterId === undefined || another !== undefined) {
-    return runCampaign(
-      session,
-      { kind: 'restriction', selector, reason: REASONS[name], options: { lift } },
-      flags,
-      name,
-    );
-  }
+  const campaign = { kind: 'restriction', selector, reason: REASONS[name], options: { lift } } as const;
+  if (clusterId === undefined || another !== undefined) return runCampaign(session, campaign, flags, name);
   const cluster = await session.umpire.clusters.get(clusterId);
   if ((selector.customerId ?? cluster.customerId) !== cluster.customerId)
     throw wrongUsage(`${fullName(cluster)} belongs to another customer.`);

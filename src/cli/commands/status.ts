@@ -18,7 +18,10 @@ import { approvalLine } from './approvals.ts';
 import { keepShowing } from './keep-showing.ts';
 import { lockLine } from './locks.ts';
 
-type Query = NonNullable<ClustersListData['query']>;
+interface ListFlags extends Pick<NonNullable<ClustersListData['query']>, 'state' | 'sort' | 'tag'> {
+  readonly customer?: string;
+  readonly arbiter?: string;
+}
 
 const COLUMNS: Columns<ClusterWithVote> = {
   customer: ({ customerName }) => customerName,
@@ -112,6 +115,25 @@ const status = async ({ umpire, terminal }: Session, hasBriefing: boolean): Prom
   return yesIf(!answer.needsAttention);
 };
 
+const listClusters = async (session: Session, words: string[], flags: ListFlags): Promise<void> => {
+  const { state, sort, tag } = flags;
+  const customerId = await idOf(session, flags.customer, 'customer');
+  const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
+  const query = { q: words.join(' '), state, sort, tag, customerId, arbiterId, limit: 500 };
+  const items = await Array.fromAsync(session.umpire.clusters.all(query));
+  session.terminal.show({
+    json: { items, total: items.length },
+    rows: items,
+    columns: { ...COLUMNS, arbiter: ({ arbiterName }) => arbiterName, tags: ({ tags }) => tags.join(' ') },
+    nameOf: pathOf,
+    forPeople: FOR_PEOPLE,
+    none: 'No cluster matches.',
+  });
+};
+
+const STATES = ['ok', 'at-risk', 'lost', 'unknown', 'not-ok', 'registered', 'onboarded'];
+const ORDERS = ['name', 'customer', 'trouble', 'since', 'newest'];
+
 export const addStatus = (program: Command): void => {
   program
     .command('status')
@@ -128,57 +150,10 @@ export const addStatus = (program: Command): void => {
   program
     .command('clusters [words...]')
     .description('list clusters, or search them')
-    .addOption(
-      new Option('--state <state>', 'only in this state').choices([
-        'ok',
-        'at-risk',
-        'lost',
-        'unknown',
-        'not-ok',
-        'registered',
-        'onboarded',
-      ]),
-    )
-    .addOption(
-      new Option('--sort <order>', 'the order')
-        .choices(['name', 'customer', 'trouble', 'since', 'newest'])
-        .default('name'),
-    )
+    .addOption(new Option('--state <state>', 'only in this state').choices(STATES))
+    .addOption(new Option('--sort <order>', 'the order').choices(ORDERS).default('name'))
     .option('--customer <name>', 'only of this customer')
     .option('--arbiter <name>', 'only on this arbiter')
     .option('--tag <tag>', 'only with this tag')
-    .action(
-      action(
-        async (
-          session,
-          words: string[],
-          {
-            state,
-            sort,
-            tag,
-            customer,
-            arbiter,
-          }: Pick<Query, 'state' | 'sort' | 'tag'> & { customer?: string; arbiter?: string },
-        ) => {
-          const customerId = await idOf(session, customer, 'customer');
-          const arbiterId = await idOf(session, arbiter, 'arbiter');
-          const items = await Array.fromAsync(
-            session.umpire.clusters.all({ q: words.join(' '), state, sort, tag, customerId, arbiterId, limit: 500 }),
-          );
-          const columns: Columns<ClusterWithVote> = {
-            ...COLUMNS,
-            arbiter: ({ arbiterName }) => arbiterName,
-            tags: ({ tags }) => tags.join(' '),
-          };
-          session.terminal.show({
-            json: { items, total: items.length },
-            rows: items,
-            columns,
-            nameOf: pathOf,
-            forPeople: FOR_PEOPLE,
-            none: 'No cluster matches.',
-          });
-        },
-      ),
-    );
+    .action(action(listClusters));
 };

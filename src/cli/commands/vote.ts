@@ -1,16 +1,15 @@
 import type { Command } from 'commander';
 import type { Cluster, RestartImpact, Vote, VoteState } from '../../../client/umpire.ts';
+import { countOf } from '../../kernel/vote-count.ts';
 import { action } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { find, findCluster, pathOf, quoted } from '../find.ts';
-import { clustersInMaintenance } from '../in-maintenance.ts';
 import type { Session } from '../session.ts';
 import { diagnosisText } from '../terminal/diagnosis.ts';
 import { guestsLine, recoveriesText } from '../terminal/guests.ts';
 import { linesText } from '../terminal/lines.ts';
-import { countOf } from '../../kernel/vote-count.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
-import { findingsText, table } from '../terminal/terminal.ts';
+import { findingsText, table, type Columns } from '../terminal/terminal.ts';
 import { age, counted, fullName } from '../terminal/text.ts';
 import { keepShowing } from './keep-showing.ts';
 import { addWhatIf } from './what-if.ts';
@@ -43,7 +42,8 @@ const showVote = async (session: Session, cluster: Cluster, flags: VoteFlags): P
   const { umpire, terminal } = session;
   const [vote, inMaintenance, incidents] = await Promise.all([
     umpire.votes.get(cluster),
-    clustersInMaintenance(session, cluster.customerId),
+    // The window may be its own, its arbiter's or its customer's.
+    Array.fromAsync(umpire.clusters.all({ state: 'in-maintenance', customerId: cluster.customerId, limit: 500 })),
     umpire.incidents.list({ clusterId: cluster.id, state: 'open' }),
   ]);
   // The vote can be ok again while guests still run twice.
@@ -51,7 +51,8 @@ const showVote = async (session: Session, cluster: Cluster, flags: VoteFlags): P
   const text = [
     `${stateLabel(vote.state)}  ${fullName(cluster)}  ${tally(vote, cluster.device?.votes ?? 0)}  ${countOf(vote)}${vote.since ? `, for ${age(vote.since)}` : ''}`,
     cluster.state === 'onboarded' && guestsLine(vote.guests, cluster),
-    inMaintenance.has(cluster.id) && 'It is in maintenance. "umpire maintenance" says why, and until when.',
+    inMaintenance.some(({ id }) => id === cluster.id) &&
+      'It is in maintenance. "umpire maintenance" says why, and until when.',
     afterSplit && diagnosisText(afterSplit.diagnosis),
     vote.diagnosis && diagnosisText(vote.diagnosis),
     recoveriesText(incidents.items.find(({ guests }) => guests?.length)?.guests).join('\n'),
@@ -81,11 +82,10 @@ const restartSafe = async (session: Session, name: string): Promise<ExitCode> =>
   const arbiter = await find(session, name, 'arbiter');
   const impact = await session.umpire.arbiters.restartImpact(arbiter.id);
   const rows = obstaclesTo(impact);
-  type Row = (typeof rows)[number];
-  const columns = {
-    name: (row: Row) => row.name,
-    customer: (row: Row) => row.customerName,
-    why: (row: Row) => row.why,
+  const columns: Columns<(typeof rows)[number]> = {
+    name: ({ name }) => name,
+    customer: ({ customerName }) => customerName,
+    why: ({ why }) => why,
   };
   const staying = impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0);
   const why =

@@ -47,12 +47,7 @@ export class FleetFile {
     return lines.length > 0 ? wrongUsage(lines.join('\n')) : thrown;
   }
 
-  private textOf({
-    code,
-    subject,
-    message,
-    params: { earlier },
-  }: Pick<Finding, 'code' | 'subject' | 'message' | 'params'>): string {
+  private textOf({ code, subject, message, params: { earlier } }: Finding): string {
     const detail = message.slice(message.indexOf(': ') + 2);
     if (typeof earlier === 'string') return `lines ${this.line(earlier)} and ${this.line(subject)}: ${detail}`;
     const field = code === 'invalid_field' ? `${subject.slice('fleet.'.length) || 'the file'} ` : '';

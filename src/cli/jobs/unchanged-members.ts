@@ -3,13 +3,8 @@ import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { fullName } from '../terminal/text.ts';
 
-export const unchangedText = ({
-  clusterId,
-  clusterName,
-  arbiterName,
-  customerName,
-  finding,
-}: CampaignMember): string => {
+export const unchangedText = (member: CampaignMember): string => {
+  const { clusterId, clusterName, arbiterName, customerName, finding } = member;
   const name = clusterId === null ? `The qnetd on ${arbiterName ?? 'a deleted arbiter'}` : clusterName;
   const target = fullName({ name: name ?? 'A deleted cluster', customerName });
   return finding ? `${target} was not changed:\n${findingsText([finding])}` : `${target} still waits.`;

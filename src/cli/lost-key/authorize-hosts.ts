@@ -7,18 +7,14 @@ import { hostLabel } from '../hosts/login.ts';
 import type { SshFlags } from '../hosts/own-ssh.ts';
 import { aFewAtOnce } from '../onboarding/a-few-at-once.ts';
 import { jumpLoginOf } from '../onboarding/jump-logins.ts';
+import type { RecordedHost } from '../onboarding/recorded-access.ts';
 import { restoreBehind } from '../restore-behind.ts';
 import type { Session } from '../session.ts';
 import { indented } from '../terminal/text.ts';
 
-interface Host {
+interface Host extends RecordedHost {
   /** The name of its cluster, or its own. */
   readonly of: string;
-  readonly address: string;
-  readonly sshPort: number;
-  readonly via?: string | null;
-  readonly credentialId: string;
-  readonly hostKeyId: string;
 }
 
 interface Outcome {

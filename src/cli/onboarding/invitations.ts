@@ -5,13 +5,8 @@ import { age, counted, oneLine } from '../terminal/text.ts';
 export const unfinishedInvitations = (onboardings: readonly Onboarding[]): Onboarding[] =>
   onboardings.filter(({ invited, stage }) => invited && stage !== 'done' && stage !== 'removed');
 
-export const invitationText = ({
-  name,
-  customerName,
-  missingNodes,
-  invitationState,
-  createdAt,
-}: Onboarding): string => {
+export const invitationText = (onboarding: Onboarding): string => {
+  const { name, customerName, missingNodes, invitationState, createdAt } = onboarding;
   const customer = oneLine(customerName ?? '');
   const isDead = invitationState === 'revoked' || invitationState === 'expired';
   const why = isDead ? `its commands are ${invitationState}` : `waits for ${counted(missingNodes, 'node')}`;

@@ -5,7 +5,7 @@ import type { Session } from '../session.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
 import { jumpLoginOf } from './jump-logins.ts';
 
-type RecordedHost = HostLogin & Pick<Arbiter, 'credentialId' | 'hostKeyId'>;
+export type RecordedHost = HostLogin & Pick<Arbiter, 'credentialId' | 'hostKeyId'>;
 type Answer = { readonly findings: readonly Finding[] };
 
 /** Adds the service's key to registered hosts that refuse it, such as those where an earlier run failed to add it. */

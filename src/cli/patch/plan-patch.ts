@@ -106,11 +106,9 @@ export const planPatch = async (run: Run, cluster: Cluster): Promise<ClusterPatc
   const { nodes, held } = await workLeft(run, cluster);
   // While a lock is held, a dry run says only that.
   if (held) return { cluster, state: 'begun', nodes, findings: held.findings };
-  const plans: Plan[] = [];
-  for (const node of nodes)
-    plans.push(
-      (await run.session.umpire.rebootLocks.create({ ...requestFor(run, cluster, node), dryRun: true })) as Plan,
-    );
+  const dryRun = (node: Node) =>
+    run.session.umpire.rebootLocks.create({ ...requestFor(run, cluster, node), dryRun: true }) as Promise<Plan>;
+  const plans = await Array.fromAsync(nodes, dryRun);
   const isBlocked = plans.some(({ findings }) => !errorsIn(findings).every(isBusy));
   const distinct = new Map(plans.flatMap(({ findings }) => findings).map((one) => [one.subject + one.message, one]));
   const state = nodes.length === 0 ? 'patched' : isBlocked ? 'blocked' : 'ready';

@@ -68,21 +68,6 @@ const askForMail = async ({ terminal }: Session, settings: Values, flags: Server
   return mailSettings(server, from, ask);
 };
 
-/** @param first how it went with the present settings; null if a new mail server was given */
-const askForValues = async (
-  session: Session,
-  settings: Values,
-  { url }: Prepared,
-  first: Outcome | null,
-  flags: ServerFlags,
-  ask: Ask,
-): Promise<Values> => {
-  const causes = first ? causesOf(first) : [];
-  if (url) return causes.includes('webhook_target_refused') ? askToAllow(session, settings, url) : {};
-  const needsServer = first === null || (causes.includes('mail_not_configured') && session.terminal.canAsk);
-  return needsServer ? askForMail(session, settings, flags, ask) : {};
-};
-
 /** Sets up a receiver and sends it a test. For root on the server, it also changes the settings that stand in the way. */
 export const addReceiver = async (
   session: Session,
@@ -102,7 +87,12 @@ export const addReceiver = async (
   if (!settings) return report(session, await attempt(session, prepared));
 
   let outcome = smtp === undefined ? await attempt(session, prepared) : null;
-  const asked = await askForValues(session, settings, prepared, outcome, { smtp, from }, ask);
+  const causes = outcome ? causesOf(outcome) : [];
+  const needsServer = smtp !== undefined || (causes.includes('mail_not_configured') && terminal.canAsk);
+  let asked: Values = {};
+  if (prepared.url && causes.includes('webhook_target_refused'))
+    asked = await askToAllow(session, settings, prepared.url);
+  if (!prepared.url && needsServer) asked = await askForMail(session, settings, { smtp, from }, ask);
   const values = { ...asked, ...trust.values };
   if (outcome && (!hasFailed(outcome) || Object.keys(values).length === 0)) return report(session, outcome);
   terminal.say('Restarting Umpire with the new settings…');

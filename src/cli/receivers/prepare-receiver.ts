@@ -42,11 +42,6 @@ const CREDENTIAL_QUESTIONS: Partial<Record<ReceiverFormat, string>> = {
   zammad: 'An access token with the permission ticket.agent:',
 };
 
-const storeMailRecipient = async (session: Session, wanted: NewMailRecipient): Promise<Stored> => {
-  const { thing: receiver, isNew } = await createOnce<ListedReceiver>(session, '/v1/mail-recipients', wanted);
-  return { receiver, isNew };
-};
-
 const unusedName = (wanted: string, webhooks: readonly Webhook[]): string => {
   const used = new Set(webhooks.map(({ name }) => name.toLowerCase()));
   let name = wanted;
@@ -142,11 +137,11 @@ export const prepareReceiver = async (
     throw wrongUsage(
       'An e-mail address takes only the options --customer, --language, --reports-only, --smtp, --from and --ca-file.',
     );
-  const wanted: NewMailRecipient = {
-    address,
-    customerId,
-    language,
-    events: reportsOnly ? ['report.ready'] : undefined,
+  const events: NewMailRecipient['events'] = reportsOnly ? ['report.ready'] : undefined;
+  const wanted: NewMailRecipient = { address, customerId, language, events };
+  const store = async (): Promise<Stored> => {
+    const { thing: receiver, isNew } = await createOnce<ListedReceiver>(session, '/v1/mail-recipients', wanted);
+    return { receiver, isNew };
   };
-  return { url: null, store: () => storeMailRecipient(session, wanted) };
+  return { url: null, store };
 };

@@ -107,11 +107,8 @@ export const signInByDevice = async (
     const { invitation, scope, proof } = await invite(server, clientId, scopes);
     const page = invitation.verification_uri_complete ?? invitation.verification_uri;
     say(`Open ${page} and confirm the code ${invitation.user_code}`);
-    const got = await oidc.pollDeviceAuthorizationGrant(
-      configurationFor(server, clientId, clientSecret),
-      invitation,
-      proof,
-    );
+    const configuration = configurationFor(server, clientId, clientSecret);
+    const got = await oidc.pollDeviceAuthorizationGrant(configuration, invitation, proof);
     return grantOf(got, { tokenEndpoint, clientId, clientSecret, scope });
   } catch (thrown) {
     throw failureOf(thrown, [clientSecret]);
@@ -132,11 +129,8 @@ export const renew = async (sso: Sso, token = ''): Promise<Grant> => {
   const { clientId, clientSecret, refreshToken, scope } = sso;
   try {
     const configuration = configurationFor(serverOf(sso, token), clientId, clientSecret);
-    return grantOf(
-      await oidc.refreshTokenGrant(configuration, refreshToken, scope ? { scope } : {}),
-      sso,
-      refreshToken,
-    );
+    const got = await oidc.refreshTokenGrant(configuration, refreshToken, scope ? { scope } : {});
+    return grantOf(got, sso, refreshToken);
   } catch (thrown) {
     throw failureOf(thrown, [refreshToken, clientSecret], 'Run "umpire login --sso" again.');
   }

@@ -115,10 +115,6 @@ export const stacksOf = (row: SheetRow, rows: readonly SheetRow[]): Stack[] => {
   const headings = Array.from({ length: width }, (_, at) => texts[at] ?? '');
   const starts = new Set<number>();
   const levels = above.map((upper) => groupsIn(upper, headings, starts));
-  return headings.map((heading, at) =>
-    stackOf(
-      heading,
-      levels.flatMap((groups) => groups[at] ?? []),
-    ),
-  );
+  const groupsAt = (at: number): Group[] => levels.flatMap((groups) => groups[at] ?? []);
+  return headings.map((heading, at) => stackOf(heading, groupsAt(at)));
 };

@@ -84,8 +84,8 @@ const nodesInCell = (cell: string, remark: Remark): HostLogin[] => {
 };
 
 /** Cells that are about the same node: "Hostname" and "IP", but not "Node 1" and "Node 2", or "IP" and a second "IP". */
-const byNode = (cells: readonly AddressCell[]): AddressCell[][] => {
-  const nodes = new Map<string, AddressCell[]>();
+const byNode = (cells: readonly ImportedCell[]): ImportedCell[][] => {
+  const nodes = new Map<string, ImportedCell[]>();
   const seen = new Map<string, number>();
   for (const cell of cells) {
     const { heading, isChosen } = cell.column;
@@ -97,10 +97,10 @@ const byNode = (cells: readonly AddressCell[]): AddressCell[][] => {
   return [...nodes.values()];
 };
 
-const hostOf = ({ text }: AddressCell): string => partsIn(text).address.toLowerCase();
+const hostOf = ({ text }: ImportedCell): string => partsIn(text).address.toLowerCase();
 
 /** Whether the second says nothing against the first. */
-const agrees = (best: AddressCell, other: AddressCell): boolean => {
+const agrees = (best: ImportedCell, other: ImportedCell): boolean => {
   const rank = rankOf(other.text);
   if (rank === RANK.nothing || hostOf(other) === hostOf(best)) return true;
   if (rank === rankOf(best.text)) return false;
@@ -108,7 +108,7 @@ const agrees = (best: AddressCell, other: AddressCell): boolean => {
   return rankOf(best.text) === RANK.address || hostOf(best).startsWith(`${hostOf(other)}.`);
 };
 
-const bestOf = (cells: readonly AddressCell[]): AddressCell[] => {
+const bestOf = (cells: readonly ImportedCell[]): ImportedCell[] => {
   const [best, ...others] = cells.toSorted(
     (a, b) => rankOf(b.text) - rankOf(a.text) || Number(SSH_LOGIN.test(b.text)) - Number(SSH_LOGIN.test(a.text)),
   );
@@ -122,7 +122,7 @@ const bestOf = (cells: readonly AddressCell[]): AddressCell[] => {
 };
 
 /** The nodes that a row names, each once. */
-export const nodesIn = (shown: readonly AddressCell[], remark: Remark): HostLogin[] => {
+export const nodesIn = (shown: readonly ImportedCell[], remark: Remark): HostLogin[] => {
   const showsAddress = highestRank(shown.map(({ text }) => text)) > RANK.bareName;
   const cells = showsAddress ? shown : shown.map((cell) => followingLink(cell, remark));
   const rank = highestRank(cells.map(({ text }) => text));
@@ -184,8 +184,8 @@ export const requireNoBetterAddress = (
   );
 };
 
-/** A cell in a column of addresses. Its text is empty if it has no value. */
-interface AddressCell {
+/** The cell of a column that is imported. Its text is empty if it has no value. */
+export interface ImportedCell {
   readonly column: SheetColumn;
   readonly text: string;
   readonly link?: string;
@@ -198,7 +198,7 @@ const CAPTION =
 const TO_A_NODE = /^ssh:\/\/[^/]+|^https?:\/\/(?:[^/]+:8006(?=[/?#]|$)|(?:[\d.]+|\[[\da-f:]+\])(?=\/?$))/i;
 
 /** For a row that shows no address: a cell that shows "Open" may lead to one. */
-const followingLink = (cell: AddressCell, remark: Remark): AddressCell => {
+const followingLink = (cell: ImportedCell, remark: Remark): ImportedCell => {
   const { text, link, column } = cell;
   if (text === '' || (link === undefined && !CAPTION.test(text))) return cell;
   if (link === '')
@@ -215,13 +215,7 @@ const followingLink = (cell: AddressCell, remark: Remark): AddressCell => {
     return { column, text: target };
   }
   // Such as "pve1", with a link to its page in a wiki.
-  if (
-    !CAPTION.test(text) &&
-    link
-      ?.toLowerCase()
-      .split(/[^\p{L}\d-]+/u)
-      .includes(name)
-  )
-    return cell;
+  const wordsOfLink = link?.toLowerCase().split(/[^\p{L}\d-]+/u);
+  if (!CAPTION.test(text) && wordsOfLink?.includes(name)) return cell;
   throw wrongUsage(`"${text}" in "${column.heading}" is the text of a link. Write the node's address instead.`);
 };

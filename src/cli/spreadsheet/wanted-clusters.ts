@@ -24,16 +24,9 @@ const contradictions = (all: readonly Wanted[]): string[] => {
   const said = new Map<string, { value: string; where: string }>();
   return all.flatMap(({ where, customer, reference, via, nodes }) => {
     const ref = reference && `${reference.system}:${reference.id}`;
-    const claims = [
-      // Each customer has its own jump hosts, and the same private addresses behind them.
-      ...(via ? [] : nodes).map((node) => [`${hostLabel(node)} belongs to`, customer]),
-      ...(ref
-        ? [
-            [`${ref} belongs to`, customer],
-            [`the reference of "${nameKey(customer)}" is`, ref],
-          ]
-        : []),
-    ];
+    // Each customer has its own jump hosts, and the same private addresses behind them.
+    const claims = (via ? [] : nodes).map((node) => [`${hostLabel(node)} belongs to`, customer]);
+    if (ref) claims.push([`${ref} belongs to`, customer], [`the reference of "${nameKey(customer)}" is`, ref]);
     return claims.flatMap(([claim = '', value = '']) => {
       const earlier = said.getOrInsert(claim, { value, where });
       return nameKey(earlier.value) === nameKey(value)

@@ -1,4 +1,5 @@
 import { mailAddress } from '../../kernel/mail-text.ts';
+import { userName } from '../../kernel/names.ts';
 import { flawInName } from '../../kernel/one-line.ts';
 import { hasLostLetters } from '../../kernel/saved-text.ts';
 import { Stop, wrongUsage } from '../exit.ts';
@@ -6,11 +7,10 @@ import { fingerprintsIn } from '../hosts/fingerprints.ts';
 import type { HostLogin } from '../hosts/login.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
-import { userName } from '../../kernel/names.ts';
 import { columnOption, type SheetColumn } from './columns.ts';
 import type { Field } from './headings.ts';
 import { SPREADSHEET_ERROR } from './left-out.ts';
-import { nodesIn, requireNoBetterAddress } from './nodes.ts';
+import { nodesIn, requireNoBetterAddress, type ImportedCell } from './nodes.ts';
 import type { Sheet } from './read-sheet.ts';
 import type { Remark } from './remarks.ts';
 import type { Cell, SheetRow } from './table.ts';
@@ -25,13 +25,6 @@ export interface Defaults {
   readonly invite?: boolean;
   /** The system that the numbers of customers belong to. */
   readonly refSystem: string;
-}
-
-/** The cell of a column that is imported. Its text is empty if it has no value. */
-interface Value {
-  readonly column: SheetColumn;
-  readonly text: string;
-  readonly link?: string;
 }
 
 /** What people write into a cell that has no value. */
@@ -90,14 +83,14 @@ const referenceOf = (cell: string, { refSystem }: Defaults): Wanted['reference']
   return referenceIn(cell.includes(':') ? cell : `${refSystem}:${cell.replace(/^(\d+)[.,]0{1,2}$/, '$1')}`);
 };
 
-const hostKeysIn = ({ text }: Value): string[] => {
+const hostKeysIn = ({ text }: ImportedCell): string[] => {
   const fingerprints = fingerprintsIn(text);
   if (text !== '' && fingerprints.length === 0) throw wrongUsage(`"${text}" is not a SHA256 fingerprint.`);
   return fingerprints;
 };
 
 /** Also as a mail program copies them: `Ann Baker <ann@bakery.example>; …`. */
-const mailAddressesIn = ({ text, column }: Value): string[] => {
+const mailAddressesIn = ({ text, column }: ImportedCell): string[] => {
   const addresses = text.replace(/(?<=^|[,;\n])[^<>@;\n]*<([^<>]*)>/g, '$1').match(/[^\s,;]+/g) ?? [];
   return addresses.map((written) => {
     const address = mailAddress(written.replace(/^mailto:/i, ''));
@@ -107,8 +100,8 @@ const mailAddressesIn = ({ text, column }: Value): string[] => {
 };
 
 /** @returns none for a customer whose nodes are to connect through a tunnel */
-const nodesOf = (addresses: readonly Value[], { invite }: Defaults, remark: Remark): HostLogin[] => {
-  const isEmpty = ({ text, link }: Value): boolean =>
+const nodesOf = (addresses: readonly ImportedCell[], { invite }: Defaults, remark: Remark): HostLogin[] => {
+  const isEmpty = ({ text, link }: ImportedCell): boolean =>
     link === undefined && (text === '' || (invite === true && NOT_REACHABLE.test(text)));
   const [first] = addresses;
   if (!first || (invite && addresses.every(isEmpty))) return [];
@@ -132,7 +125,7 @@ export const wantedInRow = ({ line, cells }: SheetRow, sheet: Sheet, defaults: D
   const values = columns.flatMap((column, at) =>
     column.field ? [{ column, text: textOf(cells[at] ?? { text: '' }, column, remark), link: cells[at]?.link }] : [],
   );
-  const all = (field: Field): Value[] => values.filter(({ column }) => column.field === field);
+  const all = (field: Field): ImportedCell[] => values.filter(({ column }) => column.field === field);
   const one = (field: Field): string | undefined => all(field)[0]?.text || undefined;
 
   const customer = customerOf(one('customer') ?? defaults.customer);
