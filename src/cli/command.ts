@@ -2,7 +2,7 @@ import { InvalidArgumentError, type Command } from 'commander';
 import { AwaitsApproval, UmpireError } from '../../client/umpire.ts';
 import { EXIT, Stop, type ExitCode } from './exit.ts';
 import { failureText, problemOf } from './failure.ts';
-import { parseDuration } from './parse-duration.ts';
+import { parseDuration } from './parse-time.ts';
 import { Session, type Flags } from './session.ts';
 import type { Terminal } from './terminal/terminal.ts';
 

@@ -1,3 +1,4 @@
+import type { Command } from 'commander';
 import type { Cluster, Hit } from '../../client/umpire.ts';
 import { closestTo } from '../kernel/closest.ts';
 import { exactHits } from '../kernel/exact-hits.ts';
@@ -94,3 +95,19 @@ export const subjectIn = async (session: Session, name?: string, customer?: stri
   if (customerId === undefined) return subjectOf(await findToShow(session, name));
   return { ...subjectOf(await findPreferring(session, name, ['cluster'], ['arbiter'])), customerId };
 };
+
+/** Gives a command that lists things its `--customer`. */
+export const withCustomerFilter = (command: Command): Command =>
+  command.option('--customer <name>', 'only of this customer').hook('preSubcommand', (_, subcommand) => {
+    // Commander gives the option to this command even if it follows a subcommand, which must neither lose nor ignore it.
+    const { customer } = command.opts<{ customer?: string }>();
+    if (customer === undefined) return;
+    if (!subcommand.options.some(({ long }) => long === '--customer'))
+      subcommand.error("error: unknown option '--customer'");
+    subcommand.setOptionValue('customer', customer);
+  });
+
+/** @param name the customer that an argument names instead */
+export const customerFilter = async (session: Session, name = session.flags.customer) => ({
+  customerId: await idOf(session, name, 'customer'),
+});

@@ -1,4 +1,4 @@
-import { MINUTE_MS } from '../kernel/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../kernel/time.ts';
 
 const TIME = /^(?:(\d{4}-\d\d-\d\d)[T ]\s*)?([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d)(?:\.\d+)?)?\s*(Z|[+-]\d\d:\d\d)?$/i;
 
@@ -36,4 +36,22 @@ export const localTime = (time: string | number): string => {
   const hours = Math.floor(Math.abs(offset) / 60);
   const minutes = Math.abs(offset) % 60;
   return `${shown} ${offset < 0 ? '-' : '+'}${twoDigits(hours)}:${twoDigits(minutes)}`;
+};
+
+const UNITS_MS: readonly (readonly [RegExp, number])[] = [
+  [/^s(ec(ond)?s?)?$/, SECOND_MS],
+  [/^m(in(ute)?s?)?$/, MINUTE_MS],
+  [/^h((ou)?rs?)?$/, HOUR_MS],
+  [/^d(ays?)?$/, DAY_MS],
+  [/^w(eeks?)?$/, 7 * DAY_MS],
+];
+
+/** `90s`, `1h30m`, `2 days`. @returns null for anything else */
+export const parseDuration = (text: string): number | null => {
+  const parts = [...text.toLowerCase().matchAll(/\s*(\d+(?:\.\d+)?)\s*([a-z]+)|./gs)];
+  const total = parts.reduce(
+    (sum, [, count, unit = '']) => sum + Number(count) * (UNITS_MS.find(([name]) => name.test(unit))?.[1] ?? NaN),
+    0,
+  );
+  return total > 0 && total <= 3_660 * DAY_MS ? total : null;
 };

@@ -1,4 +1,6 @@
 import { readFileSync, readSync } from 'node:fs';
+import { hasLostLetters, NOT_UTF8, savedText } from '../kernel/saved-text.ts';
+import { wrongUsage } from './exit.ts';
 
 const PAUSE_MS = 20;
 
@@ -24,4 +26,11 @@ export const readInput = (path: string): Buffer => {
   const chunks: Buffer[] = [];
   for (let chunk = nextChunk(); chunk.length > 0; chunk = nextChunk()) chunks.push(chunk);
   return Buffer.concat(chunks);
+};
+
+/** The text of a file; `-` is standard input. */
+export const textOfFile = (path: string): string => {
+  const text = savedText(readInput(path));
+  if (hasLostLetters(text)) throw wrongUsage(`${path === '-' ? 'The input' : path} ${NOT_UTF8}.`);
+  return text;
 };

@@ -2,8 +2,7 @@ import type { FleetCheck } from '../../../client/umpire.ts';
 import { failureText } from '../failure.ts';
 import type { Flags } from '../session.ts';
 import { ServiceLogin } from '../sign-in/service-login.ts';
-import { queryOf, type Selection } from './check-fleet.ts';
-import { codeOf, inTime, plain, sessionOfCheck } from './plugin.ts';
+import { codeOf, inTime, plain, queryOf, sessionOfCheck, type Selection } from './plugin.ts';
 
 /* Local checks, one line for each service: https://docs.checkmk.com/latest/en/localchecks.html */
 

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { parseJson } from '../../kernel/json.ts';
 import { action } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
-import { textOfFile } from '../hosts/fingerprints.ts';
+import { textOfFile } from '../read-input.ts';
 import type { Session } from '../session.ts';
 
 const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];

@@ -4,23 +4,21 @@ import {
   AwaitsApproval,
   UmpireError,
   type Campaign,
+  type CampaignMember,
   type CampaignSummary,
   type NewCampaign,
   type Waves,
 } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 import { ambiguous, EXIT, notFound, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
-import { find, idOf } from '../find.ts';
-import { wavesText } from '../jobs/plan-text.ts';
+import { customerFilter, find, idOf, withCustomerFilter } from '../find.ts';
+import { wavesText } from '../jobs/plans.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
-import { unchangedOf, unchangedText } from '../jobs/unchanged-members.ts';
-import { offerCampaignWindow } from '../permits/campaign-window.ts';
-import { planInWindow } from '../permits/offer-window.ts';
+import { offerCampaignWindow, planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { age, counted } from '../terminal/text.ts';
+import { age, counted, fullName } from '../terminal/text.ts';
 
 interface CampaignFlags extends JobFlags {
   readonly customer?: string;
@@ -47,6 +45,23 @@ const progressOf = (campaign: Campaign, name = `${campaign.kind} campaign`): str
     .map(([word, count]) => [campaign.state === 'aborted' && word === 'waiting' ? 'left out' : word, count] as const)
     .flatMap(([word, count]) => (count > 0 ? [`${count} ${word.replace('-', ' ')}`] : []))
     .join(', ')}.`;
+
+const unchangedText = (member: CampaignMember): string => {
+  const { clusterId, clusterName, arbiterName, customerName, finding } = member;
+  const name = clusterId === null ? `The qnetd on ${arbiterName ?? 'a deleted arbiter'}` : clusterName;
+  const target = fullName({ name: name ?? 'A deleted cluster', customerName });
+  return finding ? `${target} was not changed:\n${findingsText([finding])}` : `${target} still waits.`;
+};
+
+/** The members to name at the end. A failover does not stop at one member, so all that it has left count. */
+const unchangedOf = async ({ umpire }: Session, campaign: Campaign): Promise<CampaignMember[]> => {
+  if (campaign.state === 'running') return [];
+  const isIncomplete = campaign.stoppedBecause?.code === 'failover_incomplete';
+  const states = isIncomplete ? (['failed', 'refused', 'waiting'] as const) : (['refused'] as const);
+  return (
+    await Promise.all(states.map((state) => Array.fromAsync(umpire.campaigns.allMembers(campaign, { state }))))
+  ).flat();
+};
 
 /** @param name what the user has asked for, if that is not a campaign */
 export const followCampaign = async (

@@ -1,7 +1,6 @@
 import { Option, type Command } from 'commander';
-import { checkCluster, checkFleet, type Selection } from '../check/check-fleet.ts';
 import { printLocalChecks } from '../check/checkmk.ts';
-import { runCheck } from '../check/plugin.ts';
+import { checkCluster, checkFleet, runCheck, type Selection } from '../check/plugin.ts';
 import { milliseconds } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import type { Flags } from '../session.ts';

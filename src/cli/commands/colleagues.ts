@@ -3,13 +3,11 @@ import type { Token } from '../../../client/umpire.ts';
 import { nameKey } from '../../kernel/folded.ts';
 import { TOKEN_SCOPES, type TokenScope } from '../../kernel/token-scopes.ts';
 import { action } from '../command.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 import { notFound } from '../exit.ts';
-import { idOf, pathOf } from '../find.ts';
-import { isInContainer } from '../in-container.ts';
+import { customerFilter, idOf, pathOf, withCustomerFilter } from '../find.ts';
 import type { Session } from '../session.ts';
-import { addressForPeople, forwardingLine, isLoopback } from '../sign-in/address-for-people.ts';
 import { age } from '../terminal/text.ts';
+import { addressForPeople, forwardingLine, isInContainer, isLoopback } from '../this-machine.ts';
 
 const isColleague = ({ origin }: Token): boolean => origin === 'colleague';
 

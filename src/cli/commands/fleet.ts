@@ -1,15 +1,20 @@
 import { dirname } from 'node:path';
 import { Option, type Command } from 'commander';
 import { stringify } from 'yaml';
-import { UmpireError } from '../../../client/umpire.ts';
-import type { AppliedFleet, Finding, FleetChange, FleetToApply } from '../../../client/umpire.ts';
+import {
+  UmpireError,
+  type AppliedFleet,
+  type Finding,
+  type FleetChange,
+  type FleetToApply,
+} from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import { FleetFile } from '../fleet/read-fleet.ts';
-import { textOfFile } from '../hosts/fingerprints.ts';
 import { Trust } from '../hosts/trust.ts';
 import { runJob } from '../jobs/run-job.ts';
 import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
+import { textOfFile } from '../read-input.ts';
 import { Session } from '../session.ts';
 import { counted, fullName, oneLine } from '../terminal/text.ts';
 import { withOnboardFlags } from './onboard.ts';

@@ -3,10 +3,10 @@ import type { Command } from 'commander';
 import type { Freeze, Restore, Umpire } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
-import { offerToKeep } from '../keep-suspended.ts';
-import { restoreBehind } from '../restore-behind.ts';
+import { restoreBehind } from '../requests.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
+import { offerToKeep } from './suspended.ts';
 
 type ComparedRestore = Restore & { readonly summary: NonNullable<Restore['summary']> };
 

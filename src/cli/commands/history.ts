@@ -1,16 +1,24 @@
 import type { Command } from 'commander';
-import { eventText, isExplainedBy, lockText } from '../../../client/history-text.ts';
-import type { HistoryRow, Incident, Timeline } from '../../../client/umpire.ts';
+import {
+  entryText,
+  eventText,
+  firstSentenceOf,
+  isExplainedBy,
+  lockText,
+  type TimelineWords,
+  type Translate,
+} from '../../../client/history-text.ts';
+import type { HistoryRow, Incident, Timeline, TimelineEntry } from '../../../client/umpire.ts';
 import { DAY_MS, HOUR_MS, SECOND_MS } from '../../kernel/time.ts';
 import { inUnits } from '../../kernel/written-span.ts';
 import { action, milliseconds } from '../command.ts';
 import { nullIfMissing } from '../failure.ts';
 import { pathOf, subjectIn, type ListSubject } from '../find.ts';
 import type { Session } from '../session.ts';
+import { recoveriesText } from '../terminal/guests.ts';
 import { subjectText } from '../terminal/incidents.ts';
-import type { Columns } from '../terminal/terminal.ts';
-import { duration } from '../terminal/text.ts';
-import { inEnglish, TIMELINE_COLUMNS, timelineText, toSecond } from '../terminal/timeline.ts';
+import { table, type Columns } from '../terminal/terminal.ts';
+import { actorName, duration, indented, jobName, oneLine } from '../terminal/text.ts';
 
 const MOST_ROWS = 50;
 const ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
@@ -65,6 +73,50 @@ const COLUMNS: Columns<HistoryRow> = {
 const ONLY_IN_CSV: Columns<HistoryRow> = {
   'since at the latest': latestStartOf,
   incident: ({ incident }) => incident?.id,
+};
+
+/** The command writes plain quotation marks, which every terminal has. */
+const inEnglish: Translate = (text, values = {}) =>
+  text
+    .replaceAll('’', "'")
+    .replace(/[“”]/g, '"')
+    .replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? '');
+
+const toSecond = (time: string): string => `${time.slice(0, 19)}Z`;
+
+const WORDS: TimelineWords = {
+  t: inEnglish,
+  actor: (actor) => (actor?.kind === 'token' ? actorName(actor) : 'Umpire'),
+  time: toSecond,
+  alert: ({ summary }) => summary,
+  job: (job) => ({ job: jobName(job), state: job.state }),
+};
+
+const whatHappened = (entry: TimelineEntry): string => {
+  const latest = entry.kind === 'event.began' && entry.event?.fromLatest;
+  return [
+    entryText(entry, WORDS),
+    ...(latest ? [`It began by ${toSecond(latest)} at the latest.`] : []),
+    ...(entry.findings ?? []).map(firstSentenceOf),
+  ].join(' ');
+};
+
+const TIMELINE_COLUMNS: Columns<TimelineEntry> = {
+  at: ({ at }) => toSecond(at),
+  source: ({ source }) => source,
+  name: ({ clusterName: name, customerName }) => name && pathOf({ name, customerName }),
+  what: whatHappened,
+};
+
+/** The name of the cluster is in the heading, unless the incident can have several. */
+const timelineText = (incident: Incident, { items, complete }: Timeline): string => {
+  const { name: _, ...withoutName } = TIMELINE_COLUMNS;
+  return [
+    oneLine(`${subjectText(incident)}: ${incident.diagnosis.what} (incident ${incident.id})`),
+    indented(table(items, incident.clusterId === null ? TIMELINE_COLUMNS : withoutName)),
+    ...recoveriesText(incident.guests).map((text) => indented(text)),
+    ...(complete ? [] : ['  There are too many entries, so some are left out.']),
+  ].join('\n');
 };
 
 const showTimelines = async ({ umpire, terminal }: Session, records: { items: Incident[] }): Promise<void> => {

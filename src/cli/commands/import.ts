@@ -1,13 +1,14 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import type { NewMailRecipient } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, worstOf, type ExitCode } from '../exit.ts';
 import { Trust } from '../hosts/trust.ts';
 import { reportUnrestricted } from '../onboarding/await-restriction.ts';
 import { enrol } from '../onboarding/enrol.ts';
 import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
+import { withReuseFlags } from '../onboarding/invitations.ts';
 import { inviteCustomers, type ListFlags } from '../onboarding/invite-customers.ts';
-import { withReuseFlags } from '../onboarding/reusable-invitation.ts';
-import { addSummaryRecipients } from '../onboarding/summary-recipients.ts';
+import { Records } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
 import { warnOfSilence } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
@@ -87,6 +88,42 @@ const onboardAll = async (
   });
   if (!flags.plan) await warnOfSilence(session);
   return outcome;
+};
+
+type Recipient = NewMailRecipient & { readonly customerName: string };
+
+const COLUMNS = {
+  customer: ({ customerName }: Recipient) => customerName,
+  'summary to': ({ address }: Recipient) => address,
+};
+
+const keyOf = ({ customerId, address }: { customerId?: string | null; address: string }): string =>
+  `${customerId} ${address.toLowerCase()}`;
+
+/** Adds those that the list names for customers on record. A recipient that exists stays as it is. */
+const addSummaryRecipients = async (session: Session, rows: readonly Wanted[]): Promise<void> => {
+  const { umpire, terminal } = session;
+  if (!rows.some(({ summaryTo = [] }) => summaryTo.length > 0)) return;
+  const records = await Records.of(umpire);
+  const missing = new Map<string, Recipient>();
+  for (const row of rows) {
+    const customer = records.customerOf(row);
+    if (!customer) continue;
+    for (const address of row.summaryTo ?? []) {
+      const recipient = { address, customerId: customer.id, customerName: customer.name };
+      missing.set(keyOf(recipient), recipient);
+    }
+  }
+  for (const known of await Array.fromAsync(umpire.mailRecipients.all({ limit: 500 }))) missing.delete(keyOf(known));
+  if (missing.size === 0) return;
+  terminal.say(table([...missing.values()], COLUMNS));
+  await session.confirm(`Add ${counted(missing.size, 'recipient')} of the monthly summary?`);
+  for (const { address, customerId } of missing.values())
+    await umpire.mailRecipients.create({ address, customerId, events: ['report.ready'] });
+  terminal.say(`Added ${counted(missing.size, 'recipient')}.`);
+  const schedules = await Array.fromAsync(umpire.reportSchedules.all({ limit: 500 }));
+  if (!schedules.some(({ kind, forEachCustomer }) => kind === 'summary' && forEachCustomer))
+    terminal.say('To send them the summary: umpire schedules add summary --each-customer');
 };
 
 const importSheet = async (session: Session, file: string, flags: ImportFlags): Promise<ExitCode> => {

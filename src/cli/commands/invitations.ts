@@ -3,11 +3,10 @@ import type { Invitation } from '../../../client/umpire.ts';
 import { tokenLabel } from '../../kernel/bearer.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
-import { find, idOf, quoted } from '../find.ts';
-import { suspendedText } from '../keep-suspended.ts';
+import { customerFilter, find, idOf, quoted, withCustomerFilter } from '../find.ts';
 import type { Session } from '../session.ts';
 import { counted, duration, oneLine } from '../terminal/text.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { suspendedText } from './suspended.ts';
 
 const hostsOf = ({ tunnels }: Invitation): string[] => tunnels.map(({ hostname }) => hostname);
 

@@ -5,12 +5,16 @@ import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
 import { find, idOf, pathOf, quoted } from '../find.ts';
 import { Trust } from '../hosts/trust.ts';
 import { awaitJob } from '../jobs/run-job.ts';
-import { awaitCalls, showLines } from '../onboarding/await-calls.ts';
+import { awaitCalls, inviteNode, showLines, type LineFlags } from '../onboarding/await-calls.ts';
 import { awaitRestriction } from '../onboarding/await-restriction.ts';
-import { unfinishedInvitations } from '../onboarding/invitations.ts';
-import { inviteNode, type LineFlags } from '../onboarding/invite-node.ts';
+import {
+  reusableRequest,
+  showReusable,
+  unfinishedInvitations,
+  withReuseFlags,
+  type ReuseFlags,
+} from '../onboarding/invitations.ts';
 import { Records } from '../onboarding/records.ts';
-import { reusableRequest, showReusable, withReuseFlags, type ReuseFlags } from '../onboarding/reusable-invitation.ts';
 import { ensureRoutineSigned } from '../permits/sign-permit.ts';
 import type { Session } from '../session.ts';
 import { customerIn, giveVote, withOnboardFlags } from './onboard.ts';

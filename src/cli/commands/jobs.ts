@@ -3,15 +3,12 @@ import { Option, type Command } from 'commander';
 import type { Command as HostCommand, JobSummary } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
-import { find, subjectOf } from '../find.ts';
-import { jobName } from '../jobs/job-name.ts';
+import { customerFilter, find, subjectOf, withCustomerFilter } from '../find.ts';
 import { awaitJob, exitCodeOfJob, followJob, jobOf, outcomeOf, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
-import { actorName } from '../terminal/actors.ts';
 import type { Columns } from '../terminal/terminal.ts';
-import { age, indented } from '../terminal/text.ts';
+import { actorName, age, indented, jobName } from '../terminal/text.ts';
 
 const STATES: readonly JobSummary['state'][] = ['queued', 'running', 'done', 'undone', 'frozen', 'cancelled'];
 

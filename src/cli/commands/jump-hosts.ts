@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
 import type { Customer } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 import { wrongUsage } from '../exit.ts';
+import { customerFilter, withCustomerFilter } from '../find.ts';
 import { hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
-import { jumpLoginOf } from '../onboarding/jump-logins.ts';
+import { jumpLoginOf } from '../onboarding/recorded-access.ts';
 import { nameKey, Records } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { loginOf, withTrustFlags } from './onboard.ts';

@@ -1,12 +1,17 @@
+import { spawn } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { Umpire, type Me } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { textOfFile } from '../hosts/fingerprints.ts';
-import { type Session } from '../session.ts';
-import { LOCAL_URL, ownHeaders, requireTls } from '../sign-in/service-login.ts';
-import { changeContexts, readContexts, serviceUrl } from '../sign-in/contexts.ts';
+import { findToShow } from '../find.ts';
+import { textOfFile } from '../read-input.ts';
+import type { Session } from '../session.ts';
+import { changeContexts, CONTEXTS_FILE, readContexts, serviceUrl } from '../sign-in/contexts.ts';
 import { signInByDevice } from '../sign-in/device-flow.ts';
+import { LOCAL_URL, ownHeaders, requireTls } from '../sign-in/service-login.ts';
+import { addressForPeople, forwardingLine, isLoopback, ownName } from '../this-machine.ts';
 
 const describe = ({ name, userName, scopes, customerName, expiresAt }: Me, url: string): string =>
   `${userName ?? name} at ${url}, with the scope ${scopes.join(', ')}${customerName ? ` for ${customerName}` : ''}${expiresAt ? `, until ${expiresAt}` : ''}`;
@@ -96,4 +101,58 @@ export const addLogin = (program: Command): void => {
     .action(action(context));
   program.command('logout').description('forget the token').action(action(logout));
   program.command('whoami').description('who you are, and where').action(action(whoami));
+};
+
+const REDIRECT_FILE = join(dirname(CONTEXTS_FILE), 'open.html');
+
+/** On a server, xdg-open would start a text browser. */
+const browserProgram = (): string | undefined => {
+  const { BROWSER, DISPLAY, WAYLAND_DISPLAY } = process.env;
+  const ofSystem = { darwin: 'open', win32: 'explorer' }[process.platform as string];
+  return BROWSER || ofSystem || (DISPLAY || WAYLAND_DISPLAY ? 'xdg-open' : undefined);
+};
+
+/** Other users can read a program's arguments, so the browser gets a private file that leads on to the link. */
+const openBrowser = (link: string): void => {
+  const program = browserProgram();
+  if (program === undefined) return;
+  const target = new URL(link).href.replace(/[&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  mkdirSync(dirname(REDIRECT_FILE), { recursive: true, mode: 0o700 });
+  writeFileSync(REDIRECT_FILE, `<!doctype html><meta http-equiv="refresh" content="0; url=${target}">\n`, {
+    mode: 0o600,
+  });
+  // If it cannot be started, the person still has the printed link.
+  spawn(program, [REDIRECT_FILE], { detached: true, stdio: 'ignore' })
+    .on('error', () => undefined)
+    .unref();
+};
+
+const open = async (session: Session, name: string | undefined): Promise<void> => {
+  const { umpire, terminal, target } = session;
+  const hit = name === undefined ? null : await findToShow(session, name);
+  const address = addressForPeople(target.url, await umpire.me.get());
+  const url = `${address}/${hit ? `${hit.type}s/${hit.id}` : ''}`;
+  // Scripts put this address into tickets, where it must not sign anybody in.
+  if (hit && !process.stdout.isTTY) return terminal.done(url, { url });
+  const { code, expiresAt } = await umpire.me.createLink();
+  const link = `${url}#link=${code}`;
+  terminal.done(link, { url, link, expiresAt });
+  if (terminal.format !== 'text') return;
+  terminal.say('This link signs you in. It works once, within ten minutes.');
+  if (isLoopback(address))
+    terminal.say(
+      `If your browser is on another machine, first run this there, and leave it running:\n  ${forwardingLine(address, ownName())}`,
+    );
+  if (process.stdout.isTTY) openBrowser(link);
+};
+
+export const addOpen = (program: Command): void => {
+  program
+    .command('open [name]')
+    .summary('sign in to the dashboard')
+    .description(
+      'Prints a link that signs you in, and opens it in your browser. With a name, it leads to the page of that cluster, arbiter or ' +
+        'customer. With a name and in a pipe, it prints only the address of that page.',
+    )
+    .action(action(open));
 };

@@ -2,11 +2,10 @@ import type { Command } from 'commander';
 import type { Hit, MaintenanceWindow } from '../../../client/umpire.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { action, milliseconds } from '../command.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 import { ambiguous, EXIT, Stop, wrongUsage } from '../exit.ts';
-import { findPreferring, pathOf, quoted, subjectOf } from '../find.ts';
+import { customerFilter, findPreferring, pathOf, quoted, subjectOf, withCustomerFilter } from '../find.ts';
 import { localTime, parseTime } from '../parse-time.ts';
-import { serviceNow } from '../service-time.ts';
+import { serviceNow } from '../requests.ts';
 import type { Session } from '../session.ts';
 import { fullName, oneLine } from '../terminal/text.ts';
 

@@ -4,22 +4,21 @@ import type { AlertRule, AlertRuleSettings } from '../../../client/umpire.ts';
 import { LANGUAGES } from '../../kernel/language.ts';
 import { action } from '../command.ts';
 import type { ExitCode } from '../exit.ts';
-import { idOf } from '../find.ts';
+import { customerFilter, idOf, withCustomerFilter } from '../find.ts';
 import { addReceiver } from '../receivers/add-receiver.ts';
-import { FORMATS } from '../receivers/guess-format.ts';
+import { FORMATS } from '../receivers/prepare-receiver.ts';
 import {
   allReceivers,
   findReceiver,
   isWebhook,
   nameOf,
   routesOf,
+  sendTest,
   warnOfSilence,
   type ListedReceiver,
 } from '../receivers/receivers.ts';
-import { sendTest } from '../receivers/send-test.ts';
 import type { Session } from '../session.ts';
 import type { Columns } from '../terminal/terminal.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const COLUMNS: Columns<ListedReceiver> = {
   name: nameOf,

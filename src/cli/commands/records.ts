@@ -1,25 +1,25 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { Command } from 'commander';
-import type { Arbiter, Customer, HostKey } from '../../../client/umpire.ts';
+import type { Arbiter, Credential, Customer, HostKey } from '../../../client/umpire.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
 import { action, several } from '../command.ts';
-import { createOnce } from '../create-once.ts';
-import { yesIf, wrongUsage, type ExitCode } from '../exit.ts';
-import { find, idOf, pathOf, quoted } from '../find.ts';
-import { fullName } from '../terminal/text.ts';
-import { fingerprintsInFile, HOW_TO_COMPARE, textOfFile } from '../hosts/fingerprints.ts';
+import { EXIT, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
+import { customerFilter, find, idOf, pathOf, quoted, withCustomerFilter } from '../find.ts';
+import { fingerprintsInFile, HOW_TO_COMPARE } from '../hosts/fingerprints.ts';
 import { inKnownHosts } from '../hosts/known-hosts.ts';
 import { hostLabel } from '../hosts/login.ts';
 import { Trust } from '../hosts/trust.ts';
 import { aFewAtOnce } from '../onboarding/a-few-at-once.ts';
 import { enrol } from '../onboarding/enrol.ts';
 import { referenceIn, referencesOf } from '../onboarding/records.ts';
+import { textOfFile } from '../read-input.ts';
+import { createOnce } from '../requests.ts';
 import type { Session } from '../session.ts';
-import { addArbiterCommand } from './add-arbiter.ts';
-import { addStandbyCommand } from './add-standby.ts';
+import { findingsText } from '../terminal/terminal.ts';
+import { fullName, indented, oneLine } from '../terminal/text.ts';
+import { addArbiterCommands } from './add-arbiter.ts';
 import { addJumpHosts } from './jump-hosts.ts';
 import { wantedAt, withClusterFlags, type ClusterFlags } from './onboard.ts';
-import { addLocalArbiter } from './local-arbiter.ts';
-import { addSeparateKeys } from './separate-keys.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const addCustomer = async (session: Session, name: string, { ref = [] }: { ref?: string[] }): Promise<void> => {
   const wanted = { name, externalRefs: ref.map(referenceIn) };
@@ -138,6 +138,36 @@ const listArbiters = async ({ umpire, terminal }: Session): Promise<void> => {
   });
 };
 
+const QUESTION = 'Give each a key of its own? Anybody else who uses the old key loses that login to their hosts.';
+const AFTERWARDS = 'Copy the next backup elsewhere, and export any fleet file again: older ones have the old key.';
+
+/** Waits until each rotation has ended or its next attempt has failed, or a change freeze stops them all. */
+const follow = async ({ umpire }: Session, begun: readonly Credential[]): Promise<Credential[]> => {
+  const versions = new Map(begun.map(({ id, version }) => [id, version]));
+  const hasSettled = ({ id, version, rotation }: Credential): boolean =>
+    rotation === null || (rotation.findings.length > 0 && version !== versions.get(id));
+  for (; ; await pause(SECOND_MS)) {
+    const items = (await Array.fromAsync(umpire.credentials.all({ limit: 500 }))).filter(({ id }) => versions.has(id));
+    if (items.every(hasSettled) || (await umpire.freeze.get()).frozen) return items;
+  }
+};
+
+const progressText = ({ customerName, rotation }: Credential): string =>
+  rotation
+    ? `${oneLine(`${customerName} is not done yet. Umpire keeps trying.`)}\n${indented(findingsText(rotation.findings))}`
+    : oneLine(`${customerName} has a key of its own.`);
+
+const separate = async (session: Session): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const { sharedKeys } = await umpire.fleet.summary();
+  if (sharedKeys) await session.confirm(`${oneLine(sharedKeys.message)}\n${QUESTION}`);
+  const { items: begun, findings } = await umpire.credentials.separate();
+  const items = await follow(session, begun);
+  const lines = [...items.map(progressText), findingsText(findings), items.length > 0 ? AFTERWARDS : ''];
+  terminal.done(lines.filter(Boolean).join('\n') || 'No customer shares a key unasked.', { items, findings });
+  return findings.length > 0 || items.some(({ rotation }) => rotation) ? EXIT.person : EXIT.yes;
+};
+
 export const addRecords = (program: Command): void => {
   const add = program
     .command('add')
@@ -147,12 +177,7 @@ export const addRecords = (program: Command): void => {
     .description('add a customer')
     .option('--ref <system:id>', 'its id in another system', several)
     .action(action(addCustomer));
-  addArbiterCommand(add);
-  addStandbyCommand(add);
-  add
-    .command('local-arbiter <vote-address>')
-    .description('make the server on which Umpire runs an arbiter; needs root there')
-    .action(action(addLocalArbiter));
+  addArbiterCommands(add);
   withClusterFlags(add.command('cluster <[user@]address...>'))
     .description('add a cluster by the address of one node')
     .action(action(addCluster));
@@ -174,7 +199,13 @@ export const addRecords = (program: Command): void => {
     .description('confirm the host keys that match your known_hosts, or those in a file')
     .option('--from <file>', 'the output of ssh-keygen -lf, or - to paste it')
     .action(action(confirmKeys));
-  addSeparateKeys(keys);
+  keys
+    .command('separate')
+    .summary('give each customer that shares an SSH key its own')
+    .description(
+      'Gives each customer that shares an SSH key unasked a key of its own, and removes the old one from its hosts. It exits with 4 while a customer is not done; you can run it again.',
+    )
+    .action(action(separate));
 
   program.command('customers').description('list customers').action(action(listCustomers));
   program.command('arbiters').description('list arbiters').action(action(listArbiters));

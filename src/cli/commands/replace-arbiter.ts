@@ -7,7 +7,7 @@ import { authoriseLocally, canAuthoriseLocally } from '../hosts/local-sshd.ts';
 import { hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
-import { jumpLoginOf } from '../onboarding/jump-logins.ts';
+import { jumpLoginOf } from '../onboarding/recorded-access.ts';
 import { Records } from '../onboarding/records.ts';
 import { needsIn, offerAwaitedWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';

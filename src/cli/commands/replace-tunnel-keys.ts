@@ -5,7 +5,7 @@ import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { needsIn, offerAwaitedWindow } from '../permits/offer-window.ts';
-import { requireNoFreeze } from '../restore-behind.ts';
+import { requireNoFreeze } from '../requests.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, counted, duration, fullName, indented, oneLine } from '../terminal/text.ts';

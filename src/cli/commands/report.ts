@@ -2,15 +2,15 @@ import { writeFile } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Argument, InvalidArgumentError, Option, type Command } from 'commander';
-import type { NewReport, ReportSchedule } from '../../../client/umpire.ts';
+import type { NewReport } from '../../../client/umpire.ts';
 import { LANGUAGES } from '../../kernel/language.ts';
+import { instant, monthName } from '../../kernel/time.ts';
 import { action, several } from '../command.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
-import { EXIT, notFound, Stop } from '../exit.ts';
-import { idOf } from '../find.ts';
-import { localTime } from '../parse-time.ts';
-import { periodOf, withPeriodFlags, type PeriodFlags } from '../report-period.ts';
+import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { find, idOf } from '../find.ts';
+import { serviceNow } from '../requests.ts';
 import type { Session } from '../session.ts';
+import { oneLine } from '../terminal/text.ts';
 
 const KINDS: readonly NewReport['kind'][] = [
   'summary',
@@ -43,6 +43,55 @@ export const withContentFlags = (command: Command): Command =>
   command
     .option('--language <code>', `one of ${LANGUAGES.join(', ')}`)
     .option('--framework <names>', 'list the requirements that it supports: iso27001, soc2, nis2', several);
+
+/** Puts the year first, so that `11/2026`, `11.2026` and `Q4/2026` work too. */
+const shaped =
+  (shape: RegExp, example: string) =>
+  (text: string): string => {
+    const name = text
+      .trim()
+      .split(/[-/. ]/)
+      .toSorted((a, b) => b.length - a.length)
+      .map((part) => part.padStart(2, '0'))
+      .join('-');
+    if (!shape.test(name)) throw new InvalidArgumentError(`Write it like ${example}.`);
+    return name;
+  };
+
+const aDay = (text: string): string => {
+  if (!/^\d{4}-\d\d-\d\d$/.test(text)) throw new InvalidArgumentError('Write it like 2026-11-05.');
+  return text;
+};
+
+interface PeriodFlags {
+  readonly month?: string;
+  readonly quarter?: string;
+  readonly year?: string;
+  readonly from?: string;
+  readonly to?: string;
+}
+
+/** By default the last month. The command says so, because a new user would not expect an empty report. */
+const periodOf = async (session: Session, kind: NewReport['kind'], flags: PeriodFlags): Promise<string> => {
+  const { month, quarter, year, from, to } = flags;
+  if ((from === undefined) !== (to === undefined)) throw wrongUsage('Give both --from and --to.');
+  const [given, another] = [month, quarter, year, from && `${from}..${to}`].filter((one) => one !== undefined);
+  if (another) throw wrongUsage('Give only one of --month, --quarter, --year, and --from with --to.');
+  if (given) return given;
+  const current = monthName(instant(await serviceNow(session)));
+  const last = monthName(instant(Date.parse(current) - 1));
+  if (kind !== 'exposure')
+    session.terminal.say(`This report is about ${last}. For this month so far, add --month ${current}.`);
+  return last;
+};
+
+const withPeriodFlags = (command: Command): Command =>
+  command
+    .option('--month <month>', 'such as 2026-11; by default the last one', shaped(/^\d{4}-\d\d$/, '2026-11'))
+    .option('--quarter <quarter>', 'such as 2026-Q4', shaped(/^\d{4}-Q\d$/i, '2026-Q4'))
+    .option('--year <year>', 'such as 2026', shaped(/^\d{4}$/, '2026'))
+    .option('--from <day>', 'the first day, such as 2026-11-05', aDay)
+    .option('--to <day>', 'the last day, which is included', aDay);
 
 interface ReportFlags extends ContentFlags, PeriodFlags {
   readonly format?: NewReport['format'];
@@ -84,107 +133,25 @@ export const addReport = (program: Command): void => {
     .action(action(report));
 };
 
-/** Months are those of UTC, so the last one is over by then. */
-const MONTHLY = { covers: 'month', timeZone: 'UTC' } as const;
-
-interface AudienceFlags {
-  readonly customer?: string;
-  readonly eachCustomer?: boolean;
-}
-
-const audienceOf = ({ customerName, forEachCustomer }: ReportSchedule): string =>
-  customerName ?? (forEachCustomer ? 'each customer' : 'all customers together');
-
-const nameOf = (schedule: ReportSchedule): string => `the ${schedule.kind} report for ${audienceOf(schedule)}`;
-
-const allSchedules = ({ umpire }: Session, whose = {}): Promise<ReportSchedule[]> =>
-  Array.fromAsync(umpire.reportSchedules.all({ ...whose, limit: 500 }));
-
-const list = async (session: Session): Promise<void> => {
-  const items = await allSchedules(session, await customerFilter(session));
-  session.terminal.list(items, {
-    columns: {
-      kind: ({ kind }) => kind,
-      for: audienceOf,
-      covers: ({ covers }) => covers,
-      format: ({ format }) => format,
-      language: ({ language }) => language,
-      next: ({ nextAt }) => nextAt,
-      problem: ({ warning }) => warning?.message,
-    },
-    forPeople: { next: ({ nextAt }) => nextAt && localTime(nextAt) },
-    none: 'No report is scheduled. Add one with: umpire schedules add summary --each-customer',
-  });
+const statusPage = async (session: Session, text: string, { off }: { off?: boolean }): Promise<void> => {
+  const { umpire, terminal } = session;
+  const { id, name } = await find(session, text, 'customer');
+  const isShared = (await umpire.customers.statusPage(id)).sharedAt !== null;
+  if (isShared) await session.confirm(`The present links of ${oneLine(name)} will stop working. Continue?`);
+  if (off) {
+    if (isShared) await umpire.customers.withdrawStatus(id, { ifMatch: '*' });
+    return terminal.done(`${oneLine(name)} has no status page now.`, { customerId: id });
+  }
+  const links = await umpire.customers.shareStatus(id);
+  terminal.say(`Anyone with these links sees the clusters of ${oneLine(name)}. They are shown only now.`);
+  terminal.done(`Page:  ${links.pageUrl}\nBadge: ${links.badgeUrl}`, links);
 };
 
-/** Without a name, a summary says only "We provide this vote". */
-const providerFor = async (
-  { umpire, terminal, flags }: Session,
-  given: string | undefined,
-): Promise<string | undefined> => {
-  if (given !== undefined || (await umpire.reportSchedules.list({ limit: 1 })).provider !== null) return given;
-  const answer = terminal.canAsk && !flags.yes ? await terminal.ask('Your company’s name, for the reports:') : '';
-  if (answer === '')
-    terminal.say('The reports will name no provider. To add one: sudo umpire set UMPIRE_REPORTS_ISSUER="NAME"');
-  return answer || undefined;
-};
-
-const add = async (
-  session: Session,
-  kind: NewReport['kind'],
-  flags: AudienceFlags & ContentFlags & { provider?: string },
-): Promise<void> => {
-  const { language, framework: frameworks, eachCustomer: forEachCustomer = false } = flags;
-  const customerId = await idOf(session, flags.customer, 'customer');
-  const schedule = await session.umpire.reportSchedules.create({
-    ...MONTHLY,
-    kind,
-    language,
-    frameworks,
-    customerId,
-    forEachCustomer,
-    provider: await providerFor(session, flags.provider),
-    deliver: ['mail', 'webhook'],
-  });
-  const lines = [
-    `Umpire sends ${nameOf(schedule)} on the first of each month.`,
-    ...(schedule.warning ? [schedule.warning.message] : []),
-    `To add a recipient: umpire notify ADDRESS --reports-only${customerId || forEachCustomer ? ' --customer NAME' : ''}`,
-  ];
-  session.terminal.done(lines.join('\n'), schedule);
-};
-
-const remove = async (session: Session, kind: NewReport['kind'], flags: AudienceFlags): Promise<void> => {
-  const customerId = (await idOf(session, flags.customer, 'customer')) ?? null;
-  const items = (await allSchedules(session)).filter(
-    (one) => one.kind === kind && one.customerId === customerId && (one.forEachCustomer || !flags.eachCustomer),
-  );
-  if (items.length === 0) throw notFound('No schedule fits. "umpire schedules" lists them.');
-  const names = items.map((one) => `${nameOf(one)} (each ${one.covers})`).join(', and ');
-  await session.confirm(`Stop sending ${names}?`);
-  for (const schedule of items) await session.umpire.reportSchedules.delete(schedule);
-  session.terminal.done(`Umpire no longer sends ${names}.`, { items });
-};
-
-const withAudience = (command: Command): Command =>
-  command
-    .addArgument(reportKind())
-    .option('--customer <name>', 'only about this customer')
-    .addOption(
-      new Option('--each-customer', "one report for each customer, sent only to that customer's recipients").conflicts(
-        'customer',
-      ),
-    );
-
-export const addReportSchedules = (program: Command): void => {
-  const schedules = program.command('schedules').description('reports that are sent every month');
-  withCustomerFilter(schedules.command('list', { isDefault: true }))
-    .description('list them')
-    .action(action(list));
-  withContentFlags(withAudience(schedules.command('add')))
-    .summary('send a report every month')
-    .description('Sends a PDF about the last month to the receivers, on the first of each month at 06:00 UTC.')
-    .option('--provider <name>', 'your company’s name, for all reports. It is asked for if there is none yet')
-    .action(action(add));
-  withAudience(schedules.command('remove')).description('stop sending it').action(action(remove));
+export const addStatusPage = (program: Command): void => {
+  program
+    .command('status-page <customer>')
+    .summary('give a customer a link to the state of its clusters')
+    .description("Prints new links to a customer's status page and its badge. Earlier links stop working.")
+    .option('--off', 'end the links, and make no new ones')
+    .action(action(statusPage));
 };

@@ -3,14 +3,13 @@ import type { ClustersListData, ClusterWithVote, FleetStatus, FleetSummary, Head
 import { action } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
-import { silenceLines } from '../receivers/receivers.ts';
 import { invitationText } from '../onboarding/invitations.ts';
 import { waitingLines } from '../onboarding/waiting-text.ts';
+import { silenceLines } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
-import { briefingText } from '../terminal/briefing.ts';
 import { guestsDownText } from '../terminal/guests.ts';
 import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
-import { standbyCopyLines } from '../terminal/standby-copy.ts';
+import { briefingText, standbyCopyLines } from '../terminal/status-text.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, type Columns } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';

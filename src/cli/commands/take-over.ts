@@ -4,7 +4,7 @@ import { COPY_DIRECTORY, REPLACED_MARK, TOOK_OVER_MARK, USED_COPY } from '../../
 import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { changeableSettings, SYSTEMD_SERVICE } from '../installed/service.ts';
-import { restoreBehind } from '../restore-behind.ts';
+import { restoreBehind } from '../requests.ts';
 import type { Session } from '../session.ts';
 import { restoreRecords, startService, type RecordFlags } from '../take-over/records.ts';
 import { takeOverVotes } from '../take-over/votes.ts';

@@ -5,7 +5,7 @@ import { MINUTE_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
 import { wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find } from '../find.ts';
-import { parseDuration } from '../parse-duration.ts';
+import { parseDuration } from '../parse-time.ts';
 import { signingKeyOption } from '../permits/choose-key.ts';
 import { openedText, openWindow, USUAL_WINDOW_MS } from '../permits/open-window.ts';
 import { WINDOW_COLUMNS } from '../permits/restrictions-text.ts';

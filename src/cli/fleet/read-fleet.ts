@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { UmpireError, type Finding, type Fleet, type FleetChange } from '../../../client/umpire.ts';
 import { wrongUsage } from '../exit.ts';
-import { textOfFile } from '../hosts/fingerprints.ts';
+import { textOfFile } from '../read-input.ts';
 import { readYaml, SHOWN_PROBLEMS, type YamlFile } from './read-yaml.ts';
 
 type Fields = Record<string, unknown>;

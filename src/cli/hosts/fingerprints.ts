@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
-import { hasLostLetters, NOT_UTF8, savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
-import { readInput } from '../read-input.ts';
+import { textOfFile } from '../read-input.ts';
 
 export const HOW_TO_COMPARE = 'for key in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $key; done';
 
@@ -13,13 +12,6 @@ export const fingerprintsIn = (text: string): string[] => {
   );
   const printed = [...valid.matchAll(/SHA256:([A-Za-z0-9+/]{43})(?![A-Za-z0-9+/])/gi)].map(([, digest]) => digest);
   return [...keys, ...printed].map((digest) => `SHA256:${digest ?? ''}`);
-};
-
-/** The text of a file; `-` is standard input. */
-export const textOfFile = (path: string): string => {
-  const text = savedText(readInput(path));
-  if (hasLostLetters(text)) throw wrongUsage(`${path === '-' ? 'The input' : path} ${NOT_UTF8}.`);
-  return text;
 };
 
 export const fingerprintsInFile = (path: string): string[] => {

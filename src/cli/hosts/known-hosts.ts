@@ -5,9 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { usualAddress } from '../../kernel/names.ts';
-import { hostLabel } from './login.ts';
+import { hostLabel, inOwnHome, settingsOf, type SshSettings } from './login.ts';
 import { algorithmsOf, asOptions, callSsh, type PinnedHost, type SshFlags } from './own-ssh.ts';
-import { inOwnHome, settingsOf, type SshSettings } from './ssh-config.ts';
 
 const filesOf = (settings: SshSettings): string[] =>
   `${settings.get('userknownhostsfile') ?? '~/.ssh/known_hosts'} ${settings.get('globalknownhostsfile') ?? ''}`

@@ -3,7 +3,7 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { isInContainer } from '../in-container.ts';
+import { isInContainer } from '../this-machine.ts';
 import { fingerprintsIn } from './fingerprints.ts';
 import type { PinnedHost } from './own-ssh.ts';
 

@@ -2,8 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempDisposable, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { HostLogin, JumpLogin } from './login.ts';
-import { configArguments, settingsOf } from './ssh-config.ts';
+import { configArguments, settingsOf, type HostLogin, type JumpLogin } from './login.ts';
 
 /* The user's own `ssh`, with their keys and their configuration. */
 

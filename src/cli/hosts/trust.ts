@@ -1,16 +1,15 @@
 import { UmpireError, type Credential, type Finding } from '../../../client/umpire.ts';
 import { declined, EXIT, Stop } from '../exit.ts';
-import { isInContainer } from '../in-container.ts';
 import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
 import { indented } from '../terminal/text.ts';
+import { isInContainer } from '../this-machine.ts';
 import { addKey, addKeyToArbiter, removeKey, type KeyOutcome, type Manner } from './authorized-keys.ts';
 import { fingerprintsIn, fingerprintsInFile, HOW_TO_COMPARE } from './fingerprints.ts';
 import { inKnownHosts } from './known-hosts.ts';
 import { LOOPBACK } from './local-sshd.ts';
-import { hostLabel, placeOf, type HostLogin } from './login.ts';
+import { hostLabel, placeOf, proxyOf, type HostLogin } from './login.ts';
 import type { PinnedHost, SshFlags } from './own-ssh.ts';
-import { proxyOf } from './ssh-config.ts';
 
 export interface TrustFlags extends SshFlags {
   readonly hostKeys?: string;

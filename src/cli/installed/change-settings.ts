@@ -12,8 +12,7 @@ import {
 import { dirname } from 'node:path';
 import { savedText } from '../../kernel/saved-text.ts';
 import { declined, EXIT, Stop, wrongUsage } from '../exit.ts';
-import { SYSTEMD_SERVICE, type InstalledService } from './service.ts';
-import { withValues, type Values } from './settings.ts';
+import { SYSTEMD_SERVICE, withValues, type InstalledService, type Values } from './service.ts';
 
 /** null stands for no file. */
 type Content = string | Buffer | null;

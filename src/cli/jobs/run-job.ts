@@ -16,10 +16,8 @@ import { find, idOf, pathOf, quoted, subjectOf } from '../find.ts';
 import { needsIn, offerAwaitedWindow, planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { fullName } from '../terminal/text.ts';
-import { jobName } from './job-name.ts';
-import { askQuestions, type Alternative } from './plan-questions.ts';
-import { bootWaitOf, planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
+import { fullName, jobName } from '../terminal/text.ts';
+import { askQuestions, bootWaitOf, planDetails, planSummary, STEP_COLUMNS, type Alternative } from './plans.ts';
 
 export interface JobFlags {
   readonly plan?: boolean;

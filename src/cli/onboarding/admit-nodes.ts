@@ -6,8 +6,7 @@ import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
-import type { NewRecords } from './new-records.ts';
-import type { Records } from './records.ts';
+import type { NewRecords, Records } from './records.ts';
 import { hasOtherName, isRecorded, type Surveyed } from './survey.ts';
 
 /** An onboarding whose first node has described its cluster. */

@@ -1,9 +1,19 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Unreachable, type Onboarding } from '../../../client/umpire.ts';
-import { EXIT, Stop } from '../exit.ts';
+import {
+  Unreachable,
+  type Cluster,
+  type Invitation,
+  type NewJob,
+  type Onboarding,
+  type Tunnel,
+} from '../../../client/umpire.ts';
+import { EXIT, Stop, type ExitCode } from '../exit.ts';
+import { findCluster, pathOf, quoted } from '../find.ts';
+import { runJob } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { counted, oneLine } from '../terminal/text.ts';
+import { counted, fullName, oneLine } from '../terminal/text.ts';
+import type { OnboardFlags } from './give-votes.ts';
 
 const EVERY_MS = 1_000;
 const AGAIN = 'Run the same command again to continue.';
@@ -86,4 +96,90 @@ const untilItAnswers = async (session: Session, onboarding: Onboarding): Promise
       if (!(thrown instanceof Unreachable)) throw thrown;
     }
   }
+};
+
+export interface LineFlags extends OnboardFlags {
+  readonly nodes?: number;
+  readonly proxy?: string;
+  readonly new?: boolean;
+  /** false with `--no-wait`. */
+  readonly wait: boolean;
+}
+
+const awaitTunnels = async ({ umpire }: Session, { id, nodes, expiresAt }: Invitation): Promise<Tunnel[]> => {
+  for (;;) {
+    const { tunnels, state: stateOfLines } = await umpire.invitations.get(id);
+    if (tunnels.filter(({ state }) => state === 'connected').length === nodes) return tunnels;
+    if (stateOfLines === 'revoked' && tunnels.length < nodes)
+      throw new Stop(EXIT.no, 'lines_expired', 'The invitation was revoked. Run this command again.');
+    if (Date.now() > Date.parse(expiresAt))
+      throw new Stop(EXIT.no, 'lines_expired', 'The invitation has expired. Run this command again.');
+    await wait(EVERY_MS);
+  }
+};
+
+const reconciliation = (
+  { id }: Cluster,
+  tunnels: readonly Tunnel[],
+  { acceptOddNodeRisk, adjustSbd }: LineFlags,
+): NewJob => ({
+  kind: 'reconcile',
+  clusterId: id,
+  options: {
+    otherNodes: tunnels.map(({ address, sshPort, id: via }) => ({ address, sshPort, via })),
+    hostKeys: tunnels.map(({ fingerprint }) => fingerprint),
+    acceptOddNodeRisk,
+    adjustSbd,
+  },
+});
+
+/** The customer's nodes that have connected, and belong neither to a cluster nor to an onboarding yet. One that waits may be a stranger's. */
+const calledInBefore = async ({ umpire }: Session, { customerId, nodes }: Cluster): Promise<Tunnel[]> => {
+  const tunnels = await Array.fromAsync(umpire.tunnels.all({ customerId }));
+  const onboardings = await Array.fromAsync(umpire.onboardings.all({ customerId }));
+  const taken = [...nodes, ...onboardings.flatMap((onboarding) => onboarding.nodes)].map(({ via }) => via);
+  return tunnels.filter(
+    ({ id, state, wasUsed, waits }) => state === 'connected' && !wasUsed && !waits && !taken.includes(id),
+  );
+};
+
+/** How many nodes still have to connect. Those that have may be meant for another cluster of the customer. */
+const countMissing = async (
+  { umpire }: Session,
+  cluster: Cluster,
+  present: readonly Tunnel[],
+  flags: LineFlags,
+): Promise<number> => {
+  const { nodes = 1 } = flags;
+  if (present.length === 0) return nodes;
+  const { findings } = await umpire.jobs.plan(reconciliation(cluster, present, flags));
+  return Math.max(nodes - present.length, findings.filter(({ code }) => code === 'node_not_called_in').length);
+};
+
+/** Lets the nodes that have joined a registered cluster connect, and reconciles it. If it is repeated, it continues with those that have. */
+export const inviteNode = async (session: Session, name: string, flags: LineFlags): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const cluster = await findCluster(session, name);
+  const tunnels = flags.new || !flags.wait ? [] : await calledInBefore(session, cluster);
+  const names = tunnels.map(({ hostname }) => hostname).join(', ');
+  if (names) terminal.say(oneLine(`Continuing with ${names}. For another node, add --new.`));
+  const nodes = await countMissing(session, cluster, tunnels, flags);
+  if (nodes > 0 || tunnels.length === 0) {
+    const { id: clusterId, customerId } = cluster;
+    const request = { customerId, clusterId, nodes, proxy: flags.proxy, revokeEarlier: !flags.new };
+    const invitation = await umpire.invitations.create(request);
+    showLines(session, invitation);
+    const next = `umpire reconcile ${quoted(pathOf(cluster))}`;
+    if (!flags.wait) {
+      terminal.say(`When the nodes have run their commands and have joined the cluster: ${next}`);
+      if (terminal.format === 'json') terminal.json(invitation);
+      return EXIT.yes;
+    }
+    terminal.say(`Waiting for ${counted(nodes, 'node')} to connect…`);
+    const arrived = await awaitTunnels(session, invitation);
+    for (const { hostname } of arrived) terminal.say(oneLine(`${hostname} has connected.`));
+    terminal.say(`If you stop here, continue later with: ${next}`);
+    tunnels.push(...arrived);
+  }
+  return runJob(session, fullName(cluster), reconciliation(cluster, tunnels, flags), flags);
 };

@@ -1,24 +1,21 @@
 import type { Cluster, Customer, JumpHost } from '../../../client/umpire.ts';
 import { exitCodeOf } from '../command.ts';
-import { failureText } from '../failure.ts';
 import { EXIT, Stop, worstOf, wrongUsage, type ExitCode } from '../exit.ts';
-import { hostLabel, placeOf, type JumpLogin, type HostLogin } from '../hosts/login.ts';
+import { failureText } from '../failure.ts';
+import { quoted } from '../find.ts';
+import { configuredLoginIn, hostLabel, placeOf, type HostLogin, type JumpLogin } from '../hosts/login.ts';
+import type { PinnedHost } from '../hosts/own-ssh.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
 import { counted } from '../terminal/text.ts';
-import { quoted } from '../find.ts';
-import type { PinnedHost } from '../hosts/own-ssh.ts';
-import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
 import { AdmitNodes, type Discovered } from './admit-nodes.ts';
-import { NewRecords } from './new-records.ts';
-import { Records, nameKey } from './records.ts';
+import { jumpLoginOf, RecordedAccess } from './recorded-access.ts';
+import { nameKey, NewRecords, Records } from './records.ts';
 import { isRecorded, Survey, type Surveyed, type Wanted } from './survey.ts';
-import { jumpLoginOf } from './jump-logins.ts';
-import { RecordedAccess } from './recorded-access.ts';
 
-export interface Enrolled {
+interface Enrolled {
   readonly clusters: readonly Cluster[];
   /** Whether the user was told that a qnetd will be started, and has agreed. */
   readonly mayPrepare: boolean;

@@ -3,22 +3,19 @@ import { exitCodeOf } from '../command.ts';
 import { EXIT, nullIfDeclined, Stop, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import { failureText } from '../failure.ts';
 import type { Trust } from '../hosts/trust.ts';
-import { askQuestions } from '../jobs/plan-questions.ts';
-import { bootWaitOf, effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
+import { askQuestions, bootWaitOf, effectOf, planDetails, planSummary } from '../jobs/plans.ts';
 import { exitCodeOfJob, followInWindow, followJob, outcomeOf, showPlan, type JobFlags } from '../jobs/run-job.ts';
 import { neededWindow, planInWindow } from '../permits/offer-window.ts';
 import { ensureRoutineSigned } from '../permits/sign-permit.ts';
-import { readGuestsNow } from '../read-guests.ts';
+import { readGuestsNow } from '../requests.ts';
 import type { Session } from '../session.ts';
 import { guestsLine } from '../terminal/guests.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { counted, fullName } from '../terminal/text.ts';
 import { aFewAtOnce, IN_BULK } from './a-few-at-once.ts';
 import { awaitRestriction } from './await-restriction.ts';
-import { closePort, withoutFirewall } from './close-ports.ts';
-import { QnetdWarnings } from './qnetd-warnings.ts';
 import { RecordedAccess } from './recorded-access.ts';
-import type { Voter } from './voter.ts';
+import { closePort, QnetdWarnings, withoutFirewall, type Voter } from './voter.ts';
 
 export interface OnboardFlags extends JobFlags {
   readonly acceptOddNodeRisk?: boolean;
@@ -34,7 +31,7 @@ interface Planned {
   readonly plan: Plan;
 }
 
-export interface OnboardingOutcome {
+interface OnboardingOutcome {
   readonly exitCode: ExitCode;
   /** The job of each cluster, or its plan if none was started. */
   readonly results: readonly (Job | Plan)[];

@@ -5,9 +5,8 @@ import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { csvText, table } from '../terminal/terminal.ts';
 import { counted, oneLine } from '../terminal/text.ts';
-import { NewRecords } from './new-records.ts';
-import { nameKey, Records, referencesOf } from './records.ts';
-import { reusableRequest, type ReuseFlags } from './reusable-invitation.ts';
+import { reusableRequest, type ReuseFlags } from './invitations.ts';
+import { nameKey, NewRecords, Records, referencesOf } from './records.ts';
 import type { Wanted } from './survey.ts';
 
 /** A customer with many rows needs more than the usual number of hosts. */

@@ -16,7 +16,7 @@ import { byCustomer, stateText, WAITING_COLUMNS, waitingName, waitingText } from
 /** Each has hosts of its own, and the arbiter is not involved yet. */
 const REGISTERED_AT_ONCE = 16;
 
-export interface WaitingFlags extends OnboardFlags {
+interface WaitingFlags extends OnboardFlags {
   readonly customer?: string;
   readonly arbiter?: string;
 }

@@ -1,9 +1,25 @@
 import type { Arbiter, Finding } from '../../../client/umpire.ts';
-import { hostLabel, type HostLogin } from '../hosts/login.ts';
+import { nullIfMissing } from '../failure.ts';
+import { hostLabel, type HostLogin, type JumpLogin } from '../hosts/login.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
-import { jumpLoginOf } from './jump-logins.ts';
+
+/** How the user's own `ssh` takes a route of the service. @returns null if the route is a tunnel, or the token may not see it */
+export const jumpLoginOf = async ({ umpire }: Session, via: string): Promise<JumpLogin | null> => {
+  try {
+    const { address, sshPort, credentialId, hostKeyId } = await umpire.jumpHosts.get(via);
+    const [{ user }, recorded, { fingerprint, publicKey }] = await Promise.all([
+      umpire.credentials.get(credentialId),
+      umpire.hostKeys.get(hostKeyId),
+      umpire.hostKeys.scan({ address, sshPort }),
+    ]);
+    const isConfirmed = recorded.status === 'confirmed' && recorded.fingerprint === fingerprint;
+    return { user, address, sshPort, publicKey: isConfirmed ? (publicKey ?? undefined) : undefined };
+  } catch (thrown) {
+    return nullIfMissing(thrown);
+  }
+};
 
 export type RecordedHost = HostLogin & Pick<Arbiter, 'credentialId' | 'hostKeyId'>;
 type Answer = { readonly findings: readonly Finding[] };

@@ -1,8 +1,7 @@
 import type { Arbiter, Cluster, Customer } from '../../../client/umpire.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { hostLabel, placesOf, type HostLogin } from '../hosts/login.ts';
+import { configuredLoginIn, hostLabel, placesOf, type HostLogin } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
-import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { fullName } from '../terminal/text.ts';

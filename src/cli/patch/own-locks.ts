@@ -5,7 +5,7 @@ import { Option } from 'commander';
 import type { RebootLock } from '../../../client/umpire.ts';
 import { EXIT, Stop } from '../exit.ts';
 import type { Session } from '../session.ts';
-import { ownName } from '../sign-in/own-name.ts';
+import { ownName } from '../this-machine.ts';
 
 export const usualOwner = (): string => `${ownName() ?? 'umpire'}@${hostname()}`;
 

@@ -1,4 +1,4 @@
-import { UmpireError, type AccessWindow, type Finding } from '../../../client/umpire.ts';
+import { UmpireError, type AccessWindow, type Campaign, type Finding } from '../../../client/umpire.ts';
 import { isForbiddenByOwner, LONGEST_WINDOW_MS } from '../../kernel/permit.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { nullIfDeclined } from '../exit.ts';
@@ -12,7 +12,7 @@ import { openedText, openWindow, USUAL_WINDOW_MS, type WantedWindow } from './op
 const SPARE_MS = 30 * MINUTE_MS;
 
 /** What some work needs a window for. */
-export interface WindowNeed {
+interface WindowNeed {
   /** Missing if the work is for several customers. */
   readonly customerId?: string | undefined;
   readonly minutes: number;
@@ -116,4 +116,23 @@ export const offerAwaitedWindow = async (
   if (!unmet[0]) return false;
   const wanted = { ...windowFor(unmet), keyFile };
   return (await offerWindow(session, unmet[0].message, wanted).catch(nullIfDeclined)) ?? false;
+};
+
+/** A move that is resumed has not tried a cluster yet, so no finding says what it needs. */
+const FOR_A_MOVE = {
+  minutes: 30,
+  message: 'The campaign has restricted clusters left, and they need an access window.',
+};
+
+/** A campaign names only the first cluster that waits, but one signature has to be enough for all that are left. */
+export const offerCampaignWindow = async (session: Session, campaign: Campaign, keyFile?: string): Promise<void> => {
+  const { campaigns, restrictions } = session.umpire;
+  const [need] = [...needsIn(campaign.waitsFor), ...(campaign.kind === 'move' ? [FOR_A_MOVE] : [])];
+  if (!need || !canOfferWindow(session)) return;
+  const members = await Array.fromAsync(campaigns.allMembers(campaign));
+  const left = members.filter(({ state }) => state === 'waiting' || state === 'under-way');
+  const needs = (await restrictions.get()).clusters
+    .filter(({ clusterId }) => left.some((member) => member.clusterId === clusterId))
+    .map(({ customerId }) => ({ ...need, customerId }));
+  await offerAwaitedWindow(session, needs, keyFile);
 };

@@ -15,8 +15,8 @@ import { VERSION } from '../../platform/version.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { pathOf } from '../find.ts';
 import type { Session } from '../session.ts';
-import { ownName } from '../sign-in/own-name.ts';
 import { counted, oneLine } from '../terminal/text.ts';
+import { ownName } from '../this-machine.ts';
 import { firstKey, keyLabel, notKnowing, signerKey, sshKeygen, type Clusters, type OwnKey } from './choose-key.ts';
 
 /* A signature protects the nodes from the service, so nothing that the service says is signed unchecked or unseen. */

@@ -1,14 +1,12 @@
 import { UmpireError } from '../../../client/umpire.ts';
 import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
 import { changeSettings, type SettingsChange } from '../installed/change-settings.ts';
-import { notOnServer } from '../installed/service.ts';
-import type { Values } from '../installed/settings.ts';
+import { notOnServer, type Values } from '../installed/service.ts';
 import type { Session } from '../session.ts';
-import { answersIn, type Ask } from '../terminal/answers.ts';
+import { answersIn, type Ask } from '../terminal/terminal.ts';
 import { askToAllow, mailSettings, settingsOfService, trusting } from './needed-settings.ts';
 import { prepareReceiver, type Prepared, type ReceiverFlags, type Stored } from './prepare-receiver.ts';
-import { routesOf, warnOfSilence } from './receivers.ts';
-import { sendTest, type TestResult } from './send-test.ts';
+import { routesOf, sendTest, warnOfSilence, type TestResult } from './receivers.ts';
 
 /** The flags that change settings of the service. */
 interface ServerFlags {

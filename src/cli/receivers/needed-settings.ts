@@ -5,10 +5,9 @@ import { isWithin } from '../../kernel/ip-range.ts';
 import { wrongUsage } from '../exit.ts';
 import { chainIn } from '../installed/certificate.ts';
 import type { SettingsChange } from '../installed/change-settings.ts';
-import { changeableSettings } from '../installed/service.ts';
-import { localUrlOf, type Values } from '../installed/settings.ts';
+import { changeableSettings, localUrlOf, type Values } from '../installed/service.ts';
 import type { Session } from '../session.ts';
-import type { Ask } from '../terminal/answers.ts';
+import type { Ask } from '../terminal/terminal.ts';
 
 /* The settings without which the service cannot reach a receiver. */
 

@@ -6,12 +6,12 @@ import type { OffboardFlags } from '../commands/cluster-jobs.ts';
 import { EXIT, notFound, Stop, yesIf, type ExitCode } from '../exit.ts';
 import { nullIfMissing } from '../failure.ts';
 import { find, quoted } from '../find.ts';
+import { planDetails, planSummary } from '../jobs/plans.ts';
 import { awaitJobs, finishJob, waitingFor } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { oneLine } from '../terminal/text.ts';
-import { customerPlanDetails, customerPlanText, type ClusterPlan } from './customer-plan.ts';
+import { counted, indented, oneLine } from '../terminal/text.ts';
 
 export interface CustomerFlags extends OffboardFlags {
   readonly offboard?: boolean;
@@ -22,6 +22,39 @@ export const KEPT_BY_ERASURE =
   'The audit log, the issued certificates and reports about all customers still name it. For all that stays, see /manual/how-to/remove.';
 
 const POLL_MS = 500;
+
+type ClusterPlan = CustomerRemovalPlan['clusters'][number];
+
+const clusterText = ({ name, offboarding, allowed, findings }: ClusterPlan): string =>
+  offboarding
+    ? planSummary(name, offboarding)
+    : [`${name}: ${allowed ? 'It has no vote.' : 'Refused.'}`, findingsText(findings)].join('\n').trimEnd();
+
+const customerPlanText = (name: string, plan: CustomerRemovalPlan, erases: boolean | undefined): string => {
+  const { allowed, clusters, arbiters, access } = plan;
+  if (!allowed)
+    return [
+      `${name} cannot be removed now. Nothing was changed.`,
+      ...clusters.filter((cluster) => !cluster.allowed).map((cluster) => indented(clusterText(cluster))),
+      'For a cluster of four or more with a dead node, run "umpire remove CLUSTER --absent NODE" first. For one that no longer exists, run "umpire forget CLUSTER".',
+    ].join('\n');
+  const ofClusters = [
+    `Take the vote away from ${counted(clusters.length, 'cluster')}, and remove Umpire from the nodes, except for an SSH key that you supplied:`,
+    ...clusters.map((cluster) => indented(clusterText(cluster))),
+  ];
+  return [
+    ...(clusters.length > 0 ? ofClusters : []),
+    ...(access.length > 0 ? [`Delete ${access.map(({ count, noun }) => counted(count, noun)).join(', ')}.`] : []),
+    ...arbiters.map((arbiter) => `Stop the qnetd of ${name} on ${oneLine(arbiter.name)}, and delete its key.`),
+    erases ? `Erase ${name} with its history. Only a backup can bring it back.` : `Delete ${name}. Its history stays.`,
+  ].join('\n');
+};
+
+/** The steps and the diff of each cluster. */
+const customerPlanDetails = ({ clusters }: CustomerRemovalPlan): string =>
+  clusters
+    .flatMap(({ name, offboarding }) => (offboarding ? `${name}:\n${planDetails(offboarding)}` : []))
+    .join('\n\n');
 
 const stopForApprovals = (approvals: readonly Approval[]): Stop => {
   // Two customers may have a cluster of the same name, or a qnetd on the same arbiter.

@@ -6,7 +6,7 @@ import { explainProviderError, providerErrorIn } from '../../kernel/provider-err
 import { SECOND_MS } from '../../kernel/time.ts';
 import { TOKEN_ALGORITHMS } from '../../kernel/token-algorithms.ts';
 import { EXIT, Stop } from '../exit.ts';
-import { isLoopback } from './address-for-people.ts';
+import { isLoopback } from '../this-machine.ts';
 import type { Context } from './contexts.ts';
 
 /* Signing in at the identity provider from a terminal: RFC 8628. */

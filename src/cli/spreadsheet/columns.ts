@@ -1,17 +1,16 @@
 import { wrongUsage } from '../exit.ts';
 import { hasLogin, isData, widthOf } from './data-rows.ts';
-import { HEADING_ROWS, stacksOf, type Group, type Stack } from './groups.ts';
+import { HEADING_ROWS, namesNode, stacksOf, type Group, type GroupKind, type Stack } from './groups.ts';
 import {
   headingKey,
   meaningOf,
   namesOtherThing,
-  withoutBrackets,
   nodeNumberOf,
+  withoutBrackets,
   type Field,
   type Meaning,
 } from './headings.ts';
 import { hasIpAddress, textsOf, type SheetRow, type SheetTable } from './table.ts';
-import { namesNode, type GroupKind } from './group-kinds.ts';
 
 export interface SheetColumn extends Partial<Meaning> {
   readonly heading: string;

@@ -1,12 +1,15 @@
 import { statSync } from 'node:fs';
-import { Worker } from 'node:worker_threads';
-import { wrongUsage, type Stop } from '../exit.ts';
+import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { Stop, wrongUsage } from '../exit.ts';
 import type { Wanted } from '../onboarding/survey.ts';
 import { readInput } from '../read-input.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { oneLine } from '../terminal/text.ts';
+import type { SheetColumn } from './columns.ts';
 import { requireSmallFile } from './file-kinds.ts';
-import type { Message, Task } from './reading-thread.ts';
+import { readSheet, type SheetFlags } from './read-sheet.ts';
+import { wantedClusters } from './wanted-clusters.ts';
+import type { Defaults } from './wanted-in-row.ts';
 
 const MAX_MIB = 400;
 /** Of processor time, so that a busy machine refuses no more than an idle one. */
@@ -55,5 +58,34 @@ export const readClusters = async (
   } finally {
     clearInterval(timer);
     await thread.terminate();
+  }
+};
+
+interface Task {
+  readonly bytes: Uint8Array;
+  readonly flags: SheetFlags & Defaults;
+}
+
+/** Any number of notes for the user, and then the clusters or a refusal. */
+type Message = { readonly note: string } | { readonly wanted: readonly Wanted[] } | { readonly refusal: string };
+
+const send = (message: Message): void => parentPort?.postMessage(message);
+
+const meaningText = ({ heading, field, doubt }: SheetColumn): string =>
+  `"${heading}" ${field ? `${doubt ? 'may be' : 'is'} the ${field}` : 'is ignored'}`;
+
+/** What the thread of `readClusters` does. */
+export const readInThread = async (): Promise<void> => {
+  const { bytes, flags } = workerData as Task;
+  try {
+    const sheet = await readSheet(bytes, flags);
+    const named = sheet.columns.filter(({ heading }) => heading !== '');
+    for (const note of [...sheet.notes, `Columns: ${named.map(meaningText).join(', ')}.`]) send({ note });
+    const { wanted, remarks } = wantedClusters(sheet, flags);
+    for (const note of remarks) send({ note });
+    send({ wanted });
+  } catch (thrown) {
+    if (!(thrown instanceof Stop)) throw thrown;
+    send({ refusal: thrown.message });
   }
 };

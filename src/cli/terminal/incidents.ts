@@ -1,7 +1,14 @@
-import type { Alert, ClusterWithVote, Incident, IncidentInHistory, Trouble } from '../../../client/umpire.ts';
+import type {
+  Action,
+  Alert,
+  ClusterWithVote,
+  Diagnosis,
+  Incident,
+  IncidentInHistory,
+  Trouble,
+} from '../../../client/umpire.ts';
 import { tokenLabel } from '../../kernel/bearer.ts';
 import { pathOf } from '../find.ts';
-import { diagnosisText } from './diagnosis.ts';
 import { recoveriesText } from './guests.ts';
 import { stateLabel } from './tally.ts';
 import { age, counted, duration, indented } from './text.ts';
@@ -11,8 +18,7 @@ const MOST_NAMES = 5;
 
 type Handled = Pick<Alert, 'takenBy' | 'ticket' | 'mutedUntil'>;
 
-export const isMuted = ({ mutedUntil }: Pick<Alert, 'mutedUntil'>): boolean =>
-  Date.parse(mutedUntil ?? '') > Date.now();
+const isMuted = ({ mutedUntil }: Pick<Alert, 'mutedUntil'>): boolean => Date.parse(mutedUntil ?? '') > Date.now();
 
 /** Who is working on it, its ticket, and whether it is muted. */
 export const handlingOf = ({ takenBy, ticket, mutedUntil }: Handled): string =>
@@ -23,6 +29,13 @@ export const handlingOf = ({ takenBy, ticket, mutedUntil }: Handled): string =>
   ]
     .filter(Boolean)
     .join(', ');
+
+/** The command has a line of its own, so that it can be copied whole. */
+const actionText = ({ command, hosts }: Action): string =>
+  `${hosts.length === 0 ? 'Run' : `Run as root on ${hosts.join(' and on ')}`}:\n${indented(command)}`;
+
+export const diagnosisText = ({ what, meaning, next, action }: Diagnosis): string =>
+  [`${what} ${meaning}`, `What to do: ${next}`, ...(action ? [actionText(action)] : [])].join('\n');
 
 const listed = (names: readonly string[], total: number): string =>
   `${names.slice(0, MOST_NAMES).join(', ')}${total > MOST_NAMES ? ` and ${total - MOST_NAMES} more` : ''}`;

@@ -5,14 +5,15 @@ import { stringify } from 'csv-stringify/sync';
 import type { Finding } from '../../../client/umpire.ts';
 import { unsaid } from '../../kernel/unsaid.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
+import { textOfFile } from '../read-input.ts';
 import { indented, oneLine, printable } from './text.ts';
 
-export type OutputFormat = 'text' | 'json' | 'csv' | 'names';
+type OutputFormat = 'text' | 'json' | 'csv' | 'names';
 
 /** A table: for each heading, how to get its cell. */
 export type Columns<Row> = Readonly<Record<string, (row: Row) => string | number | null | undefined>>;
 
-export interface Result<Row> {
+interface Result<Row> {
   /** For `--json`: the answer of the API. */
   readonly json: unknown;
   readonly rows: readonly Row[];
@@ -129,6 +130,20 @@ export class Terminal {
     return keepsSpaces ? lines.join('\n') : lines.join('\n').trim();
   }
 }
+
+/** Asks for something secret. With `keepsSpaces`, those at its ends belong to the answer, as in a password. */
+export type Ask = (question: string, options?: { readonly keepsSpaces?: boolean }) => Promise<string>;
+
+/** Without a terminal, each answer is a line of standard input. */
+export const answersIn = (terminal: Terminal): Ask => {
+  let lines: string[] | undefined;
+  return async (question, { keepsSpaces = false } = {}) => {
+    if (terminal.canAsk) return terminal.ask(question, { isSecret: true, keepsSpaces });
+    lines ??= textOfFile('-').split(/\r?\n/);
+    const line = lines.shift() ?? '';
+    return keepsSpaces ? line : line.trim();
+  };
+};
 
 export const csvText = (rows: readonly (readonly unknown[])[]): string =>
   stringify([...rows], { escape_formulas: true, cast: { string: printable } });

@@ -1,3 +1,5 @@
+import type { Actor, JobSummary } from '../../../client/umpire.ts';
+import { tokenLabel } from '../../kernel/bearer.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { inUnits, unitsFor } from '../../kernel/written-span.ts';
 
@@ -25,3 +27,23 @@ export const age = (since: string | null | undefined): string =>
   since ? duration(Date.now() - Date.parse(since)) : '';
 
 export const indented = (text: string): string => text.replace(/^(?=.)/gm, '  ');
+
+const COMMANDS: Partial<Record<JobSummary['kind'], string>> = {
+  'prepare-arbiter': 'prepare',
+  'retire-instance': 'retire',
+  'prove-arbiter': 'test-arbiter',
+  'sync-standby': 'test-standby',
+  'install-agent': 'agent install',
+  'remove-agent': 'agent remove',
+};
+
+/** A job is called after the command that requests it. The API has other names for some. */
+export const jobName = ({ kind, options }: Pick<JobSummary, 'kind' | 'options'>): string => {
+  if (kind === 'reconcile' && options['toArbiterId']) return 'move';
+  return kind === 'restrict' && options['lift'] ? 'restrict --lift' : (COMMANDS[kind] ?? kind);
+};
+
+export const actorName = (actor: Actor): string => {
+  if (actor.kind === 'token') return actor.userName ?? actor.subject ?? tokenLabel(actor.tokenName) ?? 'another token';
+  return actor.kind === 'job' ? 'a job' : 'Umpire';
+};

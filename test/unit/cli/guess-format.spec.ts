@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { guessFormat } from '../../../src/cli/receivers/guess-format.ts';
+import { guessFormat } from '../../../src/cli/receivers/prepare-receiver.ts';
 
 it.each([
   ['https://hooks.slack.com/services/T0/B0/x', 'slack'],

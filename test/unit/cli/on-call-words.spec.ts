@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { jobName } from '../../../src/cli/jobs/job-name.ts';
+import { jobName } from '../../../src/cli/terminal/text.ts';
 import { localTime, parseTime } from '../../../src/cli/parse-time.ts';
 
 afterEach(() => vi.unstubAllEnvs());

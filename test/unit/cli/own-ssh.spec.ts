@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { inKnownHosts } from '../../../src/cli/hosts/known-hosts.ts';
 import { callSsh, pinnedTo, type PinnedHost, type SshOutput } from '../../../src/cli/hosts/own-ssh.ts';
-import { configuredLoginIn } from '../../../src/cli/hosts/ssh-config.ts';
+import { configuredLoginIn } from '../../../src/cli/hosts/login.ts';
 import { Ssh2Connector } from '../../../src/platform/ssh/ssh2-connector.ts';
 import { directoryForAllTests } from '../../runner/set-up.ts';
 import { standingClock } from '../platform/ssh/recording.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Plan } from '../../../client/umpire.ts';
-import { planDetails, planSummary } from '../../../src/cli/jobs/plan-text.ts';
+import { planDetails, planSummary } from '../../../src/cli/jobs/plans.ts';
 
 const step = (name: string, subjectName: string) => ({ name, title: name, subjectName, undo: 'nothing' });
 const healthy = { expectedVotes: 3, quorum: 2, nodeVotes: 2, qdeviceVotes: 1, nodeLossesSurvived: 1 };

@@ -1,15 +1,13 @@
 import { posix } from 'node:path';
 import AdmZip from 'adm-zip';
-import { otherKind } from '../file-kinds.ts';
-import type { SheetTable } from '../table.ts';
 import { savedText } from '../../../kernel/saved-text.ts';
 import { wrongUsage } from '../../exit.ts';
-import { damaged, orDamaged } from './damaged.ts';
-import { richTextOf, type RichText } from './rich-text.ts';
+import { otherKind } from '../file-kinds.ts';
+import type { SheetTable } from '../table.ts';
 import { storedSheetIn } from './stored-sheet.ts';
-import { stylesIn, type Styles } from './styles.ts';
+import { richTextOf, stylesIn, type RichText, type Styles } from './styles.ts';
 import { worksheetTable } from './worksheet.ts';
-import { elementsIn, isSet, type Element } from './xml.ts';
+import { damaged, elementsIn, isSet, orDamaged, type Element } from './xml.ts';
 
 /** By a part that only they have. */
 const OTHER_KINDS: readonly (readonly [RegExp, string])[] = [

@@ -2,13 +2,21 @@ import { formatValue } from 'hucre';
 import { DAY_MS } from '../../../kernel/time.ts';
 import { wrongUsage } from '../../exit.ts';
 import { clean, isFilled, type Cell, type SheetTable } from '../table.ts';
-import { columnNumber, isIn, rangeIn, type CellPosition, type Range } from './places.ts';
-import { cellsIn, type StoredCell, type StoredSheet } from './stored-sheet.ts';
+import {
+  cellsIn,
+  columnNumber,
+  isIn,
+  rangeIn,
+  type CellPosition,
+  type Range,
+  type StoredCell,
+  type StoredSheet,
+} from './stored-sheet.ts';
 import { strikeOf, type CellStyle, type Styles } from './styles.ts';
-import { numberIn, childOf, childrenOf, type Element } from './xml.ts';
+import { childOf, childrenOf, numberIn, type Element } from './xml.ts';
 
 /** A worksheet, with all else that decides what it shows. */
-export interface Worksheet {
+interface Worksheet {
   readonly sheet: StoredSheet;
   readonly styles: Styles;
   readonly tables: readonly Element[];

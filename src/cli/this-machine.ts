@@ -1,7 +1,21 @@
-import { hostname } from 'node:os';
-import type { Me } from '../../../client/umpire.ts';
-import { quoted } from '../../kernel/shell-word.ts';
-import { isInContainer } from '../in-container.ts';
+import { hostname, userInfo } from 'node:os';
+import type { Me } from '../../client/umpire.ts';
+import { quoted } from '../kernel/shell-word.ts';
+
+/** Whether the command runs in Umpire's own image, which has no systemd, sudo or settings file, and none of the user's SSH keys. */
+export const isInContainer = (): boolean => Boolean(process.env['UMPIRE_IN_CONTAINER']);
+
+/** The account of the person who runs the command, also through sudo. null in a container whose user has no name. */
+export const ownName = (): string | null => {
+  // The image's account is nobody's own. docker/umpire.sh passes on the name from outside.
+  if (isInContainer()) return process.env['USER'] || null;
+  const sudoUser = process.getuid?.() === 0 ? process.env['SUDO_USER'] : undefined;
+  try {
+    return sudoUser || userInfo().username;
+  } catch {
+    return null;
+  }
+};
 
 export const isLoopback = (url: string): boolean => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
 

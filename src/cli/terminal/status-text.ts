@@ -1,5 +1,6 @@
-import type { Backups, Briefing, EndedIncidents, Incident, Watcher } from '../../../client/umpire.ts';
+import type { Backups, Briefing, EndedIncidents, Incident, StandbyCopy, Watcher } from '../../../client/umpire.ts';
 import { localTime } from '../parse-time.ts';
+import { findingsText } from './terminal.ts';
 import { age, counted, oneLine } from './text.ts';
 
 const WATCHERS: Readonly<Record<Watcher['state'], string>> = {
@@ -45,3 +46,17 @@ export const briefingText = ({ days, notified, silent, maintenance, renewals, ba
       ? ['Umpire itself', `  ${backupLine(backups)}`, `  ${WATCHERS[watcher.state]} ${watcher.problem ?? ''}`.trimEnd()]
       : []),
   ].join('\n');
+
+const NONE =
+  'No standby has a copy of Umpire, so every vote depends on this server. Add one: umpire add standby root@HOST';
+
+const sentenceOf = ({ state, name, backupAt, qnetds }: StandbyCopy): string => {
+  if (state === 'none') return NONE;
+  const copy = backupAt === null ? 'It has no copy of Umpire yet' : `Its copy of Umpire is ${age(backupAt)} old`;
+  if (state === 'copying')
+    return `The standby ${name} is being set up. ${copy}, and ${qnetds.ready} of ${qnetds.total} qnetds are tested.`;
+  return `The standby ${name} is ${state === 'ready' ? 'ready' : 'not ready'}. ${copy}.`;
+};
+
+export const standbyCopyLines = (copy: StandbyCopy | null): string[] =>
+  copy ? [sentenceOf(copy), ...(copy.finding ? [findingsText([copy.finding])] : [])] : [];
