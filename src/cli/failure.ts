@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { AwaitsApproval, UmpireError, Unreachable, type Problem } from '../../client/umpire.ts';
+import { AwaitsApproval, UmpireError, Unreachable, type Finding, type Problem } from '../../client/umpire.ts';
 import { COPY_DIRECTORY, DUPLICATE_MARK, REPLACED_MARK } from '../kernel/standby-copy.ts';
 import { unsaid } from '../kernel/unsaid.ts';
 import { Stop } from './exit.ts';
@@ -14,6 +14,9 @@ const withoutService = (): string => {
   if (!existsSync(COPY_DIRECTORY)) return 'The votes continue without Umpire.';
   return 'This server is a standby, so Umpire is stopped here. If the first server is lost: sudo umpire take-over --old-host-is-off';
 };
+
+export const errorsIn = (findings: readonly Finding[]): Finding[] =>
+  findings.filter(({ severity }) => severity === 'error');
 
 /** Why something failed and what to do, for people. */
 export const failureText = (thrown: unknown): string => {

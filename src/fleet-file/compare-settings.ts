@@ -38,19 +38,10 @@ const compareWebhook = (fleet: Comparison, wanted: FleetEntry<'webhooks'>): void
       JSON.stringify({ template: some.template, header: some.header, group: some.group, requester: some.requester });
     // Comparing the credential would let an administrator guess it, so only a missing one is noticed.
     const hasCredential = credential === undefined ? undefined : true;
-    const differing = differences(
-      {
-        url: url && (URL.parse(url)?.href ?? url),
-        events,
-        state,
-        format,
-        monthlyTest,
-        hasCredential,
-        options: textOf(options),
-      },
-      { ...present, hasCredential: present.sealedCredential !== null, options: textOf(present.options) },
-    );
-    return fleet.change(what, differing, {
+    const href = url && (URL.parse(url)?.href ?? url);
+    const given = { url: href, events, state, format, monthlyTest, hasCredential, options: textOf(options) };
+    const now = { ...present, hasCredential: present.sealedCredential !== null, options: textOf(present.options) };
+    return fleet.change(what, differences(given, now), {
       needs: 'admin',
       schema: webhookChange,
       body: () => ({ ...settings, url, state }),

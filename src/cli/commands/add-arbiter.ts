@@ -6,7 +6,7 @@ import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { authoriseLocally, localSshd, LOOPBACK } from '../hosts/local-sshd.ts';
-import { hostLabel, type HostLogin } from '../hosts/login.ts';
+import { hostFields, hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import { NewRecords, Records } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
@@ -44,13 +44,10 @@ const addArbiter = async (session: Session, text: string, flags: ArbiterFlags): 
   const host = await trust.reach(login);
   if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${host.user}@${hostLabel(host)}?`);
   const newRecords = new NewRecords(session, records, trust);
+  const { voteAddress, name = voteAddress } = flags;
+  const settings = { name, voteAddress, isolation: flags.shared ? ('shared' as const) : undefined, standbyFor };
   const arbiter = await newRecords
-    .arbiter(host, {
-      name: flags.name ?? flags.voteAddress,
-      voteAddress: flags.voteAddress,
-      isolation: flags.shared ? 'shared' : undefined,
-      standbyFor,
-    })
+    .arbiter(host, settings)
     .finally(() => trust.takeBack((one) => newRecords.isInUse(one)));
   const next = (await trust.openAll()) ? '' : ' Umpire can use it once that line is there.';
   session.terminal.done(`Added the arbiter ${arbiter.name}.${next}`, arbiter);

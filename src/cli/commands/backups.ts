@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import type { Umpire } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { wrongUsage, type ExitCode } from '../exit.ts';
 import { runLocal } from '../local.ts';

@@ -58,9 +58,9 @@ const unchangedOf = async ({ umpire }: Session, campaign: Campaign): Promise<Cam
   if (campaign.state === 'running') return [];
   const isIncomplete = campaign.stoppedBecause?.code === 'failover_incomplete';
   const states = isIncomplete ? (['failed', 'refused', 'waiting'] as const) : (['refused'] as const);
-  return (
-    await Promise.all(states.map((state) => Array.fromAsync(umpire.campaigns.allMembers(campaign, { state }))))
-  ).flat();
+  const membersIn = (state: CampaignMember['state']) =>
+    Array.fromAsync(umpire.campaigns.allMembers(campaign, { state }));
+  return (await Promise.all(states.map(membersIn))).flat();
 };
 
 /** @param name what the user has asked for, if that is not a campaign */

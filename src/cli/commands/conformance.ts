@@ -41,15 +41,12 @@ const show = async (session: Session, name: string, { now }: { now?: boolean }):
       ? `${fullName(hit)} has not been checked yet.${now ? '' : ' Add --now.'}`
       : `${fullName(hit)} meets ${checks.length - open.length} of ${counted(checks.length, 'check')}, as of ${age(checkedAt)} ago.`;
   const due = open.filter((check) => check.due).length;
-  const aboutDue =
-    due > 0
-      ? `\nDue: ${counted(due, 'check')}. This version of Umpire has files to install, which is not a failure.`
-      : '';
-  const aboutQnetd =
-    qnetd?.checkedAt === null
-      ? `\nIts qnetd ${qnetd.name} has not been checked yet. Check its arbiter with --now.`
-      : '';
-  const text = [headline + aboutDue + aboutQnetd, ...open.map(checkText)].join('\n\n');
+  const summary = [headline];
+  if (due > 0)
+    summary.push(`Due: ${counted(due, 'check')}. This version of Umpire has files to install, which is not a failure.`);
+  if (qnetd?.checkedAt === null)
+    summary.push(`Its qnetd ${qnetd.name} has not been checked yet. Check its arbiter with --now.`);
+  const text = [summary.join('\n'), ...open.map(checkText)].join('\n\n');
   session.terminal.show({ json: result, rows: checks, columns: COLUMNS, text });
   return EXITS[result.state];
 };

@@ -84,18 +84,10 @@ const apply = async (
     applied = await send({ confirmed: outline });
   }
   // The jobs must not each print a JSON document of their own.
-  const exitCode = await runJobs(
-    new Session({ ...session.flags, json: false, quiet: terminal.format !== 'text' }),
-    applied.changes,
-    flags,
-  );
-  terminal.done(
-    exitCode === EXIT.yes
-      ? `Applied ${counted(changes.length, 'change')}.`
-      : 'The records are up to date, but not every job is done.',
-    { changes },
-  );
-  return exitCode;
+  const withoutJson = new Session({ ...session.flags, json: false, quiet: terminal.format !== 'text' });
+  const exitCode = await runJobs(withoutJson, applied.changes, flags);
+  if (exitCode === EXIT.yes) return terminal.conclude(`Applied ${counted(changes.length, 'change')}.`, { changes });
+  return terminal.conclude('The records are up to date, but not every job is done.', { changes }, exitCode);
 };
 
 const exportFleet = async ({ umpire, terminal }: Session): Promise<void> => {

@@ -9,12 +9,8 @@ import { GUEST_COLUMNS, recoveriesText, unprotectedText } from '../terminal/gues
 import { findingsText, table, type Columns } from '../terminal/terminal.ts';
 import { age, fullName, indented } from '../terminal/text.ts';
 
-interface GuestFlags {
+interface GuestFlags extends Partial<Record<Mark, string[]>> {
   readonly customer?: string;
-  readonly notNeeded?: string[];
-  readonly needed?: string[];
-  readonly confirm?: string[];
-  readonly unconfirm?: string[];
 }
 
 const GUEST_EXITS: Readonly<Record<GuestTally['verdict'], ExitCode>> = {

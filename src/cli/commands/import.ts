@@ -75,10 +75,8 @@ const onboardAll = async (
   if (flags.plan && enrolled.clusters.length === 0) return enrolled.exitCode;
   const waiting = enrolled.clusters.filter(({ state }) => state !== 'onboarded');
   const { exitCode, results } = await new GiveVotes(session, trust, flags).to(waiting, enrolled.mayPrepare);
-  const onboarded =
-    enrolled.clusters.length -
-    waiting.length +
-    results.filter((result) => 'state' in result && result.state === 'done').length;
+  const given = results.filter((result) => 'state' in result && result.state === 'done');
+  const onboarded = enrolled.clusters.length - waiting.length + given.length;
   const restriction = flags.restricted ? reportUnrestricted(session, enrolled.clusters) : EXIT.yes;
   const outcome = worstOf([exitCode, enrolled.exitCode, restriction]);
   const rest = outcome === EXIT.yes ? '' : ' Fix what is listed above, and run the same command again.';

@@ -148,12 +148,10 @@ const change = async (session: Session, name: string, { body, done, typed }: Cha
   const isUmpire = name.toLowerCase() === 'umpire' && open.some((one) => subjectIdOf(one) === null);
   const hit = isUmpire ? null : await findSubject(session, name);
   const own = open.filter((one) => subjectIdOf(one) === (hit?.id ?? null));
-  const ownAlerts =
-    hit && hit.type !== 'customer'
-      ? (await Array.fromAsync(alerts.all({ ...subjectOf(hit), state: 'open' }))).filter(
-          ({ clusterId }) => hit.type === 'cluster' || clusterId === null,
-        )
-      : [];
+  const listed = hit && hit.type !== 'customer' ? alerts.all({ ...subjectOf(hit), state: 'open' }) : [];
+  const ownAlerts = (await Array.fromAsync(listed)).filter(
+    ({ clusterId }) => hit?.type === 'cluster' || clusterId === null,
+  );
   const subject = hit ? fullName(hit) : 'Umpire';
   const affecting =
     hit?.type === 'cluster' ? await Array.fromAsync(incidents.all({ state: 'open', clusterId: hit.id })) : [];

@@ -3,7 +3,7 @@ import type { Customer } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { customerFilter, withCustomerFilter } from '../find.ts';
-import { hostLabel, type HostLogin } from '../hosts/login.ts';
+import { hostFields, hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import { jumpLoginOf } from '../onboarding/recorded-access.ts';
 import { nameKey, Records } from '../onboarding/records.ts';

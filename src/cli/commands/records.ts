@@ -28,10 +28,8 @@ const addCustomer = async (session: Session, name: string, { ref = [] }: { ref?:
 };
 
 const addCluster = async (session: Session, hosts: string[], flags: ClusterFlags): Promise<void> => {
-  const { clusters } = await enrol(session, new Trust(session, flags), [wantedAt(hosts, flags)], {
-    isPlan: false,
-    willOnboard: false,
-  });
+  const purpose = { isPlan: false, willOnboard: false };
+  const { clusters } = await enrol(session, new Trust(session, flags), [wantedAt(hosts, flags)], purpose);
   for (const cluster of clusters)
     session.terminal.done(
       `${fullName(cluster)} is ${cluster.state}. Next: umpire onboard ${quoted(pathOf(cluster))}`,
@@ -45,13 +43,8 @@ const addLogin = async (
   { user, key, customer, shared }: { user: string; key?: string; customer?: string; shared?: true },
 ): Promise<void> => {
   const source = key ? { privateKey: textOfFile(key) } : { generate: true as const };
-  const credential = await session.umpire.credentials.create({
-    name,
-    user,
-    customerId: await idOf(session, customer, 'customer'),
-    isShared: shared,
-    ...source,
-  });
+  const customerId = await idOf(session, customer, 'customer');
+  const credential = await session.umpire.credentials.create({ name, user, customerId, isShared: shared, ...source });
   session.terminal.say(`The hosts need this line in ~/.ssh/authorized_keys of ${user}:`);
   session.terminal.done(credential.publicKey, credential);
 };

@@ -63,7 +63,7 @@ const list = async (session: Session, customerId: string | undefined, endsWithin
 const listWithSettings = async (session: Session, { customer }: { customer?: string }): Promise<ExitCode> => {
   const customerId = await idOf(session, customer, 'customer');
   const exitCode = await list(session, customerId, Infinity);
-  if (session.terminal.format === 'text') session.terminal.print(`\n${await settingsText(session, customerId)}`);
+  if (session.terminal.format === 'text') session.terminal.print(`\n${(await settingsOf(session, customerId)).text}`);
   return exitCode;
 };
 
@@ -99,14 +99,9 @@ const hoursLines = (all: readonly RotationSchedule[], customerId: string | undef
   const shown = own.length > 0 ? own : schedulesOf(all, undefined);
   const hours = shown.toReversed().map((one) => `${hoursText(one)} (${one.timeZone})`);
   const others = all.filter((one) => !shown.includes(one) && (!customerId || one.customerId === customerId));
-  return [
-    `Renewals may begin: ${hours.join('; ') || 'at any time'}.`,
-    ...(others.length > 0
-      ? [
-          `Exceptions: ${counted(others.length, 'schedule')} for single customers, clusters or arbiters. To list them: umpire api GET rotation-schedules`,
-        ]
-      : []),
-  ];
+  const usual = `Renewals may begin: ${hours.join('; ') || 'at any time'}.`;
+  const exceptions = `Exceptions: ${counted(others.length, 'schedule')} for single customers, clusters or arbiters. To list them: umpire api GET rotation-schedules`;
+  return others.length > 0 ? [usual, exceptions] : [usual];
 };
 
 const settingsOf = async (session: Session, customerId: string | undefined) => {
@@ -117,9 +112,6 @@ const settingsOf = async (session: Session, customerId: string | undefined) => {
   const text = [...policies.map(policyText), ...hoursLines(schedules, customerId)].join('\n');
   return { text, json: { policies, schedules: schedulesOf(schedules, customerId) } };
 };
-
-const settingsText = async (session: Session, customerId: string | undefined): Promise<string> =>
-  (await settingsOf(session, customerId)).text;
 
 /** The lifetime as an entry of a fleet file. */
 const policyFor = (before: RenewalPolicy, customer: string | undefined, { lifetime, renewBefore }: Flags) => {

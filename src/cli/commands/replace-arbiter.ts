@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import type { Arbiter, Credential, Promotion, Replacement } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { wrongUsage, yesIf, type ExitCode } from '../exit.ts';
+import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
 import { find } from '../find.ts';
 import { authoriseLocally, canAuthoriseLocally } from '../hosts/local-sshd.ts';
-import { hostLabel, type HostLogin } from '../hosts/login.ts';
+import { hostFields, hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
 import { jumpLoginOf } from '../onboarding/recorded-access.ts';
@@ -35,11 +35,10 @@ interface Successor {
 const replace = async (session: Session, successor: Successor, flags: JobFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const plan = await successor.request(true);
-  if (flags.plan || !plan.allowed) {
-    terminal.done(`${plan.allowed ? '' : 'Refused.\n'}${findingsText(plan.findings)}`, plan);
-    return yesIf(plan.allowed);
-  }
-  terminal.say(findingsText(plan.findings));
+  const text = findingsText(plan.findings);
+  if (!plan.allowed) return terminal.conclude(`Refused.\n${text}`, plan, EXIT.no);
+  if (flags.plan) return terminal.conclude(text, plan);
+  terminal.say(text);
   await session.confirm(successor.question);
   const { campaignId } = await successor.request(false);
   // The other customers get their vote back while the person signs.

@@ -83,12 +83,10 @@ const beginOrRetry = async (session: Session, { again }: Flags): Promise<TunnelK
 
 const forceSwitch = async (session: Session, keys: TunnelKeys): Promise<TunnelKeys> => {
   const { tunnels, invitations } = keys;
-  const costs = [
-    ...(tunnels.length > 0
-      ? [`${counted(tunnels.length, 'node')} can connect again only after somebody has run a command there`]
-      : []),
-    ...(invitations.length > 0 ? [`${counted(invitations.length, 'invitation')} will be revoked`] : []),
-  ];
+  const costs: string[] = [];
+  if (tunnels.length > 0)
+    costs.push(`${counted(tunnels.length, 'node')} can connect again only after somebody has run a command there`);
+  if (invitations.length > 0) costs.push(`${counted(invitations.length, 'invitation')} will be revoked`);
   session.terminal.say(`These still need the old keys:\n${obstaclesText(keys)}`);
   await session.confirm(`If you switch now, ${costs.join(', and ')}. No vote is affected. Switch?`);
   return session.umpire.tunnelKeys.force({ without: [...tunnels, ...invitations].map(({ id }) => id) });

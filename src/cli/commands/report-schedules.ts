@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import type { NewReport, ReportSchedule } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { notFound, Stop } from '../exit.ts';
+import { notFound } from '../exit.ts';
 import { customerFilter, idOf, withCustomerFilter } from '../find.ts';
 import { localTime } from '../parse-time.ts';
 import type { Session } from '../session.ts';

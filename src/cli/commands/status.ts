@@ -4,7 +4,7 @@ import { action } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
 import { invitationText } from '../onboarding/invitations.ts';
-import { waitingLines } from '../onboarding/waiting-text.ts';
+import { waitingLines } from '../onboarding/onboard-waiting.ts';
 import { silenceLines } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
 import { guestsDownText } from '../terminal/guests.ts';

@@ -1,14 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hostLabel } from './login.ts';
-import {
-  callSsh,
-  pinnedTo,
-  shellWord,
-  type PinnedHost,
-  type SshFlags,
-  type SshOutput,
-  type SshUse,
-} from './own-ssh.ts';
+import { callSsh, pinnedTo, shellWord, type PinnedHost, type SshFlags, type SshOutput } from './own-ssh.ts';
 
 /* Adds the service's key to a host, or takes it back, with the user's own `ssh`. */
 
@@ -20,7 +12,10 @@ interface Failed {
   readonly said: string;
 }
 
-export interface Manner extends SshUse {
+export interface Manner {
+  readonly flags: SshFlags;
+  /** Whether ssh may ask for a password or a passphrase. */
+  readonly mayAsk: boolean;
   readonly say: (text: string) => void;
 }
 

@@ -60,7 +60,7 @@ export const placesOf = (logins: readonly HostLogin[]): Pick<HostLogin, 'address
   logins.map(({ address, sshPort, via }) => ({ address, sshPort, via }));
 
 /** The fields with which the API registers a host. */
-const hostFields = (
+export const hostFields = (
   { address, sshPort, via, fingerprint }: HostLogin & { readonly fingerprint: string },
   credential: { readonly id: string },
 ) => ({ address, sshPort, via, hostKeyFingerprint: fingerprint, credentialId: credential.id });

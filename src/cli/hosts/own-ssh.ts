@@ -26,13 +26,10 @@ export interface SshOutput {
   readonly stderr: string;
 }
 
-export interface SshUse {
+interface Call {
   readonly flags: SshFlags;
   /** Whether ssh may ask for a password or a passphrase. */
   readonly mayAsk: boolean;
-}
-
-interface Call extends SshUse {
   /** Further arguments, given the file that has the host's key. They win over all others. */
   readonly args: (knownHosts: string) => readonly string[];
   /** Goes to `sh` on standard input, so that the login shell does not matter. */
@@ -126,10 +123,7 @@ const outputOf = (args: readonly string[], { script, mayAsk }: Call): Promise<Ss
     const child = spawn('ssh', args, { stdio: 'pipe', timeout: mayAsk ? undefined : 60_000 });
     const printed = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'] as const)
-      child[name].on(
-        'data',
-        (chunk: Buffer) => (printed[name] = `${printed[name]}${String(chunk)}`.slice(-MAX_OUTPUT)),
-      );
+      child[name].on('data', (chunk: Buffer) => (printed[name] = (printed[name] + String(chunk)).slice(-MAX_OUTPUT)));
     // ssh may end before it has read its input. The braces make sh read all of it before anything else can.
     child.stdin.on('error', () => undefined).end(`{\n${script}\n}\n`);
     child

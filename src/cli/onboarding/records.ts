@@ -2,7 +2,7 @@ import type { Arbiter, Credential, Customer, JumpHost, Umpire } from '../../../c
 import { closestTo } from '../../kernel/closest.ts';
 import { folded, nameKey } from '../../kernel/folded.ts';
 import { wrongUsage } from '../exit.ts';
-import { configuredLoginIn, hostLabel, loginIn, placeOf, type HostLogin } from '../hosts/login.ts';
+import { configuredLoginIn, hostFields, hostLabel, loginIn, placeOf, type HostLogin } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';

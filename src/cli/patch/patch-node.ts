@@ -9,12 +9,13 @@ import {
 } from '../../../client/umpire.ts';
 import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { EXIT, Stop } from '../exit.ts';
+import { errorsIn } from '../failure.ts';
 import { pathOf, quoted } from '../find.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { duration } from '../terminal/text.ts';
 import { environmentFor, runCommand } from './operator-command.ts';
 import { usualOwner } from './own-locks.ts';
-import { errorsIn, isDrainUndone, passingReasons, requestFor, showsPatch, type Run } from './plan-patch.ts';
+import { isDrainUndone, passingReasons, requestFor, showsPatch, type Run } from './plan-patch.ts';
 
 /** What ssh exits with if it loses its connection, or gets none. */
 const SSH_DISCONNECTED = 255;

@@ -1,5 +1,6 @@
 import type { Cluster, Finding, Node, Plan, RebootLock } from '../../../client/umpire.ts';
 import { HOUR_MS } from '../../kernel/time.ts';
+import { errorsIn } from '../failure.ts';
 import type { Session } from '../session.ts';
 
 export interface PatchFlags {
@@ -37,9 +38,6 @@ const isBusy = ({ code, params }: Finding): boolean =>
 
 /** These block a plan, but are usual for a while after the first node's reboot. */
 const AFTER_A_REBOOT = ['host_going_down', 'node_not_ready', 'replication_failing'];
-
-export const errorsIn = (findings: readonly Finding[]): Finding[] =>
-  findings.filter(({ severity }) => severity === 'error');
 
 /** @returns the reasons of a refusal that only means "not now", and none for any other */
 export const passingReasons = (findings: readonly Finding[]): Finding[] =>

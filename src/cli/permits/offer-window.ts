@@ -2,7 +2,7 @@ import { UmpireError, type AccessWindow, type Campaign, type Finding } from '../
 import { isForbiddenByOwner, LONGEST_WINDOW_MS } from '../../kernel/permit.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { nullIfDeclined } from '../exit.ts';
-import { failureText } from '../failure.ts';
+import { errorsIn, failureText } from '../failure.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
 import { isNoKey } from './choose-key.ts';
@@ -37,8 +37,6 @@ const windowFor = (needs: readonly WindowNeed[]): WantedWindow => {
     durationMs: Math.min(Math.max(USUAL_WINDOW_MS, neededMs + SPARE_MS), LONGEST_WINDOW_MS),
   };
 };
-
-const errorsIn = (findings: readonly Finding[]): Finding[] => findings.filter(({ severity }) => severity === 'error');
 
 /** The one window that would clear these findings; null if none is needed, or something else is wrong too. */
 export const neededWindow = (findings: readonly Finding[]): WantedWindow | null => {

@@ -101,12 +101,8 @@ const isAddressHeading = (text: string): boolean =>
 /** Whether a row below the headings has more of them, or is already a cluster. */
 const hasLowerHeadings = (upper: Headings, { row, columns }: Headings): boolean => {
   const isAddress = (at: number): boolean => columns[at]?.field === 'address' || upper.columns[at]?.field === 'address';
-  if (
-    score(columns) === 0 ||
-    hasIpAddress(row) ||
-    row.cells.some(({ text }, at) => isAddress(at) && /\w\.\w{2}/.test(text))
-  )
-    return false;
+  const hasHostName = row.cells.some(({ text }, at) => isAddress(at) && /\w\.\w{2}/.test(text));
+  if (score(columns) === 0 || hasIpAddress(row) || hasHostName) return false;
   const at = upper.columns.findIndex(({ field }) => field === 'customer');
   const customer = row.cells[at]?.text ?? '';
   if (customer !== '') return customer === upper.row.cells[at]?.text || columns[at]?.field === 'customer';
@@ -124,17 +120,15 @@ export const headingsOf = (table: SheetTable, chosen: Chosen): Headings | undefi
   const [best] = candidates.filter(({ data }) => data === 'no').toSorted((a, b) => score(b.columns) - score(a.columns));
   if (!best || score(best.columns) === 0) return undefined;
   const customerAt = best.columns.findIndex(({ field }) => field === 'customer');
+  const namesCustomer = ({ cells }: SheetRow): boolean =>
+    ![undefined, '', best.row.cells[customerAt]?.text].includes(cells[customerAt]?.text);
   let last = best;
   for (let line = best.row.line + 1; line < best.row.line + HEADING_ROWS; line++) {
     const below = candidates.find(({ row }) => row.line === line);
     if (!below || below.data === 'yes') break;
     if (hasLowerHeadings(best, below)) last = below;
     // Only a row of groups may come between. It names no customer.
-    else if (
-      ![undefined, '', best.row.cells[customerAt]?.text].includes(below.row.cells[customerAt]?.text) ||
-      customerAt < 0
-    )
-      break;
+    else if (customerAt < 0 || namesCustomer(below.row)) break;
   }
   return last;
 };

@@ -2,16 +2,8 @@ import { formatValue } from 'hucre';
 import { DAY_MS } from '../../../kernel/time.ts';
 import { wrongUsage } from '../../exit.ts';
 import { clean, isFilled, type Cell, type SheetTable } from '../table.ts';
-import {
-  cellsIn,
-  columnNumber,
-  isIn,
-  rangeIn,
-  type CellPosition,
-  type Range,
-  type StoredCell,
-  type StoredSheet,
-} from './stored-sheet.ts';
+import { columnNumber, isIn, rangeIn, type CellPosition, type Range } from './places.ts';
+import { cellsIn, type StoredCell, type StoredSheet } from './stored-sheet.ts';
 import { strikeOf, type CellStyle, type Styles } from './styles.ts';
 import { childOf, childrenOf, numberIn, type Element } from './xml.ts';
 
