@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { AwaitsApproval, UmpireError, Unreachable, type Problem } from '../../client/umpire.ts';
+import { AwaitsApproval, UmpireError, Unreachable, type Finding, type Problem } from '../../client/umpire.ts';
 import { COPY_DIRECTORY, DUPLICATE_MARK, REPLACED_MARK } from '../kernel/standby-copy.ts';
 import { unsaid } from '../kernel/unsaid.ts';
 import { Stop } from './exit.ts';
@@ -14,6 +14,9 @@ const withoutService = (): string => {
   if (!existsSync(COPY_DIRECTORY)) return 'The votes continue without Umpire.';
   return 'This server is a standby, so Umpire is stopped here. If the first server is lost: sudo umpire take-over --old-host-is-off';
 };
+
+export const errorsIn = (findings: readonly Finding[]): Finding[] =>
+  findings.filter(({ severity }) => severity === 'error');
 
 /** Why something failed and what to do, for people. */
 export const failureText = (thrown: unknown): string => {
@@ -40,4 +43,10 @@ export const problemOf = (thrown: unknown): Partial<Problem> => {
     detail: thrown instanceof Error ? thrown.message : String(thrown),
     findings: thrown instanceof Stop ? thrown.findings : undefined,
   };
+};
+
+/** For `catch`, where the service may not have the thing. */
+export const nullIfMissing = (thrown: unknown): null => {
+  if (thrown instanceof UmpireError && thrown.status === 404) return null;
+  throw thrown;
 };

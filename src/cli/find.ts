@@ -1,8 +1,9 @@
+import type { Command } from 'commander';
 import type { Cluster, Hit } from '../../client/umpire.ts';
 import { closestTo } from '../kernel/closest.ts';
 import { exactHits } from '../kernel/exact-hits.ts';
 import { folded } from '../kernel/folded.ts';
-import { EXIT, Stop, wrongUsage } from './exit.ts';
+import { ambiguous, notFound, wrongUsage } from './exit.ts';
 import type { Session } from './session.ts';
 
 export type Kind = Hit['type'];
@@ -39,17 +40,15 @@ export const findPreferring = async (
   const [one, ...others] = [ofPreferred, exactHits(hits), begun].find(({ length }) => length > 0) ?? [];
   if (one && others.length === 0) return one;
   if (!one)
-    throw new Stop(
-      EXIT.usage,
-      'not_found',
+    throw notFound(
       `No ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(kinds)} is called "${text}".${await suggestion(session, text, kinds, hits)}`,
     );
   const all = [one, ...others];
   // Typing such a path would be refused again, so only its id chooses it.
   const needsId = (hit: Hit): boolean =>
     all.some((other) => other !== hit && [pathOf(other), other.name].map(folded).includes(folded(pathOf(hit))));
-  const lines = all.map((hit) => `  ${pathOf(hit)}${needsId(hit) ? `  ${hit.type} ${hit.id}` : ''}`);
-  throw new Stop(EXIT.usage, 'ambiguous', `"${text}" fits several:\n${lines.join('\n')}`);
+  const lines = all.map((hit) => `${pathOf(hit)}${needsId(hit) ? `  ${hit.type} ${hit.id}` : ''}`);
+  throw ambiguous(`"${text}" fits several:`, lines);
 };
 
 /**
@@ -96,3 +95,19 @@ export const subjectIn = async (session: Session, name?: string, customer?: stri
   if (customerId === undefined) return subjectOf(await findToShow(session, name));
   return { ...subjectOf(await findPreferring(session, name, ['cluster'], ['arbiter'])), customerId };
 };
+
+/** Gives a command that lists things its `--customer`. */
+export const withCustomerFilter = (command: Command): Command =>
+  command.option('--customer <name>', 'only of this customer').hook('preSubcommand', (_, subcommand) => {
+    // Commander gives the option to this command even if it follows a subcommand, which must neither lose nor ignore it.
+    const { customer } = command.opts<{ customer?: string }>();
+    if (customer === undefined) return;
+    if (!subcommand.options.some(({ long }) => long === '--customer'))
+      subcommand.error("error: unknown option '--customer'");
+    subcommand.setOptionValue('customer', customer);
+  });
+
+/** @param name the customer that an argument names instead */
+export const customerFilter = async (session: Session, name = session.flags.customer) => ({
+  customerId: await idOf(session, name, 'customer'),
+});

@@ -1,17 +1,16 @@
 import type { Command } from 'commander';
 import type { Approval, NewCampaign, NewJob, Plan, Waves } from '../../../client/umpire.ts';
-import { tokenLabel } from '../../kernel/bearer.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
+import { tokenLabel } from '../../kernel/bearer.ts';
 import { folded } from '../../kernel/folded.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop } from '../exit.ts';
-import { pathOf } from '../find.ts';
-import { planDetails, planSummary, wavesText } from '../jobs/plan-text.ts';
+import { ambiguous, EXIT, notFound, Stop } from '../exit.ts';
+import { customerFilter, pathOf, withCustomerFilter } from '../find.ts';
+import { planDetails, planSummary, wavesText } from '../jobs/plans.ts';
 import { canOfferWindow, neededWindow, needsIn, offerAwaitedWindow, planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { age, fullName, oneLine } from '../terminal/text.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
   subject ? nameWithSubject(subject, userName) : tokenLabel(tokenName ?? 'somebody');
@@ -34,12 +33,9 @@ const named = async (session: Session, text: string): Promise<Approval> => {
       ? exact
       : all.filter(({ subject }) => folded(subject).startsWith(folded(text)));
   if (fitting.length === 1 && fitting[0]) return fitting[0];
-  if (fitting.length === 0) throw new Stop(EXIT.usage, 'not_found', `Nothing called "${text}" waits for approval.`);
-  throw new Stop(
-    EXIT.usage,
-    'ambiguous',
-    `"${text}" fits several:\n${fitting.map((one) => `  ${one.kind} ${pathOf(subjectOf(one))}  ${one.id}`).join('\n')}`,
-  );
+  if (fitting.length === 0) throw notFound(`Nothing called "${text}" waits for approval.`);
+  const choices = fitting.map((one) => `${one.kind} ${pathOf(subjectOf(one))}  ${one.id}`);
+  throw ambiguous(`"${text}" fits several:`, choices);
 };
 
 const EFFECTS: Readonly<Record<Approval['kind'], string>> = {
@@ -76,49 +72,39 @@ const ensureWindow = async (session: Session, { kind, request }: Approval): Prom
   }
 };
 
+const list = async (session: Session): Promise<void> => {
+  const items = await awaiting(session, await customerFilter(session));
+  session.terminal.list(items, {
+    columns: {
+      kind: ({ kind }) => kind,
+      name: ({ subject }) => subject,
+      customer: ({ customerName }) => customerName,
+      by: askerOf,
+      age: ({ askedAt }) => age(askedAt),
+    },
+    none: 'Nothing waits for approval.',
+  });
+};
+
+const approve = async (session: Session, name: string): Promise<void> => {
+  const approval = await session.umpire.approvals.get((await named(session, name)).id);
+  session.terminal.say(
+    `${askerOf(approval)} asks for: ${approval.kind} ${fullName(subjectOf(approval))}\n${planText(approval)}`,
+  );
+  const { obstacle } = approval;
+  if (obstacle) throw new Stop(EXIT.no, obstacle.code, findingsText([obstacle]), [obstacle]);
+  await session.confirm('Approve it?');
+  await ensureWindow(session, approval);
+  session.terminal.done('Approved. It has begun.', await session.umpire.approvals.approve(approval));
+};
+
+const reject = async (session: Session, name: string, words: string[]): Promise<void> => {
+  const approval = await session.umpire.approvals.reject(await named(session, name), { reason: words.join(' ') });
+  session.terminal.done(`Rejected: ${approval.kind} ${fullName(subjectOf(approval))}`, approval);
+};
+
 export const addApprovals = (program: Command): void => {
-  withCustomerFilter(program.command('approvals'))
-    .description('what waits for a second person')
-    .action(
-      action(async (session) => {
-        const items = await awaiting(session, await customerFilter(session));
-        session.terminal.show({
-          json: { items },
-          rows: items,
-          columns: {
-            kind: ({ kind }) => kind,
-            name: ({ subject }) => subject,
-            customer: ({ customerName }) => customerName,
-            by: askerOf,
-            age: ({ askedAt }) => age(askedAt),
-          },
-          none: 'Nothing waits for approval.',
-        });
-      }),
-    );
-  program
-    .command('approve <name>')
-    .description('see its plan, and approve it')
-    .action(
-      action(async (session, name: string) => {
-        const approval = await session.umpire.approvals.get((await named(session, name)).id);
-        session.terminal.say(
-          `${askerOf(approval)} asks for: ${approval.kind} ${fullName(subjectOf(approval))}\n${planText(approval)}`,
-        );
-        const { obstacle } = approval;
-        if (obstacle) throw new Stop(EXIT.no, obstacle.code, findingsText([obstacle]), [obstacle]);
-        await session.confirm('Approve it?');
-        await ensureWindow(session, approval);
-        session.terminal.done('Approved. It has begun.', await session.umpire.approvals.approve(approval));
-      }),
-    );
-  program
-    .command('reject <name> <reason...>')
-    .description('reject it')
-    .action(
-      action(async (session, name: string, words: string[]) => {
-        const approval = await session.umpire.approvals.reject(await named(session, name), { reason: words.join(' ') });
-        session.terminal.done(`Rejected: ${approval.kind} ${fullName(subjectOf(approval))}`, approval);
-      }),
-    );
+  withCustomerFilter(program.command('approvals')).description('what waits for a second person').action(action(list));
+  program.command('approve <name>').description('see its plan, and approve it').action(action(approve));
+  program.command('reject <name> <reason...>').description('reject it').action(action(reject));
 };

@@ -1,14 +1,14 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { Activity, AuditEvent, AuditListData } from '../../../client/umpire.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
+import { verifyService, type VerifyFlags } from '../audit/verify-service.ts';
 import { action, milliseconds } from '../command.ts';
-import { wrongUsage } from '../exit.ts';
+import { wrongUsage, type ExitCode } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
-import { actorName } from '../terminal/actors.ts';
-import { oneLine } from '../terminal/text.ts';
-import { addAuditVerify } from './audit-verify.ts';
+import { actorName, oneLine } from '../terminal/text.ts';
+import { runOnDatabase } from './backups.ts';
 
 const whoOf = ({ actor }: AuditEvent): string =>
   actor.kind === 'token' && actor.subject ? nameWithSubject(actor.subject, actor.userName) : actorName(actor);
@@ -44,7 +44,10 @@ const TEXT_COLUMNS = {
   details: readableDetailsOf,
 };
 
-const FOLLOWED_COLUMNS = { ...COLUMNS, details: readableDetailsOf };
+const followedLine = (event: AuditEvent): string => {
+  const cells = Object.values({ ...COLUMNS, details: readableDetailsOf }).map((cell) => cell(event) ?? '-');
+  return oneLine(cells.join('  '));
+};
 
 interface AuditFlags extends Pick<NonNullable<AuditListData['query']>, 'kind'> {
   readonly customer?: string;
@@ -60,25 +63,18 @@ const tokenCalled = async ({ umpire }: Session, name: string): Promise<string> =
     ({ data }) => nameKey(String(data['name'])) === nameKey(name),
   );
   const ids = created.map(({ data }) => String(data['tokenId']));
-  if (ids.length !== 1)
-    throw wrongUsage(
-      ids.length === 0
-        ? `No token was ever called "${name}".`
-        : `Several tokens were called "${name}": ${ids.join(', ')}`,
-    );
-  return ids[0] ?? '';
+  const [id, another] = ids;
+  if (id === undefined) throw wrongUsage(`No token was ever called "${name}".`);
+  if (another !== undefined) throw wrongUsage(`Several tokens were called "${name}": ${ids.join(', ')}`);
+  return id;
 };
 
 const show = async (session: Session, { kind, customer, by, since, follow }: AuditFlags): Promise<void> => {
   const { umpire, terminal } = session;
   const customerId = await idOf(session, customer, 'customer');
   const tokenId = by === undefined ? undefined : await tokenCalled(session, by);
-  const query = {
-    kind,
-    customerId,
-    tokenId,
-    from: since === undefined ? undefined : new Date(Date.now() - since).toISOString(),
-  };
+  const from = since === undefined ? undefined : new Date(Date.now() - since).toISOString();
+  const query = { kind, customerId, tokenId, from };
   const past = async (): Promise<AuditEvent[]> =>
     (since === undefined
       ? (await umpire.audit.list(query)).items
@@ -90,34 +86,58 @@ const show = async (session: Session, { kind, customer, by, since, follow }: Aud
       since === undefined
         ? (await umpire.audit.activity(ofAll)).items
         : await Array.fromAsync(umpire.audit.allActivity(ofAll));
-    const rows = newestFirst.toReversed();
-    return terminal.show({ json: { items: rows }, rows, columns: TEXT_COLUMNS });
+    return terminal.list(newestFirst.toReversed(), { columns: TEXT_COLUMNS });
   }
-  if (!follow) return past().then((items) => terminal.show({ json: { items }, rows: items, columns: COLUMNS }));
+  if (!follow) return past().then((items) => terminal.list(items, { columns: COLUMNS }));
   let last = -1;
   for await (const { event, data } of umpire.events.follow({ types: 'audit' })) {
     if (event === 'resync' && last >= 0) terminal.say('Events may be missing here. "umpire audit --since" shows them.');
     for (const entry of event === 'audit' ? [data] : await past()) {
       const isByToken = tokenId === undefined || (entry.actor.kind === 'token' && entry.actor.tokenId === tokenId);
-      if (
-        entry.seq <= last ||
-        entry.kind !== (kind ?? entry.kind) ||
-        entry.customerId !== (customerId ?? entry.customerId) ||
-        !isByToken
-      )
-        continue;
+      const isWanted = entry.kind === (kind ?? entry.kind) && entry.customerId === (customerId ?? entry.customerId);
+      if (entry.seq <= last || !isWanted || !isByToken) continue;
       last = entry.seq;
       if (terminal.format === 'json') terminal.json(entry, 0);
-      else
-        terminal.print(
-          oneLine(
-            Object.values(FOLLOWED_COLUMNS)
-              .map((cell) => cell(entry) ?? '-')
-              .join('  '),
-          ),
-        );
+      else terminal.print(followedLine(entry));
     }
   }
+};
+
+interface VerifyCommandFlags extends VerifyFlags {
+  readonly database?: string;
+  readonly postgres?: true;
+}
+
+const NOT_CHECKED = 2;
+
+const EXAMPLES = `
+Without a server:
+umpire audit verify EXPORT.ndjson --key VKEY [--checkpoint FILE]...
+umpire audit verify --database DIRECTORY --key VKEY [--checkpoint FILE]...
+umpire audit verify --postgres --key VKEY [--checkpoint FILE]...`;
+
+const repeated = (text: string, earlier: readonly string[] = []): string[] => [...earlier, text];
+
+const each = (flag: string, values: string | readonly string[] = []): string[] =>
+  [values].flat().map((value) => `${flag}=${value}`);
+
+const verify = async (session: Session, file: string | undefined, flags: VerifyCommandFlags): Promise<ExitCode> => {
+  const source = [
+    ...each('--database', flags.database),
+    ...(flags.postgres ? ['--postgres'] : []),
+    ...(file === undefined ? [] : ['--', file]),
+  ];
+  if (source.length === 0) {
+    const exitCode = await verifyService(session, flags);
+    if (exitCode === NOT_CHECKED) session.terminal.say(EXAMPLES);
+    return exitCode;
+  }
+  const given = [
+    ...each('--key', flags.key),
+    ...each('--former-key', flags.formerKey),
+    ...each('--checkpoint', flags.checkpoint),
+  ];
+  return runOnDatabase(session, ['audit', 'verify', ...given, ...source]);
 };
 
 export const addAudit = (program: Command): void => {
@@ -131,5 +151,28 @@ export const addAudit = (program: Command): void => {
     .option('--kind <kind>', 'only this kind, such as job.requested')
     .option('-f, --follow', 'then show new events; with --json, one on each line')
     .action(action(show));
-  addAuditVerify(audit);
+  audit
+    .command('verify')
+    .summary('prove that the log is intact')
+    .description(
+      'Downloads the audit log of the server that you are signed in to, and checks every hash and signature on this computer. It saves a checkpoint here, so that the next check also proves that nothing was rewritten or removed. Exits with 0 if the log is intact, 1 if it was tampered with, and 2 if it could not be checked.',
+    )
+    .argument('[export]', 'check this output of "umpire api GET audit/export" instead; - is standard input')
+    .option('--database <directory>', 'check the data directory of an installation on SQLite instead')
+    .option('--postgres', 'check the database in DATABASE_URL instead')
+    .option('--key <vkey>', 'the key that must have signed the log, or a file with it; needed without a server')
+    .option(
+      '--checkpoint <file>',
+      'a checkpoint that you kept elsewhere, which the log must continue; can be repeated',
+      repeated,
+    )
+    .option('--former-key <vkey>', 'the key that signed such a checkpoint before "umpire lost-key reset"', repeated)
+    .addOption(
+      new Option('--start-over', 'ignore the saved checkpoint, because a backup was restored').conflicts([
+        'database',
+        'postgres',
+      ]),
+    )
+    .addHelpText('after', EXAMPLES)
+    .action(action(verify));
 };

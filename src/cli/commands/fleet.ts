@@ -1,15 +1,20 @@
 import { dirname } from 'node:path';
 import { Option, type Command } from 'commander';
 import { stringify } from 'yaml';
-import { UmpireError } from '../../../client/umpire.ts';
-import type { AppliedFleet, Finding, FleetChange, FleetToApply } from '../../../client/umpire.ts';
+import {
+  UmpireError,
+  type AppliedFleet,
+  type Finding,
+  type FleetChange,
+  type FleetToApply,
+} from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import { FleetFile } from '../fleet/read-fleet.ts';
-import { textOfFile } from '../hosts/fingerprints.ts';
 import { Trust } from '../hosts/trust.ts';
 import { runJob } from '../jobs/run-job.ts';
 import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
+import { textOfFile } from '../read-input.ts';
 import { Session } from '../session.ts';
 import { counted, fullName, oneLine } from '../terminal/text.ts';
 import { withOnboardFlags } from './onboard.ts';
@@ -66,10 +71,8 @@ const apply = async (
   // The service has not checked these keys yet.
   if (file.readKeysFor(changes)) await send({ dryRun: true });
   const text = outline.map(oneLine).join('\n');
-  if (changes.length === 0 || flags.plan) {
-    terminal.done(text || 'Nothing to change.', { changes });
-    return yesIf(changes.length === 0 || !showsDrift);
-  }
+  if (changes.length === 0 || flags.plan)
+    return terminal.conclude(text || 'Nothing to change.', { changes }, yesIf(changes.length === 0 || !showsDrift));
   terminal.say(text);
   const hasJobs = changes.some((change) => change.action === 'job');
   await session.confirm(
@@ -81,18 +84,16 @@ const apply = async (
     applied = await send({ confirmed: outline });
   }
   // The jobs must not each print a JSON document of their own.
-  const exitCode = await runJobs(
-    new Session({ ...session.flags, json: false, quiet: terminal.format !== 'text' }),
-    applied.changes,
-    flags,
-  );
-  terminal.done(
-    exitCode === EXIT.yes
-      ? `Applied ${counted(changes.length, 'change')}.`
-      : 'The records are up to date, but not every job is done.',
-    { changes },
-  );
-  return exitCode;
+  const withoutJson = new Session({ ...session.flags, json: false, quiet: terminal.format !== 'text' });
+  const exitCode = await runJobs(withoutJson, applied.changes, flags);
+  if (exitCode === EXIT.yes) return terminal.conclude(`Applied ${counted(changes.length, 'change')}.`, { changes });
+  return terminal.conclude('The records are up to date, but not every job is done.', { changes }, exitCode);
+};
+
+const exportFleet = async ({ umpire, terminal }: Session): Promise<void> => {
+  const fleet = await umpire.fleet.export();
+  if (terminal.format === 'json') terminal.json(fleet);
+  else process.stdout.write(stringify(fleet, { lineWidth: 0, aliasDuplicateObjects: false }));
 };
 
 export const addFleet = (program: Command): void => {
@@ -103,14 +104,5 @@ export const addFleet = (program: Command): void => {
     )
     .addOption(new Option('--exit-code', 'like --plan, but exit with 1 if anything differs').implies({ plan: true }))
     .action(action(apply));
-  program
-    .command('export')
-    .description('print the fleet as such a file')
-    .action(
-      action(async ({ umpire, terminal }) => {
-        const fleet = await umpire.fleet.export();
-        if (terminal.format === 'json') terminal.json(fleet);
-        else process.stdout.write(stringify(fleet, { lineWidth: 0, aliasDuplicateObjects: false }));
-      }),
-    );
+  program.command('export').description('print the fleet as such a file').action(action(exportFleet));
 };

@@ -1,13 +1,14 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import type { NewMailRecipient } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, worstOf, type ExitCode } from '../exit.ts';
 import { Trust } from '../hosts/trust.ts';
 import { reportUnrestricted } from '../onboarding/await-restriction.ts';
 import { enrol } from '../onboarding/enrol.ts';
 import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
+import { withReuseFlags } from '../onboarding/invitations.ts';
 import { inviteCustomers, type ListFlags } from '../onboarding/invite-customers.ts';
-import { withReuseFlags } from '../onboarding/reusable-invitation.ts';
-import { addSummaryRecipients } from '../onboarding/summary-recipients.ts';
+import { Records } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
 import { warnOfSilence } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
@@ -30,18 +31,15 @@ const aColumn = (text: string, earlier: Chosen = new Map()): Chosen => {
 
 type ImportFlags = ClusterFlags & OnboardFlags & Defaults & SheetFlags & ListFlags & { check?: boolean };
 
+const loginText = ({ user, address, sshPort }: Wanted['nodes'][number]): string =>
+  `${user ? `${user}@` : ''}${address}${sshPort === 22 ? '' : ` port ${sshPort}`}`;
+
 const READ_COLUMNS = {
   from: ({ where }: Wanted) => where,
   customer: ({ customer }: Wanted) => customer,
   reference: ({ reference }: Wanted) => reference && `${reference.system}:${reference.id}`,
   name: ({ name }: Wanted) => name,
-  nodes: ({ nodes }: Wanted) =>
-    nodes
-      .map(
-        ({ user, address, sshPort }) =>
-          `${user ? `${user}@` : ''}${address}${sshPort === 22 ? '' : ` port ${sshPort}`}`,
-      )
-      .join(', ') || 'needs an invitation',
+  nodes: ({ nodes }: Wanted) => nodes.map(loginText).join(', ') || 'needs an invitation',
   arbiter: ({ arbiter }: Wanted) => arbiter,
 };
 
@@ -53,7 +51,7 @@ const OPTIONAL_COLUMNS = {
 const showUnderstood = ({ terminal }: Session, wanted: readonly Wanted[]): ExitCode => {
   const used = Object.entries(OPTIONAL_COLUMNS).filter(([, valueOf]) => wanted.some(valueOf));
   const columns = { ...READ_COLUMNS, ...Object.fromEntries(used) };
-  terminal.show({ json: { items: wanted }, rows: wanted, columns, text: table(wanted, columns) });
+  terminal.list(wanted, { columns, text: table(wanted, columns) });
   return EXIT.yes;
 };
 
@@ -77,10 +75,8 @@ const onboardAll = async (
   if (flags.plan && enrolled.clusters.length === 0) return enrolled.exitCode;
   const waiting = enrolled.clusters.filter(({ state }) => state !== 'onboarded');
   const { exitCode, results } = await new GiveVotes(session, trust, flags).to(waiting, enrolled.mayPrepare);
-  const onboarded =
-    enrolled.clusters.length -
-    waiting.length +
-    results.filter((result) => 'state' in result && result.state === 'done').length;
+  const given = results.filter((result) => 'state' in result && result.state === 'done');
+  const onboarded = enrolled.clusters.length - waiting.length + given.length;
   const restriction = flags.restricted ? reportUnrestricted(session, enrolled.clusters) : EXIT.yes;
   const outcome = worstOf([exitCode, enrolled.exitCode, restriction]);
   const rest = outcome === EXIT.yes ? '' : ' Fix what is listed above, and run the same command again.';
@@ -92,12 +88,48 @@ const onboardAll = async (
   return outcome;
 };
 
+type Recipient = NewMailRecipient & { readonly customerName: string };
+
+const COLUMNS = {
+  customer: ({ customerName }: Recipient) => customerName,
+  'summary to': ({ address }: Recipient) => address,
+};
+
+const keyOf = ({ customerId, address }: { customerId?: string | null; address: string }): string =>
+  `${customerId} ${address.toLowerCase()}`;
+
+/** Adds those that the list names for customers on record. A recipient that exists stays as it is. */
+const addSummaryRecipients = async (session: Session, rows: readonly Wanted[]): Promise<void> => {
+  const { umpire, terminal } = session;
+  if (!rows.some(({ summaryTo = [] }) => summaryTo.length > 0)) return;
+  const records = await Records.of(umpire);
+  const missing = new Map<string, Recipient>();
+  for (const row of rows) {
+    const customer = records.customerOf(row);
+    if (!customer) continue;
+    for (const address of row.summaryTo ?? []) {
+      const recipient = { address, customerId: customer.id, customerName: customer.name };
+      missing.set(keyOf(recipient), recipient);
+    }
+  }
+  for (const known of await Array.fromAsync(umpire.mailRecipients.all({ limit: 500 }))) missing.delete(keyOf(known));
+  if (missing.size === 0) return;
+  terminal.say(table([...missing.values()], COLUMNS));
+  await session.confirm(`Add ${counted(missing.size, 'recipient')} of the monthly summary?`);
+  for (const { address, customerId } of missing.values())
+    await umpire.mailRecipients.create({ address, customerId, events: ['report.ready'] });
+  terminal.say(`Added ${counted(missing.size, 'recipient')}.`);
+  const schedules = await Array.fromAsync(umpire.reportSchedules.all({ limit: 500 }));
+  if (!schedules.some(({ kind, forEachCustomer }) => kind === 'summary' && forEachCustomer))
+    terminal.say('To send them the summary: umpire schedules add summary --each-customer');
+};
+
 const importSheet = async (session: Session, file: string, flags: ImportFlags): Promise<ExitCode> => {
   const wanted = await readClusters(session.terminal, file, flags);
   if (flags.check) return showUnderstood(session, wanted);
   const trust = new Trust(session, flags);
   const exitCode = await onboardAll(session, trust, wanted, flags);
-  if (!flags.plan) await addSummaryRecipients(session, trust, wanted);
+  if (!flags.plan) await addSummaryRecipients(session, wanted);
   return exitCode;
 };
 

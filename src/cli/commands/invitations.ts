@@ -3,11 +3,10 @@ import type { Invitation } from '../../../client/umpire.ts';
 import { tokenLabel } from '../../kernel/bearer.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
-import { find, idOf, quoted } from '../find.ts';
-import { suspendedText } from '../keep-suspended.ts';
+import { customerFilter, find, idOf, quoted, withCustomerFilter } from '../find.ts';
 import type { Session } from '../session.ts';
 import { counted, duration, oneLine } from '../terminal/text.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
+import { suspendedText } from './suspended.ts';
 
 const hostsOf = ({ tunnels }: Invitation): string[] => tunnels.map(({ hostname }) => hostname);
 
@@ -17,9 +16,7 @@ const timeLeft = ({ state, expiresAt }: Invitation): string =>
 const list = async (session: Session, customer: string | undefined): Promise<void> => {
   const { umpire, terminal } = session;
   const items = await Array.fromAsync(umpire.invitations.all(await customerFilter(session, customer)));
-  terminal.show({
-    json: { items },
-    rows: items,
+  terminal.list(items, {
     columns: {
       customer: ({ customerName }) => customerName,
       state: ({ state, suspended }) => (suspended ? 'suspended' : state),

@@ -2,9 +2,8 @@ import type { Command } from 'commander';
 import type { RebootLock } from '../../../client/umpire.ts';
 import { tokenLabel } from '../../kernel/bearer.ts';
 import { action } from '../command.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 import { EXIT, Stop } from '../exit.ts';
-import { find, idOf, pathOf, quoted } from '../find.ts';
+import { customerFilter, find, idOf, pathOf, quoted, withCustomerFilter } from '../find.ts';
 import { localTime } from '../parse-time.ts';
 import { claimCluster, heldLocks, ownerOption } from '../patch/own-locks.ts';
 import type { Session } from '../session.ts';
@@ -34,9 +33,7 @@ export const lockLine = (lock: RebootLock): string =>
 const list = async (session: Session, name: string | undefined): Promise<void> => {
   const clusterId = await idOf(session, name, 'cluster');
   const items = await heldLocks(session, { clusterId, ...(await customerFilter(session)) });
-  session.terminal.show({
-    json: { items },
-    rows: items,
+  session.terminal.list(items, {
     columns: {
       name: (lock) => pathOf(clusterOf(lock)),
       node: ({ nodeName }) => nodeName,

@@ -4,22 +4,21 @@ import type { AlertRule, AlertRuleSettings } from '../../../client/umpire.ts';
 import { LANGUAGES } from '../../kernel/language.ts';
 import { action } from '../command.ts';
 import type { ExitCode } from '../exit.ts';
-import { idOf } from '../find.ts';
+import { customerFilter, idOf, withCustomerFilter } from '../find.ts';
 import { addReceiver } from '../receivers/add-receiver.ts';
-import { FORMATS } from '../receivers/guess-format.ts';
+import { FORMATS } from '../receivers/prepare-receiver.ts';
 import {
   allReceivers,
   findReceiver,
   isWebhook,
   nameOf,
   routesOf,
+  sendTest,
   warnOfSilence,
   type ListedReceiver,
 } from '../receivers/receivers.ts';
-import { sendTest } from '../receivers/send-test.ts';
 import type { Session } from '../session.ts';
 import type { Columns } from '../terminal/terminal.ts';
-import { customerFilter, withCustomerFilter } from '../customer-filter.ts';
 
 const COLUMNS: Columns<ListedReceiver> = {
   name: nameOf,
@@ -34,14 +33,13 @@ const COLUMNS: Columns<ListedReceiver> = {
 const list = async (session: Session): Promise<void> => {
   const items = await allReceivers(session, await customerFilter(session));
   const none = 'There are no receivers. Add one with: umpire notify';
-  session.terminal.show({ json: { items }, rows: items, columns: COLUMNS, none });
+  session.terminal.list(items, { columns: COLUMNS, none });
   if (items.length > 0) await warnOfSilence(session);
 };
 
 const test = async (session: Session, receiver: ListedReceiver): Promise<ExitCode> => {
   const { exitCode, text, delivery } = await sendTest(session, receiver);
-  session.terminal.done(text, delivery);
-  return exitCode;
+  return session.terminal.conclude(text, delivery, exitCode);
 };
 
 const enable = async (session: Session, name: string): Promise<ExitCode> => {

@@ -2,10 +2,9 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Cluster, Finding, Node } from '../../../client/umpire.ts';
 import { HOUR_MS } from '../../kernel/time.ts';
 import { action, exitCodeOf, milliseconds, several } from '../command.ts';
-import { customerFilter } from '../customer-filter.ts';
 import { EXIT, worstOf, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { failureText } from '../failure.ts';
-import { findCluster, pathOf, quoted } from '../find.ts';
+import { customerFilter, findCluster, pathOf, quoted } from '../find.ts';
 import { aFewAtOnce, IN_BULK } from '../onboarding/a-few-at-once.ts';
 import { NO_SHELL, requireProgram } from '../patch/operator-command.ts';
 import { claimCluster, ownerOption } from '../patch/own-locks.ts';
@@ -57,9 +56,7 @@ const show = ({ terminal }: Session, rows: readonly ClusterPatch[]): void => {
   const items = rows.map(({ cluster: { id, name, customerName }, state, nodes, findings, failure = null }) => {
     return { clusterId: id, name, customerName, state, nodesLeft: namesOf(nodes), findings, failure };
   });
-  terminal.show({
-    json: { items },
-    rows: items,
+  terminal.list(items, {
     columns: { name: pathOf, state: ({ state }) => state, left: ({ nodesLeft }) => nodesLeft.join(' ') },
     text: rows.map(textOf).join('\n'),
   });

@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import { AwaitsApproval, type Arbiter, type Cluster, type Hit, type Removal } from '../../../client/umpire.ts';
 import { exactHits } from '../../kernel/exact-hits.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
+import { EXIT, isStop, notFound, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find, findPreferring, pathOf, quoted } from '../find.ts';
 import { awaitJobs, completeJob, showPlan } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
@@ -25,8 +25,8 @@ interface RemoveFlags extends CustomerFlags {
   readonly customer?: string;
 }
 
-const showRemoval = ({ terminal }: Session, headline: string, removal: Removal): void =>
-  terminal.done([headline, findingsText(removal.findings)].filter(Boolean).join('\n'), removal);
+const showRemoval = ({ terminal }: Session, headline: string, plan: Removal): ExitCode =>
+  terminal.conclude([headline, findingsText(plan.findings)].filter(Boolean).join('\n'), plan, yesIf(plan.allowed));
 
 const removeCluster = async (session: Session, cluster: Cluster, flags: RemoveFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
@@ -42,21 +42,19 @@ const removeCluster = async (session: Session, cluster: Cluster, flags: RemoveFl
     await completeJob(session, name, request, `Take its vote away, delete ${deletion}?`);
   } else {
     // Nobody should be asked about what would be refused.
-    const plan = await planInWindow(
-      session,
-      () => umpire.clusters.remove(cluster.id, { keepKey, dryRun: true }),
-      flags,
-    );
-    if (flags.plan || !plan.allowed) {
-      showRemoval(session, plan.allowed ? `This would delete ${deletion}.` : `${name} cannot be deleted now.`, plan);
-      return yesIf(plan.allowed);
-    }
+    const dryRun = () => umpire.clusters.remove(cluster.id, { keepKey, dryRun: true });
+    const plan = await planInWindow(session, dryRun, flags);
+    if (flags.plan || !plan.allowed)
+      return showRemoval(
+        session,
+        plan.allowed ? `This would delete ${deletion}.` : `${name} cannot be deleted now.`,
+        plan,
+      );
     await session.confirm(`Delete ${deletion}?`);
   }
   const removal = await umpire.clusters.remove(cluster.id, { keepKey });
   const left = findingsText(removal.findings) || 'Umpire can no longer log in to its nodes.';
-  terminal.done(`Deleted ${name}.\n${left}`, removal);
-  return EXIT.yes;
+  return terminal.conclude(`Deleted ${name}.\n${left}`, removal);
 };
 
 const requireNoClusters = async (
@@ -81,20 +79,14 @@ const retire = (session: Session, arbiter: Arbiter, customer: Pick<Hit, 'id' | '
 const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const name = quoted(hit.name);
-  await requireNoClusters(
-    session,
-    hit,
-    `Move them first: umpire campaign move --arbiter ${name} --to OTHER --reason WHY`,
-  );
+  const advice = `Move them first: umpire campaign move --arbiter ${name} --to OTHER --reason WHY`;
+  await requireNoClusters(session, hit, advice);
   const arbiter = await umpire.arbiters.get(hit.id);
   const qnetds = arbiter.instances.filter(({ state }) => state === 'prepared');
   if (qnetds.some(({ customerId }) => customerId === null))
     throw new Stop(EXIT.no, 'arbiter_not_empty', `Umpire cannot stop a shared qnetd. Run: umpire forget ${name}`);
   const work = `stop ${counted(qnetds.length, 'qnetd')} on ${arbiter.name}, and delete this arbiter`;
-  if (flags.plan) {
-    terminal.done(`This would ${work}.`, arbiter);
-    return EXIT.yes;
-  }
+  if (flags.plan) return terminal.conclude(`This would ${work}.`, arbiter);
   for (const { customerId, customerName } of qnetds)
     await retire(session, arbiter, { id: customerId ?? '', name: customerName ?? '' }, flags.arbiterGone);
   await session.confirm(`Delete the arbiter ${arbiter.name}?`);
@@ -107,11 +99,11 @@ const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Pr
 /** For a customer's name, the usual suggestion would be to remove a cluster with a similar one. */
 const findRemoved = (session: Session, name: string): Promise<Hit> =>
   findPreferring(session, name, ['cluster'], ['arbiter']).catch(async (thrown: unknown) => {
-    if (!(thrown instanceof Stop) || thrown.code !== 'not_found') throw thrown;
+    if (!isStop(thrown, 'not_found')) throw thrown;
     const [customer] = exactHits((await session.umpire.search.find({ q: name, type: 'customer' })).items);
     if (!customer) throw thrown;
     const advice = `${oneLine(customer.name)} is a customer. To remove it: umpire remove --customer ${quoted(customer.name)}`;
-    throw new Stop(EXIT.usage, 'not_found', advice);
+    throw notFound(advice);
   });
 
 const remove = async (session: Session, name: string | undefined, flags: RemoveFlags): Promise<ExitCode> => {
@@ -149,25 +141,19 @@ const forget = async (session: Session, text: string, flags: ForgetFlags): Promi
   const plan = await request(true);
   const clusters = hit.type === 'arbiter' ? ` with ${counted(plan.clusterIds.length, 'cluster')}` : '';
   const work = `${name}${clusters}, and revoke ${counted(plan.certificateIds.length, 'certificate')}`;
-  if (flags.plan || !plan.allowed) {
-    showRemoval(session, plan.allowed ? `This would forget ${work}.` : `${name}: Refused.`, plan);
-    return yesIf(plan.allowed);
-  }
+  if (flags.plan || !plan.allowed)
+    return showRemoval(session, plan.allowed ? `This would forget ${work}.` : `${name}: Refused.`, plan);
   if (plan.findings.length > 0) terminal.say(findingsText(plan.findings));
   await session.confirm(`Forget ${work}? There is no way back.`);
-  terminal.done(`Forgot ${name}${clusters}.`, await request(false));
-  return EXIT.yes;
+  return terminal.conclude(`Forgot ${name}${clusters}.`, await request(false));
 };
 
 const erase = async (session: Session, text: string, flags: { arbiterGone?: boolean }): Promise<void> => {
   const { umpire, terminal } = session;
   const customer = await findLeavingCustomer(session, text);
   const name = oneLine(customer.name);
-  await requireNoClusters(
-    session,
-    { ...customer, type: 'customer' },
-    `To remove them too: umpire remove --customer ${quoted(customer.name)} --erase`,
-  );
+  const advice = `To remove them too: umpire remove --customer ${quoted(customer.name)} --erase`;
+  await requireNoClusters(session, { ...customer, type: 'customer' }, advice);
   for (const arbiter of await Array.fromAsync(umpire.arbiters.all()))
     if (arbiter.instances.some(({ customerId, state }) => customerId === customer.id && state === 'prepared'))
       await retire(session, arbiter, customer, flags.arbiterGone);

@@ -1,13 +1,13 @@
 import type { Command } from 'commander';
 import type { Arbiter, Credential, Promotion, Replacement } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
+import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
 import { find } from '../find.ts';
 import { authoriseLocally, canAuthoriseLocally } from '../hosts/local-sshd.ts';
-import { hostLabel, type HostLogin } from '../hosts/login.ts';
+import { hostFields, hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
-import { jumpLoginOf } from '../onboarding/jump-logins.ts';
+import { jumpLoginOf } from '../onboarding/recorded-access.ts';
 import { Records } from '../onboarding/records.ts';
 import { needsIn, offerAwaitedWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
@@ -35,11 +35,10 @@ interface Successor {
 const replace = async (session: Session, successor: Successor, flags: JobFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const plan = await successor.request(true);
-  if (flags.plan || !plan.allowed) {
-    terminal.done(`${plan.allowed ? '' : 'Refused.\n'}${findingsText(plan.findings)}`, plan);
-    return yesIf(plan.allowed);
-  }
-  terminal.say(findingsText(plan.findings));
+  const text = findingsText(plan.findings);
+  if (!plan.allowed) return terminal.conclude(`Refused.\n${text}`, plan, EXIT.no);
+  if (flags.plan) return terminal.conclude(text, plan);
+  terminal.say(text);
   await session.confirm(successor.question);
   const { campaignId } = await successor.request(false);
   // The other customers get their vote back while the person signs.
@@ -69,8 +68,7 @@ const rebuild = async (session: Session, name: string, text: string | undefined,
   const login = await newLogin(session, arbiter, text, flags.via);
   const credential = await credentialFor(session, arbiter, login.user);
   const trust = new Trust(session, flags);
-  const host = await trust.scan({ ...login, user: credential.user });
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
+  const host = await trust.reach({ ...login, user: credential.user });
   const isLocal = canAuthoriseLocally(host);
   if (isLocal) trust.add([host.fingerprint]);
   const wasAsked = await trust.confirm([host]);
@@ -79,9 +77,8 @@ const rebuild = async (session: Session, name: string, text: string | undefined,
     if (isLocal) authoriseLocally(credential.publicKey);
     else await trust.letIn(host, credential);
   }
-  const { address, sshPort, via, fingerprint: hostKeyFingerprint } = host;
   const { voteAddress, oldHostIsOff, oldHostAddress } = flags;
-  const newHost = { address, sshPort, via, hostKeyFingerprint, voteAddress, credentialId: credential.id };
+  const newHost = { ...hostFields(host, credential), voteAddress };
   const request = (dryRun: boolean): Promise<Replacement> =>
     trust.withAccess([host], () => arbiters.rebuild(arbiter, { ...newHost, oldHostIsOff, oldHostAddress, dryRun }));
   const question = `Rebuild ${arbiter.name} on ${hostLabel(host)}?`;

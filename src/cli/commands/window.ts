@@ -5,7 +5,7 @@ import { MINUTE_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
 import { wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find } from '../find.ts';
-import { parseDuration } from '../parse-duration.ts';
+import { parseDuration } from '../parse-time.ts';
 import { signingKeyOption } from '../permits/choose-key.ts';
 import { openedText, openWindow, USUAL_WINDOW_MS } from '../permits/open-window.ts';
 import { WINDOW_COLUMNS } from '../permits/restrictions-text.ts';
@@ -30,12 +30,7 @@ const aLength = (text: string): number => {
 
 const list = async ({ umpire, terminal }: Session): Promise<void> => {
   const { windows } = await umpire.restrictions.get();
-  terminal.show({
-    json: { items: windows },
-    rows: windows,
-    columns: WINDOW_COLUMNS,
-    none: 'No access window is open.',
-  });
+  terminal.list(windows, { columns: WINDOW_COLUMNS, none: 'No access window is open.' });
 };
 
 const closingText = ({ closed, confirmed, unconfirmed }: ClosedWindows): string => {

@@ -1,9 +1,8 @@
 import { spawn } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtempDisposable, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { JumpLogin, HostLogin } from './login.ts';
-import { configArguments, settingsOf } from './ssh-config.ts';
+import { configArguments, settingsOf, type HostLogin, type JumpLogin } from './login.ts';
 
 /* The user's own `ssh`, with their keys and their configuration. */
 
@@ -124,10 +123,7 @@ const outputOf = (args: readonly string[], { script, mayAsk }: Call): Promise<Ss
     const child = spawn('ssh', args, { stdio: 'pipe', timeout: mayAsk ? undefined : 60_000 });
     const printed = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'] as const)
-      child[name].on(
-        'data',
-        (chunk: Buffer) => (printed[name] = `${printed[name]}${String(chunk)}`.slice(-MAX_OUTPUT)),
-      );
+      child[name].on('data', (chunk: Buffer) => (printed[name] = (printed[name] + String(chunk)).slice(-MAX_OUTPUT)));
     // ssh may end before it has read its input. The braces make sh read all of it before anything else can.
     child.stdin.on('error', () => undefined).end(`{\n${script}\n}\n`);
     child
@@ -136,18 +132,14 @@ const outputOf = (args: readonly string[], { script, mayAsk }: Call): Promise<Ss
   });
 
 export const callSsh = async (host: PinnedHost, call: Call): Promise<SshOutput> => {
-  const directory = await mkdtemp(join(tmpdir(), 'umpire-'));
-  try {
-    const { jump } = host;
-    // A file for each, because the two hosts may have the same address.
-    const knownHosts = join(directory, 'known_hosts');
-    const knownJumpHosts = join(directory, 'known_jump_hosts');
-    await writeFile(knownHosts, `${host.address} ${host.publicKey}\n`);
-    if (jump?.publicKey) await writeFile(knownJumpHosts, `${jump.address} ${jump.publicKey}\n`);
-    const proxy = jump ? through(jump, knownJumpHosts, call) : [];
-    const args = [...call.args(knownHosts), ...plainSession(host), ...proxy, ...loginArguments(host, call), 'sh'];
-    return await outputOf(args, call);
-  } finally {
-    await rm(directory, { recursive: true });
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'umpire-'));
+  const { jump } = host;
+  // A file for each, because the two hosts may have the same address.
+  const knownHosts = join(directory.path, 'known_hosts');
+  const knownJumpHosts = join(directory.path, 'known_jump_hosts');
+  await writeFile(knownHosts, `${host.address} ${host.publicKey}\n`);
+  if (jump?.publicKey) await writeFile(knownJumpHosts, `${jump.address} ${jump.publicKey}\n`);
+  const proxy = jump ? through(jump, knownJumpHosts, call) : [];
+  const args = [...call.args(knownHosts), ...plainSession(host), ...proxy, ...loginArguments(host, call), 'sh'];
+  return await outputOf(args, call);
 };

@@ -11,9 +11,8 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { savedText } from '../../kernel/saved-text.ts';
-import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { SYSTEMD_SERVICE, type InstalledService } from './service.ts';
-import { withValues, type Values } from './settings.ts';
+import { declined, EXIT, Stop, wrongUsage } from '../exit.ts';
+import { SYSTEMD_SERVICE, withValues, type InstalledService, type Values } from './service.ts';
 
 /** null stands for no file. */
 type Content = string | Buffer | null;
@@ -103,10 +102,8 @@ export const changeSettings = async (
   service: InstalledService = SYSTEMD_SERVICE,
 ): Promise<boolean> => {
   const unlock = service.lock();
-  let interrupt = (): void => undefined;
-  const interrupted = new Promise<Stop>((resolve) => {
-    interrupt = () => resolve(new Stop(EXIT.no, 'declined', 'Stopped.'));
-  });
+  const { promise: interrupted, resolve } = Promise.withResolvers<Stop>();
+  const interrupt = (): void => resolve(declined());
   for (const signal of SIGNALS) process.on(signal, interrupt);
   try {
     const { isKept, failure, note } = await apply(service, change, async () => {

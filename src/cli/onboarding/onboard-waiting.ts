@@ -1,22 +1,71 @@
 import type { Cluster, WaitingCluster } from '../../../client/umpire.ts';
 import { nameKey } from '../../kernel/folded.ts';
 import { exitCodeOf } from '../command.ts';
-import { EXIT, Stop, worstOf, yesIf, type ExitCode } from '../exit.ts';
+import { ambiguous, EXIT, notFound, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import { failureText } from '../failure.ts';
 import { idOf } from '../find.ts';
 import { Trust } from '../hosts/trust.ts';
+import { localTime } from '../parse-time.ts';
 import { warnOfSilence } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
 import { findingsText, table } from '../terminal/terminal.ts';
-import { counted, indented } from '../terminal/text.ts';
+import { counted, indented, oneLine } from '../terminal/text.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
 import { GiveVotes, type OnboardFlags } from './give-votes.ts';
-import { byCustomer, stateText, WAITING_COLUMNS, waitingName, waitingText } from './waiting-text.ts';
+
+/** More clusters that are ready than this are only counted by `umpire status`. */
+const MOST_READY = 10;
+
+type Nodes = WaitingCluster['nodes'];
+
+const namesOf = (nodes: Nodes): string => nodes.map(({ name }) => name).join(', ');
+
+const present = ({ nodes }: WaitingCluster): Nodes => nodes.filter(({ tunnelId }) => tunnelId !== null);
+
+const WAITING_COLUMNS = {
+  customer: ({ customerName }: WaitingCluster) => customerName,
+  name: ({ name }: WaitingCluster) => name,
+  nodes: (cluster: WaitingCluster) => namesOf(present(cluster)),
+  'outside address': (cluster: WaitingCluster) =>
+    [...new Set(present(cluster).map(({ outsideAddress }) => outsideAddress))].join(', '),
+};
+
+const stateText = ({ state, nodes }: WaitingCluster): string =>
+  state === 'incomplete' ? `waits for ${namesOf(nodes.filter(({ tunnelId }) => tunnelId === null))}` : state;
+
+const waitingName = (cluster: WaitingCluster): string =>
+  oneLine(`${cluster.name ?? namesOf(present(cluster))} (${cluster.customerName})`);
+
+const byCustomer = (clusters: readonly WaitingCluster[]): WaitingCluster[] =>
+  clusters
+    .toSorted((a, b) => waitingName(a).localeCompare(waitingName(b)))
+    .toSorted((a, b) => (a.customerName ?? '').localeCompare(b.customerName ?? ''));
+
+/** A table, and below it what was found. */
+const waitingText = (clusters: readonly WaitingCluster[]): string => {
+  const rows = byCustomer(clusters);
+  const found = rows
+    .filter(({ findings }) => findings.length > 0)
+    .map((one) => `${waitingName(one)}:\n${indented(findingsText(one.findings))}`);
+  return [table(rows, { ...WAITING_COLUMNS, state: stateText }), ...found].join('\n\n');
+};
+
+/** For `umpire status`. */
+export const waitingLines = (clusters: readonly WaitingCluster[]): string[] => {
+  if (clusters.length === 0) return [];
+  const ready = clusters.filter(({ state }) => state === 'ready');
+  const shown = ready.length > MOST_READY ? clusters.filter((one) => !ready.includes(one)) : clusters;
+  const next = clusters.some(({ canOnboard }) => canOnboard) ? ' To approve them: umpire onboard --waiting' : '';
+  const headline = `Waiting for approval: ${counted(clusters.length, 'cluster')}, ${ready.length} ready.${next}`;
+  const [first = ''] = clusters.map(({ expiresAt }) => expiresAt).toSorted();
+  const expiry = `Those that nobody approves are dropped, from ${localTime(first)} on.`;
+  return ['', headline, ...(shown.length > 0 ? [waitingText(shown)] : []), expiry];
+};
 
 /** Each has hosts of its own, and the arbiter is not involved yet. */
 const REGISTERED_AT_ONCE = 16;
 
-export interface WaitingFlags extends OnboardFlags {
+interface WaitingFlags extends OnboardFlags {
   readonly customer?: string;
   readonly arbiter?: string;
 }
@@ -29,11 +78,9 @@ const chosen = async (session: Session, names: readonly string[], flags: Waiting
     [id, name ?? id, `${customerName}/${name}`].map(nameKey).includes(nameKey(text));
   for (const text of names) {
     const fitting = all.filter((one) => isCalled(one, text));
-    if (fitting.length === 0)
-      throw new Stop(EXIT.usage, 'not_found', `No waiting cluster is called "${text}". See "umpire status".`);
-    const choices = fitting.map((one) => `  ${waitingName(one)}  ${one.id}`).join('\n');
-    if (fitting.length > 1)
-      throw new Stop(EXIT.usage, 'ambiguous', `"${text}" fits several. Give one of these ids:\n${choices}`);
+    if (fitting.length === 0) throw notFound(`No waiting cluster is called "${text}". See "umpire status".`);
+    const choices = fitting.map((one) => `${waitingName(one)}  ${one.id}`);
+    if (choices.length > 1) throw ambiguous(`"${text}" fits several. Give one of these ids:`, choices);
   }
   return names.length > 0 ? all.filter((one) => names.some((text) => isCalled(one, text))) : all;
 };

@@ -1,5 +1,6 @@
 import type { Cluster, Finding, Node, Plan, RebootLock } from '../../../client/umpire.ts';
 import { HOUR_MS } from '../../kernel/time.ts';
+import { errorsIn } from '../failure.ts';
 import type { Session } from '../session.ts';
 
 export interface PatchFlags {
@@ -37,9 +38,6 @@ const isBusy = ({ code, params }: Finding): boolean =>
 
 /** These block a plan, but are usual for a while after the first node's reboot. */
 const AFTER_A_REBOOT = ['host_going_down', 'node_not_ready', 'replication_failing'];
-
-export const errorsIn = (findings: readonly Finding[]): Finding[] =>
-  findings.filter(({ severity }) => severity === 'error');
 
 /** @returns the reasons of a refusal that only means "not now", and none for any other */
 export const passingReasons = (findings: readonly Finding[]): Finding[] =>
@@ -106,11 +104,9 @@ export const planPatch = async (run: Run, cluster: Cluster): Promise<ClusterPatc
   const { nodes, held } = await workLeft(run, cluster);
   // While a lock is held, a dry run says only that.
   if (held) return { cluster, state: 'begun', nodes, findings: held.findings };
-  const plans: Plan[] = [];
-  for (const node of nodes)
-    plans.push(
-      (await run.session.umpire.rebootLocks.create({ ...requestFor(run, cluster, node), dryRun: true })) as Plan,
-    );
+  const dryRun = (node: Node) =>
+    run.session.umpire.rebootLocks.create({ ...requestFor(run, cluster, node), dryRun: true }) as Promise<Plan>;
+  const plans = await Array.fromAsync(nodes, dryRun);
   const isBlocked = plans.some(({ findings }) => !errorsIn(findings).every(isBusy));
   const distinct = new Map(plans.flatMap(({ findings }) => findings).map((one) => [one.subject + one.message, one]));
   const state = nodes.length === 0 ? 'patched' : isBlocked ? 'blocked' : 'ready';

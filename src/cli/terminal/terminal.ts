@@ -1,17 +1,19 @@
-import { styleText } from 'node:util';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
+import { styleText } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import type { Finding } from '../../../client/umpire.ts';
 import { unsaid } from '../../kernel/unsaid.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
+import { textOfFile } from '../read-input.ts';
 import { indented, oneLine, printable } from './text.ts';
 
-export type OutputFormat = 'text' | 'json' | 'csv' | 'names';
+type OutputFormat = 'text' | 'json' | 'csv' | 'names';
 
 /** A table: for each heading, how to get its cell. */
 export type Columns<Row> = Readonly<Record<string, (row: Row) => string | number | null | undefined>>;
 
-export interface Result<Row> {
+interface Result<Row> {
   /** For `--json`: the answer of the API. */
   readonly json: unknown;
   readonly rows: readonly Row[];
@@ -55,6 +57,21 @@ export class Terminal {
     process.stdout.write(`${coloured(printable(this.withLinks(text)), process.stdout)}\n`);
   }
 
+  /** A result for people. It goes to standard error if a program reads standard output. */
+  tell(text: string): void {
+    if (this.format === 'text') this.print(text);
+    else this.say(text);
+  }
+
+  /** For progress: a function that says a text unless it has just said the same. */
+  sayingChanges(): (text: string) => void {
+    let last = '';
+    return (text) => {
+      if (text !== last) this.say(text);
+      last = text;
+    };
+  }
+
   show<Row>({ json, rows, columns, forPeople, nameOf, text, none }: Result<Row>): void {
     if (this.format === 'json') return this.json(json);
     if (this.format === 'csv') {
@@ -67,10 +84,21 @@ export class Terminal {
     this.print(text ?? table(rows, { ...columns, ...forPeople }, process.stdout.columns));
   }
 
+  /** As `show`, where the JSON is just these items. */
+  list<Row>(items: readonly Row[], look: Omit<Result<Row>, 'json' | 'rows'>): void {
+    this.show({ json: { items }, rows: items, ...look });
+  }
+
   /** The outcome of a change: a sentence for people, or the answer of the API. */
   done(sentence: string, json: unknown): void {
     if (this.format === 'json') this.json(json);
     else if (this.format === 'text') this.print(sentence);
+  }
+
+  /** As `done`, for an outcome that decides the exit code. */
+  conclude(sentence: string, json: unknown, exitCode: ExitCode = EXIT.yes): ExitCode {
+    this.done(sentence, json);
+    return exitCode;
   }
 
   json(value: unknown, indent = 2): void {
@@ -102,6 +130,20 @@ export class Terminal {
     return keepsSpaces ? lines.join('\n') : lines.join('\n').trim();
   }
 }
+
+/** Asks for something secret. With `keepsSpaces`, those at its ends belong to the answer, as in a password. */
+export type Ask = (question: string, options?: { readonly keepsSpaces?: boolean }) => Promise<string>;
+
+/** Without a terminal, each answer is a line of standard input. */
+export const answersIn = (terminal: Terminal): Ask => {
+  let lines: string[] | undefined;
+  return async (question, { keepsSpaces = false } = {}) => {
+    if (terminal.canAsk) return terminal.ask(question, { isSecret: true, keepsSpaces });
+    lines ??= textOfFile('-').split(/\r?\n/);
+    const line = lines.shift() ?? '';
+    return keepsSpaces ? line : line.trim();
+  };
+};
 
 export const csvText = (rows: readonly (readonly unknown[])[]): string =>
   stringify([...rows], { escape_formulas: true, cast: { string: printable } });

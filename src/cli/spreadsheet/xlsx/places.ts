@@ -1,4 +1,4 @@
-import { damaged } from './damaged.ts';
+import { damaged } from './xml.ts';
 
 /** Both count from 0. */
 export interface CellPosition {

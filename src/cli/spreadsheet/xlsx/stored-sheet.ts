@@ -1,9 +1,8 @@
 import { wrongUsage } from '../../exit.ts';
 import { clean } from '../table.ts';
-import { damaged } from './damaged.ts';
 import { isIn, placeIn, rangeIn, type CellPosition, type Range } from './places.ts';
-import { plainText, richTextOf, type RichText } from './rich-text.ts';
-import { childOf, childrenOf, elementsIn, isSet, numberIn, type Element } from './xml.ts';
+import { plainText, richTextOf, type RichText } from './styles.ts';
+import { childOf, childrenOf, damaged, elementsIn, isSet, numberIn, type Element } from './xml.ts';
 
 const MAX_ROWS = 20_000;
 const MAX_COLUMNS = 256;
@@ -119,11 +118,8 @@ export const storedSheetIn = (xml: string, name: string, texts: readonly RichTex
   const addRow = (element: Element): void => {
     row = numberIn(element, 'r', row + 2) - 1;
     if (!Number.isInteger(row) || row < 0) throw damaged();
-    if (
-      row < MAX_ROWS &&
-      (isSet(element, 'hidden') || (isSet(element, 'customHeight') && numberIn(element, 'ht') === 0))
-    )
-      sheet.hiddenRows.add(row);
+    const isHidden = isSet(element, 'hidden') || (isSet(element, 'customHeight') && numberIn(element, 'ht') === 0);
+    if (row < MAX_ROWS && isHidden) sheet.hiddenRows.add(row);
     let place = { row, column: -1 };
     for (const cell of childrenOf(element, 'c')) {
       const reference = cell.attributes.get('r');
