@@ -1,5 +1,4 @@
-import { each, type Declarations } from './declaration.ts';
-import { quoteScript } from './sentences.ts';
+import { each, quoteScript, fromScript, type Declarations } from './declaration.ts';
 
 export const AGENTS = {
   invalid_report_target: {
@@ -23,24 +22,16 @@ export const AGENTS = {
       `${agents} nodes of "${subject}" already have an agent. Choose "Remove the agent" on the cluster’s page first.`,
     remedy: 'Remove the agents first. A new agent gets new tokens.',
   },
-  curl_missing: {
-    script: quoteScript,
-    remedy: 'curl was there when the job was planned, and is now missing. Try again.',
-  },
-  agent_not_written: {
-    script: quoteScript,
-    remedy:
-      "The agent's files could not be written on that node: check free space and mounts. Nothing of it remains there.",
-  },
-  agent_not_started: {
-    script: quoteScript,
-    remedy: 'Read `journalctl -u umpire-agent` on that node, fix the cause, and install the agents again.',
-  },
-  agent_not_heard: {
-    script: quoteScript,
-    remedy:
-      'Umpire received no report from that node. The message has what curl said there: `(6)` the name does not resolve, `(7)` or `(28)` no connection, `(60)` the node does not trust the certificate, 404 or 502 a proxy.',
-  },
+  curl_missing: fromScript('curl was there when the job was planned, and is now missing. Try again.'),
+  agent_not_written: fromScript(
+    "The agent's files could not be written on that node: check free space and mounts. Nothing of it remains there.",
+  ),
+  agent_not_started: fromScript(
+    'Read `journalctl -u umpire-agent` on that node, fix the cause, and install the agents again.',
+  ),
+  agent_not_heard: fromScript(
+    'Umpire received no report from that node. The message has what curl said there: `(6)` the name does not resolve, `(7)` or `(28)` no connection, `(60)` the node does not trust the certificate, 404 or 502 a proxy.',
+  ),
   agent_heard_elsewhere: {
     message: (subject: string) =>
       `Something other than Umpire answered the report of ${subject}. Check where its address for reports leads from there.`,

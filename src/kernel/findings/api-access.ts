@@ -1,5 +1,4 @@
-import { sharing, type Declarations } from './declaration.ts';
-import { detailAsRefusal, refusalByReason } from './sentences.ts';
+import { sharing, detailAsRefusal, refusalByReason, type Declarations } from './declaration.ts';
 
 const UNKNOWN_TOKENS = {
   unknown: 'This token is unknown.',

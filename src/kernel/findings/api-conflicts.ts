@@ -1,6 +1,5 @@
 import { RECORD_CONFLICTS } from './api-records.ts';
-import { sharing, type Declarations } from './declaration.ts';
-import { detailAsRefusal, refusalByReason, type Detail } from './sentences.ts';
+import { sharing, detailAsRefusal, refusalByReason, type Declarations, type Detail } from './declaration.ts';
 
 type OnboardedChange =
   | { readonly reason: 'rename' | 'delete'; readonly id: string }

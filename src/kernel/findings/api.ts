@@ -1,5 +1,12 @@
-import { reportBug, sharing, type Declarations } from './declaration.ts';
-import { detailAsRefusal, refusalByReason, type Detail, type Mistake } from './sentences.ts';
+import {
+  reportBug,
+  sharing,
+  detailAsRefusal,
+  refusalByReason,
+  type Declarations,
+  type Detail,
+  type Mistake,
+} from './declaration.ts';
 
 const NOT_SERVED = {
   'no-dashboard': 'The dashboard has not been built.',

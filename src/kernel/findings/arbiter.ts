@@ -1,9 +1,15 @@
 import { SECOND_MS } from '../time.ts';
 import { portClosed } from './closed-ports.ts';
-import { type Declarations } from './declaration.ts';
+import {
+  messageByReason,
+  quoteScript,
+  fromScript,
+  type Declarations,
+  type Caused,
+  type Detail,
+} from './declaration.ts';
 import { MISSING_INSTANCES } from './missing-instances.ts';
 import { arbiterInUse, arbiterNotPrepared, describeGuestArbiter, instanceInUse, nameTaken } from './qnetd-obstacles.ts';
-import { messageByReason, quoteScript, type Caused, type Detail } from './sentences.ts';
 import { describeDaemonHung, type FromTool } from './tool-failures.ts';
 
 const REQUIRE_TLS = {
@@ -107,25 +113,16 @@ export const ARBITER = {
       'qnetd runs but does not answer. See its journal. A restart takes the vote from every cluster for seconds, so check first.',
     see: ['how-to/arbiters.md#restart-it'],
   },
-  qnetd_in_use: {
-    script: quoteScript,
-    remedy:
-      'Clients connected in the meantime, or qnetd does not say whether it has any. So it was not restarted, and the job was undone. `corosync-qnetd-tool -l` shows who they are.',
-  },
-  options_not_written: {
-    script: quoteScript,
-    remedy:
-      '`/etc/default/corosync-qnetd` could not be saved or written, and is unchanged. Usually the disk is full: free some space, then try again.',
-  },
-  qnetd_not_started: {
-    script: quoteScript,
-    remedy:
-      'The message has the first error of the unit. For more, run `journalctl -u` with that unit on the arbiter, or look for `corosync-qnetd` in its syslog. Fix that, then try again.',
-  },
-  qnetd_privileged: {
-    script: quoteScript,
-    remedy: "qnetd runs as root. Restore Debian's unit, which has `User=coroqnetd`.",
-  },
+  qnetd_in_use: fromScript(
+    'Clients connected in the meantime, or qnetd does not say whether it has any. So it was not restarted, and the job was undone. `corosync-qnetd-tool -l` shows who they are.',
+  ),
+  options_not_written: fromScript(
+    '`/etc/default/corosync-qnetd` could not be saved or written, and is unchanged. Usually the disk is full: free some space, then try again.',
+  ),
+  qnetd_not_started: fromScript(
+    'The message has the first error of the unit. For more, run `journalctl -u` with that unit on the arbiter, or look for `corosync-qnetd` in its syslog. Fix that, then try again.',
+  ),
+  qnetd_privileged: fromScript("qnetd runs as root. Restore Debian's unit, which has `User=coroqnetd`."),
   qnetd_timeout: {
     message: (_subject: string, { port }: { port: number; deadlineMs: number }) =>
       `qnetd did not answer in time on port ${port}. Check that all firewalls between Umpire and the arbiter allow the port.`,
@@ -217,11 +214,9 @@ export const ARBITER = {
     remedy:
       'Off-board and delete its clusters, or move them. `umpire restart-safe` names the clusters that are connected. If the message names clusters that still depend on the qnetd or its host, run `umpire reconcile` for each.',
   },
-  database_not_deleted: {
-    script: quoteScript,
-    remedy:
-      'The directory still holds a private key. Check whether the file system on that host is read-only, and what is mounted there.',
-  },
+  database_not_deleted: fromScript(
+    'The directory still holds a private key. Check whether the file system on that host is read-only, and what is mounted there.',
+  ),
   instance_kept: {
     message: (subject: string, { database, detail }: Caused & { database: string }) =>
       `${database} on ${subject} could not be deleted. It contains the key of a qnetd that no longer runs. ${detail}`,
@@ -237,12 +232,8 @@ export const ARBITER = {
       `All ports from ${first} to ${last} on "${arbiter}" are in use. Extend UMPIRE_QNETD_PORTS, or use another arbiter.`,
     remedy: 'Widen `UMPIRE_QNETD_PORTS` and restart Umpire, or use another arbiter.',
   },
-  unit_not_written: {
-    script: quoteScript,
-    remedy: 'Run `df /etc /var` on the arbiter, free some space, and try again.',
-  },
-  qnetd_not_stopped: {
-    script: quoteScript,
-    remedy: '`systemctl status` of the unit on the arbiter says why. Try again when it has stopped.',
-  },
+  unit_not_written: fromScript('Run `df /etc /var` on the arbiter, free some space, and try again.'),
+  qnetd_not_stopped: fromScript(
+    '`systemctl status` of the unit on the arbiter says why. Try again when it has stopped.',
+  ),
 } satisfies Declarations;

@@ -1,8 +1,7 @@
 import { MINUTE_MS } from '../time.ts';
 import { inUnits } from '../written-span.ts';
 import { command } from './actions.ts';
-import { each, reportBug, sharing, type Declarations } from './declaration.ts';
-import { quoteScript, type Detail } from './sentences.ts';
+import { each, reportBug, sharing, quoteScript, fromScript, type Declarations, type Detail } from './declaration.ts';
 
 const WILL_BE_REFUSED = 'qnetd will refuse it at the next handshake.';
 
@@ -64,10 +63,9 @@ export const CERTIFICATES = {
     remedy:
       "`certutil` failed on that host's live database, and `umpire log` has its output. Check whether that file system is full or read-only, then try again.",
   }),
-  ca_nickname_taken: {
-    script: quoteScript,
-    remedy: "Somebody added another certificate under this CA's nickname (`certutil -L`). Delete it there, then retry.",
-  },
+  ca_nickname_taken: fromScript(
+    "Somebody added another certificate under this CA's nickname (`certutil -L`). Delete it there, then retry.",
+  ),
   handshake_failed: {
     message: (subject: string, { why, address, port }: { why: string; address: string; port: number }) =>
       `A test of the TLS handshake between ${subject} and port ${port} of the arbiter (${address}) failed (${why}). No existing connection was affected.`,

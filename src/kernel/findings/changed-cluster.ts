@@ -1,7 +1,6 @@
 import { commandInParams } from './actions.ts';
-import { type Declarations } from './declaration.ts';
+import { messageByReason, quoteScript, fromScript, type Declarations, type Detail } from './declaration.ts';
 import { changePlanned } from './planned-changes.ts';
-import { messageByReason, quoteScript, type Detail } from './sentences.ts';
 
 /** The `config_version` of a node whose corosync has exited, and that of the members. */
 export interface Versions {
@@ -150,10 +149,7 @@ export const CHANGED_CLUSTER = {
     remedy: 'Someone is finishing the hand-over by hand. Let them finish, then try again.',
     see: ['how-to/jobs.md#finish-a-hand-over-without-umpire'],
   },
-  hand_over_not_stored: {
-    script: quoteScript,
-    remedy: 'Free some space in `/etc` and `/usr/local` on that node, then try again.',
-  },
+  hand_over_not_stored: fromScript('Free some space in `/etc` and `/usr/local` on that node, then try again.'),
   support_not_installed: {
     script: quoteScript,
     remedy:

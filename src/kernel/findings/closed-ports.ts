@@ -1,4 +1,4 @@
-import type { Detail } from './sentences.ts';
+import type { Detail } from './declaration.ts';
 
 /** The port that Umpire's own firewall guards, and the command that switches the firewall off. */
 interface Guarded {

@@ -54,3 +54,54 @@ export const sharing = <Own extends Readonly<Record<string, AtLeastOne<Sentences
   Object.fromEntries<object>(
     Object.entries(sentences).map(([code, own]) => [code, { ...advice, ...own }]),
   ) as WithRemedy<Own>;
+
+/** Text that is worded elsewhere: by a script, a tool or a validator, or at each of many unrelated places. */
+export interface Detail {
+  readonly detail: string;
+}
+
+/** Follows from another finding: `cause` is its code, and `detail` its message. */
+export interface Caused extends Detail {
+  readonly cause: string;
+}
+
+export const detailAsMessage = (_subject: string, { detail }: Detail): string => detail;
+
+export const detailAsRefusal = ({ detail }: Detail): string => detail;
+
+/** A script knows best which of its commands failed, so its own words are the sentence. */
+export const quoteScript = (host: string, said: string): string => `${host}: ${said}.`;
+
+/** Declares a code that only scripts refuse with, in their own words. */
+export const fromScript = (remedy: string): Pick<Sentences, 'script'> & Advice => ({ script: quoteScript, remedy });
+
+type Sentence = string | ((subject: string, params: never) => string);
+
+type ParamsOf<One> = One extends (subject: string, params: infer Params) => string ? Params : unknown;
+
+/** A `reason`, with the parameters that its sentence takes. */
+type WithReason<ByReason> = {
+  [Reason in keyof ByReason]: { readonly reason: Reason } & ParamsOf<ByReason[Reason]>;
+}[keyof ByReason];
+
+/** For a finding with several sentences. */
+export const messageByReason =
+  <ByReason extends Readonly<Record<keyof ByReason, Sentence>>>(sentences: ByReason & Record<string, Sentence>) =>
+  (subject: string, params: WithReason<ByReason>): string => {
+    const sentence: Sentence = sentences[params.reason];
+    return typeof sentence === 'string' ? sentence : sentence(subject, params as never);
+  };
+
+/** For a refusal with several fixed sentences. */
+export const refusalByReason =
+  <Reason extends string>(sentences: Readonly<Record<Reason, string>>) =>
+  ({ reason }: { reason: Reason }): string =>
+    sentences[reason];
+
+/** What is wrong with a field, for a form that says so in its own words. */
+export type Mistake = {
+  minimum?: number;
+  maximum?: number;
+  mistake?: 'short' | 'long' | 'form' | 'subject';
+  field?: string;
+};

@@ -1,8 +1,7 @@
 import { capitalised } from '../capitalised.ts';
 import { onCluster, onNode, reconcile, type Circumstances } from './actions.ts';
-import type { Declarations } from './declaration.ts';
+import { messageByReason, quoteScript, type Declarations } from './declaration.ts';
 import { describeWait, HOW_TO_END_WAIT, type DeviceWait } from './device-wait.ts';
-import { messageByReason, quoteScript } from './sentences.ts';
 
 const SPLIT_BRAIN = 'Two qnetds could each give their vote to one half of the cluster.';
 const RECONCILE = 'Run "umpire reconcile" when all nodes are online.';

@@ -1,5 +1,4 @@
-import type { Declarations } from './declaration.ts';
-import { messageByReason } from './sentences.ts';
+import { messageByReason, type Declarations } from './declaration.ts';
 
 /** Why a node keeps its device off on purpose (device-wait.sh). */
 export interface DeviceWait {

@@ -1,5 +1,4 @@
-import type { Declarations } from './declaration.ts';
-import { messageByReason, quoteScript, type Detail } from './sentences.ts';
+import { messageByReason, quoteScript, type Declarations, type Detail } from './declaration.ts';
 
 const see = ['how-to/nodes.md#patch-a-cluster'];
 

@@ -1,7 +1,6 @@
 import { quoted } from '../shell-word.ts';
-import { type Declarations } from './declaration.ts';
+import { quoteScript, fromScript, type Declarations, type Caused, type Detail } from './declaration.ts';
 import { standbyInUse } from './qnetd-obstacles.ts';
-import { quoteScript, type Caused, type Detail } from './sentences.ts';
 
 const cannotBeRefused = (host: string, validUntil: string): string =>
   `The certificate of qnetd on ${host} is valid only until ${validUntil}, and nodes cannot refuse an expired one.`;
@@ -134,9 +133,7 @@ export const FAILOVER = {
       'qnetd accepted the stand-in cluster, but did not give the vote to exactly one side. See its journal, restart it, and test it again.',
     see: ['how-to/arbiters.md#restart-it'],
   },
-  duplicate_address: {
-    script: quoteScript,
-    remedy:
-      'Two hosts with one address could both vote for a cluster. Switch off the one that was replaced, or give it another address. If there is no other host, run `touch /run/umpire/unrivalled` on the arbiter.',
-  },
+  duplicate_address: fromScript(
+    'Two hosts with one address could both vote for a cluster. Switch off the one that was replaced, or give it another address. If there is no other host, run `touch /run/umpire/unrivalled` on the arbiter.',
+  ),
 } satisfies Declarations;

@@ -1,6 +1,5 @@
 import { onNode } from './actions.ts';
-import { type Declarations } from './declaration.ts';
-import { quoteScript } from './sentences.ts';
+import { quoteScript, type Declarations } from './declaration.ts';
 
 export const HOSTS = {
   missing_rights: {

@@ -1,5 +1,4 @@
-import { reportBug, sharing, type Declarations } from './declaration.ts';
-import { messageByReason } from './sentences.ts';
+import { reportBug, sharing, messageByReason, type Declarations } from './declaration.ts';
 
 interface Order {
   readonly serial: string;

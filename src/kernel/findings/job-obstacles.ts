@@ -1,5 +1,5 @@
 import { isForbiddenByOwner } from '../permit.ts';
-import { messageByReason, type Detail } from './sentences.ts';
+import { messageByReason, type Detail } from './declaration.ts';
 
 /** The step at which a job is stuck, and the finding that made it undo itself, if any. */
 interface Stuck {

@@ -1,6 +1,5 @@
 import { post } from './actions.ts';
-import { sharing, type Declarations } from './declaration.ts';
-import { messageByReason } from './sentences.ts';
+import { sharing, messageByReason, type Declarations } from './declaration.ts';
 
 interface KeyUse {
   readonly keyId: string;

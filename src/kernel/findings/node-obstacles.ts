@@ -1,5 +1,5 @@
 import { describeVersionExit, type Versions } from './changed-cluster.ts';
-import { messageByReason, type Detail } from './sentences.ts';
+import { messageByReason, type Detail } from './declaration.ts';
 
 export const notOnboarded = messageByReason({
   'nothing-to-report': (subject) => `"${subject}" is not onboarded, so there is no vote to report. Onboard it first.`,

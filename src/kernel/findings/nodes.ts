@@ -1,7 +1,7 @@
 import { unlessDeviceIsNeeded } from '../guarded-commands.ts';
 import { capitalised } from '../capitalised.ts';
 import { onCluster, onNode, reconcile } from './actions.ts';
-import { type Declarations } from './declaration.ts';
+import { quoteScript, fromScript, type Declarations } from './declaration.ts';
 import { describeInFile, type InFile } from './in-file.ts';
 import {
   configNotRunning,
@@ -11,7 +11,6 @@ import {
   membershipNotTested,
   notOnboarded,
 } from './node-obstacles.ts';
-import { quoteScript } from './sentences.ts';
 import { describeDaemonHung, type FromTool } from './tool-failures.ts';
 
 export const NODES = {
@@ -135,16 +134,12 @@ export const NODES = {
       'The node took the change back by itself, because it was not confirmed in time. The job undoes the rest. Find out why it was so slow, then try again.',
     see: ['explanation/safety.md#if-umpire-dies'],
   },
-  restore_due: {
-    script: quoteScript,
-    remedy:
-      'The job reached the reload so late that the nodes were about to take the change back. It undoes itself. Try again, with a higher `--option restoreAfterSeconds` if the hosts are that slow.',
-  },
-  restore_not_armed: {
-    script: quoteScript,
-    remedy:
-      'The node could not set the timer that would take the change back. Check `systemctl status` and free disk space there. Nothing was reloaded.',
-  },
+  restore_due: fromScript(
+    'The job reached the reload so late that the nodes were about to take the change back. It undoes itself. Try again, with a higher `--option restoreAfterSeconds` if the hosts are that slow.',
+  ),
+  restore_not_armed: fromScript(
+    'The node could not set the timer that would take the change back. Check `systemctl status` and free disk space there. Nothing was reloaded.',
+  ),
   device_already_there: {
     message: (subject: string, params: { found: 'running' | 'after-offboarding' } | InFile) => {
       if (!('found' in params))

@@ -1,6 +1,5 @@
-import { type Declarations } from './declaration.ts';
+import { detailAsMessage, detailAsRefusal, type Declarations, type Detail } from './declaration.ts';
 import { mailRefused, mailUnreached, type MailRefused, type MailUnreached } from './mail-failures.ts';
-import { detailAsMessage, detailAsRefusal, type Detail } from './sentences.ts';
 
 interface DailyLimit {
   readonly limit: number;

@@ -1,6 +1,5 @@
 import { onCluster, onNode, reconcile } from './actions.ts';
-import { each, type Declarations } from './declaration.ts';
-import { quoteScript, type Caused, type Detail } from './sentences.ts';
+import { each, quoteScript, fromScript, type Declarations, type Caused, type Detail } from './declaration.ts';
 
 /** The algorithm of a running device. */
 interface OtherAlgorithm {
@@ -122,32 +121,24 @@ export const OFFBOARDING = {
     remedy:
       'The node lacks `tstclnt` or Perl for the handshake. Install them, or do not ask for this kind of proof. For an arbiter, only a restart proves its certificate.',
   },
-  nss_database_changed: {
-    script: quoteScript,
-    remedy:
-      'A revocation or a person changed the live NSS database while its copy was being prepared. The job was undone. Try again.',
-  },
-  database_not_copied: {
-    script: quoteScript,
-    remedy:
-      'The NSS database could not be copied, or the copy lacks an entry. The transcript says which. If somebody changed the database during the job, try again. Otherwise check the disk.',
-  },
-  database_not_swapped: {
-    script: quoteScript,
-    remedy:
-      'A link beside the NSS database could not be created, or the saved copy could not be written back. Check whether that file system is full or read-only, then retry.',
-  },
+  nss_database_changed: fromScript(
+    'A revocation or a person changed the live NSS database while its copy was being prepared. The job was undone. Try again.',
+  ),
+  database_not_copied: fromScript(
+    'The NSS database could not be copied, or the copy lacks an entry. The transcript says which. If somebody changed the database during the job, try again. Otherwise check the disk.',
+  ),
+  database_not_swapped: fromScript(
+    'A link beside the NSS database could not be created, or the saved copy could not be written back. Check whether that file system is full or read-only, then retry.',
+  ),
   old_database_kept: {
     message: (subject: string, { detail }: Caused) =>
       `The old NSS database on ${subject} and its key could not be deleted. The next rotation will try again. ${detail}`,
     remedy:
       'The old NSS database could not be deleted. Leave it to the next rotation, or delete the directories that the live link does not point to.',
   },
-  clients_changed: {
-    script: quoteScript,
-    remedy:
-      'Between the check of all clusters and the restart of qnetd, a client connected, disconnected or lost sight of a node. Try again when it is quiet: `corosync-qnetd-tool -l -v`.',
-  },
+  clients_changed: fromScript(
+    'Between the check of all clusters and the restart of qnetd, a client connected, disconnected or lost sight of a node. Try again when it is quiet: `corosync-qnetd-tool -l -v`.',
+  ),
   client_certificate_ended: {
     message: (
       subject: string,
@@ -181,14 +172,10 @@ export const OFFBOARDING = {
     remedy:
       'The certificate is distrusted, but the test proved nothing: the node did not reach the arbiter, or was refused before. Check with `certutil -L` on the arbiter.',
   },
-  qdevice_not_held: {
-    script: quoteScript,
-    remedy:
-      'systemd did not accept a drop-in for corosync-qdevice. Run `systemctl daemon-reload` on that node to see why. If `systemctl cat corosync-qdevice` shows a drop-in that sets `Restart=`, remove that.',
-  },
-  packages_needed: {
-    script: quoteScript,
-    remedy:
-      'Purging would also remove packages that were installed later. Remove those first, or leave the packages: they do no harm.',
-  },
+  qdevice_not_held: fromScript(
+    'systemd did not accept a drop-in for corosync-qdevice. Run `systemctl daemon-reload` on that node to see why. If `systemctl cat corosync-qdevice` shows a drop-in that sets `Restart=`, remove that.',
+  ),
+  packages_needed: fromScript(
+    'Purging would also remove packages that were installed later. Remove those first, or leave the packages: they do no harm.',
+  ),
 } satisfies Declarations;

@@ -1,6 +1,5 @@
 import { clusterJob } from './actions.ts';
-import type { Declarations } from './declaration.ts';
-import { messageByReason, refusalByReason } from './sentences.ts';
+import { messageByReason, refusalByReason, type Declarations } from './declaration.ts';
 
 const UNCLEAR = {
   namesakes: 'Several customers have this name. Rename one of them, or use its reference or its id.',

@@ -1,4 +1,4 @@
-import { messageByReason } from './sentences.ts';
+import { messageByReason } from './declaration.ts';
 
 interface Nodes {
   readonly nodes: readonly string[];

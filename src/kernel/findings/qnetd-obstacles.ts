@@ -1,5 +1,5 @@
 import { quoted } from '../shell-word.ts';
-import { messageByReason } from './sentences.ts';
+import { messageByReason } from './declaration.ts';
 
 const notPrepared = (arbiter: string): string =>
   `The arbiter "${arbiter}" is not prepared: run "umpire prepare" first.`;

@@ -1,6 +1,5 @@
 import { command, commandInParams, inviteNode } from './actions.ts';
-import { sharing, type Declarations } from './declaration.ts';
-import { quoteScript } from './sentences.ts';
+import { sharing, quoteScript, fromScript, type Declarations } from './declaration.ts';
 
 /** `has-vote` has no cluster if the caller may not know whose it is. */
 type OtherCluster =
@@ -211,10 +210,9 @@ export const RECORDS = {
       },
     },
   ),
-  authorized_keys_not_written: {
-    script: quoteScript,
-    remedy: 'Make the file and its directory writable. On Proxmox VE, the node needs quorum.',
-  },
+  authorized_keys_not_written: fromScript(
+    'Make the file and its directory writable. On Proxmox VE, the node needs quorum.',
+  ),
   ...sharing(
     {
       remedy:

@@ -1,5 +1,4 @@
-import type { Declarations } from './declaration.ts';
-import { quoteScript } from './sentences.ts';
+import { quoteScript, type Declarations } from './declaration.ts';
 
 const SEE = ['how-to/routers.md#only-port-443'];
 

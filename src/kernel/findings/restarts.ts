@@ -1,6 +1,5 @@
 import { listOfNames } from '../in-order.ts';
-import { type Declarations } from './declaration.ts';
-import { messageByReason, type Detail } from './sentences.ts';
+import { messageByReason, type Declarations, type Detail } from './declaration.ts';
 
 /** The votes that the nodes have without the device, and those that they need. */
 interface OwnVotes {

@@ -1,7 +1,6 @@
 import { jobRequest, umpireCommand } from '../action.ts';
 import { command, commandInParams, onCluster } from './actions.ts';
-import { sharing, type Declarations } from './declaration.ts';
-import { messageByReason, quoteScript, type Caused } from './sentences.ts';
+import { sharing, messageByReason, quoteScript, fromScript, type Declarations, type Caused } from './declaration.ts';
 
 interface InFile {
   readonly file: string;
@@ -72,11 +71,9 @@ export const RESTRICTION = {
       `Umpire holds another key that ${subject} accepts without the gate: ${fingerprint} in ${file}.`,
     remedy: 'Delete that key on the node, or its credential in Umpire. Until then, the restriction protects nothing.',
   },
-  gate_test_failed: {
-    script: quoteScript,
-    remedy:
-      'The gate needs `logger` and OpenSSH 8.1 or newer, and a user other than root needs `NOPASSWD: ALL`. If the permit was refused, run `umpire restrict --sign`.',
-  },
+  gate_test_failed: fromScript(
+    'The gate needs `logger` and OpenSSH 8.1 or newer, and a user other than root needs `NOPASSWD: ALL`. If the permit was refused, run `umpire restrict --sign`.',
+  ),
   ...sharing(
     { remedy: 'Check free space and mounts on that node, and run the same command again.' },
     { gate_not_installed: { script: quoteScript }, gate_not_removed: { script: quoteScript } },

@@ -1,5 +1,4 @@
-import { each, reportBug, sharing, type Declarations } from './declaration.ts';
-import { quoteScript, type Detail } from './sentences.ts';
+import { each, reportBug, sharing, quoteScript, fromScript, type Declarations, type Detail } from './declaration.ts';
 
 /** Why a certificate cannot be revoked. */
 type Obstacle =
@@ -97,11 +96,9 @@ export const REVOCATION = {
     remedy:
       "The arbiter has a list with a higher number than Umpire's, and Umpire's CA did not sign it. Nothing was changed. Find out who put it there, delete it with `crlutil -D`, and revoke again.",
   },
-  crl_overtaken: {
-    script: quoteScript,
-    remedy:
-      "Other jobs changed the arbiter's list of revoked certificates five times in a row. Try again. If it persists, a second copy of Umpire is working there.",
-  },
+  crl_overtaken: fromScript(
+    "Other jobs changed the arbiter's list of revoked certificates five times in a row. Try again. If it persists, a second copy of Umpire is working there.",
+  ),
   ...each(['crl_not_published', 'crl_not_withdrawn'], {
     script: quoteScript,
     remedy:

@@ -1,6 +1,5 @@
 import { tokenLabel } from '../bearer.ts';
-import { sharing, type Declarations } from './declaration.ts';
-import { detailAsMessage, type Detail } from './sentences.ts';
+import { sharing, detailAsMessage, type Declarations, type Detail } from './declaration.ts';
 
 /** Each says what to do, because the command and monitoring systems show only this sentence. */
 const DATABASE_TROUBLES = {

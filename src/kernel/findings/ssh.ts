@@ -1,7 +1,6 @@
 import { DISABLE_CLONE } from '../guarded-commands.ts';
 import { confirmHostKey, openWindow, SIGN_SCRIPTS } from './actions.ts';
-import { type Declarations } from './declaration.ts';
-import type { Detail } from './sentences.ts';
+import type { Declarations, Detail } from './declaration.ts';
 
 /** What the host, sudo or the SSH library said. */
 interface Said {

@@ -1,8 +1,15 @@
 import { capitalised } from '../capitalised.ts';
 import { continueJob, onJob, onNode } from './actions.ts';
-import { each, reportBug, type Declarations } from './declaration.ts';
+import {
+  each,
+  reportBug,
+  messageByReason,
+  quoteScript,
+  fromScript,
+  type Declarations,
+  type Detail,
+} from './declaration.ts';
 import { changeInProgress, jobFrozen, voteNotConfirmed, votesMissing } from './job-obstacles.ts';
-import { messageByReason, quoteScript, type Detail } from './sentences.ts';
 
 const ONLY_WHO_IS_ADMITTED = 'Nothing to do: this says whom the port will admit, or that it admits everybody already.';
 
@@ -18,16 +25,12 @@ export const STEPS = {
     message: votesMissing,
     remedy: "Just before the change, the node did not see enough votes without the device's. Bring all nodes online.",
   },
-  run_not_written: {
-    script: quoteScript,
-    remedy:
-      '`/run` on that host is full or read-only, and nothing was changed. Check with `df /run`, free some space, and try again.',
-  },
-  fenced: {
-    script: quoteScript,
-    remedy:
-      "Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, Umpire's clock or the host's is wrong. Correct it, then run `umpire retry`.",
-  },
+  run_not_written: fromScript(
+    '`/run` on that host is full or read-only, and nothing was changed. Check with `df /run`, free some space, and try again.',
+  ),
+  fenced: fromScript(
+    "Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, Umpire's clock or the host's is wrong. Correct it, then run `umpire retry`.",
+  ),
   change_in_progress: {
     script: quoteScript,
     message: changeInProgress,
@@ -35,35 +38,26 @@ export const STEPS = {
     remedy:
       'Another job is using the cluster, its arbiter or the host. Wait for it. The message says how it can be ended, which a frozen job needs.',
   },
-  packages_unavailable: {
-    script: quoteScript,
-    remedy: 'apt failed. Try `apt-get update && apt-get install corosync-qdevice libnss3-tools` on the host.',
-  },
-  packages_would_change: {
-    script: quoteScript,
-    remedy:
-      'Umpire changes no installed package, because that can restart services. Do it yourself, on one host at a time: `apt-get install PACKAGE` upgrades one, and `dpkg --configure -a` finishes an interrupted installation. Then try again.',
-  },
-  stage_not_writable: {
-    script: quoteScript,
-    remedy: '`/etc/corosync` cannot be written. Check whether its file system is full or read-only, then try again.',
-  },
-  stage_missing: {
-    script: quoteScript,
-    remedy: 'Somebody deleted the prepared NSS database. Try again.',
-  },
-  key_not_made: {
-    script: quoteScript,
-    remedy: '`certutil` failed on that host. Read its output with `umpire log`, fix the cause, and try again.',
-  },
+  packages_unavailable: fromScript(
+    'apt failed. Try `apt-get update && apt-get install corosync-qdevice libnss3-tools` on the host.',
+  ),
+  packages_would_change: fromScript(
+    'Umpire changes no installed package, because that can restart services. Do it yourself, on one host at a time: `apt-get install PACKAGE` upgrades one, and `dpkg --configure -a` finishes an interrupted installation. Then try again.',
+  ),
+  stage_not_writable: fromScript(
+    '`/etc/corosync` cannot be written. Check whether its file system is full or read-only, then try again.',
+  ),
+  stage_missing: fromScript('Somebody deleted the prepared NSS database. Try again.'),
+  key_not_made: fromScript(
+    '`certutil` failed on that host. Read its output with `umpire log`, fix the cause, and try again.',
+  ),
   ...each(['certificate_not_installed', 'certificate_not_valid'], {
     script: quoteScript,
     remedy: "NSS does not accept the certificate. Check the host's clock, then the transcript.",
   }),
-  config_not_written: {
-    script: quoteScript,
-    remedy: 'The file could not be replaced. Check disk space and permissions, and whether `/etc/pve` has quorum.',
-  },
+  config_not_written: fromScript(
+    'The file could not be replaced. Check disk space and permissions, and whether `/etc/pve` has quorum.',
+  ),
   reload_failed: {
     script: quoteScript,
     remedy: 'corosync did not load the new file. `journalctl -u corosync` on that node may say why.',
@@ -78,10 +72,9 @@ export const STEPS = {
     message: (subject, { detail }: Detail) => `On ${subject}, ${detail}`,
     remedy: 'The job would end a daemon that might not start again. Do what the message says, then try again.',
   },
-  qdevice_not_stopped: {
-    script: quoteScript,
-    remedy: '`systemctl stop corosync-qdevice` failed during an undo. Stop it by hand only if all nodes are online.',
-  },
+  qdevice_not_stopped: fromScript(
+    '`systemctl stop corosync-qdevice` failed during an undo. Stop it by hand only if all nodes are online.',
+  ),
   vote_not_cast: {
     script: quoteScript,
     message: (
@@ -156,10 +149,7 @@ export const STEPS = {
     remedy:
       'The port is unchanged. Install `nftables` on the arbiter if it is missing, or fix what the message quotes from nft or systemd. `nft list ruleset` there shows the present rules.',
   }),
-  qnetd_silent: {
-    script: quoteScript,
-    remedy: 'qnetd says how many clients it has, but not which. Try again.',
-  },
+  qnetd_silent: fromScript('qnetd says how many clients it has, but not which. Try again.'),
   command_failed: {
     message: messageByReason({
       'exit-code': (_subject, { script, exitCode, detail }: Detail & { script: string; exitCode: number }) =>
@@ -194,11 +184,9 @@ export const STEPS = {
       `A job that is ${state} (${direction}) cannot take "${event}".`,
     ...reportBug('A bug in Umpire.'),
   },
-  unit_not_enabled: {
-    script: quoteScript,
-    remedy:
-      'The unit is still not enabled after it was unmasked and linked. Check `systemctl cat` for it on the host, reinstall its package if the file is missing, and request the job again.',
-  },
+  unit_not_enabled: fromScript(
+    'The unit is still not enabled after it was unmasked and linked. Check `systemctl cat` for it on the host, reinstall its package if the file is missing, and request the job again.',
+  ),
   job_target_gone: {
     message: (_subject: string, { steps, jobId }: { steps: readonly string[]; jobId: string }) => {
       const changed =

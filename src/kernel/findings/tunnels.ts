@@ -1,6 +1,5 @@
 import { command } from './actions.ts';
-import type { Declarations } from './declaration.ts';
-import { quoteScript } from './sentences.ts';
+import { quoteScript, fromScript, type Declarations } from './declaration.ts';
 
 /** `names` are clusters, and nodes that are in none yet. */
 type OldAddresses = { readonly addresses: readonly string[]; readonly names: readonly string[]; readonly more: number };
@@ -25,10 +24,9 @@ export const TUNNELS = {
       'The node trusts the same keys as before. See why it cannot connect with `ssh -v -F /etc/umpire-tunnel/ssh_config umpire` there, then run `umpire tunnels replace-keys` again.',
     see: ['how-to/routers.md#replace-the-keys-of-the-tunnel-server'],
   },
-  tunnel_keys_not_written: {
-    script: quoteScript,
-    remedy: 'Make `/etc/umpire-tunnel` on the node writable, then run `umpire tunnels replace-keys` again.',
-  },
+  tunnel_keys_not_written: fromScript(
+    'Make `/etc/umpire-tunnel` on the node writable, then run `umpire tunnels replace-keys` again.',
+  ),
   tunnels_use_old_address: {
     message: (_subject: string, { addresses, names, more }: OldAddresses) =>
       `These still connect to ${addresses.join(' or ')}, which is no longer the address of the tunnel server: ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`,
@@ -42,11 +40,9 @@ export const TUNNELS = {
       'The node still uses the old address. Check that its site resolves the new name and lets the port out, then run `umpire tunnels move` again.',
     see: ['how-to/routers.md#change-the-name-or-the-port'],
   },
-  tunnel_address_not_written: {
-    script: quoteScript,
-    remedy:
-      'Make `/etc/umpire-tunnel` on the node writable, then run `umpire tunnels move` again. If its files were edited, give it a new invitation command with `umpire invite --cluster`.',
-  },
+  tunnel_address_not_written: fromScript(
+    'Make `/etc/umpire-tunnel` on the node writable, then run `umpire tunnels move` again. If its files were edited, give it a new invitation command with `umpire invite --cluster`.',
+  ),
   tunnel_keys_still_needed: {
     refusal: () => 'A node or an invitation that you have not named still needs the old keys of the tunnel server.',
     remedy: 'Run `umpire tunnels replace-keys --force` again. It lists them, and asks.',

@@ -1,7 +1,6 @@
 import { MAX_NAMED } from '../in-order.ts';
 import { onNode } from './actions.ts';
-import { each, type Declarations } from './declaration.ts';
-import { quoteScript, type Detail } from './sentences.ts';
+import { each, quoteScript, fromScript, type Declarations, type Detail } from './declaration.ts';
 
 const ADJUST_SBD = 'Run "umpire onboard" or "umpire reconcile" with --adjust-sbd';
 
@@ -85,11 +84,9 @@ export const WATCHDOGS = {
     remedy:
       'With `two_node`, sbd must run on both nodes. Start Pacemaker on the other one. If its timeout is too short for that, first run `umpire reconcile --adjust-sbd`.',
   },
-  sbd_settings_changed: {
-    script: quoteScript,
-    remedy:
-      'Someone changed `/etc/default/sbd` or a fencing timeout during the job, and their edit stays. Request the job again. If it is frozen, revert the edit and retry.',
-  },
+  sbd_settings_changed: fromScript(
+    'Someone changed `/etc/default/sbd` or a fencing timeout during the job, and their edit stays. Request the job again. If it is frozen, revert the edit and retry.',
+  ),
   ...each(['sbd_not_restarted', 'pacemaker_not_settled', 'pacemaker_not_changed', 'two_node_not_set'], {
     script: quoteScript,
     remedy:
@@ -136,11 +133,9 @@ export const WATCHDOGS = {
     remedy:
       "HA's status files in `/etc/pve` cannot be read, so HA may be armed. Check `ha-manager status` and try again, or repeat this with `--option disarmHa=false` to leave HA as it is.",
   },
-  ha_not_disarmed: {
-    script: quoteScript,
-    remedy:
-      'Wait until `ha-manager status` shows no migration or recovery, or repeat this with `--option disarmHa=false`.',
-  },
+  ha_not_disarmed: fromScript(
+    'Wait until `ha-manager status` shows no migration or recovery, or repeat this with `--option disarmHa=false`.',
+  ),
   ha_not_armed: {
     script: quoteScript,
     message: (_subject: string, { detail }: Detail) =>
