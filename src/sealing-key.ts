@@ -1,5 +1,4 @@
-import { FileKeyring } from './platform/config/file-keyring.ts';
-import { KekFileUnusable, makeKekFile, readKekFile } from './platform/config/kek-file.ts';
+import { FileKeyring, KekFileUnusable, makeKekFile, readKekFile } from './platform/config/kek-file.ts';
 import type { Keyring } from './platform/crypto/sealing.ts';
 import type { Database } from './platform/database/database.ts';
 import { SealedStore } from './access/sealing/sealed.store.ts';

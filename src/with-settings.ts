@@ -3,7 +3,8 @@ import { resolve } from 'node:path';
 import { environmentFile } from './corosync/sbd/environment-file.ts';
 import { savedText } from './kernel/saved-text.ts';
 import { EXIT_BAD_CONFIGURATION, readConfig, SETTING_NAMES } from './platform/config/config.ts';
-import { readSettingsFile, type Setting } from './platform/config/settings-file.ts';
+import { readSettingsFile } from './platform/config/slips.ts';
+import type { Setting } from './kernel/settings-lines.ts';
 import { OWN_VIEW, unusablePaths } from './platform/config/unusable-paths.ts';
 
 /*

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { error, type Finding } from '../kernel/finding.ts';
-import type { Mistake } from '../kernel/findings/sentences.ts';
+import type { Mistake } from '../kernel/findings/declaration.ts';
 
 /** For a refinement that limits how many of a customer, a cluster and an arbiter are named. A form shows it at its first field. */
 export const ONE_SUBJECT: Mistake = { mistake: 'subject', field: 'clusterId' };

@@ -1,8 +1,14 @@
 import { z } from 'zod';
-import { ACCESS, IDENTITY_PROVIDER } from '../../src/platform/config/variables/access.ts';
-import { NOTIFICATIONS, RECORDS } from '../../src/platform/config/variables/messages.ts';
-import { BACKUPS, SERVICE, TUNNELS } from '../../src/platform/config/variables/service.ts';
-import { VOTES } from '../../src/platform/config/variables/votes.ts';
+import {
+  ACCESS,
+  IDENTITY_PROVIDER,
+  BACKUPS,
+  SERVICE,
+  TUNNELS,
+  VOTES,
+  NOTIFICATIONS,
+  RECORDS,
+} from '../../src/platform/config/variables.ts';
 import { page, propertyTable, type Schema } from './markdown.ts';
 
 const SECTIONS = {
@@ -17,7 +23,7 @@ const SECTIONS = {
 };
 
 export const settingsPage = (): string =>
-  page('Settings', 'src/platform/config/variables', [
+  page('Settings', 'src/platform/config/variables.ts', [
     'Umpire reads these environment variables when it starts. [How to change one](../how-to/operate.md#change-a-setting).',
     ...Object.entries(SECTIONS).flatMap(([title, shape]) => [
       `## ${title}`,

@@ -10,6 +10,7 @@ import {
   type ScheduleSettings,
 } from '../../kernel/schedule.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
+import { orNull } from '../../kernel/or-null.ts';
 
 /**
  * Reads a cron expression in its time zone, with the rules of cron(8): a time in the hour that is skipped in spring is due once at the end of
@@ -42,26 +43,12 @@ export const localRecurrence = (cron: string): Recurrence | null => {
 
 const recurrenceOf = ({ cron, timeZone }: Moments): Result<Recurrence> => {
   if (!isZone(timeZone)) return fail(badZone(timeZone));
-  const parsed = parse(cron, timeZone);
+  const parsed = orNull(() => new Cron(cron, { timezone: timeZone, mode: '5-part', paused: true }));
   return parsed === null ? fail(badCron(cron)) : succeed({ next: (after) => nextOf(parsed, after) });
 };
 
-const parse = (cron: string, timezone: string): Cron | null => {
-  try {
-    return new Cron(cron, { timezone, mode: '5-part', paused: true });
-  } catch {
-    return null;
-  }
-};
-
 /** Accepts every name that this machine's time zone data has. */
-const isZone = (timeZone: string): boolean => {
-  try {
-    return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';
-  } catch {
-    return false;
-  }
-};
+const isZone = (timeZone: string): boolean => orNull(() => new Intl.DateTimeFormat('en', { timeZone })) !== null;
 
 const nextOf = (cron: Cron, after: Instant): Instant | null => {
   const next = cron.nextRun(new Date(after));

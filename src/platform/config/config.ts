@@ -2,12 +2,12 @@ import { join } from 'node:path';
 import { readFileSync, statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import type { Cadence } from '../../kernel/cadence.ts';
-import type { AccessConfig } from './access-config.ts';
+import type { ApprovalTopic } from '../../kernel/approval.ts';
 import { readOidc, type OidcConfig } from './oidc-config.ts';
 import { readPkcs11, type Pkcs11Config } from './pkcs11-config.ts';
-import type { SettingsResult } from './settings.ts';
+import { unusable, type SettingsResult } from './settings.ts';
 import { readSmtp, type SmtpConfig } from './smtp-config.ts';
-import { environment } from './variables/all.ts';
+import { environment, type Environment } from './variables.ts';
 import { slipsIn, strangersIn } from './slips.ts';
 import { heartbeatOf, type HeartbeatConfig } from './heartbeat-config.ts';
 import { readTls, type TlsConfig } from './tls-config.ts';
@@ -76,6 +76,20 @@ export interface Config {
   readonly heartbeat: HeartbeatConfig | null;
 }
 
+/** Limits on access. */
+export interface AccessConfig {
+  /** How many requests per minute each token may send to one process. */
+  readonly requestsPerMinute: number;
+  /** How many different wrong tokens within five minutes lock out an address. */
+  readonly lockAfter: number;
+  /** Proxies whose `X-Forwarded-For` is trusted, as CIDR ranges. */
+  readonly trustProxy: readonly string[];
+  /** Who may read the metrics of the whole fleet without a token, as CIDR ranges. */
+  readonly metricsAllow: readonly string[];
+  /** What needs a second person's approval for every customer. */
+  readonly requireApproval: readonly ApprovalTopic[];
+}
+
 export type Role = 'all' | 'api' | 'worker';
 
 /** API and worker processes share a database, so they cannot use the embedded one. */
@@ -95,7 +109,7 @@ export const SETTING_NAMES: readonly string[] = Object.keys(environment.shape);
 
 export type ConfigResult = SettingsResult<{ config: Config; warnings: readonly string[] }>;
 
-const backupsOf = (values: ReturnType<typeof environment.parse>): Config['backups'] => {
+const backupsOf = (values: Environment): Config['backups'] => {
   const { UMPIRE_BACKUP_DIR: directory = join(values.UMPIRE_DATA, 'backups') } = values;
   if (directory === 'off') return null;
   return { directory, everyHours: values.UMPIRE_BACKUP_EVERY_HOURS, days: values.UMPIRE_BACKUP_DAYS };
@@ -206,10 +220,7 @@ const isPng = (bytes: Buffer): boolean => {
 
 const isJpeg = (bytes: Buffer): boolean => bytes.toString('hex', 0, 3) === 'ffd8ff' && bytes.includes('ffd9', 0, 'hex');
 
-const problem = (text: string): SettingsResult<never> => ({
-  ok: false,
-  problems: [`UMPIRE_REPORTS_LOGO_FILE ${text}`],
-});
+const problem = (text: string): SettingsResult<never> => unusable(`UMPIRE_REPORTS_LOGO_FILE ${text}`);
 
 const readLogo = (file: string | undefined): SettingsResult<{ logo: Uint8Array | null }> => {
   if (file === undefined) return { ok: true, logo: null };

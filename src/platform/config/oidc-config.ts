@@ -4,9 +4,10 @@ import type { GroupMapping } from '../../kernel/group-mapping.ts';
 import { hasLostLetters, NOT_UTF8, savedText } from '../../kernel/saved-text.ts';
 import { TOKEN_SCOPES } from '../../kernel/token-scopes.ts';
 import type { Secret } from '../crypto/secret.ts';
-import { readSecret } from './secret-file.ts';
-import type { SettingsResult, Variables } from './settings.ts';
 import { usualGroupsClaim } from '../oidc/dialects.ts';
+import { orNull } from '../../kernel/or-null.ts';
+import { readSecret, unusable, type SettingsResult } from './settings.ts';
+import type { Environment } from './variables.ts';
 
 /** The identity provider whose tokens are accepted. */
 export interface OidcConfig {
@@ -23,18 +24,6 @@ export interface OidcConfig {
   readonly groupsClaim: string;
   readonly mapping: readonly GroupMapping[];
 }
-
-type OidcVariables = Variables<
-  | 'UMPIRE_ADMIN_TOKEN'
-  | 'UMPIRE_OIDC_ISSUER'
-  | 'UMPIRE_OIDC_AUDIENCE'
-  | 'UMPIRE_OIDC_CLIENT_ID'
-  | 'UMPIRE_OIDC_CLIENT_SECRET_FILE'
-  | 'UMPIRE_OIDC_DEVICE_CLIENT_ID'
-  | 'UMPIRE_OIDC_DEVICE_CLIENT_SECRET_FILE'
-  | 'UMPIRE_OIDC_GROUPS_CLAIM'
-  | 'UMPIRE_OIDC_MAPPING_FILE'
->;
 
 const mappingFile = z
   .array(
@@ -66,13 +55,11 @@ const ADMIN_TOKEN_LIKE_JWT =
  * work without it.
  * @returns null if nothing is set; otherwise the settings or every problem
  */
-export const readOidc = (given: OidcVariables): SettingsResult<{ oidc: OidcConfig | null }> => {
+export const readOidc = (given: Partial<Environment>): SettingsResult<{ oidc: OidcConfig | null }> => {
   const { UMPIRE_OIDC_ISSUER: issuer, UMPIRE_OIDC_AUDIENCE: audience, UMPIRE_OIDC_MAPPING_FILE: file } = given;
   if (issuer === undefined && audience === undefined && file === undefined) return { ok: true, oidc: null };
-  if (issuer === undefined || audience === undefined || file === undefined) {
-    const problem = 'UMPIRE_OIDC_ISSUER, UMPIRE_OIDC_AUDIENCE and UMPIRE_OIDC_MAPPING_FILE must be set together';
-    return { ok: false, problems: [problem] };
-  }
+  if (issuer === undefined || audience === undefined || file === undefined)
+    return unusable('UMPIRE_OIDC_ISSUER, UMPIRE_OIDC_AUDIENCE and UMPIRE_OIDC_MAPPING_FILE must be set together');
   const mapping = readMapping(file);
   const secretFile = given.UMPIRE_OIDC_CLIENT_SECRET_FILE;
   const clientSecret = secretFile === undefined ? undefined : readSecret(secretFile);
@@ -95,7 +82,10 @@ export const readOidc = (given: OidcVariables): SettingsResult<{ oidc: OidcConfi
 };
 
 /** @returns a text if there is a problem */
-const readDeviceClient = (given: OidcVariables, ofDashboard?: Secret | null): OidcConfig['deviceClient'] | string => {
+const readDeviceClient = (
+  given: Partial<Environment>,
+  ofDashboard?: Secret | null,
+): OidcConfig['deviceClient'] | string => {
   const { UMPIRE_OIDC_DEVICE_CLIENT_ID: id, UMPIRE_OIDC_DEVICE_CLIENT_SECRET_FILE: file } = given;
   if (file === undefined) return id === undefined ? undefined : { id };
   const secret = readSecret(file);
@@ -115,12 +105,8 @@ const whyNotJson = (text: string, { message }: Error): string => {
 };
 
 const readMapping = (file: string): readonly GroupMapping[] | string => {
-  let text: string;
-  try {
-    text = savedText(readFileSync(file));
-  } catch {
-    return `UMPIRE_OIDC_MAPPING_FILE cannot be read: ${file}`;
-  }
+  const text = orNull(() => savedText(readFileSync(file)));
+  if (text === null) return `UMPIRE_OIDC_MAPPING_FILE cannot be read: ${file}`;
   if (hasLostLetters(text)) return `UMPIRE_OIDC_MAPPING_FILE ${NOT_UTF8}`;
   let json: unknown;
   try {

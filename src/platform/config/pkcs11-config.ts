@@ -1,5 +1,7 @@
 import { accessSync, constants } from 'node:fs';
-import type { SettingsResult, Variables } from './settings.ts';
+import { orNull } from '../../kernel/or-null.ts';
+import { unusable, type SettingsResult } from './settings.ts';
+import type { Environment } from './variables.ts';
 
 /** The token that creates and keeps the keys of new CAs. */
 export interface Pkcs11Config {
@@ -11,8 +13,6 @@ export interface Pkcs11Config {
   readonly pinFile: string;
 }
 
-type Pkcs11Variables = Variables<'UMPIRE_PKCS11_MODULE' | 'UMPIRE_PKCS11_TOKEN' | 'UMPIRE_PKCS11_PIN_FILE'>;
-
 /** CK_TOKEN_INFO has 32 bytes for it, padded with blanks (PKCS#11 2.40, 3.2). */
 const LABEL = /^(?! )[\x20-\x7e]{1,32}(?<! )$/;
 
@@ -20,13 +20,11 @@ const LABEL = /^(?! )[\x20-\x7e]{1,32}(?<! )$/;
  * Reads the settings of the token. Does not use the token yet: the service can watch votes without it.
  * @returns null if nothing is set; otherwise the settings or every problem
  */
-export const readPkcs11 = (given: Pkcs11Variables): SettingsResult<{ pkcs11: Pkcs11Config | null }> => {
+export const readPkcs11 = (given: Partial<Environment>): SettingsResult<{ pkcs11: Pkcs11Config | null }> => {
   const { UMPIRE_PKCS11_MODULE: module, UMPIRE_PKCS11_TOKEN: token, UMPIRE_PKCS11_PIN_FILE: pinFile } = given;
   if (module === undefined && token === undefined && pinFile === undefined) return { ok: true, pkcs11: null };
-  if (module === undefined || token === undefined || pinFile === undefined) {
-    const problem = 'UMPIRE_PKCS11_MODULE, UMPIRE_PKCS11_TOKEN and UMPIRE_PKCS11_PIN_FILE must be set together';
-    return { ok: false, problems: [problem] };
-  }
+  if (module === undefined || token === undefined || pinFile === undefined)
+    return unusable('UMPIRE_PKCS11_MODULE, UMPIRE_PKCS11_TOKEN and UMPIRE_PKCS11_PIN_FILE must be set together');
   const problems = [
     ...(LABEL.test(token) ? [] : ['UMPIRE_PKCS11_TOKEN must be the label of a token: 1 to 32 characters of ASCII']),
     ...unreadable('UMPIRE_PKCS11_MODULE', module),
@@ -35,11 +33,5 @@ export const readPkcs11 = (given: Pkcs11Variables): SettingsResult<{ pkcs11: Pkc
   return problems.length > 0 ? { ok: false, problems } : { ok: true, pkcs11: { module, token, pinFile } };
 };
 
-const unreadable = (name: string, path: string): readonly string[] => {
-  try {
-    accessSync(path, constants.R_OK);
-    return [];
-  } catch {
-    return [`${name} cannot be read: ${path}`];
-  }
-};
+const unreadable = (name: string, path: string): readonly string[] =>
+  orNull(() => accessSync(path, constants.R_OK)) === null ? [`${name} cannot be read: ${path}`] : [];

@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs';
 import { mailAddress } from '../../kernel/mail-text.ts';
 import { Secret } from '../crypto/secret.ts';
 import type { AppRegistration } from '../oidc/app-token.ts';
+import { orNull } from '../../kernel/or-null.ts';
 import { isTrustworthyUrl } from './oidc-config.ts';
-import { readSecret } from './secret-file.ts';
-import type { SettingsResult, Variables } from './settings.ts';
+import { readSecret, unusable, type SettingsResult } from './settings.ts';
+import type { Environment } from './variables.ts';
 
 /** The mail server, and the sender. */
 export interface SmtpConfig {
@@ -19,38 +20,23 @@ export interface SmtpConfig {
   readonly from: string;
 }
 
-type SmtpVariables = Variables<
-  | 'UMPIRE_SMTP_URL'
-  | 'UMPIRE_SMTP_PASSWORD_FILE'
-  | 'UMPIRE_MAIL_FROM'
-  | `UMPIRE_SMTP_OAUTH_${'URL' | 'CLIENT_ID' | 'SECRET_FILE'}`
->;
-
 /**
  * Reads the settings for e-mail and the file with the password.
  * @returns null if nothing is set; otherwise the settings or every problem, without quoting secrets
  */
-export const readSmtp = (given: SmtpVariables): SettingsResult<{ smtp: SmtpConfig | null }> => {
+export const readSmtp = (given: Partial<Environment>): SettingsResult<{ smtp: SmtpConfig | null }> => {
   const { UMPIRE_SMTP_URL: text, UMPIRE_MAIL_FROM: from, UMPIRE_SMTP_PASSWORD_FILE: file } = given;
   const app = readApp(given);
-  if (typeof app === 'string') return { ok: false, problems: [app] };
+  if (typeof app === 'string') return unusable(app);
   if (text === undefined && from === undefined && file === undefined && app === null) return { ok: true, smtp: null };
-  if (text === undefined) return { ok: false, problems: ['UMPIRE_SMTP_URL must be set for e-mail to be sent'] };
-  if (from === undefined || !mailAddress(from).ok) {
-    return {
-      ok: false,
-      problems: ['UMPIRE_MAIL_FROM must be an address such as name@domain.example if UMPIRE_SMTP_URL is set'],
-    };
-  }
+  if (text === undefined) return unusable('UMPIRE_SMTP_URL must be set for e-mail to be sent');
+  if (from === undefined || !mailAddress(from).ok)
+    return unusable('UMPIRE_MAIL_FROM must be an address such as name@domain.example if UMPIRE_SMTP_URL is set');
   const url = readUrl(text);
-  if (url === null || url.hostname === '') {
-    return {
-      ok: false,
-      problems: ['UMPIRE_SMTP_URL must be smtp://[USER[:PASSWORD]@]HOST[:PORT] or smtps://…, nothing after it'],
-    };
-  }
+  if (url === null || url.hostname === '')
+    return unusable('UMPIRE_SMTP_URL must be smtp://[USER[:PASSWORD]@]HOST[:PORT] or smtps://…, nothing after it');
   const password = file === undefined ? new Secret(decodeURIComponent(url.password)) : readPassword(file);
-  if (password === null) return { ok: false, problems: [`UMPIRE_SMTP_PASSWORD_FILE cannot be read: ${file}`] };
+  if (password === null) return unusable(`UMPIRE_SMTP_PASSWORD_FILE cannot be read: ${file}`);
   const user = decodeURIComponent(url.username);
   const isTls = url.protocol === 'smtps:';
   const port = url.port === '' ? (isTls ? 465 : 587) : Number(url.port);
@@ -60,7 +46,7 @@ export const readSmtp = (given: SmtpVariables): SettingsResult<{ smtp: SmtpConfi
 };
 
 /** @returns null if nothing is set, and the problem as text */
-const readApp = (given: SmtpVariables): AppRegistration | string | null => {
+const readApp = (given: Partial<Environment>): AppRegistration | string | null => {
   const {
     UMPIRE_SMTP_OAUTH_URL: tokenUrl,
     UMPIRE_SMTP_OAUTH_CLIENT_ID: clientId,
@@ -79,18 +65,13 @@ const readApp = (given: SmtpVariables): AppRegistration | string | null => {
 
 /** Options after the host would look as if they had an effect. */
 const readUrl = (text: string): URL | null => {
-  if (!URL.canParse(text)) return null;
-  const url = new URL(text);
+  const url = URL.parse(text);
+  if (url === null) return null;
   const isBare = ['', '/'].includes(url.pathname) && url.search === '' && url.hash === '';
   return isBare && isDecodable(url.username) && isDecodable(url.password) ? url : null;
 };
 
 const isDecodable = (text: string): boolean => !/%(?![0-9a-f]{2})/i.test(text);
 
-const readPassword = (file: string): Secret | null => {
-  try {
-    return new Secret(readFileSync(file, 'utf8').replace(/\r?\n$/, ''));
-  } catch {
-    return null;
-  }
-};
+const readPassword = (file: string): Secret | null =>
+  orNull(() => new Secret(readFileSync(file, 'utf8').replace(/\r?\n$/, '')));

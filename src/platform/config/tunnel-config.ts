@@ -1,9 +1,5 @@
 import { isIP } from 'node:net';
-import { z } from 'zod';
-import { hostAddress, usualAddress } from '../../kernel/names.ts';
-import { listen } from './values.ts';
-
-const DEFAULT_PORT = 443;
+import type { Environment } from './variables.ts';
 
 export interface Endpoint {
   readonly host: string;
@@ -37,41 +33,13 @@ export interface TunnelConfig {
   readonly server: ServerHere | ({ readonly runs: 'elsewhere' } & Endpoint);
 }
 
-export const tunnelAddress = z.string().transform((text, context): Endpoint => {
-  const [, inBrackets, plain, digits] = /^(?:\[(.+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
-  const host = hostAddress(usualAddress(inBrackets ?? plain ?? ''));
-  const port = Number(digits ?? DEFAULT_PORT);
-  if (host.ok && port >= 1 && port <= 65_535) return { host: host.value, port };
-  context.addIssue({ code: 'custom', message: 'must be NAME or NAME:PORT, for example umpire.example:2222' });
-  return z.NEVER;
-});
-
-export const tunnelServerHost = z
-  .string()
-  .transform((text) => `${text}:0`)
-  .refine(
-    (text) => listen.safeParse(text).success,
-    'must be a name or an address without a port, for example api or [fd00::1]',
-  )
-  .transform((text) => listen.parse(text).host);
-
-interface Values {
-  readonly UMPIRE_TUNNEL_ADDRESS?: Endpoint | undefined;
-  readonly UMPIRE_TUNNEL_LISTEN?: Endpoint | undefined;
-  readonly UMPIRE_TUNNEL_SERVER?: string | undefined;
-  readonly UMPIRE_TUNNEL_PRIVATE_PORT: number;
-  readonly UMPIRE_TUNNEL_SOCKET?: string | undefined;
-  readonly UMPIRE_TUNNEL_KEY: TunnelConfig['key'];
-  readonly UMPIRE_ROLE: string;
-}
-
 /** A name may lead here through a load balancer or in several networks, so only an address narrows where the port is open. */
 const privateAddressOf = ({
   UMPIRE_TUNNEL_SERVER: host = '',
   UMPIRE_TUNNEL_PRIVATE_PORT: port,
-}: Values): ListenAddress => (isIP(host) !== 0 || host === 'localhost' ? { host, port } : { port });
+}: Environment): ListenAddress => (isIP(host) !== 0 || host === 'localhost' ? { host, port } : { port });
 
-const serverOf = (values: Values, address: Endpoint): TunnelConfig['server'] => {
+const serverOf = (values: Environment, address: Endpoint): TunnelConfig['server'] => {
   const { UMPIRE_TUNNEL_LISTEN: own, UMPIRE_TUNNEL_SERVER: host, UMPIRE_TUNNEL_SOCKET: listenerSocket } = values;
   if (host && !own) return { runs: 'elsewhere', host, port: values.UMPIRE_TUNNEL_PRIVATE_PORT };
   const hasOthers = host !== undefined || values.UMPIRE_ROLE !== 'all';
@@ -79,12 +47,12 @@ const serverOf = (values: Values, address: Endpoint): TunnelConfig['server'] => 
   return { runs: 'here', port: address.port, ...own, listenerSocket, forProcesses };
 };
 
-export const tunnelsOf = (values: Values): TunnelConfig | null => {
+export const tunnelsOf = (values: Environment): TunnelConfig | null => {
   const { UMPIRE_TUNNEL_ADDRESS: address, UMPIRE_TUNNEL_KEY: key } = values;
   return address ? { address, key, server: serverOf(values, address) } : null;
 };
 
-export const tunnelProblems = (values: Values): string[] => {
+export const tunnelProblems = (values: Environment): string[] => {
   const isPlaced = (values.UMPIRE_TUNNEL_LISTEN ?? values.UMPIRE_TUNNEL_SERVER) !== undefined;
   if (!values.UMPIRE_TUNNEL_ADDRESS)
     return isPlaced ? ['UMPIRE_TUNNEL_ADDRESS must be set when UMPIRE_TUNNEL_LISTEN or UMPIRE_TUNNEL_SERVER is'] : [];

@@ -2,21 +2,54 @@ import { z } from 'zod';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { localRecurrence } from '../clock/cron.ts';
 import { isCidr } from '../outgoing/addresses.ts';
+import { APPROVAL_TOPICS, type ApprovalTopic } from '../../kernel/approval.ts';
+import { hostAddress, usualAddress } from '../../kernel/names.ts';
 
 /* The kinds of value that settings have. */
 
-const LISTEN = /^(?:\[(?<v6>[0-9a-fA-F:]+)\]|(?<host>[^:\s]+)):(?<port>\d{1,5})$/;
-
-export const listen = z.string().transform((text, context) => {
-  const match = LISTEN.exec(text);
-  const port = Number(match?.groups?.port);
-  const host = match?.groups?.v6 ?? match?.groups?.host;
-  if (!host || port > 65_535) {
-    context.addIssue({ code: 'custom', message: 'must be ADDRESS:PORT, for example 127.0.0.1:8750 or [::1]:8750' });
+/** @param read returns null for a text that it does not accept */
+const readBy = <Value>(read: (text: string) => Value | null, message: string) =>
+  z.string().transform((text, context) => {
+    const value = read(text);
+    if (value !== null) return value;
+    context.addIssue({ code: 'custom', message });
     return z.NEVER;
-  }
-  return { host, port };
-});
+  });
+
+const MAX_PORT = 65_535;
+const DEFAULT_TUNNEL_PORT = 443;
+
+const listenAddress = (text: string): { host: string; port: number } | null => {
+  const [, v6, host = v6, digits] = /^(?:\[([0-9a-fA-F:]+)\]|([^:\s]+)):(\d{1,5})$/.exec(text) ?? [];
+  return host && Number(digits) <= MAX_PORT ? { host, port: Number(digits) } : null;
+};
+
+export const listen = readBy(listenAddress, 'must be ADDRESS:PORT, for example 127.0.0.1:8750 or [::1]:8750');
+
+export const tlsListen = readBy((text) => {
+  const place = /^\d{1,5}$/.test(text) ? { port: Number(text) } : listenAddress(text);
+  return place && place.port <= MAX_PORT ? place : null;
+}, 'must be PORT or ADDRESS:PORT, for example 8443');
+
+export const tunnelAddress = readBy((text): { host: string; port: number } | null => {
+  const [, inBrackets, plain, digits] = /^(?:\[(.+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
+  const host = hostAddress(usualAddress(inBrackets ?? plain ?? ''));
+  const port = Number(digits ?? DEFAULT_TUNNEL_PORT);
+  return host.ok && port >= 1 && port <= MAX_PORT ? { host: host.value, port } : null;
+}, 'must be NAME or NAME:PORT, for example umpire.example:2222');
+
+export const tunnelServerHost = readBy(
+  (text) => listenAddress(`${text}:0`)?.host ?? null,
+  'must be a name or an address without a port, for example api or [fd00::1]',
+);
+
+const topicsIn = (text: string): readonly ApprovalTopic[] | null => {
+  const named = text.split(',').map((topic) => topic.trim());
+  const known = APPROVAL_TOPICS.filter((topic) => named.includes(topic));
+  return known.length === named.length ? known : null;
+};
+
+export const approvalTopics = readBy(topicsIn, `must be a comma-separated list of ${APPROVAL_TOPICS.join(', ')}`);
 
 export const url = (schemes: readonly string[]) =>
   z
@@ -32,22 +65,16 @@ export const cidrs = z
   .refine((ranges) => ranges.every(isCidr), 'must be ranges separated by commas, such as 10.20.0.0/16,fd00::/8');
 /** By default corosync's totem uses UDP ports 5404 and 5405, and the shared qnetd uses 5403. */
 const MIN_PORT = 1024;
-const MAX_PORT = 65_535;
-export const ports = z.string().transform((text, context): readonly [number, number] => {
-  const [, first, last] = (/^(\d{4,5})-(\d{4,5})$/.exec(text) ?? []).map(Number);
-  if (first !== undefined && last !== undefined && MIN_PORT <= first && first <= last && last <= MAX_PORT)
-    return [first, last];
-  context.addIssue({ code: 'custom', message: `must be FIRST-LAST, two ports from ${MIN_PORT} to ${MAX_PORT}` });
-  return z.NEVER;
-});
+export const ports = readBy((text): readonly [number, number] | null => {
+  const [, first = NaN, last = NaN] = (/^(\d{4,5})-(\d{4,5})$/.exec(text) ?? []).map(Number);
+  return MIN_PORT <= first && first <= last && last <= MAX_PORT ? [first, last] : null;
+}, `must be FIRST-LAST, two ports from ${MIN_PORT} to ${MAX_PORT}`);
 /** Whole seconds within bounds, in milliseconds. */
 export const seconds = (least: number, most: number) =>
-  z.string().transform((text, context) => {
+  readBy((text) => {
     const value = /^[0-9]{1,5}$/.test(text) ? Number(text) : NaN;
-    if (value >= least && value <= most) return value * SECOND_MS;
-    context.addIssue({ code: 'custom', message: `must be a whole number of seconds from ${least} to ${most}` });
-    return z.NEVER;
-  });
+    return value >= least && value <= most ? value * SECOND_MS : null;
+  }, `must be a whole number of seconds from ${least} to ${most}`);
 /** @param unit for the messages, such as "days" */
 export const whole = (least: number, most: number, unit?: string) =>
   z

@@ -1,4 +1,5 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify, type KeyObject } from 'node:crypto';
+import { orNull } from '../../kernel/or-null.ts';
 import { Secret } from './secret.ts';
 
 export interface Ed25519Key {
@@ -33,9 +34,5 @@ export const signEd25519 = (privateKeyPem: Secret, bytes: Uint8Array): Uint8Arra
 /** Verifies a signature; false if the key or the signature is malformed. */
 export const verifyEd25519 = (publicKey: Uint8Array, bytes: Uint8Array, signature: Uint8Array): boolean => {
   if (publicKey.length !== 32 || signature.length !== 64) return false;
-  try {
-    return verify(null, bytes, publicKeyOf(publicKey), signature);
-  } catch {
-    return false;
-  }
+  return orNull(() => verify(null, bytes, publicKeyOf(publicKey), signature)) === true;
 };

@@ -2,6 +2,7 @@ import { createPrivateKey, createPublicKey, generateKeyPair, hash, type KeyObjec
 import { promisify } from 'node:util';
 import ssh2, { type ParsedKey } from 'ssh2';
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
+import { orNull } from '../../kernel/or-null.ts';
 import { inOpenSshForm } from './openssh-form.ts';
 import { Secret } from './secret.ts';
 
@@ -109,12 +110,8 @@ const judge = (key: ParsedKey, subject: string): Finding | null => {
 };
 
 const isConsistent = (key: ParsedKey): boolean => {
-  try {
-    const text = Buffer.from('umpire');
-    return key.verify(text, key.sign(text)) === true;
-  } catch {
-    return false;
-  }
+  const text = Buffer.from('umpire');
+  return orNull(() => key.verify(text, key.sign(text))) === true;
 };
 
 /** The blob names its own type (RFC 4253, 6.6); ssh2's `type` is that of the signature for RSA. */

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
+import { orNull } from '../../kernel/or-null.ts';
 
 /** Another process uses this data directory. */
 export class DirectoryInUse extends Error {
@@ -29,13 +30,7 @@ const noteHolder = (file: string): void => {
   }
 };
 
-const holderIn = (file: string): string | null => {
-  try {
-    return /^\d+$/m.exec(readFileSync(file, 'utf8'))?.[0] ?? null;
-  } catch {
-    return null;
-  }
-};
+const holderIn = (file: string): string | null => orNull(() => /^\d+$/m.exec(readFileSync(file, 'utf8')))?.[0] ?? null;
 
 /**
  * Makes sure that only one process uses a data directory, because writes are serialised within the process. The lock is a SQLite lock on a

@@ -9,6 +9,7 @@ import type { Role } from '../config/config.ts';
 import { measureRequests } from '../metrics/http-durations.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { MANUAL_PATH } from '../../kernel/manual.ts';
+import { orNull } from '../../kernel/or-null.ts';
 import { AdmitRequest } from './admit-request.ts';
 import { AnswerCheck, validationPipe } from './validation.ts';
 import type { ConnectionLimit } from './connection-limit.ts';
@@ -49,12 +50,8 @@ export interface Around {
 
 /** Express only notices a broken escape in the parameters of a route that it knows. */
 const requireReadablePath = ({ path }: Request, _: Response, next: NextFunction): void => {
-  try {
-    decodeURIComponent(path);
-  } catch {
-    return next(httpProblem(400, 'bad_request', { reason: 'path-unreadable' }));
-  }
-  next();
+  const isReadable = orNull(() => decodeURIComponent(path)) !== null;
+  next(isReadable ? undefined : httpProblem(400, 'bad_request', { reason: 'path-unreadable' }));
 };
 
 /** Tells a client that comes by loopback, such as the command on the server, where people can read the manual (RFC 8288). */

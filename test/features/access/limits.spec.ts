@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { LOCKED_MS } from '../../../src/access/rules/guesses.ts';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import type { AccessConfig } from '../../../src/platform/config/access-config.ts';
+import type { AccessConfig } from '../../../src/platform/config/config.ts';
 import { GENEROUS, startApp, type TestApp } from '../app.ts';
 
 let app: TestApp;

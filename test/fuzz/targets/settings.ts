@@ -1,5 +1,5 @@
 import { SETTING_NAMES } from '../../../src/platform/config/config.ts';
-import { readSettingsFile, type SettingsFile } from '../../../src/platform/config/settings-file.ts';
+import { readSettingsFile, type SettingsFile } from '../../../src/platform/config/slips.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
 import { firstViolation, pick, type Target } from '../target.ts';
 

@@ -1,6 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { AccessConfig } from '../../../../src/platform/config/access-config.ts';
-import { readConfig } from '../../../../src/platform/config/config.ts';
+import { readConfig, type AccessConfig } from '../../../../src/platform/config/config.ts';
 import { GENEROUS, startApp, type Agent, type TestApp } from '../../app.ts';
 import { startCampaignApp, type CampaignApp } from '../../campaigns/campaign-app.ts';
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SETTING_NAMES } from '../../../../src/platform/config/config.ts';
-import { readSettingsFile } from '../../../../src/platform/config/settings-file.ts';
+import { readSettingsFile } from '../../../../src/platform/config/slips.ts';
 
 const read = (text: string) => readSettingsFile(text, SETTING_NAMES);
 
