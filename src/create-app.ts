@@ -11,7 +11,6 @@ import { ReplayFilter } from './access/replay.filter.ts';
 import { AppModule } from './app.module.ts';
 import { refuseFreshStart } from './backups/refuse-fresh-start.ts';
 import { AdviceInterceptor } from './changes/advice/advice.interceptor.ts';
-import type { Clock } from './kernel/time.ts';
 import { ENTITIES } from './entities.ts';
 import { SystemClock } from './platform/clock/clock.ts';
 import { Loops } from './platform/clock/loops.ts';
@@ -26,23 +25,20 @@ import { listenWithTls } from './platform/http/listen-with-tls.ts';
 import { serveHttp } from './platform/http/serve.ts';
 import { Log, openLog } from './platform/log/log.ts';
 import { Mailer } from './platform/mail/mailer.ts';
-import { SYSTEM_NETWORK, type Network } from './platform/outgoing/network.ts';
+import { SYSTEM_NETWORK } from './platform/outgoing/network.ts';
 import { PacedSsh } from './platform/ssh/paced-ssh.ts';
 import { Ssh2Connector } from './platform/ssh/ssh2-connector.ts';
-import type { Ssh } from './platform/ssh/ssh.ts';
 import { sealingKey } from './sealing-key.ts';
 import { NamesInterceptor } from './names/names.interceptor.ts';
 import { JobKinds } from './changes/engine/job-kinds.ts';
 import { newJob, newJobOfKinds } from './changes/engine/records/job-requests.schema.ts';
 import { webhookMessage } from './delivery/messages.schema.ts';
+import type { PlatformDependencies } from './platform/platform.module.ts';
 
 /** Dependencies that tests replace. */
-export interface Overrides {
-  readonly clock?: Clock;
-  readonly loops?: Loops;
-  readonly ssh?: Ssh;
-  readonly network?: Network;
-  readonly mailer?: Mailer;
+export interface Overrides extends Partial<
+  Pick<PlatformDependencies, 'clock' | 'loops' | 'ssh' | 'network' | 'mailer'>
+> {
   /** Holds for the whole process, until the service is closed. */
   readonly random?: RandomSource;
   readonly log?: DestinationStream;
@@ -89,10 +85,8 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   const anonymous = new ConnectionLimit(MAX_ANONYMOUS_CONNECTIONS);
   const refusals = app.get(RecordRefusals);
   serveHttp(app, {
-    role: config.role,
+    config,
     logRequests: logger.requests,
-    trustProxy: config.access.trustProxy,
-    publicUrl: config.publicUrl,
     anonymous,
     interceptors: [app.get(IdempotencyInterceptor), app.get(NamesInterceptor), app.get(AdviceInterceptor)],
     filter: new ReplayFilter(),

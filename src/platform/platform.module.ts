@@ -32,38 +32,21 @@ export interface PlatformDependencies {
 export class PlatformModule {
   static for({ config, clock, loops, database, keyring, ssh, network, mailer }: PlatformDependencies): DynamicModule {
     const guard = new OutgoingGuard(config, network);
-    return {
-      module: PlatformModule,
-      providers: [
-        { provide: Database, useValue: database },
-        { provide: CONFIG, useValue: config },
-        { provide: Clock, useValue: clock },
-        { provide: Loops, useValue: loops },
-        { provide: NETWORK, useValue: network },
-        { provide: Keyring, useValue: keyring },
-        { provide: OutgoingGuard, useValue: guard },
-        { provide: WebhookTargets, useValue: new WebhookTargets(guard, config.webhookAllow) },
-        { provide: WebhookSender, useValue: new WebhookSender() },
-        { provide: Mailer, useValue: mailer },
-        { provide: SSH, useFactory: (metrics: Metrics) => new MeasuredSsh(ssh, metrics), inject: [Metrics] },
-        Metrics,
-        EventStreams,
-      ],
-      exports: [
-        Database,
-        CONFIG,
-        Clock,
-        NETWORK,
-        Keyring,
-        SSH,
-        OutgoingGuard,
-        WebhookTargets,
-        WebhookSender,
-        Mailer,
-        Metrics,
-        EventStreams,
-        Loops,
-      ],
-    };
+    const providers = [
+      { provide: Database, useValue: database },
+      { provide: CONFIG, useValue: config },
+      { provide: Clock, useValue: clock },
+      { provide: Loops, useValue: loops },
+      { provide: NETWORK, useValue: network },
+      { provide: Keyring, useValue: keyring },
+      { provide: OutgoingGuard, useValue: guard },
+      { provide: WebhookTargets, useValue: new WebhookTargets(guard, config.webhookAllow) },
+      { provide: WebhookSender, useValue: new WebhookSender() },
+      { provide: Mailer, useValue: mailer },
+      { provide: SSH, useFactory: (metrics: Metrics) => new MeasuredSsh(ssh, metrics), inject: [Metrics] },
+      Metrics,
+      EventStreams,
+    ];
+    return { module: PlatformModule, providers, exports: providers };
   }
 }

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createClient } from '@hey-api/openapi-ts';
-import { KNOWN_VALUES } from '../../src/platform/http/openapi/growing-sets.ts';
+import { KNOWN_VALUES } from '../../src/platform/http/openapi/json-schema.ts';
 
 interface Schema {
   readonly $ref?: string;

@@ -3,8 +3,7 @@ import type { LoopName, ScheduleName, TimerName } from '../../src/platform/clock
 import type { Repeat, RepeatedWork } from '../../src/platform/clock/loops.ts';
 import type { Config } from '../../src/platform/config/config.ts';
 import type { RandomSource } from '../../src/platform/crypto/random.ts';
-import type { MailAnswer } from '../../src/platform/mail/mail-answer.ts';
-import type { MailMessage } from '../../src/platform/mail/mailer.ts';
+import type { MailAnswer, MailMessage } from '../../src/platform/mail/mailer.ts';
 import type { WorkQueue } from '../../src/platform/queue/queue.ts';
 import { BUNDLE } from './bundle.ts';
 import { bytesFrom, chanceFor } from './chances.ts';

@@ -23,6 +23,7 @@ const all = (): boolean => true;
 const workers = ({ role }: Config): boolean => role !== 'api';
 const onPostgres = ({ databaseUrl }: Config): boolean => databaseUrl !== null;
 const workersIf = (isSet: (config: Config) => boolean) => (config: Config) => workers(config) && isSet(config);
+const workersWithTunnels = workersIf(({ tunnels }) => tunnels !== null);
 
 const arbiterCadence = ({ cadence }: Config): number => cadence.arbiterEveryMs;
 const nodesCadence = ({ cadence }: Config): number => cadence.nodesEveryMs;
@@ -34,18 +35,8 @@ export const WORKER_LOOPS = {
   'expire-views': { stage: 'votes', every: SECOND_MS, runsIn: workers, log: 'votes' },
   'read-guests': { stage: 'readings', every: 20 * SECOND_MS, runsIn: workers, log: 'guests' },
   'prune-onboardings': { stage: null, every: HOUR_MS, runsIn: workers, log: 'onboardings' },
-  'read-waiting-hosts': {
-    stage: null,
-    every: 5 * SECOND_MS,
-    runsIn: workersIf((config) => !!config.tunnels),
-    log: 'onboardings',
-  },
-  'drop-waiting-hosts': {
-    stage: null,
-    every: 5 * SECOND_MS,
-    runsIn: workersIf((config) => !!config.tunnels),
-    log: 'onboardings',
-  },
+  'read-waiting-hosts': { stage: null, every: 5 * SECOND_MS, runsIn: workersWithTunnels, log: 'onboardings' },
+  'drop-waiting-hosts': { stage: null, every: 5 * SECOND_MS, runsIn: workersWithTunnels, log: 'onboardings' },
   'prune-windows': { stage: null, every: HOUR_MS, runsIn: workers, log: 'permits' },
   'drive-campaigns': { stage: null, every: 2 * SECOND_MS, runsIn: workers, log: 'campaigns' },
   'test-arbiters': { stage: null, every: MINUTE_MS, runsIn: workers, log: 'failover' },
@@ -63,12 +54,7 @@ export const WORKER_LOOPS = {
   'send-audit-log': { stage: null, every: 2 * SECOND_MS, runsIn: workers, log: 'notifications' },
   'share-stages': { stage: null, every: 5 * SECOND_MS, runsIn: workersIf(onPostgres), log: 'health' },
   'rotate-ssh-keys': { stage: null, every: 10 * SECOND_MS, runsIn: workers, log: 'keys' },
-  'replace-tunnel-keys': {
-    stage: null,
-    every: 10 * SECOND_MS,
-    runsIn: workersIf((config) => !!config.tunnels),
-    log: 'keys',
-  },
+  'replace-tunnel-keys': { stage: null, every: 10 * SECOND_MS, runsIn: workersWithTunnels, log: 'keys' },
   'revoke-deleted-nodes': { stage: null, every: MINUTE_MS, runsIn: workers, log: 'removal' },
   'continue-locks': { stage: null, every: 5 * SECOND_MS, runsIn: workers, log: 'patching' },
   'continue-removals': { stage: null, every: 5 * SECOND_MS, runsIn: workers, log: 'removal' },
@@ -142,4 +128,3 @@ export const FOLLOW_UPS = {
 export type TimerName = keyof typeof WORKER_LOOPS | keyof typeof OWNED_LOOPS;
 export type ScheduleName = keyof typeof SCHEDULES;
 export type FollowUpName = keyof typeof FOLLOW_UPS;
-export type LoopName = TimerName | ScheduleName | FollowUpName;

@@ -2,9 +2,7 @@ import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 
 /** RFC 7468: base64 in lines of 64 characters. */
 export const encodePem = (label: string, der: Uint8Array): string => {
-  const base64 = Buffer.from(der.buffer, der.byteOffset, der.byteLength).toString('base64');
-  let lines = '';
-  for (let at = 0; at < base64.length; at += 64) lines += `${base64.slice(at, at + 64)}\n`;
+  const lines = der.toBase64().replace(/.{1,64}/g, '$&\n');
   return `-----BEGIN ${label}-----\n${lines}-----END ${label}-----\n`;
 };
 

@@ -44,11 +44,9 @@ export const loadKeks = (lines: Secret): Result<readonly [Kek, ...Kek[]]> => {
     .split('\n')
     .filter((line) => line.trim() !== '')
     .map((line) => loadKek(new Secret(line)));
-  const keks: Kek[] = [];
-  for (const each of loaded) {
-    if (!each.ok) return each;
-    keks.push(each.value);
-  }
+  const unusable = loaded.find((each) => !each.ok);
+  if (unusable) return unusable;
+  const keks = loaded.filter((each) => each.ok).map(({ value }) => value);
   const [first, ...more] = keks;
   if (first === undefined || keks.length > MAX_KEYS)
     return fail(error('invalid_kek', 'kek', { reason: 'count', max: MAX_KEYS }));

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { writeFile, mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PERMIT_NAMESPACE, type SignedPermit } from '../../kernel/permit.ts';
@@ -38,13 +38,9 @@ const runIn = (cwd: string, { args, input = '', refusal }: Call): Promise<string
   });
 
 const sshKeygen = async (call: Call): Promise<string | null> => {
-  const directory = await mkdtemp(join(tmpdir(), 'umpire-permit-'));
-  try {
-    for (const [name, text] of Object.entries(call.files)) await writeFile(join(directory, name), text);
-    return await runIn(directory, call);
-  } finally {
-    await rm(directory, { recursive: true, force: true });
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'umpire-permit-'));
+  for (const [name, text] of Object.entries(call.files)) await writeFile(join(directory.path, name), text);
+  return await runIn(directory.path, call);
 };
 
 /** @returns null if it is no public key @throws a refusal if ssh-keygen does not work */

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { DataSource, EntityManager } from 'typeorm';
 import { isDiskFull } from './constraint.ts';
-import type { TimesInMemory } from './latest-time.ts';
+import type { TimesInMemory } from './sqlite-file.ts';
 import type { Session, Transaction } from './session.ts';
 import { SharedCommit } from './shared-commit.ts';
 
@@ -34,12 +34,10 @@ export class Database {
   private readonly shared: SharedCommit;
   private readonly inside = new AsyncLocalStorage<true>();
   private readonly underWay = new Set<Promise<unknown>>();
-  private readonly sources: DataSources;
   private fullUntil = 0;
   private isClosed = false;
 
-  constructor(sources: DataSources) {
-    this.sources = sources;
+  constructor(private readonly sources: DataSources) {
     this.timesInMemory = sources.timesInMemory ?? new Map();
     this.shared = new SharedCommit(sources.writer);
   }

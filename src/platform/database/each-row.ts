@@ -1,5 +1,6 @@
+import { chunksOf } from '../../kernel/chunks.ts';
 import type { Transaction } from './database.ts';
-import type { PlainRow } from './rows.ts';
+import { marks, type PlainRow } from './rows.ts';
 import { numbered, preparedFor, type Bound } from './prepared.ts';
 
 export type { Bound };
@@ -57,15 +58,10 @@ const ROWS_AT_ONCE = 200;
  * @param rows the values of each row, as many as there are columns
  */
 export const insertMany = async (tx: Transaction, into: string, rows: readonly (readonly Bound[])[]): Promise<void> => {
-  const marksOf = (row: readonly Bound[]): string => `(${row.map(() => '?').join(', ')})`;
   const [first] = rows;
   if (first === undefined) return;
-  if (preparedFor(tx.manager, `${into} VALUES ${marksOf(first)}`)) {
-    await eachRow(tx, `${into} VALUES ${marksOf(first)}`, rows);
-    return;
-  }
-  for (let at = 0; at < rows.length; at += ROWS_AT_ONCE) {
-    const some = rows.slice(at, at + ROWS_AT_ONCE);
-    await changeRows(tx, `${into} VALUES ${some.map(marksOf).join(', ')}`, some.flat());
-  }
+  const insertOne = `${into} VALUES (${marks(first)})`;
+  if (preparedFor(tx.manager, insertOne)) return eachRow(tx, insertOne, rows);
+  for (const some of chunksOf(rows, ROWS_AT_ONCE))
+    await changeRows(tx, `${into} VALUES ${some.map((row) => `(${marks(row)})`).join(', ')}`, some.flat());
 };

@@ -1,25 +1,12 @@
 import { mkdirSync } from 'node:fs';
 import type Sqlite from 'better-sqlite3';
-import {
-  DataSource,
-  MigrationExecutor,
-  type DataSourceOptions,
-  type EntityTarget,
-  type MigrationInterface,
-  type MixedList,
-  type ObjectLiteral,
-  type QueryRunner,
-} from 'typeorm';
+import { DataSource, MigrationExecutor, type MigrationInterface, type QueryRunner, type EntitySchema } from 'typeorm';
 import type { PostgresDriver } from 'typeorm/driver/postgres/PostgresDriver.js';
 import { Database, type DataSources } from './database.ts';
-import { defineLatestTime, type TimesInMemory } from './latest-time.ts';
+import { defineLatestTime, sqliteFileIn, type TimesInMemory } from './sqlite-file.ts';
 import { clientWith, STATEMENT_MS } from './postgres-client.ts';
 import { findSchema } from './postgres-schema.ts';
-import { sqliteFileIn } from './sqlite-file.ts';
 import { NoConnection } from './trouble.ts';
-
-type Entities = readonly EntityTarget<ObjectLiteral>[];
-type Migrations = readonly (new () => unknown)[];
 
 interface Migration extends MigrationInterface {
   /** Why the database cannot be migrated, and what to do. It is asked before any migration runs, so it sees any earlier schema. */
@@ -44,8 +31,8 @@ export interface DatabaseOptions {
   /** `postgres://…`, or null for SQLite in the data directory. */
   readonly url: string | null;
   readonly dataDirectory: string;
-  readonly entities: Entities;
-  readonly migrations: Migrations;
+  readonly entities: readonly EntitySchema[];
+  readonly migrations: readonly (new () => unknown)[];
 }
 
 /** Opens the database and migrates its schema. @throws MigrationRefused, SchemaUnclear, or the database's error */
@@ -54,12 +41,10 @@ export const openDatabase = async (options: DatabaseOptions): Promise<Database> 
   return new Database(sources);
 };
 
-const schema = (
-  options: DatabaseOptions,
-): Pick<DataSourceOptions, 'entities' | 'migrations' | 'migrationsTransactionMode'> => ({
-  entities: options.entities as unknown as MixedList<string>,
-  migrations: options.migrations as unknown as MixedList<string>,
-  migrationsTransactionMode: 'each',
+const schema = ({ entities, migrations }: DatabaseOptions) => ({
+  entities: [...entities],
+  migrations: [...migrations],
+  migrationsTransactionMode: 'each' as const,
 });
 
 const refuseObstacles = async (source: DataSource, runner: QueryRunner): Promise<void> => {
@@ -114,7 +99,7 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
 
 const openPostgres = async (options: DatabaseOptions, url: string): Promise<DataSources> => {
   const Client = clientWith({ schema: await findSchema(url), statementMs: STATEMENT_MS, isDurable: true });
-  const open = (entities: Entities, limits: object): Promise<DataSource> => {
+  const open = (entities: DatabaseOptions['entities'], limits: object): Promise<DataSource> => {
     const extra = { max: 10, application_name: 'umpire', Client, connectionTimeoutMillis: CONNECT_MS, ...limits };
     return new DataSource({ ...schema({ ...options, entities }), type: 'postgres', url, extra }).initialize();
   };

@@ -1,4 +1,4 @@
-import { Client, type ClientConfig, type QueryResult } from 'pg';
+import { Client, DatabaseError, Pool, type ClientConfig, type QueryResult, type PoolConfig } from 'pg';
 
 /** How long the server may take for a statement, except in a migration. */
 export const STATEMENT_MS = 30_000;
@@ -87,3 +87,24 @@ export const connect = async (
   await client.connect();
   return Object.assign(client, { [Symbol.asyncDispose]: () => client.end() });
 };
+
+export type { Pool, PoolClient, QueryResultRow } from 'pg';
+
+/** Connections to the service's PostgreSQL beside TypeORM's, for a library that keeps tables of its own. */
+export const openPool = (url: string, settings: TransactionSettings, options: PoolConfig): Pool => {
+  const pool = new Pool({
+    connectionString: url,
+    application_name: 'umpire',
+    keepAlive: true,
+    allowExitOnIdle: true,
+    Client: clientWith(settings),
+    ...options,
+  });
+  // An `error` event without a listener ends the process.
+  pool.on('error', () => undefined);
+  return pool;
+};
+
+/** The SQLSTATE with which the server refused a statement, or null when the server did not answer. */
+export const sqlStateOf = (failure: unknown): string | null =>
+  failure instanceof DatabaseError ? (failure.code ?? null) : null;

@@ -9,16 +9,12 @@ type Prepared = Statement<Bound[]>;
 /** The prepared statements of each connection, by their text. */
 const prepared = new WeakMap<Connection, Map<string, Prepared>>();
 
-const preparedOn = (connection: Connection, sql: string): Prepared => {
-  const known = prepared.getOrInsertComputed(connection, () => new Map<string, Prepared>());
-  return known.getOrInsertComputed(sql, () => connection.prepare<Bound[]>(sql));
-};
-
 /** A prepared statement on SQLite, which avoids TypeORM's overhead; null on PostgreSQL. */
 export const preparedFor = ({ connection }: EntityManager, sql: string): Prepared | null => {
   if (connection.options.type !== 'better-sqlite3') return null;
   const { databaseConnection } = connection.driver as unknown as { readonly databaseConnection: Connection };
-  return preparedOn(databaseConnection, sql);
+  const known = prepared.getOrInsertComputed(databaseConnection, () => new Map<string, Prepared>());
+  return known.getOrInsertComputed(sql, () => databaseConnection.prepare<Bound[]>(sql));
 };
 
 /** Replaces each `?` with PostgreSQL's `$1`, `$2`, … */

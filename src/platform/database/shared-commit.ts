@@ -25,14 +25,11 @@ const LOCK_RETRY_MS = 20;
  * which is most of what a small write costs. Each runs in its own savepoint, so it fails alone, and none resolves before the commit.
  */
 export class SharedCommit {
-  private readonly source: DataSource;
   private waiting: Waiting[] = [];
   private readonly between: (() => Promise<void>)[] = [];
   private isRunning = false;
 
-  constructor(source: DataSource) {
-    this.source = source;
-  }
+  constructor(private readonly source: DataSource) {}
 
   /** Whether work is waiting for another program's write lock. */
   get isLocked(): boolean {

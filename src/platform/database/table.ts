@@ -29,6 +29,7 @@ const asCompressedJson = {
 };
 
 type ColumnIndex = { readonly name?: string; readonly unique?: boolean };
+type IndexOptions = ColumnIndex & { readonly where?: string };
 
 /** A column of a table. Each method returns a changed copy. */
 class Column<Value> {
@@ -110,12 +111,6 @@ export type ColumnsExcept<Values, Left extends keyof Values> = Omit<Values, 'id'
 
 /** The type of the rows of a table, or of some columns that several tables share. */
 export type Row<Of> = Of extends Table<infer Values> ? Values : RowOf<Of>;
-
-interface IndexOptions {
-  readonly name?: string;
-  readonly unique?: boolean;
-  readonly where?: string;
-}
 
 const inSnakeCase = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 

@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import { json, type Request, type Response } from 'express';
 import type { Authenticated } from './decorators.ts';
 import { httpProblem, Problem } from './problem.ts';
-import { isReport } from './is-report.ts';
+import { isReport } from './routine-requests.ts';
 
 export const MAX_BODY_BYTES = 256 * 1024;
 /** For the provider's fleet file. An exported cluster has about 600 bytes. */

@@ -1,13 +1,7 @@
-import type { NestExpressApplication } from '@nestjs/platform-express';
 import type { Request } from 'express';
 import ipaddr from 'ipaddr.js';
 import type { AllowedRanges } from '../outgoing/addresses.ts';
 import { withoutMapping } from '../../kernel/ip-address.ts';
-
-/** Trusts `X-Forwarded-For` only from these proxies. @param proxies ranges in CIDR notation */
-export const trustProxies = (app: NestExpressApplication, proxies: readonly string[]): void => {
-  app.set('trust proxy', proxies.length > 0 ? [...proxies] : false);
-};
 
 /** The address of the client: the last one in front of the trusted proxies. */
 export const remoteAddressOf = (request: Request): string =>

@@ -3,7 +3,7 @@ import { FINDING_CODES, remedyFor } from '../../kernel/findings/catalogue.ts';
 import { flawInName } from '../../kernel/one-line.ts';
 import type { Page, PageRequest } from '../database/page.ts';
 import { invalid, type Refusal } from '../../kernel/refusal.ts';
-import { KNOWN_VALUES } from './openapi/growing-sets.ts';
+import { KNOWN_VALUES } from './openapi/json-schema.ts';
 
 /* What the schemas of all resources are built from: common fields, names beside ids, and pages. */
 

@@ -5,7 +5,7 @@ import type { ZodType } from 'zod';
 import helmet from 'helmet';
 import type { ExceptionFilter, NestInterceptor } from '@nestjs/common';
 import compression from 'compression';
-import type { Role } from '../config/config.ts';
+import type { Config } from '../config/config.ts';
 import { measureRequests } from '../metrics/http-durations.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { MANUAL_PATH } from '../../kernel/manual.ts';
@@ -14,9 +14,8 @@ import { AdmitRequest } from './admit-request.ts';
 import { AnswerCheck, validationPipe } from './validation.ts';
 import type { ConnectionLimit } from './connection-limit.ts';
 import { dashboard } from './dashboard.ts';
-import { trustProxies } from './remote-address.ts';
 import { limitHeads } from './oversized-heads.ts';
-import { onlyHealth } from './only-health.ts';
+import { HEALTH_PATHS } from './routine-requests.ts';
 import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
 import { giveRequestId } from './request-id.ts';
@@ -30,11 +29,8 @@ import { httpProblem } from './problem.ts';
 const KEEP_ALIVE_MS = 75_000;
 
 export interface Around {
-  readonly role: Role;
+  readonly config: Config;
   readonly logRequests: RequestHandler;
-  /** The proxies in front, as ranges in CIDR. */
-  readonly trustProxy: readonly string[];
-  readonly publicUrl: string | null;
   /** The connections that are not serving a request with a valid token. */
   readonly anonymous: ConnectionLimit;
   /** They run outside of the answer check, the first one outermost. */
@@ -47,6 +43,11 @@ export interface Around {
   /** What a webhook gets, for the API document. */
   readonly webhookMessage: ZodType;
 }
+
+/** A worker process serves only its health and metrics. */
+const onlyHealth = (request: Request, _: Response, next: NextFunction): void => {
+  next(HEALTH_PATHS.includes(request.path) ? undefined : httpProblem(404, 'not_found', { reason: 'no-api' }));
+};
 
 /** Express only notices a broken escape in the parameters of a route that it knows. */
 const requireReadablePath = ({ path }: Request, _: Response, next: NextFunction): void => {
@@ -70,11 +71,12 @@ const compress = (): RequestHandler =>
 
 /** Sets up everything that a request passes through, in order. */
 export const serveHttp = (app: NestExpressApplication, around: Around): void => {
-  const { role, logRequests, trustProxy, publicUrl, anonymous, interceptors, filter, detailedSchemas } = around;
+  const { config, logRequests, anonymous, interceptors, filter, detailedSchemas } = around;
+  const { role, publicUrl, access } = config;
   app.disable('x-powered-by');
   // Our ETags are versions of single resources, not hashes of the answer.
   app.set('etag', false);
-  trustProxies(app, trustProxy);
+  app.set('trust proxy', access.trustProxy.length > 0 ? [...access.trustProxy] : false);
   app.use(giveRequestId);
   app.use(measureRequests(app.get(Metrics)));
   if (role === 'worker') app.use(onlyHealth);

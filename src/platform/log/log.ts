@@ -2,8 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { LoggerService } from '@nestjs/common';
 import type { NextFunction, Request, Response } from 'express';
 import pino, { type DestinationStream, type Level, type Logger } from 'pino';
-import { HEALTH_PATHS } from '../http/only-health.ts';
-import { isReport } from '../http/is-report.ts';
+import { HEALTH_PATHS, isReport } from '../http/routine-requests.ts';
 import { requestIdOf } from '../http/request-id.ts';
 import { describeError } from './error-line.ts';
 

@@ -11,8 +11,15 @@ import {
   type PgPoolClient,
   type PgQueryResult,
 } from 'bullmq';
-import { STATEMENT_MS, type TransactionSettings } from '../database/postgres-client.ts';
-import { openPool, sqlStateOf, type PoolClient, type Pool, type QueryResultRow } from '../database/postgres-pool.ts';
+import {
+  STATEMENT_MS,
+  openPool,
+  sqlStateOf,
+  type TransactionSettings,
+  type PoolClient,
+  type Pool,
+  type QueryResultRow,
+} from '../database/postgres-client.ts';
 import { QUEUE_SCHEMA } from '../database/postgres-schema.ts';
 import { bullOn, type Bull } from './bull.ts';
 import { PollingBackend, WorkPoll } from './postgres-poll.ts';

@@ -2,9 +2,8 @@ import { WaitingError, type Job } from 'bullmq';
 import { succeed, type Result } from '../../kernel/finding.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { withinMs } from '../clock/within.ts';
-import type { Bull, BullQueue, Payload, BullWorker } from './bull.ts';
-import { Complaints } from './complaints.ts';
-import { ask, ManagedQueue, type QueueReport, type WorkCounts, type WorkProcessor } from './queue.ts';
+import { ask, Complaints, type Bull, type BullQueue, type Payload, type BullWorker } from './bull.ts';
+import { ManagedQueue, type QueueReport, type WorkCounts, type WorkProcessor } from './queue.ts';
 import { Schedules } from './schedules.ts';
 import { WorkRunner } from './work-runner.ts';
 
@@ -13,7 +12,7 @@ export interface BullQueueParts {
   readonly clock: Clock;
   readonly report: QueueReport;
   /** For tests: how soon a dead worker is noticed, and how often schedules are checked. */
-  readonly timings?: WorkerTimings & { readonly scheduleCheckMs: number };
+  readonly timings?: Readonly<Record<'lockMs' | 'stalledCheckMs' | 'scheduleCheckMs', number>>;
 }
 
 /** The queue that is asked when only the store's health matters. Nobody works on it. */
@@ -34,69 +33,6 @@ const NO_LIMIT = 2 ** 31 - 1;
 /** The pause after a command that failed because the store was down; BullMQ's own 15 s would outlast a shutdown. */
 const RETRY_MS = 1_000;
 
-interface WorkerTimings {
-  readonly lockMs: number;
-  readonly stalledCheckMs: number;
-}
-
-interface WorkersParts {
-  readonly bull: Bull;
-  readonly runner: WorkRunner;
-  readonly complaints: Complaints;
-  readonly timings?: WorkerTimings | undefined;
-}
-
-/** BullMQ's workers, one for each name, which hand their jobs to the runner. */
-class BullWorkers {
-  readonly #parts: WorkersParts;
-  readonly #workers: BullWorker[] = [];
-
-  constructor(parts: WorkersParts) {
-    this.#parts = parts;
-  }
-
-  /** Begins to take jobs for a processor. */
-  start(processor: WorkProcessor): void {
-    const { bull, complaints, timings } = this.#parts;
-    const worker = bull.worker(
-      processor.name,
-      // BullMQ passes a signal only to a function with three parameters.
-      (job, token, signal) => this.#take(processor, job, token, signal),
-      {
-        concurrency: processor.concurrency,
-        lockDuration: timings?.lockMs ?? LOCK_MS,
-        stalledInterval: timings?.stalledCheckMs ?? STALLED_CHECK_MS,
-        runRetryDelay: RETRY_MS,
-        maxStalledCount: NO_LIMIT,
-      },
-    );
-    worker.on('error', (failure) => complaints.hear(`worker ${processor.name}`, failure));
-    worker.on('lockRenewalFailed', (jobIds) => jobIds.forEach((jobId) => worker.cancelJob(jobId)));
-    this.#workers.push(worker);
-  }
-
-  /** Takes no more jobs. */
-  async pause(): Promise<void> {
-    await Promise.all(this.#workers.map((worker) => worker.pause(true)));
-  }
-
-  /** @param force whether to leave work that still runs; another worker takes it over when its lock expires */
-  async close(force: boolean): Promise<void> {
-    await Promise.all(
-      this.#workers.map((worker) => withinMs(CLOSE_MS, worker.close(force)).catch(() => worker.abandon())),
-    );
-  }
-
-  async #take(processor: WorkProcessor, job: Job<Payload, void>, token?: string, lost?: AbortSignal): Promise<void> {
-    const { runner } = this.#parts;
-    if (runner.isStopping) {
-      await job.moveToWait(token);
-      throw new WaitingError();
-    }
-    await runner.run(processor, job.data, lost);
-  }
-}
-
 /** The port on BullMQ, for processes that share their work: a BullMQ queue for each name, and a worker where this process works. */
 export class BullWorkQueue extends ManagedQueue {
   readonly #bull: Bull;
@@ -104,7 +40,8 @@ export class BullWorkQueue extends ManagedQueue {
   readonly #complaints: Complaints;
   readonly #schedules: Schedules;
   readonly #runner: WorkRunner;
-  readonly #workers: BullWorkers;
+  readonly #timings: BullQueueParts['timings'];
+  readonly #workers: BullWorker[] = [];
   readonly #queues = new Map<string, BullQueue>();
 
   constructor({ bull, clock, report, timings }: BullQueueParts) {
@@ -113,13 +50,13 @@ export class BullWorkQueue extends ManagedQueue {
     this.#clock = clock;
     this.#complaints = new Complaints(report, clock);
     this.#schedules = new Schedules(() => this.#empty(), timings?.scheduleCheckMs);
-    this.#runner = new WorkRunner({ report, wake: (name, id, delayMs) => this.wake(name, id, { delayMs }) });
-    this.#workers = new BullWorkers({ bull, runner: this.#runner, complaints: this.#complaints, timings });
+    this.#runner = new WorkRunner(this, report);
+    this.#timings = timings;
   }
 
   start(): void {
     for (const processor of this.processors.values()) {
-      this.#workers.start(processor);
+      this.#startWorker(processor);
       // A process that dies while it empties a queue leaves it paused.
       void this.#ask(processor.name, 'start', (queue) => queue.resume());
     }
@@ -128,13 +65,17 @@ export class BullWorkQueue extends ManagedQueue {
   async stop(boundMs: number): Promise<void> {
     this.#schedules.stop();
     this.#runner.stop();
-    await this.#workers.pause();
+    await Promise.all(this.#workers.map((worker) => worker.pause(true)));
     await this.#runner.settle(boundMs);
   }
 
   async close(): Promise<void> {
     this.#bull.giveUp();
-    await this.#workers.close(!this.#runner.isIdle);
+    // Work that still runs is left. Another worker takes it over when its lock expires.
+    const force = !this.#runner.isIdle;
+    await Promise.all(
+      this.#workers.map((worker) => withinMs(CLOSE_MS, worker.close(force)).catch(() => worker.abandon())),
+    );
     await Promise.allSettled([...this.#queues.values()].map((queue) => withinMs(CLOSE_MS, queue.close())));
     await withinMs(CLOSE_MS, this.#bull.close()).catch(() => undefined);
   }
@@ -161,12 +102,26 @@ export class BullWorkQueue extends ManagedQueue {
 
   async counts(): Promise<Result<readonly WorkCounts[]>> {
     const all = await Promise.all(this.#names().map((name) => this.#ask(name, 'counts', countsOf)));
-    const counts: WorkCounts[] = [];
-    for (const one of all) {
-      if (!one.ok) return one;
-      counts.push(one.value);
-    }
-    return succeed(counts);
+    return all.find((one) => !one.ok) ?? succeed(all.filter((one) => one.ok).map(({ value }) => value));
+  }
+
+  #startWorker(processor: WorkProcessor): void {
+    // BullMQ passes a signal only to a function with three parameters.
+    const take = async (job: Job<Payload, void>, token?: string, lost?: AbortSignal): Promise<void> => {
+      if (!this.#runner.isStopping) return this.#runner.run(processor, job.data, lost);
+      await job.moveToWait(token);
+      throw new WaitingError();
+    };
+    const worker = this.#bull.worker(processor.name, take, {
+      concurrency: processor.concurrency,
+      lockDuration: this.#timings?.lockMs ?? LOCK_MS,
+      stalledInterval: this.#timings?.stalledCheckMs ?? STALLED_CHECK_MS,
+      runRetryDelay: RETRY_MS,
+      maxStalledCount: NO_LIMIT,
+    });
+    worker.on('error', (failure) => this.#complaints.hear(`worker ${processor.name}`, failure));
+    worker.on('lockRenewalFailed', (jobIds) => jobIds.forEach((jobId) => worker.cancelJob(jobId)));
+    this.#workers.push(worker);
   }
 
   /**
@@ -202,12 +157,9 @@ export class BullWorkQueue extends ManagedQueue {
   }
 
   #queue(name: string): BullQueue {
-    const known = this.#queues.get(name);
-    if (known !== undefined) return known;
-    const queue = this.#bull.queue(name);
-    queue.on('error', (failure) => this.#complaints.hear('queue', failure));
-    this.#queues.set(name, queue);
-    return queue;
+    return this.#queues.getOrInsertComputed(name, () =>
+      this.#bull.queue(name).on('error', (failure) => this.#complaints.hear('queue', failure)),
+    );
   }
 }
 

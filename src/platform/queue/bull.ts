@@ -1,5 +1,17 @@
-import { Queue, Worker, type BackendFactory, type ConnectionOptions, type IQueueBackend, type Processor } from 'bullmq';
-import type { WorkerOptions } from 'bullmq';
+import {
+  Queue,
+  Worker,
+  type BackendFactory,
+  type ConnectionOptions,
+  type IQueueBackend,
+  type Processor,
+  type WorkerOptions,
+} from 'bullmq';
+import { fail, succeed, warning, type Result } from '../../kernel/finding.ts';
+import { withinMs } from '../clock/within.ts';
+import { hasElapsed } from '../../kernel/clock-change.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { messageOf, unavailable, type QueueReport } from './queue.ts';
 
 /** All that a job of the queue carries. */
 export interface Payload {
@@ -45,3 +57,45 @@ export const bullOn = (
   worker: (name, processor, options) =>
     new BullWorker(name, processor, { ...options, connection: connections.worker }, factory),
 });
+
+/** How long the queue may take to answer; a little more than a connection attempt. */
+const ANSWER_MS = 2_500;
+
+/** @returns the queue's answer, or a finding when there was none in time */
+export const ask = async <T>(operation: string, store: BullQueue, question: () => Promise<T>): Promise<Result<T>> => {
+  try {
+    // A command to a store that was never reached would run much later, when nobody wants it any more.
+    await withinMs(ANSWER_MS, store.waitUntilReady());
+    return succeed(await withinMs(ANSWER_MS, question()));
+  } catch (failure) {
+    return fail(unavailable(operation, messageOf(failure)));
+  }
+};
+
+/** While the store is down, its clients report an error at every attempt. */
+const QUIET_MS = 60_000;
+
+/** Reports the first error of each part of the queue, then at most one a minute, with the number of those left out. */
+export class Complaints {
+  readonly #report: QueueReport;
+  readonly #clock: Clock;
+  readonly #since = new Map<string, { at: number; keptBack: number }>();
+
+  constructor(report: QueueReport, clock: Clock) {
+    this.#report = report;
+    this.#clock = clock;
+  }
+
+  /** Takes every `error` event of a queue or worker: without a listener, one would end the process. */
+  hear(part: string, failure: unknown): void {
+    const now = this.#clock.now();
+    const last = this.#since.get(part);
+    if (last !== undefined && !hasElapsed(last.at, QUIET_MS, now)) {
+      last.keptBack += 1;
+      return;
+    }
+    const keptBack = last?.keptBack ?? 0;
+    this.#since.set(part, { at: now, keptBack: 0 });
+    this.#report(warning('queue_trouble', part, { reason: messageOf(failure), keptBack }));
+  }
+}

@@ -1,9 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { fail, succeed, type Result } from '../../kernel/finding.ts';
 import { SystemClock } from '../clock/clock.ts';
-import { ManagedQueue, unavailable, type QueueReport, type WorkCounts } from './queue.ts';
+import { ManagedQueue, unavailable, phaseOf, type QueueReport, type WorkCounts } from './queue.ts';
 import { WorkRunner, type Woken } from './work-runner.ts';
-import { phaseOf } from './phase.ts';
 
 /** The longest time that a Node timer can wait. */
 const LONGEST_MS = 2 ** 31 - 1;
@@ -128,7 +127,7 @@ export class MemoryQueue extends ManagedQueue {
 
   constructor(report: QueueReport) {
     super();
-    this.#runner = new WorkRunner({ report, wake: (name, id, delayMs) => this.wake(name, id, { delayMs }) });
+    this.#runner = new WorkRunner(this, report);
   }
 
   start(): void {
@@ -176,11 +175,7 @@ export class MemoryQueue extends ManagedQueue {
   }
 
   #line(name: string): MemoryLine {
-    const known = this.#lines.get(name);
-    if (known !== undefined) return known;
-    const line = new MemoryLine(name);
-    this.#lines.set(name, line);
-    return line;
+    return this.#lines.getOrInsertComputed(name, () => new MemoryLine(name));
   }
 }
 

@@ -21,6 +21,7 @@ export interface QueueOptions extends QueuePlace {
 }
 
 const OPTIONS = Symbol('QueueOptions');
+const LEVELS = { error: 'error', warning: 'warn', info: 'log' } as const;
 
 /** Provides the queues to every module, and starts them once all of them have registered their processors. */
 @Global()
@@ -34,12 +35,13 @@ export class QueueModule implements OnApplicationBootstrap, BeforeApplicationShu
 
   static forRoot(options: QueueOptions): DynamicModule {
     const logger = new Logger('Queue');
+    const report = (finding: Finding): void => logger[LEVELS[finding.severity]](finding);
     return {
       module: QueueModule,
       providers: [
         { provide: OPTIONS, useValue: options },
-        { provide: WorkQueue, useFactory: () => openQueue(options, (finding) => log(logger, finding)) },
-        { provide: LocalQueue, useFactory: () => new LocalQueue((finding) => log(logger, finding)) },
+        { provide: WorkQueue, useFactory: () => openQueue(options, report) },
+        { provide: LocalQueue, useFactory: () => new LocalQueue(report) },
       ],
       exports: [WorkQueue, LocalQueue],
     };
@@ -58,9 +60,3 @@ export class QueueModule implements OnApplicationBootstrap, BeforeApplicationShu
     await Promise.all([this.queue.close(), this.local.close()]);
   }
 }
-
-const log = (logger: Logger, finding: Finding): void => {
-  if (finding.severity === 'error') logger.error(finding);
-  else if (finding.severity === 'warning') logger.warn(finding);
-  else logger.log(finding);
-};

@@ -1,8 +1,7 @@
 import { succeed, type Result } from '../../kernel/finding.ts';
 import { SystemClock } from '../clock/clock.ts';
-import type { BullQueue } from './bull.ts';
-import { phaseOf } from './phase.ts';
-import { ask } from './queue.ts';
+import { ask, type BullQueue } from './bull.ts';
+import { phaseOf } from './queue.ts';
 
 /** How often to check that the store still has the schedules: FLUSHALL, for example, forgets them. */
 const CHECK_MS = 30_000;

@@ -1,12 +1,6 @@
-import { error, info, warning, type Finding, type Result } from '../../kernel/finding.ts';
+import { error, info, warning, type Finding } from '../../kernel/finding.ts';
 import { withinMs } from '../clock/within.ts';
-import { messageOf, type QueueReport, type WorkOutcome, type WorkProcessor } from './queue.ts';
-
-export interface RunnerParts {
-  readonly report: QueueReport;
-  /** Wakes work again. */
-  readonly wake: (name: string, id: string, delayMs: number) => Promise<Result<void>>;
-}
+import { messageOf, type QueueReport, type WorkOutcome, type WorkProcessor, type WorkQueue } from './queue.ts';
 
 /** One id that is to be processed, and whether a schedule woke it. */
 export interface Woken {
@@ -21,13 +15,15 @@ interface Running {
 
 /** Calls the processors, never twice at once for one id. */
 export class WorkRunner {
-  readonly #parts: RunnerParts;
+  readonly #queue: WorkQueue;
+  readonly #report: QueueReport;
   readonly #running = new Map<string, Running>();
   #stopping: Finding | null = null;
   #idle: (() => void) | null = null;
 
-  constructor(parts: RunnerParts) {
-    this.#parts = parts;
+  constructor(queue: WorkQueue, report: QueueReport) {
+    this.#queue = queue;
+    this.#report = report;
   }
 
   get isStopping(): boolean {
@@ -50,7 +46,7 @@ export class WorkRunner {
       return;
     }
     const running: Running = { abort: new AbortController(), wokenAgain: false };
-    lost?.addEventListener('abort', () => running.abort.abort(lockLost(processor.name)), { once: true });
+    lost?.addEventListener('abort', () => running.abort.abort(warning('lock_lost', processor.name)), { once: true });
     this.#running.set(key, running);
     const outcome = await this.#process(processor, { id, beat }, running);
     this.#running.delete(key);
@@ -73,7 +69,7 @@ export class WorkRunner {
     const idle = new Promise<void>((resolve) => (this.#idle = resolve));
     await withinMs(boundMs, idle).catch(() => {
       const ids = [...this.#running.keys()];
-      this.#parts.report(warning('work_abandoned', 'queue', { ids }));
+      this.#report(warning('work_abandoned', 'queue', { ids }));
     });
   }
 
@@ -87,21 +83,13 @@ export class WorkRunner {
       }
       return outcome;
     } catch (failure) {
-      this.#parts.report(workFailed(processor.name, id, failure));
+      this.#report(error('work_failed', processor.name, { id, reason: messageOf(failure) }));
       return 'done';
     }
   }
 
   async #wake({ name }: WorkProcessor, id: string, delayMs: number): Promise<void> {
-    const woken = await this.#parts.wake(name, id, delayMs);
-    if (!woken.ok) woken.findings.forEach(this.#parts.report);
+    const woken = await this.#queue.wake(name, id, { delayMs });
+    if (!woken.ok) woken.findings.forEach(this.#report);
   }
 }
-
-const lockLost = (name: string): Finding => warning('lock_lost', name);
-
-const workFailed = (name: string, id: string, failure: unknown): Finding =>
-  error('work_failed', name, {
-    id,
-    reason: messageOf(failure),
-  });

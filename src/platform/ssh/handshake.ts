@@ -5,7 +5,7 @@ import { algorithms, lackingIn } from './algorithms.ts';
 import { within, type Limits } from './deadline.ts';
 import { offeredHostKey, type OfferedHostKey } from './host-key.ts';
 import { excerpt } from './quoting.ts';
-import { DIRECT, type Route } from './route.ts';
+import { DIRECT, type SshPlace } from './route.ts';
 import { SshFailure, type SshFailureCode } from './ssh-failure.ts';
 
 /** A dead peer is found after `KEEPALIVE_MS` × (`KEEPALIVE_MISSES` + 1), and earlier by the command's own deadline. */
@@ -48,10 +48,7 @@ const codeOf = ({ level, code, message }: Ssh2Error): SshFailureCode => {
 const failureOf = (host: HostAddress, cause: Ssh2Error): SshFailure =>
   new SshFailure(codeOf(cause), host, { reason: excerpt(cause.message), ...lackingIn(cause.message) });
 
-export interface Dial {
-  readonly address: HostAddress;
-  readonly port: number;
-  readonly route?: Route | undefined;
+export interface Dial extends SshPlace {
   readonly hostKeys: readonly ServerHostKeyAlgorithm[];
   readonly authentication: Pick<ConnectConfig, 'username' | 'authHandler'>;
   /** Decides on the offered key, again at every new key exchange. Only true lets the handshake go on. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { OfferedHostKey } from './host-key.ts';
-import { DIRECT } from './route.ts';
+import { keyOf, type SshPlace } from './route.ts';
 import { SpareLogins } from './spare-logins.ts';
 import { SshFailure, type SshFailureCode } from './ssh-failure.ts';
 import type { ConnectOptions, ScanOptions, Ssh, SshConnection, SshTarget } from './ssh.ts';
@@ -27,7 +27,6 @@ const BURST = { proven: 2, unproven: 4 };
 const SPARE_MS = { burst: 15_000, limited: 60_000 };
 const LIMIT_REMEMBERED_MS = 3_600_000;
 
-type PacedHost = Pick<SshTarget, 'address' | 'port' | 'route'>;
 type Wait = (ms: number, signal: AbortSignal | undefined) => Promise<void>;
 
 interface History {
@@ -37,8 +36,6 @@ interface History {
   quietUntil: number;
   limitedUntil: number;
 }
-
-const keyOf = ({ route = DIRECT, address, port }: PacedHost): string => `${route.id} ${address} ${port}`;
 
 /**
  * Copes with hosts that limit the rate of connections. It waits such a limit out once, and from then on uses logins to that host again.
@@ -72,7 +69,7 @@ export class PacedSsh implements Ssh, AsyncDisposable {
     return this.spares.closeAll();
   }
 
-  private async paced<T>(place: PacedHost, signal: AbortSignal | undefined, dial: () => Promise<T>): Promise<T> {
+  private async paced<T>(place: SshPlace, signal: AbortSignal | undefined, dial: () => Promise<T>): Promise<T> {
     const host = keyOf(place);
     const attempt = async (pauses = TURNED_AWAY_MS): Promise<T> => {
       try {
@@ -118,7 +115,7 @@ export class PacedSsh implements Ssh, AsyncDisposable {
     return isUp ?? (code === 'ssh_connection_refused' && connections >= BURST.unproven);
   }
 
-  private async pause({ address }: PacedHost, ms: number, signal: AbortSignal | undefined): Promise<void> {
+  private async pause({ address }: SshPlace, ms: number, signal: AbortSignal | undefined): Promise<void> {
     if (ms > 0) await this.wait(ms, signal).catch(() => Promise.reject(new SshFailure('ssh_aborted', address)));
   }
 

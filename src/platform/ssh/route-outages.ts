@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SshFailure } from './ssh-failure.ts';
-import type { SshTarget } from './ssh.ts';
+import { keyOf, type SshPlace } from './route.ts';
 
 /** How long a job waits for a route. A node notices the silent loss of its tunnel after 30 s, and calls again within 10 s. */
 export const PATIENCE_MS = 45_000;
@@ -27,13 +27,10 @@ export class RouteOutages {
    * @param attempt a whole login over the same route, which checks the pinned key each time
    * @throws what the last attempt has thrown
    */
-  async logIn<T>(
-    { address, port, route }: Pick<SshTarget, 'address' | 'port' | 'route'>,
-    { isPatient, signal }: Waiting,
-    attempt: () => Promise<T>,
-  ): Promise<T> {
+  async logIn<T>(place: SshPlace, { isPatient, signal }: Waiting, attempt: () => Promise<T>): Promise<T> {
+    const { address, route } = place;
     if (route?.retryMs === undefined) return attempt();
-    const host = `${route.id} ${address} ${port}`;
+    const host = keyOf(place);
     for (;;) {
       try {
         const login = await attempt();
@@ -41,8 +38,7 @@ export class RouteOutages {
         return login;
       } catch (thrown) {
         if (!(thrown instanceof SshFailure) || !isOutage(thrown)) throw thrown;
-        const since = this.since.get(host) ?? performance.now();
-        this.since.set(host, since);
+        const since = this.since.getOrInsert(host, performance.now());
         if (!isPatient || performance.now() - since >= PATIENCE_MS) throw thrown;
       }
       await sleep(route.retryMs, undefined, { signal }).catch(() => {

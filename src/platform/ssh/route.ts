@@ -19,6 +19,16 @@ export interface Route {
   timedOut?(address: HostAddress): SshFailure | null;
 }
 
+/** Where an sshd is reached. */
+export interface SshPlace {
+  readonly address: HostAddress;
+  readonly port: number;
+  /** Direct by default. */
+  readonly route?: Route | undefined;
+}
+
+export const keyOf = ({ route = DIRECT, address, port }: SshPlace): string => `${route.id} ${address} ${port}`;
+
 export const DIRECT: Route = {
   id: 'direct',
   // Without noDelay, Nagle's algorithm holds small packets back for an acknowledgement that comes 40 ms later.

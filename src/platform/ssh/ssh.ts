@@ -6,16 +6,12 @@ import type { Secret } from '../crypto/secret.ts';
 import type { Command } from './command.ts';
 import type { GatePermits } from './gate-request.ts';
 import type { OfferedHostKey } from './host-key.ts';
-import type { Route } from './route.ts';
+import type { SshPlace } from './route.ts';
 import type { Payload, Script } from './script.ts';
 import type { CommandObserver } from './transcript.ts';
 
 /** Where to log in, as whom, and the confirmed host key, which is mandatory. */
-export interface SshTarget {
-  readonly address: HostAddress;
-  readonly port: number;
-  /** Direct by default. */
-  readonly route?: Route | undefined;
+export interface SshTarget extends SshPlace {
   readonly user: UserName;
   /** In OpenSSH's or a PEM form, without a passphrase. */
   readonly privateKey: Secret;

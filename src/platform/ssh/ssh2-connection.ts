@@ -5,19 +5,16 @@ import type { Clock } from '../../kernel/time.ts';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
 import { withinMs } from '../clock/within.ts';
 import type { Secret } from '../crypto/secret.ts';
-import { CapturedOutput } from './captured-output.ts';
+import { CapturedOutput, exchange } from './exchange.ts';
 import { commandLine, shown, type Command } from './command.ts';
 import { within, type Limits } from './deadline.ts';
-import { exchange } from './exchange.ts';
-import { isRefusedByGate, refusalByGate } from './gate-refusal.ts';
+import { isRefusedByGate, refusalByGate, refusalBySudo } from './refusals.ts';
 import { gateRequest } from './gate-request.ts';
 import { excerpt, quoted, visible } from './quoting.ts';
-import { hasBegun, scriptOutput } from './script-output.ts';
-import { scriptCommand, type Script } from './script.ts';
+import { hasBegun, scriptOutput, scriptCommand, type Script } from './script.ts';
 import { SessionChannels } from './session-channels.ts';
 import { SshFailure } from './ssh-failure.ts';
 import type { FinishedCommand, RunOptions, ScriptOptions, SshConnection } from './ssh.ts';
-import { refusalBySudo } from './sudo.ts';
 import { masked, type CommandObserver } from './transcript.ts';
 import { channelStream, isUsable } from './channel-stream.ts';
 
@@ -47,13 +44,8 @@ interface Order {
 /** RFC 4254, 5.1. With this reason, OpenSSH sends the text of the error that its `connect` got. */
 const CONNECT_FAILED = 2;
 
-interface Hop {
-  readonly client: Client;
-  readonly host: HostAddress;
-}
-
 /** Has a host open a TCP connection for us. @throws SshFailure */
-const forward = ({ client, host }: Hop, address: HostAddress, port: number): Promise<Duplex> =>
+const forward = (client: Client, host: HostAddress, address: HostAddress, port: number): Promise<Duplex> =>
   new Promise((resolve, reject) => {
     const fail = ({ reason, message }: Error & { reason?: unknown }): void => {
       if (typeof reason !== 'number') return reject(new SshFailure('ssh_connection_lost', host));
@@ -132,7 +124,7 @@ export class Ssh2Connection implements SshConnection {
   }
 
   forward(address: HostAddress, port: number): Promise<Duplex> {
-    return forward({ client: this.#client, host: this.host }, address, port);
+    return forward(this.#client, this.host, address, port);
   }
 
   async close(): Promise<void> {

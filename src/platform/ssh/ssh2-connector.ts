@@ -1,8 +1,6 @@
 import ssh2, { type AuthHandlerMiddleware, type Client as Ssh2Client, type ServerHostKeyAlgorithm } from 'ssh2';
-import type { ParsedKey } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
-import type { Secret } from '../crypto/secret.ts';
 import { parseSshKey } from '../crypto/ssh-keys.ts';
 import { ALL_HOST_KEYS, otherHostKeys } from './algorithms.ts';
 import { within, type Limits } from './deadline.ts';
@@ -11,7 +9,7 @@ import type { OfferedHostKey } from './host-key.ts';
 import { Ssh2Connection } from './ssh2-connection.ts';
 import { SshFailure, type SshFailureCode } from './ssh-failure.ts';
 import type { ConnectOptions, DialOptions, ScanOptions, Ssh, SshConnection, SshTarget } from './ssh.ts';
-import { DIRECT } from './route.ts';
+import { keyOf, type SshPlace } from './route.ts';
 
 /** By default, sshd begins to drop connections while ten have not logged in yet (`MaxStartups`). The rest is for other processes. */
 const AT_ONCE = 4;
@@ -28,24 +26,20 @@ interface Line {
 }
 
 /** Lets only a few logins to one host run at once. The others wait for their turn, and their deadline begins with it. */
-export class LoginLines {
+class LoginLines {
   private readonly lines = new Map<string, Line>();
 
   /** @throws SshFailure */
-  async inTurn<T>(
-    { address, port, route = DIRECT }: Pick<SshTarget, 'address' | 'port' | 'route'>,
-    signal: Limits['signal'],
-    logIn: () => Promise<T>,
-  ): Promise<T> {
-    const key = `${route.id} ${address} ${port}`;
+  async inTurn<T>(place: SshPlace, signal: Limits['signal'], logIn: () => Promise<T>): Promise<T> {
+    const key = keyOf(place);
     const line = this.lines.getOrInsertComputed(key, () => ({ underWay: 0, waiting: new Set() }));
     const turn = Promise.withResolvers<void>();
     line.waiting.add(turn);
     advance(line);
     try {
       const endings = {
-        timedOut: () => new SshFailure('ssh_connect_timeout', address),
-        aborted: () => new SshFailure('ssh_aborted', address),
+        timedOut: () => new SshFailure('ssh_connect_timeout', place.address),
+        aborted: () => new SshFailure('ssh_aborted', place.address),
       };
       await within({ timeoutMs: MAX_WAIT_MS, signal }, endings, () => turn.promise);
       return await logIn();
@@ -68,12 +62,6 @@ const advance = (line: Line): void => {
     line.underWay += 1;
     turn.resolve();
   }
-};
-
-/** The private key in the driver's format, or undefined if it is invalid. */
-export const parsedPrivateKey = (privateKey: Secret): ParsedKey | undefined => {
-  const key = parseSshKey(privateKey.reveal().trim());
-  return key instanceof Error || !key.isPrivateKey() ? undefined : key;
 };
 
 /** SSH with the ssh2 library. It accepts any host key by default, so we always pass a verifier. */
@@ -178,8 +166,8 @@ const attempt = async (
  * OpenSSH's client begins every login, so sshd neither logs nor counts it as a failure.
  */
 const byPublicKey = ({ address, user, privateKey }: SshTarget, onMethods: ConnectOptions['onMethods']) => {
-  const key = parsedPrivateKey(privateKey);
-  if (key === undefined) {
+  const key = parseSshKey(privateKey.reveal().trim());
+  if (key instanceof Error || !key.isPrivateKey()) {
     throw new SshFailure('ssh_authentication_failed', address, { reason: 'the private key cannot be read' });
   }
   const byKey = { type: 'publickey' as const, username: user, key };

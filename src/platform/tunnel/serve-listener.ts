@@ -97,13 +97,14 @@ const checked =
 /** The service's end of its link to one listener. The listener may have been captured, so nothing that it says is believed without proof. */
 export class ServeListener {
   readonly link: Link<ListenerRequests, ListenerNotices>;
-  private readonly services: ListenerServices;
   /** By the numbers of their calls. A node has at most one. */
   private readonly tunnels = new Map<number, { readonly id: string; readonly tunnel: LiveTunnel }>();
   private runningCommands = 0;
 
-  constructor(socket: Duplex, services: ListenerServices) {
-    this.services = services;
+  constructor(
+    socket: Duplex,
+    private readonly services: ListenerServices,
+  ) {
     const { key, live, onFault } = services;
     this.link = new Link(socket, {
       requests: {

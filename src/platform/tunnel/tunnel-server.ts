@@ -48,7 +48,6 @@ const cannotListen = (port: number, code: string | undefined): Error => {
 /** The server that nodes call. It has the key and knows the tunnels, but leaves SSH to the listener, a process that it keeps running. */
 export class TunnelServer implements TunnelHub {
   readonly live = new LiveTunnels();
-  private readonly options: TunnelServerOptions;
   private readonly closing = new AbortController();
   private key: ServerKey;
   private formerPorts: readonly number[] = [];
@@ -56,8 +55,7 @@ export class TunnelServer implements TunnelHub {
   private listenerEnded: Promise<unknown> = Promise.resolve();
   private restarts: Promise<void> = Promise.resolve();
 
-  constructor(options: TunnelServerOptions) {
-    this.options = options;
+  constructor(private readonly options: TunnelServerOptions) {
     this.key = new ServerKey(options.key);
   }
 

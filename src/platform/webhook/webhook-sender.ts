@@ -34,14 +34,11 @@ export type WebhookAnswer =
   | { readonly kind: 'unreached'; readonly code: string };
 
 export class WebhookSender {
-  readonly #timeoutMs: number;
-  readonly #trusted: string | undefined;
-
   /** @param trusted certificates to trust instead of the machine's, in PEM: for tests */
-  constructor(timeoutMs = TIMEOUT_MS, trusted?: string) {
-    this.#timeoutMs = timeoutMs;
-    this.#trusted = trusted;
-  }
+  constructor(
+    private readonly timeoutMs = TIMEOUT_MS,
+    private readonly trusted?: string,
+  ) {}
 
   /**
    * Sends one request on a new connection, to the target's addresses only: it does not resolve the name again, and uses no redirect or
@@ -50,7 +47,7 @@ export class WebhookSender {
    */
   send(target: WebhookTarget, message: WebhookMessage, signal: AbortSignal): Promise<WebhookAnswer> {
     const { promise, resolve } = Promise.withResolvers<WebhookAnswer>();
-    const deadline = AbortSignal.any([signal, AbortSignal.timeout(this.#timeoutMs)]);
+    const deadline = AbortSignal.any([signal, AbortSignal.timeout(this.timeoutMs)]);
     const request = this.#open(target, message, deadline);
     let hasAnswer = false;
     request.on('response', (response) => {
@@ -84,7 +81,7 @@ export class WebhookSender {
     // The global agent may use a proxy from the environment.
     if (!url.isTls) return http.request(url.href, { ...options, agent: new http.Agent() });
     const agent = new https.Agent({ maxCachedSessions: 0 });
-    return https.request(url.href, { ...options, agent, ...(this.#trusted ? { ca: this.#trusted } : {}) });
+    return https.request(url.href, { ...options, agent, ...(this.trusted ? { ca: this.trusted } : {}) });
   }
 }
 

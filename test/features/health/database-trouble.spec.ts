@@ -4,7 +4,7 @@ import { closeSync, openSync, writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Response } from 'supertest';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import type { Pool } from '../../../src/platform/database/postgres-pool.ts';
+import type { Pool } from '../../../src/platform/database/postgres-client.ts';
 import { openFile, sqliteFileIn } from '../../../src/platform/database/sqlite-file.ts';
 import { User } from '../../cli/user.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';

@@ -1,13 +1,62 @@
-/* The examples of the API document tell one story: a bakery with a two-node Proxmox VE cluster. */
+/** The examples of the API document tell one story: a bakery with a two-node Proxmox VE cluster. By the name of the field. */
+export const STORY = {
+  customerId: '019ab2bf-91c4-7a02-b6d8-5e1f7c40a3d9',
+  clusterId: '019ab2c0-1d77-7c58-9f03-84b2e6a1c570',
+  arbiterId: '019ab2be-40f9-7e16-a7c5-d93b08f2641e',
+  credentialId: '019ab2be-0b35-7940-8e6a-27c1f5d8b903',
+  fingerprint: 'SHA256:uNiVztksCsDhcc0u9e8BujQXVUpKZIDTMczCvj3tD2s',
+  address: '192.0.2.11',
+  cron: '0 3 * * 0',
+  timeZone: 'Europe/Berlin',
+  from: '2026-11-01T00:00:00.000Z',
+  to: '2026-12-01T00:00:00.000Z',
+  url: 'https://psa.msp.example/hooks/umpire',
+};
 
-export const customerId = '019ab2bf-91c4-7a02-b6d8-5e1f7c40a3d9';
-export const clusterId = '019ab2c0-1d77-7c58-9f03-84b2e6a1c570';
-export const arbiterId = '019ab2be-40f9-7e16-a7c5-d93b08f2641e';
-export const credentialId = '019ab2be-0b35-7940-8e6a-27c1f5d8b903';
-export const fingerprint = 'SHA256:uNiVztksCsDhcc0u9e8BujQXVUpKZIDTMczCvj3tD2s';
-export const address = '192.0.2.11';
-export const cron = '0 3 * * 0';
-export const timeZone = 'Europe/Berlin';
-export const from = '2026-11-01T00:00:00.000Z';
-export const to = '2026-12-01T00:00:00.000Z';
-export const url = 'https://psa.msp.example/hooks/umpire';
+const SIGNER = 'SHA256:3mF0kq8Zr1Vb7YtNw2cHdLx5uJe9sAoP4gRiT6yQnKE';
+
+export const PERMIT = 'kind window\ninstallation 019ab2be-…\nissued 1795341600\nuntil 1795348800\ncustomer all\n';
+
+/** Examples of texts in answers, by the name of the field. */
+export const TEXTS: Readonly<Record<string, string>> = {
+  answer: 'ok',
+  because: 'the audit log cannot be changed without breaking its proofs',
+  checked: 'database',
+  clientId: 'umpire',
+  command: 'systemctl start corosync-qdevice',
+  diff: '@@ -20,4 +20,10 @@\n quorum {\n   provider: corosync_votequorum\n-  two_node: 1\n+  device {\n+    model: net\n…',
+  fileName: 'availability-2026-11.pdf',
+  issuer: 'CN=QNet CA',
+  key: 'P-256',
+  leaf: '{"kind":"customer.created",…}',
+  nickname: 'Cluster Cert',
+  origin: 'umpire/5e1f7c40',
+  path: '/etc/pve/corosync.conf',
+  pem: '-----BEGIN CERTIFICATE-----\nMIIBkTCCATegAwIBAgIQ…\n-----END CERTIFICATE-----\n',
+  publicKey: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGb4…',
+  reason: 'Planned maintenance',
+  remoteAddress: '198.51.100.7',
+  secret: 'whsec_…',
+  signature: 'Az3grlgtzPICa5OS8npVmf1M…',
+  signerName: 'anna',
+  signerFingerprint: SIGNER,
+  'Restrictions.signers': SIGNER,
+  'Restrictions.unsigned': 'look-node.sh',
+  'Signer.name': 'anna',
+  'PermitDraft.name': 'look-node.sh',
+  'PermitDraft.customers': '019ab2bf-91c4-7a02-b6d8-5e1f7c40a3d9 Bäckerei Hansen',
+  source: 'corosync-qdevice(8)',
+  stderr: '',
+  stdout: 'active\n',
+  summary: 'hansen-pve has lost quorum',
+  system: 'psa',
+  table: 'audit_events',
+  title: 'Start corosync-qdevice',
+  token: 'ump_…',
+  trust: 'u,u,u',
+  undo: 'Stop it, if the cluster has quorum without it',
+  unit: 'umpire-qnetd@5410.service',
+  user: 'root',
+  vkey: 'umpire/5e1f7c40+3f9a6c01+AZ8sakHQ…',
+  why: 'Without quorum, no virtual machine can be started.',
+};

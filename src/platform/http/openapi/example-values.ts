@@ -1,18 +1,7 @@
 import { GUESTS } from './example-guests.ts';
-import {
-  address,
-  arbiterId,
-  clusterId,
-  credentialId,
-  cron,
-  customerId,
-  fingerprint,
-  from,
-  timeZone,
-  to,
-  url,
-} from './example-story.ts';
-import { TEXTS } from './example-texts.ts';
+import { STORY, TEXTS } from './example-story.ts';
+
+const { address, arbiterId, clusterId, customerId, fingerprint } = STORY;
 
 const id = '019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17';
 const digest = '9f2c6a41d07be358c1a9e47f03d6b285e7104c9ab3f8d6205e91c7a4f0b3d862';
@@ -52,14 +41,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   'date-time': '2026-11-22T10:00:00.000Z',
   date: '2026-11-23',
   id,
-  customerId,
-  clusterId,
-  arbiterId,
-  credentialId,
-  address,
-  cron,
-  timeZone,
-  url,
+  ...STORY,
   ...same({}, 'Webhook.options', 'WebhookWithSecret.options', 'RepeatedWebhook.options'),
   ...same('https://psa.msp.example/…', 'Webhook.url', 'WebhookWithSecret.url', 'RepeatedWebhook.url'),
   urlDigest: digest,
@@ -74,8 +56,6 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   recommendation: 'Recommended answer: yes.',
   pageUrl: 'https://umpire.msp.example/status?key=…',
   badgeUrl: 'https://umpire.msp.example/status/badge.svg?key=…',
-  from,
-  to,
   ...same(id, 'tokenId', 'requestId'),
   ...same(clusterId, 'Cluster.id', 'ClusterWithVote.id', 'Hit.id'),
   ...same(arbiterId, 'Arbiter.id', 'ChangedArbiter.id'),
@@ -96,7 +76,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   ...same('onboard', 'Job.kind', 'JobSummary.kind', 'Evidence.kind'),
   ...same('done', 'Job.state', 'JobSummary.state', 'Step.state', 'Evidence.state', 'Report.state'),
   ...same('onboarded', 'Cluster.state', 'ClusterWithVote.state'),
-  ...same(fingerprint, 'fingerprint', 'credential', 'hostKey'),
+  ...same(fingerprint, 'credential', 'hostKey'),
   ...same(digest, 'digest', 'sha256', 'keySha256', 'scriptSha256', 'stdoutSha256', 'stderrSha256'),
   ...same(
     hash,

@@ -1,20 +1,8 @@
 import { ANSWER_VALUES } from './example-values.ts';
-import { knownValuesOf } from './growing-sets.ts';
-import { nameIn, resolved, type Components, type JsonSchema } from './json-schema.ts';
-import {
-  address,
-  arbiterId,
-  clusterId,
-  credentialId,
-  cron,
-  customerId,
-  fingerprint,
-  from,
-  timeZone,
-  to,
-  url,
-} from './example-story.ts';
-import { PERMIT, TEXTS } from './example-texts.ts';
+import { knownValuesOf, nameIn, resolved, type Components, type JsonSchema } from './json-schema.ts';
+import { STORY, TEXTS, PERMIT } from './example-story.ts';
+
+const { address, arbiterId, clusterId, credentialId, cron, customerId, fingerprint, from, timeZone, to, url } = STORY;
 
 const tool = (stdout: string) => ({ exitCode: 0, stdout, stderr: '' });
 

@@ -6,7 +6,6 @@ import { VERSION } from '../../version.ts';
 import { SESSION_COOKIE } from '../cookies.ts';
 import { problemSchema } from '../schemas.ts';
 import { PROBLEM_CONTENT } from '../decorators.ts';
-import { webhookCallback } from './callback.ts';
 import { exampleOf } from './examples.ts';
 import { toJsonSchema, type Components, type JsonSchema } from './json-schema.ts';
 import { INTRODUCTION, NOUNS } from './manual.ts';
@@ -143,3 +142,29 @@ const addPrecondition = (operation: Operation): void => {
 const addProblem = ({ responses }: Operation, status: number | 'default', description: string): void => {
   responses[String(status)] ??= { description, content: PROBLEM_CONTENT };
 };
+
+const header = (name: string, description: string) => ({
+  name,
+  in: 'header',
+  required: true,
+  description,
+  schema: { type: 'string' },
+});
+
+/** The request that Umpire sends to a webhook. OpenAPI 3.0 describes that as a callback of the route that adds one. */
+const webhookCallback = (schema: JsonSchema): object => ({
+  '{$request.body#/url}': {
+    post: {
+      summary: 'A message in the format `umpire`',
+      description: 'Signed as Standard Webhooks describes. Ignore types and fields that you do not know.',
+      security: [],
+      parameters: [
+        header('webhook-id', 'The same if a message arrives twice.'),
+        header('webhook-timestamp', 'When it was sent, in seconds since 1970.'),
+        header('webhook-signature', 'One signature for each valid secret, separated by spaces.'),
+      ],
+      requestBody: { required: true, content: { 'application/json': { schema } } },
+      responses: { '2XX': { description: 'The receiver has the message.' } },
+    },
+  },
+});

@@ -8,6 +8,7 @@ import { Admission, ADMISSION_LIMITS } from '../admission.ts';
 import { Link, type Handlers } from '../link/link.ts';
 import { ServerKey } from '../server-key.ts';
 import { TunnelFailure, type TunnelHub } from '../tunnel-hub.ts';
+import { withoutMapping } from '../../../kernel/ip-address.ts';
 import { PROCESS_TLS, type ProcessRequests } from './process-login.ts';
 
 export type ProcessRefusal = 'public address' | 'wrong key';
@@ -23,14 +24,12 @@ export interface ProcessServerOptions {
 
 /** The private port at which Umpire's other processes reach the tunnels. It belongs to the service, and the listener has no part in it. */
 export class ProcessServer {
-  private readonly options: ProcessServerOptions;
   private readonly port = createServer({ noDelay: true }, (socket) => this.accept(socket));
   private readonly admission = new Admission(ADMISSION_LIMITS);
   private readonly sockets = new Set<Socket>();
   private key: ServerKey;
 
-  constructor(options: ProcessServerOptions) {
-    this.options = options;
+  constructor(private readonly options: ProcessServerOptions) {
     this.key = new ServerKey(options.key);
   }
 
@@ -59,7 +58,7 @@ export class ProcessServer {
 
   private accept(socket: Socket): void {
     const { onRefusal, onFault } = this.options;
-    const remoteAddress = (socket.remoteAddress ?? '').replace(/^::ffff:(?=\d+\.)/, '');
+    const remoteAddress = withoutMapping(socket.remoteAddress ?? '');
     socket.on('error', () => socket.destroy());
     const isPublic = isPublicAddress(remoteAddress);
     if (isPublic) onRefusal(remoteAddress, 'public address');

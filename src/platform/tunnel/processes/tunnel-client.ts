@@ -28,13 +28,10 @@ const failureOf = (word: string): TunnelFailure => {
 
 /** Reaches the tunnels through the process that runs the tunnel server, over one shared login. */
 export class TunnelClient implements TunnelHub {
-  private readonly options: TunnelClientOptions;
   private readonly closing = new AbortController();
   private login: Promise<Link<ProcessRequests> | null> | null = null;
 
-  constructor(options: TunnelClientOptions) {
-    this.options = options;
-  }
+  constructor(private readonly options: TunnelClientOptions) {}
 
   /** While the server cannot be reached, all tunnels are absent. */
   async states(ids: readonly string[]): Promise<TunnelState[]> {

@@ -8,10 +8,9 @@ import { UMPIRE_GATE } from '../../../../src/corosync/scripts.ts';
 import type { HostAddress } from '../../../../src/kernel/names.ts';
 import type { ToolOutput } from '../../../../src/kernel/tool-output.ts';
 import { commandLine } from '../../../../src/platform/ssh/command.ts';
-import { refusalByGate } from '../../../../src/platform/ssh/gate-refusal.ts';
+import { refusalByGate } from '../../../../src/platform/ssh/refusals.ts';
 import { gateRequest, type ScriptCall } from '../../../../src/platform/ssh/gate-request.ts';
-import { scriptOutput } from '../../../../src/platform/ssh/script-output.ts';
-import { scriptCommand, type Script } from '../../../../src/platform/ssh/script.ts';
+import { scriptOutput, scriptCommand, type Script } from '../../../../src/platform/ssh/script.ts';
 import type { Signer } from './signer.ts';
 
 export const INSTALLATION = '01900000-0000-7000-8000-000000000001';

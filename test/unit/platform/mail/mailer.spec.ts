@@ -1,11 +1,9 @@
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { createServer, type AddressInfo } from 'node:net';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { SmtpConfig } from '../../../../src/platform/config/smtp-config.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
-import { answerOf } from '../../../../src/platform/mail/mail-answer.ts';
-import { greetingName, Mailer } from '../../../../src/platform/mail/mailer.ts';
+import { answerOf, greetingName, Mailer } from '../../../../src/platform/mail/mailer.ts';
 import { forAllTests } from '../../../runner/set-up.ts';
 import { selfSigned } from '../webhook/web-server.ts';
 import { startMailServer, type MailServer } from './mail-server.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../../src/kernel/finding.ts';
 import { instant } from '../../../../src/kernel/time.ts';
-import { Complaints } from '../../../../src/platform/queue/complaints.ts';
+import { Complaints } from '../../../../src/platform/queue/bull.ts';
 
 describe('queue errors', () => {
   it('are reported once a minute per part, with the number suppressed', () => {

@@ -3,7 +3,7 @@ import ssh2, { type Connection, type ServerChannel, type ServerConfig } from 'ss
 import { userName, type HostAddress } from '../../../../src/kernel/names.ts';
 import type { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { offeredHostKey } from '../../../../src/platform/ssh/host-key.ts';
-import { BEGINS } from '../../../../src/platform/ssh/script-output.ts';
+import { BEGINS } from '../../../../src/platform/ssh/script.ts';
 import type { SshTarget } from '../../../../src/platform/ssh/ssh.ts';
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { parsedPrivateKey } from '../../../../src/platform/ssh/ssh2-connector.ts';

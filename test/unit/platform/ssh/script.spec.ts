@@ -5,9 +5,14 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
-import { loadScript, scriptCommand, type Payload, type Script } from '../../../../src/platform/ssh/script.ts';
+import {
+  loadScript,
+  scriptCommand,
+  scriptOutput,
+  type Payload,
+  type Script,
+} from '../../../../src/platform/ssh/script.ts';
 import { gateRequest } from '../../../../src/platform/ssh/gate-request.ts';
-import { scriptOutput } from '../../../../src/platform/ssh/script-output.ts';
 import { directoryForAllTests } from '../../../runner/set-up.ts';
 import { isAlive, processGroup } from './processes.ts';
 import { eventually } from './recording.ts';

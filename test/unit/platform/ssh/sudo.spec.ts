@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { refusalBySudo } from '../../../../src/platform/ssh/sudo.ts';
+import { refusalBySudo } from '../../../../src/platform/ssh/refusals.ts';
 
 describe('sudo ran nothing', () => {
   it.each([

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
-import { CapturedOutput } from '../../../../src/platform/ssh/captured-output.ts';
+import { CapturedOutput } from '../../../../src/platform/ssh/exchange.ts';
 import { masked } from '../../../../src/platform/ssh/transcript.ts';
 
 describe('a masked text', () => {

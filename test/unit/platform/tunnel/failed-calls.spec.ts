@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import { describe, expect, it, vi } from 'vitest';
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
-import { FailedCalls } from '../../../../src/platform/tunnel/failed-calls.ts';
+import { FailedCalls } from '../../../../src/platform/tunnel/live-tunnels.ts';
 import {
   callIn,
   HOST,

@@ -7,8 +7,13 @@ import { text as textOf } from 'node:stream/consumers';
 import type { ToolOutput } from '../../../../../src/kernel/tool-output.ts';
 import { sha256 } from '../../../../../src/platform/crypto/digest.ts';
 import { quoted } from '../../../../../src/platform/ssh/quoting.ts';
-import { scriptOutput } from '../../../../../src/platform/ssh/script-output.ts';
-import { assignmentsOf, programOf, type Payload, type Script } from '../../../../../src/platform/ssh/script.ts';
+import {
+  scriptOutput,
+  assignmentsOf,
+  programOf,
+  type Payload,
+  type Script,
+} from '../../../../../src/platform/ssh/script.ts';
 import { isRoot } from '../../../../machine/tools.ts';
 import { programsWithout } from './programs.ts';
 

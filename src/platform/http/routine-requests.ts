@@ -1,5 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 
+export const HEALTH_PATHS = ['/healthz', '/readyz', '/metrics'];
+
 const REPORT = /^\/v1\/clusters\/[^/?]+\/readings\/?(?:\?|$)/;
 
 /** Whether the request is a report from a node's agent. */
