@@ -65,6 +65,14 @@ export const onCluster =
   ({ clusterId }) =>
     clusterId === null ? null : clusterJob(kind, clusterId);
 
+/** The same with one flag of the command, which is this option of the job. */
+export const onClusterWith =
+  (kind: ClusterJobKind, flag: string, option: string): ActionMaker =>
+  ({ clusterId }) =>
+    clusterId === null
+      ? null
+      : umpireCommand([kind, clusterId, flag], jobRequest(kind, { clusterId, options: { [option]: true } }));
+
 export const reconcile = onCluster('reconcile');
 
 export const inviteNode: ActionMaker = ({ clusterId }) =>

@@ -1,6 +1,6 @@
 import { listOfNames } from '../in-order.ts';
 import { command } from './actions.ts';
-import { type Declarations } from './declaration.ts';
+import type { Declarations } from './declaration.ts';
 
 export const CAMPAIGNS = {
   support_files_due: {

@@ -44,6 +44,12 @@ export const each = <Code extends string, Shared extends Declaration>(
 ): Record<NoInfer<Code>, NoInfer<Shared>> =>
   Object.fromEntries(codes.map((code) => [code, declaration])) as Record<Code, Shared>;
 
+/** Adds the same page of the manual to all codes of a subject. */
+export const explainedIn = <Own extends Declarations>(page: string, declarations: Own): Own => ({
+  ...declarations,
+  ...Object.fromEntries(Object.entries(declarations).map(([code, own]) => [code, { ...own, see: [page] }])),
+});
+
 type WithRemedy<Own> = { [Code in keyof Own]: Own[Code] & Pick<Advice, 'remedy'> };
 
 /** Declares several codes that have the same remedy, but their own sentences. */

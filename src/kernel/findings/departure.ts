@@ -1,31 +1,23 @@
-import { jobRequest, umpireCommand } from '../action.ts';
-import { commandInParams } from './actions.ts';
+import { commandInParams, onClusterWith } from './actions.ts';
 import type { Declarations } from './declaration.ts';
 
+const WHY_LEFT = {
+  supplied: 'You supplied this key, and may use it for other things.',
+  needed: 'Something else that is registered on a host of this cluster needs it.',
+  leftovers:
+    'Umpire needs it until every node is cleaned up. Then run "umpire offboard --remove-key" again. If a node is gone for good, run "umpire remove".',
+  'not-a-member': 'The host has left its cluster, so Umpire changes nothing on it.',
+  'still-accepted': 'sshd still accepts it. If sshd gets keys from another place than a file, remove it there too.',
+  frozen: 'A change freeze is in force, so Umpire changes no host.',
+  asked: 'You asked to keep it.',
+};
+
 export type WhyLeft =
-  | { readonly reason: 'supplied' | 'needed' | 'leftovers' | 'not-a-member' | 'still-accepted' | 'frozen' | 'asked' }
+  | { readonly reason: keyof typeof WHY_LEFT }
   | { readonly reason: 'failed'; readonly detail: string };
 
-const because = (why: WhyLeft): string => {
-  switch (why.reason) {
-    case 'supplied':
-      return 'You supplied this key, and may use it for other things.';
-    case 'needed':
-      return 'Something else that is registered on a host of this cluster needs it.';
-    case 'leftovers':
-      return 'Umpire needs it until every node is cleaned up. Then run "umpire offboard --remove-key" again. If a node is gone for good, run "umpire remove".';
-    case 'not-a-member':
-      return 'The host has left its cluster, so Umpire changes nothing on it.';
-    case 'still-accepted':
-      return 'sshd still accepts it. If sshd gets keys from another place than a file, remove it there too.';
-    case 'frozen':
-      return 'A change freeze is in force, so Umpire changes no host.';
-    case 'asked':
-      return 'You asked to keep it.';
-    case 'failed':
-      return `It could not be removed: ${why.detail}`;
-  }
-};
+const because = (why: WhyLeft): string =>
+  why.reason === 'failed' ? `It could not be removed: ${why.detail}` : WHY_LEFT[why.reason];
 
 /** What the service leaves on the nodes of a cluster that it no longer serves. */
 export const DEPARTURE = {
@@ -34,13 +26,7 @@ export const DEPARTURE = {
       `Umpire's SSH key stays on the nodes of "${subject}", so Umpire can still ${isRestricted ? 'run there what their gate allows' : 'log in there as root'}.`,
     remedy:
       'Leave the key if the cluster may be onboarded again. If it leaves for good, run `umpire offboard --remove-key`, or afterwards `umpire remove`.',
-    action: ({ clusterId }) =>
-      clusterId === null
-        ? null
-        : umpireCommand(
-            ['offboard', clusterId, '--remove-key'],
-            jobRequest('offboard', { clusterId, options: { removeKey: true } }),
-          ),
+    action: onClusterWith('offboard', '--remove-key', 'removeKey'),
   },
   key_left_on_node: {
     message: (subject: string, params: WhyLeft & { user: string; command?: string }) =>

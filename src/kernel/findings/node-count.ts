@@ -1,4 +1,4 @@
-import { type Declarations } from './declaration.ts';
+import type { Declarations } from './declaration.ts';
 import { describeInFile, type InFile } from './in-file.ts';
 
 const nodes = (count: number): string => `${count} ${count === 1 ? 'node' : 'nodes'}`;

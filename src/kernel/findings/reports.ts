@@ -1,4 +1,4 @@
-import { type Declarations } from './declaration.ts';
+import type { Declarations } from './declaration.ts';
 
 const UNDELIVERED = {
   'no-channel': 'it is sent neither by mail nor by webhook',

@@ -1,5 +1,4 @@
-import { jobRequest, umpireCommand } from '../action.ts';
-import { command, commandInParams, onCluster } from './actions.ts';
+import { command, commandInParams, onCluster, onClusterWith } from './actions.ts';
 import { sharing, messageByReason, quoteScript, fromScript, type Declarations, type Caused } from './declaration.ts';
 
 interface InFile {
@@ -104,13 +103,7 @@ export const RESTRICTION = {
       `${isKeyLifted ? `The files of the gate may stay on ${subject}` : `${subject} may stay restricted, and so the cluster counts as restricted`}. ${detail}`,
     remedy:
       "Run `umpire restrict --lift` again when the node answers. If its gate is missing, first delete `command=` from the line of Umpire's key in its `authorized_keys`.",
-    action: ({ clusterId }) =>
-      clusterId === null
-        ? null
-        : umpireCommand(
-            ['restrict', clusterId, '--lift'],
-            jobRequest('restrict', { clusterId, options: { lift: true } }),
-          ),
+    action: onClusterWith('restrict', '--lift', 'lift'),
   },
   node_not_restricted: {
     message: (subject: string) => `The cluster is restricted, but Umpire’s key opens a shell on ${subject}.`,

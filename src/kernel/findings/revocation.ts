@@ -1,10 +1,13 @@
-import { each, reportBug, sharing, quoteScript, fromScript, type Declarations, type Detail } from './declaration.ts';
-
-/** Why a certificate cannot be revoked. */
-type Obstacle =
-  | { reason: 'server-certificate' | 'not-of-a-cluster' }
-  | { reason: 'unusable'; state: string }
-  | { reason: 'expired'; notAfter: string };
+import {
+  each,
+  reportBug,
+  sharing,
+  quoteScript,
+  fromScript,
+  messageByReason,
+  type Declarations,
+  type Detail,
+} from './declaration.ts';
 
 export const REVOCATION = {
   revoked_but_connected: {
@@ -22,18 +25,14 @@ export const REVOCATION = {
     },
   ),
   certificate_not_revocable: {
-    message: (_subject: string, obstacle: Obstacle) => {
-      switch (obstacle.reason) {
-        case 'server-certificate':
-          return 'A qnetd certificate cannot be revoked, because nodes do not read revocation lists. Rotate the arbiter’s certificate instead.';
-        case 'not-of-a-cluster':
-          return 'qnetd’s own certificate cannot be revoked, because the nodes do not read revocation lists. Rotate the arbiter’s certificate instead.';
-        case 'unusable':
-          return `This certificate is ${obstacle.state}, so nobody can use it.`;
-        case 'expired':
-          return `This certificate expired at ${obstacle.notAfter}.`;
-      }
-    },
+    message: messageByReason({
+      'server-certificate':
+        'A qnetd certificate cannot be revoked, because nodes do not read revocation lists. Rotate the arbiter’s certificate instead.',
+      'not-of-a-cluster':
+        'qnetd’s own certificate cannot be revoked, because the nodes do not read revocation lists. Rotate the arbiter’s certificate instead.',
+      unusable: (_subject, { state }: { state: string }) => `This certificate is ${state}, so nobody can use it.`,
+      expired: (_subject, { notAfter }: { notAfter: string }) => `This certificate expired at ${notAfter}.`,
+    }),
     remedy:
       "Only a node's valid certificate can be revoked. Replace a qnetd's own with `umpire rotate`. One that has expired, or was never given out, needs nothing.",
   },

@@ -13,7 +13,7 @@ import {
   type PossibleDrop,
   type Translation,
 } from './closed-ports.ts';
-import { type Declarations } from './declaration.ts';
+import type { Declarations } from './declaration.ts';
 import type { Repair } from './votes.ts';
 import { describeGuestRouter } from './qnetd-obstacles.ts';
 import { describeDaemonDown, type ToolExit } from './tool-failures.ts';

@@ -1,6 +1,6 @@
 import { inOrder } from '../in-order.ts';
 import { onCluster, reconcile } from './actions.ts';
-import { type Declarations } from './declaration.ts';
+import type { Declarations } from './declaration.ts';
 
 const WHY_KEPT = {
   'runs-alone': 'somebody gave that side quorum with umpire-alone, and it has been running since',

@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import Sqlite from 'better-sqlite3';
-import type Sqlite from 'better-sqlite3';
 import type { Bound } from './prepared.ts';
 
 const COPY_WORKER = new URL(`./copy-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
@@ -51,18 +50,4 @@ export const migrationsIn = (path: string): string[] => {
   const verdict = String(file.pragma('integrity_check(1)', { simple: true }));
   if (verdict !== 'ok') throw new Error(verdict);
   return file.prepare<[], string>('SELECT name FROM migrations').pluck().all();
-};
-
-/** For the id of a shared time, how to find the time of a row that refers to it. */
-export type TimesInMemory = Map<string, (rowId: string) => number | undefined>;
-
-/**
- * Defines `latest_time(own time, id of a shared time, id of the row)`, the later of the two times. On PostgreSQL a migration has defined
- * it, and it reads the table `shared_times`. Only one process uses an SQLite file, so here it can ask that process's memory.
- */
-export const defineLatestTime = (connection: Sqlite.Database, times: TimesInMemory): void => {
-  connection.function('latest_time', (own: number | null, sharedTimeId: string | null, rowId: string) => {
-    const shared = sharedTimeId === null ? undefined : times.get(sharedTimeId)?.(rowId);
-    return shared === undefined ? own : Math.max(own ?? shared, shared);
-  });
 };
