@@ -66,11 +66,11 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Requests: {
     'a body': `${size('http/body.ts', 'MAX_BODY_BYTES')}, ${count('http/body.ts', 'MAX_DEPTH')} levels`,
     'unfinished bodies of one of your tokens, of a customer, or for a route without a token': count(
-      'admit-request.ts',
+      'connection-limit.ts',
       'MAX_UPLOADS',
     ),
     'connections that are idle or have shown no token; beyond that, the oldest of the busiest address is closed': count(
-      'admit-request.ts',
+      'connection-limit.ts',
       'MAX_ANONYMOUS_CONNECTIONS',
     ),
     'a write that waits for another program’s lock on SQLite': time('shared-commit.ts', 'LOCK_WAIT_MS'),

@@ -128,3 +128,4 @@ export const FOLLOW_UPS = {
 export type TimerName = keyof typeof WORKER_LOOPS | keyof typeof OWNED_LOOPS;
 export type ScheduleName = keyof typeof SCHEDULES;
 export type FollowUpName = keyof typeof FOLLOW_UPS;
+export type LoopName = TimerName | ScheduleName | FollowUpName;

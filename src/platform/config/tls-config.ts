@@ -2,7 +2,6 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { orNull } from '../../kernel/or-null.ts';
 import { unusable, type SettingsResult } from './settings.ts';
-import { listen } from './values.ts';
 import type { ListenAddress } from './tunnel-config.ts';
 import type { Environment } from './variables.ts';
 

@@ -1,5 +1,8 @@
 import { isIP } from 'node:net';
-import type { Environment } from './variables.ts';
+import { hostAddress, usualAddress } from '../../kernel/names.ts';
+import { MAX_PORT, readBy } from './values.ts';
+
+const DEFAULT_PORT = 443;
 
 export interface Endpoint {
   readonly host: string;
@@ -33,13 +36,30 @@ export interface TunnelConfig {
   readonly server: ServerHere | ({ readonly runs: 'elsewhere' } & Endpoint);
 }
 
+export const tunnelAddress = readBy((text): Endpoint | null => {
+  const [, inBrackets, plain, digits] = /^(?:\[(.+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
+  const host = hostAddress(usualAddress(inBrackets ?? plain ?? ''));
+  const port = Number(digits ?? DEFAULT_PORT);
+  return host.ok && port >= 1 && port <= MAX_PORT ? { host: host.value, port } : null;
+}, 'must be NAME or NAME:PORT, for example umpire.example:2222');
+
+interface Values {
+  readonly UMPIRE_TUNNEL_ADDRESS?: Endpoint | undefined;
+  readonly UMPIRE_TUNNEL_LISTEN?: Endpoint | undefined;
+  readonly UMPIRE_TUNNEL_SERVER?: string | undefined;
+  readonly UMPIRE_TUNNEL_PRIVATE_PORT: number;
+  readonly UMPIRE_TUNNEL_SOCKET?: string | undefined;
+  readonly UMPIRE_TUNNEL_KEY: TunnelConfig['key'];
+  readonly UMPIRE_ROLE: string;
+}
+
 /** A name may lead here through a load balancer or in several networks, so only an address narrows where the port is open. */
 const privateAddressOf = ({
   UMPIRE_TUNNEL_SERVER: host = '',
   UMPIRE_TUNNEL_PRIVATE_PORT: port,
-}: Environment): ListenAddress => (isIP(host) !== 0 || host === 'localhost' ? { host, port } : { port });
+}: Values): ListenAddress => (isIP(host) !== 0 || host === 'localhost' ? { host, port } : { port });
 
-const serverOf = (values: Environment, address: Endpoint): TunnelConfig['server'] => {
+const serverOf = (values: Values, address: Endpoint): TunnelConfig['server'] => {
   const { UMPIRE_TUNNEL_LISTEN: own, UMPIRE_TUNNEL_SERVER: host, UMPIRE_TUNNEL_SOCKET: listenerSocket } = values;
   if (host && !own) return { runs: 'elsewhere', host, port: values.UMPIRE_TUNNEL_PRIVATE_PORT };
   const hasOthers = host !== undefined || values.UMPIRE_ROLE !== 'all';
@@ -47,12 +67,12 @@ const serverOf = (values: Environment, address: Endpoint): TunnelConfig['server'
   return { runs: 'here', port: address.port, ...own, listenerSocket, forProcesses };
 };
 
-export const tunnelsOf = (values: Environment): TunnelConfig | null => {
+export const tunnelsOf = (values: Values): TunnelConfig | null => {
   const { UMPIRE_TUNNEL_ADDRESS: address, UMPIRE_TUNNEL_KEY: key } = values;
   return address ? { address, key, server: serverOf(values, address) } : null;
 };
 
-export const tunnelProblems = (values: Environment): string[] => {
+export const tunnelProblems = (values: Values): string[] => {
   const isPlaced = (values.UMPIRE_TUNNEL_LISTEN ?? values.UMPIRE_TUNNEL_SERVER) !== undefined;
   if (!values.UMPIRE_TUNNEL_ADDRESS)
     return isPlaced ? ['UMPIRE_TUNNEL_ADDRESS must be set when UMPIRE_TUNNEL_LISTEN or UMPIRE_TUNNEL_SERVER is'] : [];

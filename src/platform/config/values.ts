@@ -3,12 +3,11 @@ import { SECOND_MS } from '../../kernel/time.ts';
 import { localRecurrence } from '../clock/cron.ts';
 import { isCidr } from '../outgoing/addresses.ts';
 import { APPROVAL_TOPICS, type ApprovalTopic } from '../../kernel/approval.ts';
-import { hostAddress, usualAddress } from '../../kernel/names.ts';
 
 /* The kinds of value that settings have. */
 
 /** @param read returns null for a text that it does not accept */
-const readBy = <Value>(read: (text: string) => Value | null, message: string) =>
+export const readBy = <Value>(read: (text: string) => Value | null, message: string) =>
   z.string().transform((text, context) => {
     const value = read(text);
     if (value !== null) return value;
@@ -16,8 +15,7 @@ const readBy = <Value>(read: (text: string) => Value | null, message: string) =>
     return z.NEVER;
   });
 
-const MAX_PORT = 65_535;
-const DEFAULT_TUNNEL_PORT = 443;
+export const MAX_PORT = 65_535;
 
 const listenAddress = (text: string): { host: string; port: number } | null => {
   const [, v6, host = v6, digits] = /^(?:\[([0-9a-fA-F:]+)\]|([^:\s]+)):(\d{1,5})$/.exec(text) ?? [];
@@ -30,13 +28,6 @@ export const tlsListen = readBy((text) => {
   const place = /^\d{1,5}$/.test(text) ? { port: Number(text) } : listenAddress(text);
   return place && place.port <= MAX_PORT ? place : null;
 }, 'must be PORT or ADDRESS:PORT, for example 8443');
-
-export const tunnelAddress = readBy((text): { host: string; port: number } | null => {
-  const [, inBrackets, plain, digits] = /^(?:\[(.+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
-  const host = hostAddress(usualAddress(inBrackets ?? plain ?? ''));
-  const port = Number(digits ?? DEFAULT_TUNNEL_PORT);
-  return host.ok && port >= 1 && port <= MAX_PORT ? { host: host.value, port } : null;
-}, 'must be NAME or NAME:PORT, for example umpire.example:2222');
 
 export const tunnelServerHost = readBy(
   (text) => listenAddress(`${text}:0`)?.host ?? null,

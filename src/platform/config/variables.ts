@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import {
   tlsListen,
-  tunnelAddress,
   tunnelServerHost,
   listen,
   referenceLinks,
@@ -14,6 +13,7 @@ import {
   color,
   approvalTopics,
 } from './values.ts';
+import { tunnelAddress } from './tunnel-config.ts';
 
 export const SERVICE = {
   UMPIRE_DATA: z.string().min(1).default('./data').describe('The directory of the embedded database.'),

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { DataSource, EntityManager } from 'typeorm';
 import { isDiskFull } from './constraint.ts';
-import type { TimesInMemory } from './sqlite-file.ts';
+import type { TimesInMemory } from './latest-time.ts';
 import type { Session, Transaction } from './session.ts';
 import { SharedCommit } from './shared-commit.ts';
 

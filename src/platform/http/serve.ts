@@ -10,16 +10,15 @@ import { measureRequests } from '../metrics/http-durations.ts';
 import { Metrics } from '../metrics/metrics.ts';
 import { MANUAL_PATH } from '../../kernel/manual.ts';
 import { orNull } from '../../kernel/or-null.ts';
-import { AdmitRequest } from './admit-request.ts';
-import { AnswerCheck, validationPipe } from './validation.ts';
-import type { ConnectionLimit } from './connection-limit.ts';
+import { AdmitRequest, type ConnectionLimit } from './connection-limit.ts';
+import { validationPipe } from './validation.ts';
+import { AnswerCheck, ResourceHeaders } from './answers.ts';
 import { dashboard } from './dashboard.ts';
 import { limitHeads } from './oversized-heads.ts';
 import { HEALTH_PATHS } from './routine-requests.ts';
 import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
 import { giveRequestId } from './request-id.ts';
-import { ResourceHeaders } from './resource-headers.ts';
 import { httpProblem } from './problem.ts';
 
 /**

@@ -1,20 +1,9 @@
-import {
-  StandardSchemaValidationPipe,
-  Injectable,
-  StreamableFile,
-  type CallHandler,
-  type ExecutionContext,
-  type NestInterceptor,
-} from '@nestjs/common';
+import { StandardSchemaValidationPipe } from '@nestjs/common';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { Reflector } from '@nestjs/core';
-import type { Response } from 'express';
-import { map, type Observable } from 'rxjs';
 import type { z } from 'zod';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { invalidField } from '../invalid-field.ts';
 import { invalid, type Refusal } from '../../kernel/refusal.ts';
-import { ANSWER_SCHEMAS, type AnswerSchemas } from './decorators.ts';
 
 const MOST_FINDINGS = 50;
 const MOST_ISSUES = 1_000;
@@ -46,33 +35,3 @@ const problemOf = (issues: readonly StandardSchemaV1.Issue[]): Refusal => {
 /** Checks bodies, queries and path parameters against their schemas. Each mistake becomes a finding, up to a limit. */
 export const validationPipe = (): StandardSchemaValidationPipe =>
   new StandardSchemaValidationPipe({ transform: true, exceptionFactory: problemOf });
-
-/**
- * Checks each answer against the schema of its status before it is sent. Fields that the schema does not name are left out; an answer that
- * does not match is our own bug: it is logged, and the caller gets a 500.
- *
- * Nest's `StandardSchemaSerializerInterceptor` skips answers that are not objects and supports only one schema per route.
- */
-@Injectable()
-export class AnswerCheck implements NestInterceptor {
-  constructor(private readonly reflector: Reflector) {}
-
-  intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
-    const schemas = this.reflector.get<AnswerSchemas | undefined>(ANSWER_SCHEMAS, context.getHandler());
-    if (!schemas) return next.handle();
-    const response = context.switchToHttp().getResponse<Response>();
-    const route = `${context.getClass().name}.${context.getHandler().name}`;
-    return next.handle().pipe(map((answer: unknown) => checked(answer, response.statusCode, schemas, route)));
-  }
-}
-
-const checked = (answer: unknown, status: number, schemas: AnswerSchemas, route: string): unknown => {
-  const schema = schemas[status];
-  if (schema === undefined) throw new Error(`${route} answered ${status}, but documents no such status`);
-  if (schema === null || answer instanceof StreamableFile) return answer;
-  const parsed = schema.safeParse(answer);
-  if (parsed.success) return parsed.data;
-  // Paths and reasons only: the values may be secret.
-  const reasons = parsed.error.issues.map((issue) => `${issue.path.join('.') || 'the answer'}: ${issue.message}`);
-  throw new Error(`${route} sent an answer that does not match its schema: ${reasons.join('; ')}`);
-};

@@ -11,8 +11,8 @@ const BUCKETS = [0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 120, 600];
 /** Counts and times all work over SSH. No label names a host: there are thousands. */
 export class MeasuredSsh implements Ssh {
   private readonly open: Gauge;
-  private readonly logins: Histogram;
-  private readonly scripts: Histogram;
+  private readonly logins: Histogram<string>;
+  private readonly scripts: Histogram<string>;
   private readonly failures: Counter<'code'>;
 
   constructor(
@@ -78,7 +78,11 @@ export class MeasuredSsh implements Ssh {
   }
 
   /** Adds the label `outcome`: `ok`, or the code of the failure. */
-  private async timed<T>(durations: Histogram, labels: { script?: string }, work: () => Promise<T>): Promise<T> {
+  private async timed<T>(
+    durations: Histogram<string>,
+    labels: { script?: string },
+    work: () => Promise<T>,
+  ): Promise<T> {
     const begun = performance.now();
     let outcome = 'ok';
     try {

@@ -1,7 +1,9 @@
 import ssh2, { type AuthHandlerMiddleware, type Client as Ssh2Client, type ServerHostKeyAlgorithm } from 'ssh2';
+import type { ParsedKey } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { parseSshKey } from '../crypto/ssh-keys.ts';
+import type { Secret } from '../crypto/secret.ts';
 import { ALL_HOST_KEYS, otherHostKeys } from './algorithms.ts';
 import { within, type Limits } from './deadline.ts';
 import { handshake } from './handshake.ts';
@@ -26,7 +28,7 @@ interface Line {
 }
 
 /** Lets only a few logins to one host run at once. The others wait for their turn, and their deadline begins with it. */
-class LoginLines {
+export class LoginLines {
   private readonly lines = new Map<string, Line>();
 
   /** @throws SshFailure */
@@ -62,6 +64,12 @@ const advance = (line: Line): void => {
     line.underWay += 1;
     turn.resolve();
   }
+};
+
+/** The private key in the driver's format, or undefined if it is invalid. */
+export const parsedPrivateKey = (privateKey: Secret): ParsedKey | undefined => {
+  const key = parseSshKey(privateKey.reveal().trim());
+  return key instanceof Error || !key.isPrivateKey() ? undefined : key;
 };
 
 /** SSH with the ssh2 library. It accepts any host key by default, so we always pass a verifier. */
@@ -166,8 +174,8 @@ const attempt = async (
  * OpenSSH's client begins every login, so sshd neither logs nor counts it as a failure.
  */
 const byPublicKey = ({ address, user, privateKey }: SshTarget, onMethods: ConnectOptions['onMethods']) => {
-  const key = parseSshKey(privateKey.reveal().trim());
-  if (key instanceof Error || !key.isPrivateKey()) {
+  const key = parsedPrivateKey(privateKey);
+  if (key === undefined) {
     throw new SshFailure('ssh_authentication_failed', address, { reason: 'the private key cannot be read' });
   }
   const byKey = { type: 'publickey' as const, username: user, key };

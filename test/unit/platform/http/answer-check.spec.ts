@@ -1,10 +1,9 @@
-import type { CallHandler, ExecutionContext } from '@nestjs/common';
-import { StreamableFile } from '@nestjs/common';
+import { StreamableFile, type CallHandler, type ExecutionContext } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
 import { lastValueFrom, of } from 'rxjs';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { AnswerCheck } from '../../../../src/platform/http/validation.ts';
+import { AnswerCheck } from '../../../../src/platform/http/answers.ts';
 import { Answers, MayAlsoAnswer } from '../../../../src/platform/http/decorators.ts';
 
 const plan = z.object({ allowed: z.boolean() });
