@@ -1,7 +1,5 @@
-import { jobRequest, umpireCommand } from '../action.ts';
-import { command, commandInParams, onCluster } from './actions.ts';
-import { sharing, type Declarations } from './declaration.ts';
-import { messageByReason, quoteScript, type Caused } from './sentences.ts';
+import { command, commandInParams, onCluster, onClusterWith } from './actions.ts';
+import { sharing, messageByReason, quoteScript, fromScript, type Declarations, type Caused } from './declaration.ts';
 
 interface InFile {
   readonly file: string;
@@ -72,11 +70,9 @@ export const RESTRICTION = {
       `Umpire holds another key that ${subject} accepts without the gate: ${fingerprint} in ${file}.`,
     remedy: 'Delete that key on the node, or its credential in Umpire. Until then, the restriction protects nothing.',
   },
-  gate_test_failed: {
-    script: quoteScript,
-    remedy:
-      'The gate needs `logger` and OpenSSH 8.1 or newer, and a user other than root needs `NOPASSWD: ALL`. If the permit was refused, run `umpire restrict --sign`.',
-  },
+  gate_test_failed: fromScript(
+    'The gate needs `logger` and OpenSSH 8.1 or newer, and a user other than root needs `NOPASSWD: ALL`. If the permit was refused, run `umpire restrict --sign`.',
+  ),
   ...sharing(
     { remedy: 'Check free space and mounts on that node, and run the same command again.' },
     { gate_not_installed: { script: quoteScript }, gate_not_removed: { script: quoteScript } },
@@ -107,13 +103,7 @@ export const RESTRICTION = {
       `${isKeyLifted ? `The files of the gate may stay on ${subject}` : `${subject} may stay restricted, and so the cluster counts as restricted`}. ${detail}`,
     remedy:
       "Run `umpire restrict --lift` again when the node answers. If its gate is missing, first delete `command=` from the line of Umpire's key in its `authorized_keys`.",
-    action: ({ clusterId }) =>
-      clusterId === null
-        ? null
-        : umpireCommand(
-            ['restrict', clusterId, '--lift'],
-            jobRequest('restrict', { clusterId, options: { lift: true } }),
-          ),
+    action: onClusterWith('restrict', '--lift', 'lift'),
   },
   node_not_restricted: {
     message: (subject: string) => `The cluster is restricted, but Umpire’s key opens a shell on ${subject}.`,

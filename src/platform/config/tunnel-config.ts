@@ -1,7 +1,6 @@
 import { isIP } from 'node:net';
-import { z } from 'zod';
 import { hostAddress, usualAddress } from '../../kernel/names.ts';
-import { listen } from './values.ts';
+import { MAX_PORT, readBy } from './values.ts';
 
 const DEFAULT_PORT = 443;
 
@@ -37,23 +36,12 @@ export interface TunnelConfig {
   readonly server: ServerHere | ({ readonly runs: 'elsewhere' } & Endpoint);
 }
 
-export const tunnelAddress = z.string().transform((text, context): Endpoint => {
+export const tunnelAddress = readBy((text): Endpoint | null => {
   const [, inBrackets, plain, digits] = /^(?:\[(.+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
   const host = hostAddress(usualAddress(inBrackets ?? plain ?? ''));
   const port = Number(digits ?? DEFAULT_PORT);
-  if (host.ok && port >= 1 && port <= 65_535) return { host: host.value, port };
-  context.addIssue({ code: 'custom', message: 'must be NAME or NAME:PORT, for example umpire.example:2222' });
-  return z.NEVER;
-});
-
-export const tunnelServerHost = z
-  .string()
-  .transform((text) => `${text}:0`)
-  .refine(
-    (text) => listen.safeParse(text).success,
-    'must be a name or an address without a port, for example api or [fd00::1]',
-  )
-  .transform((text) => listen.parse(text).host);
+  return host.ok && port >= 1 && port <= MAX_PORT ? { host: host.value, port } : null;
+}, 'must be NAME or NAME:PORT, for example umpire.example:2222');
 
 interface Values {
   readonly UMPIRE_TUNNEL_ADDRESS?: Endpoint | undefined;

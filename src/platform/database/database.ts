@@ -34,12 +34,10 @@ export class Database {
   private readonly shared: SharedCommit;
   private readonly inside = new AsyncLocalStorage<true>();
   private readonly underWay = new Set<Promise<unknown>>();
-  private readonly sources: DataSources;
   private fullUntil = 0;
   private isClosed = false;
 
-  constructor(sources: DataSources) {
-    this.sources = sources;
+  constructor(private readonly sources: DataSources) {
     this.timesInMemory = sources.timesInMemory ?? new Map();
     this.shared = new SharedCommit(sources.writer);
   }

@@ -2,8 +2,8 @@ import ssh2, { type AuthHandlerMiddleware, type Client as Ssh2Client, type Serve
 import type { ParsedKey } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { Clock } from '../../kernel/time.ts';
-import type { Secret } from '../crypto/secret.ts';
 import { parseSshKey } from '../crypto/ssh-keys.ts';
+import type { Secret } from '../crypto/secret.ts';
 import { ALL_HOST_KEYS, otherHostKeys } from './algorithms.ts';
 import { within, type Limits } from './deadline.ts';
 import { handshake } from './handshake.ts';
@@ -11,7 +11,7 @@ import type { OfferedHostKey } from './host-key.ts';
 import { Ssh2Connection } from './ssh2-connection.ts';
 import { SshFailure, type SshFailureCode } from './ssh-failure.ts';
 import type { ConnectOptions, DialOptions, ScanOptions, Ssh, SshConnection, SshTarget } from './ssh.ts';
-import { DIRECT } from './route.ts';
+import { keyOf, type SshPlace } from './route.ts';
 
 /** By default, sshd begins to drop connections while ten have not logged in yet (`MaxStartups`). The rest is for other processes. */
 const AT_ONCE = 4;
@@ -32,20 +32,16 @@ export class LoginLines {
   private readonly lines = new Map<string, Line>();
 
   /** @throws SshFailure */
-  async inTurn<T>(
-    { address, port, route = DIRECT }: Pick<SshTarget, 'address' | 'port' | 'route'>,
-    signal: Limits['signal'],
-    logIn: () => Promise<T>,
-  ): Promise<T> {
-    const key = `${route.id} ${address} ${port}`;
+  async inTurn<T>(place: SshPlace, signal: Limits['signal'], logIn: () => Promise<T>): Promise<T> {
+    const key = keyOf(place);
     const line = this.lines.getOrInsertComputed(key, () => ({ underWay: 0, waiting: new Set() }));
     const turn = Promise.withResolvers<void>();
     line.waiting.add(turn);
     advance(line);
     try {
       const endings = {
-        timedOut: () => new SshFailure('ssh_connect_timeout', address),
-        aborted: () => new SshFailure('ssh_aborted', address),
+        timedOut: () => new SshFailure('ssh_connect_timeout', place.address),
+        aborted: () => new SshFailure('ssh_aborted', place.address),
       };
       await within({ timeoutMs: MAX_WAIT_MS, signal }, endings, () => turn.promise);
       return await logIn();
