@@ -8,7 +8,6 @@ import { BootToken } from './boot-token.ts';
 import { GrantAgentToken } from './grant-agent-token.ts';
 import { IdempotencyInterceptor } from './idempotency.interceptor.ts';
 import { IdempotencyStore } from './idempotency.store.ts';
-import { IdempotentAnswers } from './idempotent-answers.ts';
 import { OidcTokens } from './oidc-tokens.ts';
 import { OpaqueTokens } from './opaque-tokens.ts';
 import { RateLimits } from './rate-limits.ts';
@@ -27,13 +26,24 @@ import { TokensStore } from './tokens.store.ts';
 import { Tokens } from './tokens.ts';
 import { MeController } from './me.controller.ts';
 
+const EXPORTED = [
+  TokensStore,
+  Tokens,
+  SessionsStore,
+  RefuseSubjects,
+  RevocationHooks,
+  RefusedSubjectsStore,
+  AgentTokensStore,
+  AuthenticateAgent,
+  GrantAgentToken,
+  RevokeAgentTokens,
+];
+
 @Module({
   imports: [CustomersModule],
   controllers: [MeController, SessionsController, TokensController, RefusedSubjectsController],
   providers: [
-    TokensStore,
-    Tokens,
-    RevocationHooks,
+    ...EXPORTED,
     BootToken,
     Authenticate,
     OpaqueTokens,
@@ -41,30 +51,11 @@ import { MeController } from './me.controller.ts';
     Lockout,
     RateLimits,
     RecordRefusals,
-    SessionsStore,
     Sessions,
-    RefusedSubjectsStore,
-    RefuseSubjects,
-    AgentTokensStore,
-    AuthenticateAgent,
-    GrantAgentToken,
-    RevokeAgentTokens,
     IdempotencyStore,
-    IdempotentAnswers,
     IdempotencyInterceptor,
     { provide: APP_GUARD, useClass: TokenGuard },
   ],
-  exports: [
-    TokensStore,
-    Tokens,
-    SessionsStore,
-    RefuseSubjects,
-    RevocationHooks,
-    RefusedSubjectsStore,
-    AgentTokensStore,
-    AuthenticateAgent,
-    GrantAgentToken,
-    RevokeAgentTokens,
-  ],
+  exports: EXPORTED,
 })
 export class AccessModule {}

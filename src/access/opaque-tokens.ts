@@ -7,7 +7,7 @@ import type { Identity } from '../kernel/caller.ts';
 import { forbidden, unauthenticated } from '../kernel/refusal.ts';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { AuthenticateAgent, refusedAgent } from './authenticate-agent.ts';
-import { bearerOf, type Token } from './token.entity.ts';
+import { bearerOf, type Token, hasExpired } from './token.entity.ts';
 import { idInToken } from './token-text.ts';
 import { TokensStore } from './tokens.store.ts';
 
@@ -91,5 +91,3 @@ const isShown = ({ secretHash, oldSecretHash, oldSecretUntil }: Token, hash: str
   const isOld = oldSecretHash !== null && oldSecretUntil !== null && oldSecretUntil > now;
   return isSameHash(hash, secretHash) || (isOld && isSameHash(hash, oldSecretHash));
 };
-
-const hasExpired = ({ expiresAt }: Token, now: Instant): boolean => expiresAt !== null && expiresAt <= now;

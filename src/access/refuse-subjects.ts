@@ -11,10 +11,11 @@ import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
 import { idOfPerson } from './oidc-tokens.ts';
 import type { RefusedSubject } from './refused-subject.entity.ts';
-import type { NewRefusal } from './refused-subjects.schema.ts';
 import { RefusedSubjectsStore } from './refused-subjects.store.ts';
 import { RevocationHooks } from './revocation-hooks.ts';
 import { TokensStore } from './tokens.store.ts';
+
+type NewRefusal = Pick<RefusedSubject, 'subject' | 'reason'>;
 
 /** Blocks single users of the identity provider, and unblocks them. */
 @Injectable()

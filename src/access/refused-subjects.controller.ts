@@ -1,20 +1,40 @@
 import { Body, Controller, Delete, Get, Post, Query } from '@nestjs/common';
-import type { z } from 'zod';
+import { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { type Caller } from '../kernel/caller.ts';
-import { pageQuery, pageRequest, presentPage } from '../platform/http/schemas.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { pageQuery, pageRequest, presentPage, pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { RefuseSubjects } from './refuse-subjects.ts';
-import {
-  newRefusal,
-  presentRefusedSubject,
-  refusedSubjectPageSchema,
-  refusedSubjectSchema,
-  type NewRefusal,
-} from './refused-subjects.schema.ts';
 import { RefusedSubjectsStore } from './refused-subjects.store.ts';
+import type { RefusedSubject } from './refused-subject.entity.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
+
+const newRefusal = z
+  .strictObject({
+    subject: z
+      .string()
+      .min(1)
+      .max(255)
+      .describe('The `sub` claim of their tokens, exactly as written. The audit log shows it for everything they did.'),
+    reason: z.string().trim().min(1).max(500).describe('Why, for other administrators.'),
+  })
+  .meta({ id: 'NewRefusedSubject' });
+type NewRefusal = z.output<typeof newRefusal>;
+
+const refusedSubjectSchema = resource('RefusedSubject', {
+  id: uuid,
+  tokenId: z.string().describe('The id of all their tokens in the audit log and in approvals.'),
+  issuer: z.string(),
+  subject: z.string(),
+  reason: z.string(),
+  version: z.int(),
+  createdAt: time,
+});
+const refusedSubjectPageSchema = pageOf(refusedSubjectSchema);
+
+const presentRefusedSubject = (refused: RefusedSubject) => withIsoTimes(refused, 'createdAt');
 
 @Controller('v1/refused-subjects')
 export class RefusedSubjectsController {
@@ -39,8 +59,7 @@ export class RefusedSubjectsController {
   @LocatedIn('/v1/refused-subjects')
   async refuse(@TheCaller() caller: Caller, @Body({ schema: newRefusal }) body: NewRefusal) {
     requireProvider(caller);
-    const refused = await this.refuseSubjects.refuse(caller, body);
-    return presentRefusedSubject(refused);
+    return presentRefusedSubject(await this.refuseSubjects.refuse(caller, body));
   }
 
   @Get()

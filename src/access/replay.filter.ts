@@ -1,6 +1,12 @@
 import { Catch, type ArgumentsHost, type ExceptionFilter } from '@nestjs/common';
 import type { Response } from 'express';
-import type { GivenAnswer } from './idempotent-answers.ts';
+
+export interface GivenAnswer {
+  readonly status: number;
+  /** `Content-Type`, `Location` and `ETag`, if the answer had them. */
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string;
+}
 
 /** Thrown instead of running a request that was already answered. */
 export class ReplayedAnswer extends Error {

@@ -1,6 +1,7 @@
 import { FIRST_ADMIN_TOKEN, type Bearer } from '../kernel/bearer.ts';
 import type { TokenScope } from '../kernel/token-scopes.ts';
 import { count, flag, id, instant, json, table, word, type Row } from '../platform/database/table.ts';
+import type { Instant } from '../kernel/time.ts';
 
 /** A bearer token. Only the hash of its secret is stored. */
 export const Token = table('tokens', {
@@ -26,6 +27,8 @@ export const Token = table('tokens', {
   createdAt: instant(),
 });
 export type Token = Row<typeof Token>;
+
+export const hasExpired = ({ expiresAt }: Token, now: Instant): boolean => expiresAt !== null && expiresAt <= now;
 
 export const bearerOf = ({ id, origin, lineage }: Token): Bearer => ({
   id: origin === 'boot' ? FIRST_ADMIN_TOKEN : id,

@@ -2,9 +2,8 @@ import { Body, Controller, Delete, Get, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { type Caller } from '../kernel/caller.ts';
+import type { Caller } from '../kernel/caller.ts';
 import { pageRequest, presentPage } from '../platform/http/schemas.ts';
-import { notFound } from '../kernel/refusal.ts';
 import {
   issuedTokenSchema,
   newToken,
@@ -51,9 +50,7 @@ export class TokensController {
   @Requires('admin')
   @Answers(200, 'The token, without its text.', tokenSchema)
   async one(@TheCaller() caller: Caller, @Id() id: string) {
-    const token = await this.store.find(this.database.read, caller.scope, id);
-    if (!token) throw notFound('token');
-    return presentToken(token);
+    return presentToken(await this.store.require(this.database.read, caller.scope, id));
   }
 
   @Post(':id/rotate')

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { iso, isoOrNull } from '../kernel/time.ts';
 import { TOKEN_SCOPES } from '../kernel/token-scopes.ts';
 import { label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { Token } from './token.entity.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
 import { by } from '../platform/http/filters.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
 
 const scope = z.enum(TOKEN_SCOPES);
 
@@ -82,12 +82,8 @@ export const tokenPageSchema = pageOf(tokenSchema);
 
 /** Leaves out the hashes. */
 export const presentToken = ({ secretHash: _, oldSecretHash: __, lineage: ___, isSuspended, ...token }: Token) => ({
-  ...token,
+  ...withIsoTimes(token, 'oldSecretUntil', 'expiresAt', 'lastUsedAt', 'createdAt'),
   suspended: isSuspended,
-  oldSecretUntil: isoOrNull(token.oldSecretUntil),
-  expiresAt: isoOrNull(token.expiresAt),
-  lastUsedAt: isoOrNull(token.lastUsedAt),
-  createdAt: iso(token.createdAt),
 });
 
 export const tokenValues = valuesAsShown(tokenSchema, presentToken);

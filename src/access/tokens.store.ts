@@ -8,9 +8,10 @@ import type { Page, PageRequest } from '../platform/database/page.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { IdempotentAnswer } from './idempotency.entity.ts';
 import { mayDo } from './rules/permission.ts';
-import { RevokedToken, Token } from './token.entity.ts';
+import { RevokedToken, Token, hasExpired } from './token.entity.ts';
 import { listPage } from '../platform/database/list.ts';
 import type { ListFilter } from '../kernel/list-filter.ts';
+import { notFound } from '../kernel/refusal.ts';
 
 interface TokenFilter extends ListFilter {
   readonly seenBy?: string;
@@ -21,6 +22,13 @@ export class TokensStore {
   async find(session: Session, scope: Scope, id: string): Promise<Token | null> {
     const token = await session.manager.findOneBy(Token, { id });
     return token && covers(scope, token.customerId) ? token : null;
+  }
+
+  /** @throws a refusal: 404 */
+  async require(session: Session, scope: Scope, id: string): Promise<Token> {
+    const token = await this.find(session, scope, id);
+    if (!token) throw notFound('token');
+    return token;
   }
 
   page(session: Session, scope: Scope, { seenBy, ...filter }: TokenFilter, request: PageRequest): Promise<Page<Token>> {
@@ -45,7 +53,7 @@ export class TokensStore {
   }
 
   async unexpired(session: Session, now: Instant): Promise<Token[]> {
-    return (await this.all(session)).filter(({ expiresAt }) => expiresAt === null || expiresAt > now);
+    return (await this.all(session)).filter((token) => !hasExpired(token, now));
   }
 
   bootTokens(session: Session): Promise<Token[]> {
@@ -55,7 +63,7 @@ export class TokensStore {
   /** The valid tokens for all customers that may do this. */
   async ableTo(session: Session, needed: TokenScope, now: Instant): Promise<Token[]> {
     const tokens = await session.manager.findBy(Token, { customerId: IsNull(), isSuspended: false });
-    return tokens.filter(({ scopes, expiresAt }) => mayDo(scopes, needed) && (expiresAt === null || expiresAt > now));
+    return tokens.filter((token) => mayDo(token.scopes, needed) && !hasExpired(token, now));
   }
 
   async hasAdmin(session: Session, now: Instant): Promise<boolean> {

@@ -17,7 +17,7 @@ import { RevocationHooks } from './revocation-hooks.ts';
 import { cannotGrant } from './rules/permission.ts';
 import { posesAsAnother } from './rules/token-names.ts';
 import { mintToken } from './token-text.ts';
-import type { Token } from './token.entity.ts';
+import { type Token, hasExpired } from './token.entity.ts';
 import { presentToken, tokenValues, type NewToken, type TokenRotation } from './tokens.schema.ts';
 import { TokensStore } from './tokens.store.ts';
 
@@ -68,7 +68,7 @@ export class Tokens {
       createdAt: now,
     };
     await this.database.write(async (tx) => {
-      if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
+      if (customerId !== null) await this.customers.require(tx, caller.scope, customerId);
       if (posesAsAnother(token, await this.tokens.ofMspAnd(tx, customerId)))
         throw conflict('token_name_taken', { name }).atField('name');
       await this.tokens.insert(tx, token);
@@ -90,7 +90,7 @@ export class Tokens {
   async rotate(caller: Caller, id: string, { overlapMinutes }: TokenRotation): Promise<IssuedToken> {
     const { text, hash } = mintToken(id);
     const token = await this.database.write(async (tx) => {
-      const before = await this.find(tx, caller, id);
+      const before = await this.tokens.require(tx, caller.scope, id);
       if (cannotGrant(caller.scopes, before.scopes).length > 0)
         throw forbidden('scope_not_yours', { reason: 'rotate' });
       if (this.isOfEnvironment(before)) throw conflict('token_of_environment');
@@ -114,7 +114,7 @@ export class Tokens {
     await this.database.write(async (tx) => {
       // Or two admins could revoke each other at the same moment.
       await lockNameIfShared(tx, 'admins');
-      const token = await this.find(tx, caller, id);
+      const token = await this.tokens.require(tx, caller.scope, id);
       requireMatch(ifMatch, token.version);
       const keptBy = this.keptBy(token, await this.lastAdminId(tx, caller));
       if (keptBy) throw conflict(keptBy);
@@ -126,7 +126,7 @@ export class Tokens {
     const lastAdminId = await this.lastAdminId(this.database.read, caller);
     return mapPage(page, (token) => ({
       ...presentToken(token),
-      expired: token.expiresAt !== null && token.expiresAt <= this.clock.now(),
+      expired: hasExpired(token, this.clock.now()),
       keptBy: this.keptBy(token, lastAdminId),
     }));
   }
@@ -146,12 +146,6 @@ export class Tokens {
     const data = { tokenId: id, name, ...(lastUsedAt !== null && { lastUsedAt: iso(lastUsedAt) }) };
     await this.audit.record(tx, actor, customerId, { kind: 'token.revoked', data, values: tokenValues(token, null) });
     await this.hooks.run(tx, actor, id);
-  }
-
-  private async find(tx: Transaction, { scope }: Caller, id: string): Promise<Token> {
-    const token = await this.tokens.find(tx, scope, id);
-    if (!token) throw notFound('token');
-    return token;
   }
 
   /** The next start would undo any change to the token from the environment. */

@@ -14,7 +14,7 @@ import {
   statusOf,
   TheCaller,
 } from '../platform/http/decorators.ts';
-import { type Caller } from '../kernel/caller.ts';
+import type { Caller } from '../kernel/caller.ts';
 import { pageRequest, presentPage } from '../platform/http/schemas.ts';
 import { notFound } from '../kernel/refusal.ts';
 import {
@@ -88,9 +88,7 @@ export class CustomersController {
   @Requires('read')
   @Answers(200, 'The customer.', customerSchema)
   async one(@TheCaller() caller: Caller, @Id() id: string) {
-    const customer = await this.store.find(this.database.read, caller.scope, id);
-    if (!customer) throw notFound('customer');
-    return this.present(caller, customer);
+    return this.present(caller, await this.store.require(this.database.read, caller.scope, id));
   }
 
   @Patch(':id')

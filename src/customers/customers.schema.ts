@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import type { Finding } from '../kernel/finding.ts';
 import type { Scope } from '../kernel/scope.ts';
-import { iso } from '../kernel/time.ts';
 import { canDelete, findingSchema, label, pageOf, resource, time, uuid, pageQuery } from '../platform/http/schemas.ts';
 import type { CustomerWithRefs } from './customers.store.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
 import { by } from '../platform/http/filters.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
 
 const externalRef = z.strictObject({
   system: z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'is 1 to 63 lower-case letters, digits or "-"'),
@@ -66,11 +66,9 @@ export type NewCustomer = z.output<typeof newCustomer>;
 export type CustomerChange = z.output<typeof customerChange>;
 
 export const presentCustomer = (scope: Scope, customer: CustomerWithRefs, findings: readonly Finding[]) => ({
-  ...customer,
+  ...withIsoTimes(customer, 'createdAt', 'updatedAt'),
   notes: scope.kind === 'all' ? customer.notes : null,
   findings,
-  createdAt: iso(customer.createdAt),
-  updatedAt: iso(customer.updatedAt),
 });
 
 export const customerValues = valuesAsShown(customerSchema, (customer: CustomerWithRefs) => customer, ['notes']);

@@ -9,6 +9,8 @@ import { Customer, CustomerRef } from './customer.entity.ts';
 import { folded, nameKey } from '../kernel/folded.ts';
 import { listPage } from '../platform/database/list.ts';
 import { matching, type ListFilter } from '../kernel/list-filter.ts';
+import { notFound, conflict } from '../kernel/refusal.ts';
+import { error } from '../kernel/finding.ts';
 
 export interface ExternalRef {
   readonly system: string;
@@ -25,6 +27,13 @@ export class CustomersStore {
     if (!covers(scope, id)) return null;
     const customer = await rowWhere(session, Customer, { id });
     return customer ? ((await this.withRefs(session, [customer]))[0] ?? null) : null;
+  }
+
+  /** @throws a refusal: 404 */
+  async require(session: Session, scope: Scope, id: string): Promise<CustomerWithRefs> {
+    const customer = await this.find(session, scope, id);
+    if (!customer) throw notFound('customer');
+    return customer;
   }
 
   /** Locks the customer until this transaction ends. @returns whether it exists */
@@ -71,17 +80,12 @@ export class CustomersStore {
     return rows.map(({ name }) => name);
   }
 
-  /** The first of these references that another customer already has, or null. */
-  async refTaken(
-    session: Session,
-    refs: readonly ExternalRef[],
-    exceptCustomerId: string | null,
-  ): Promise<ExternalRef | null> {
+  /** @throws a refusal for the first of these references that another customer already has */
+  async requireFreeRefs(session: Session, refs: readonly ExternalRef[], ownId: string | null): Promise<void> {
     for (const ref of refs) {
       const row = await session.manager.findOneBy(CustomerRef, { system: ref.system, ref: ref.id });
-      if (row && row.customerId !== exceptCustomerId) return ref;
+      if (row && row.customerId !== ownId) throw conflict(error('external_ref_taken', 'externalRefs', { ...ref }));
     }
-    return null;
   }
 
   async insert(tx: Transaction, customer: Customer, refs: readonly ExternalRef[]): Promise<void> {

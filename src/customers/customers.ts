@@ -4,7 +4,7 @@ import type { Actor } from '../kernel/actor.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../kernel/finding.ts';
-import { conflict, forbidden, invalid, notFound } from '../kernel/refusal.ts';
+import { conflict, forbidden, invalid } from '../kernel/refusal.ts';
 import { Clock } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isForeignKeyViolation, isUniqueViolation } from '../platform/database/constraint.ts';
@@ -13,10 +13,9 @@ import { alreadyExists, createOnce, lockCreation, type Created } from '../platfo
 import { belongingsOf, type Belongings } from './belongings.store.ts';
 import type { Customer } from './customer.entity.ts';
 import { customerValues, type CustomerChange, type NewCustomer } from './customers.schema.ts';
-import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
+import { CustomersStore, type CustomerWithRefs } from './customers.store.ts';
 import { requireApprovalsWaived } from './requires-approval.ts';
-import { isMistakable } from './rules/mistakable-name.ts';
-import { areOne } from './rules/same-customer.ts';
+import { isMistakable, areOne } from './rules/namesakes.ts';
 
 type Identity = Pick<CustomerWithRefs, 'name' | 'externalRefs'>;
 type CleanUp = (tx: Transaction, actor: Actor, customerId: string) => Promise<void>;
@@ -84,7 +83,7 @@ export class Customers {
     const { name, requiresApproval, externalRefs, notes = null } = asked;
     const id = caller.newResourceId ?? randomUUIDv7();
     const customer = { id, name, requiresApproval, notes, version: 1, createdAt: now, updatedAt: now };
-    await this.requireFreeRefs(tx, externalRefs, null);
+    await this.customers.requireFreeRefs(tx, externalRefs, null);
     await this.customers.insert(tx, customer, externalRefs);
     const values = customerValues(null, { ...customer, externalRefs });
     await this.audit.record(tx, caller.actor, id, { kind: 'customer.created', data: { customerId: id, name }, values });
@@ -103,28 +102,38 @@ export class Customers {
   ): Promise<CustomerWithRefs> {
     const changing = this.database.write(async (tx) => {
       await lockCreation(tx, 'customer');
-      const before = await this.customers.find(tx, caller.scope, id);
-      if (!before) throw notFound('customer');
+      const before = await this.customers.require(tx, caller.scope, id);
       if (caller.scope.kind === 'customer') await this.requireAllowedForCustomer(tx, before, change);
       requireMatch(ifMatch, before.version);
       if (change.requiresApproval === false) requireApprovalsWaived(before);
       const { name = before.name, requiresApproval = before.requiresApproval } = change;
       const { externalRefs = before.externalRefs, notes = before.notes } = change;
-      await this.requireFreeRefs(tx, externalRefs, id);
+      await this.customers.requireFreeRefs(tx, externalRefs, id);
       const version = before.version + 1;
       const after = { ...before, name, requiresApproval, externalRefs, notes, version, updatedAt: this.clock.now() };
       await this.requireNoNewTwin(tx, caller, before, after);
       requireWritten(await this.customers.update(tx, after, before.version));
       await this.customers.replaceRefs(tx, id, externalRefs);
-      const data = { customerId: id, name, requiresApproval };
-      await this.audit.record(tx, caller.actor, id, {
-        kind: 'customer.changed',
-        data,
-        values: customerValues(before, after),
-      });
+      await this.recordChange(tx, caller.actor, before, after);
       return after;
     });
     return changing.catch(explainTakenRef);
+  }
+
+  /** Only after a second person has approved this. */
+  async waiveApprovals({ scope, actor }: Caller, id: string): Promise<void> {
+    await this.database.write(async (tx) => {
+      const before = await this.customers.require(tx, scope, id);
+      const after = { ...before, requiresApproval: false, version: before.version + 1, updatedAt: this.clock.now() };
+      requireWritten(await this.customers.update(tx, after, before.version));
+      await this.recordChange(tx, actor, before, after);
+    });
+  }
+
+  private recordChange(tx: Transaction, actor: Actor, before: CustomerWithRefs, after: CustomerWithRefs) {
+    const { id, name, requiresApproval } = after;
+    const data = { customerId: id, name, requiresApproval };
+    return this.audit.record(tx, actor, id, { kind: 'customer.changed', data, values: customerValues(before, after) });
   }
 
   /**
@@ -139,8 +148,7 @@ export class Customers {
   /** Deletes a customer who has nothing left here, which the foreign keys check. The history stays until it is erased. */
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     const deleting = this.database.shred(async (tx) => {
-      const customer = await this.customers.find(tx, caller.scope, id);
-      if (!customer) throw notFound('customer');
+      const customer = await this.customers.require(tx, caller.scope, id);
       requireMatch(ifMatch, customer.version);
       // Afterwards, nothing would record that erasing the history needs a second person.
       requireApprovalsWaived(customer);
@@ -215,16 +223,6 @@ export class Customers {
       throw forbidden('forbidden', {
         detail: 'A customer’s token cannot choose this name. Choose another, or ask the provider.',
       });
-  }
-
-  private async requireFreeRefs(
-    tx: Transaction,
-    refs: readonly ExternalRef[],
-    exceptCustomerId: string | null,
-  ): Promise<void> {
-    const taken = await this.customers.refTaken(tx, refs, exceptCustomerId);
-    if (!taken) return;
-    throw conflict(error('external_ref_taken', 'externalRefs', { ...taken }));
   }
 }
 

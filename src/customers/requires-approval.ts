@@ -10,6 +10,5 @@ export const requireApprovalsWaived = ({
   name,
   requiresApproval,
 }: Pick<Customer, 'id' | 'name' | 'requiresApproval'>): void => {
-  if (!requiresApproval) return;
-  throw conflict('approvals_required', { name, id });
+  if (requiresApproval) throw conflict('approvals_required', { name, id });
 };

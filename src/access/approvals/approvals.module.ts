@@ -7,11 +7,10 @@ import { ApprovableChanges } from './approvable-change.ts';
 import { RequestApproval } from './request-approval.ts';
 import { DecideApproval } from './decide-approval.ts';
 import { WaiveApprovals } from './waive-approvals.ts';
-import { WaiverController } from './waiver.controller.ts';
 
 @Module({
   imports: [AccessModule, CustomersModule],
-  controllers: [ApprovalsController, WaiverController],
+  controllers: [ApprovalsController],
   providers: [ApprovalsStore, ApprovableChanges, RequestApproval, DecideApproval, WaiveApprovals],
   exports: [ApprovalsStore, ApprovableChanges, RequestApproval, DecideApproval, WaiveApprovals],
 })

@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import { APPROVAL_STATES, APPROVED_KINDS, stateAt } from '../../kernel/approval.ts';
-import { iso, type Instant } from '../../kernel/time.ts';
+import type { Instant } from '../../kernel/time.ts';
 import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { Approval, Party } from './approval.entity.ts';
 import { WITHHELD } from '../../kernel/own-words.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { by } from '../../platform/http/filters.ts';
+import { withIsoTimes } from '../../kernel/iso-times.ts';
 
 const state = z.enum([...APPROVAL_STATES, 'expired']);
 
@@ -78,11 +79,8 @@ const rejectionFor = (scope: Scope, { reason, decidedBy }: Approval) =>
     : { reason, decidedBy: decidedBy && presentParty(decidedBy) };
 
 export const presentApproval = (scope: Scope, approval: Approval, now: Instant) => ({
-  ...approval,
+  ...withIsoTimes(approval, 'askedAt', 'expiresAt', 'decidedAt'),
   ...rejectionFor(scope, approval),
   state: stateAt(approval.state, approval.expiresAt, now),
   askedBy: presentParty(approval.askedBy),
-  askedAt: iso(approval.askedAt),
-  expiresAt: iso(approval.expiresAt),
-  decidedAt: approval.decidedAt === null ? null : iso(approval.decidedAt),
 });

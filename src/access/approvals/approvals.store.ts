@@ -10,6 +10,7 @@ import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import { Approval } from './approval.entity.ts';
 import { listPage } from '../../platform/database/list.ts';
 import type { ListFilter } from '../../kernel/list-filter.ts';
+import { notFound } from '../../kernel/refusal.ts';
 
 export interface ApprovalFilter extends ListFilter {
   readonly state?: ApprovalState | 'expired';
@@ -25,6 +26,13 @@ type Updated = ColumnsExcept<
 export class ApprovalsStore {
   find(session: Session, scope: Scope, id: string): Promise<Approval | null> {
     return session.manager.findOneBy(Approval, { id, ...ownedBy(scope) });
+  }
+
+  /** @throws a refusal: 404 */
+  async require(session: Session, scope: Scope, id: string): Promise<Approval> {
+    const approval = await this.find(session, scope, id);
+    if (!approval) throw notFound('approval');
+    return approval;
   }
 
   page(

@@ -9,12 +9,13 @@ import { Clock } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { conflict, forbidden, notFound, Refusal } from '../../kernel/refusal.ts';
+import { conflict, forbidden, Refusal } from '../../kernel/refusal.ts';
 import type { Approval, Party } from './approval.entity.ts';
 import { ApprovalsStore } from './approvals.store.ts';
 import { ApprovableChanges } from './approvable-change.ts';
 import { partyOf } from './request-approval.ts';
 import { authorIn } from '../../kernel/own-words.ts';
+import { hasExpired } from '../token.entity.ts';
 
 type Outcome = Partial<Pick<Approval, 'reason' | 'resultId' | 'finding' | 'decidedBy' | 'decidedAt'>>;
 
@@ -36,7 +37,7 @@ export class DecideApproval {
    * @throws a problem: 403 `same_person`; 404; 409 if it was decided or has expired, its plan has changed, or its requester lost access
    */
   async approve(caller: Caller, id: string): Promise<Approval> {
-    const asked = await this.require(caller, id);
+    const asked = await this.approvals.require(this.database.read, caller.scope, id);
     if (!areTwoPeople(asked.askedBy.bearer, caller.bearer)) throw forbidden('same_person');
     const wasApproved = asked.state === 'approved' && asked.resultId === null;
     if (wasApproved && (await this.isBegun(asked))) return this.noteBegun(asked);
@@ -62,7 +63,7 @@ export class DecideApproval {
 
   /** The person who requested the change can reject it as well. @throws a problem: 404; 409 if it was decided or has expired */
   async reject(caller: Caller, id: string, reason: string): Promise<Approval> {
-    const asked = await this.require(caller, id);
+    const asked = await this.approvals.require(this.database.read, caller.scope, id);
     this.requireOpen(asked);
     return this.decide(caller, asked, 'rejected', { reason });
   }
@@ -90,12 +91,6 @@ export class DecideApproval {
     return this.save(null, approval, 'approved', { resultId: approval.id });
   }
 
-  private async require({ scope }: Caller, id: string): Promise<Approval> {
-    const approval = await this.approvals.find(this.database.read, scope, id);
-    if (!approval) throw notFound('approval');
-    return approval;
-  }
-
   private requireOpen({ state, expiresAt }: Approval): void {
     const now = stateAt(state, expiresAt, this.clock.now());
     if (now === 'expired') throw conflict('approval_expired');
@@ -110,7 +105,7 @@ export class DecideApproval {
   private async hasAccess({ actor: { tokenId, issuer } }: Party): Promise<boolean> {
     if (issuer !== undefined) return !(await this.refusedSubjects.has(this.database.read, tokenId));
     const token = await this.tokens.find(this.database.read, EVERYTHING, tokenId);
-    return token !== null && (token.expiresAt === null || token.expiresAt > this.clock.now());
+    return token !== null && !hasExpired(token, this.clock.now());
   }
 
   private decide(caller: Caller, asked: Approval, state: ApprovalState, outcome: Outcome): Promise<Approval> {

@@ -1,17 +1,14 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { z } from 'zod';
-import { AuditStore } from '../../audit/audit.store.ts';
-import { Clock } from '../../kernel/time.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { requireWritten } from '../../kernel/expected-version.ts';
-import { conflict, forbidden, notFound } from '../../kernel/refusal.ts';
+import { conflict, forbidden } from '../../kernel/refusal.ts';
 import type { Approval } from './approval.entity.ts';
 import { ApprovableChanges, type ApprovableChange } from './approvable-change.ts';
 import { RequestApproval } from './request-approval.ts';
-import { customerValues } from '../../customers/customers.schema.ts';
+import { Customers } from '../../customers/customers.ts';
 
 const waiver = z.strictObject({ customerId: z.uuid() });
 
@@ -25,11 +22,10 @@ export class WaiveApprovals implements ApprovableChange, OnModuleInit {
 
   constructor(
     private readonly database: Database,
-    private readonly customers: CustomersStore,
+    private readonly store: CustomersStore,
+    private readonly customers: Customers,
     private readonly approvals: RequestApproval,
     private readonly changes: ApprovableChanges,
-    private readonly audit: AuditStore,
-    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {
@@ -40,8 +36,7 @@ export class WaiveApprovals implements ApprovableChange, OnModuleInit {
   async ask(caller: Caller, customerId: string): Promise<Approval> {
     const before = await this.approvals.askedBefore(caller);
     if (before) return before;
-    const customer = await this.customers.find(this.database.read, caller.scope, customerId);
-    if (!customer) throw notFound('customer');
+    const customer = await this.store.require(this.database.read, caller.scope, customerId);
     if (caller.scope.kind === 'customer')
       throw forbidden('forbidden', { detail: 'A customer’s token can switch approvals on, but not off.' });
     if (!customer.requiresApproval) throw conflict('approvals_not_required');
@@ -59,24 +54,11 @@ export class WaiveApprovals implements ApprovableChange, OnModuleInit {
 
   /** The plan depends on nothing that could change, so the digest need not be compared. */
   async begin(caller: Caller, request: Readonly<Record<string, unknown>>): Promise<void> {
-    const { customerId } = waiver.parse(request);
-    await this.database.write(async (tx) => {
-      const before = await this.customers.find(tx, caller.scope, customerId);
-      if (!before) throw notFound('customer');
-      const { name, version } = before;
-      const after = { ...before, requiresApproval: false, version: version + 1, updatedAt: this.clock.now() };
-      requireWritten(await this.customers.update(tx, after, version));
-      const data = { customerId, name, requiresApproval: false };
-      await this.audit.record(tx, caller.actor, customerId, {
-        kind: 'customer.changed',
-        data,
-        values: customerValues(before, after),
-      });
-    });
+    await this.customers.waiveApprovals(caller, waiver.parse(request).customerId);
   }
 
   async isBegun({ scope }: Caller, request: Readonly<Record<string, unknown>>): Promise<boolean> {
-    const customer = await this.customers.find(this.database.read, scope, waiver.parse(request).customerId);
+    const customer = await this.store.find(this.database.read, scope, waiver.parse(request).customerId);
     return customer?.requiresApproval === false;
   }
 }

@@ -1,15 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { AuditEvent } from '../../audit/rules/event.ts';
-import type { Finding } from '../../kernel/finding.ts';
+import { type Finding, error, warning } from '../../kernel/finding.ts';
 import { Keyring, reseal } from '../../platform/crypto/sealing.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { conflict, forbidden } from '../../kernel/refusal.ts';
 import { SealedStore, type SealedColumn, type SealedText } from './sealed.store.ts';
-import type { Rekeyed, Sealing } from './sealing.schema.ts';
+import type { Rekeyed, Sealing, SealingKeyState } from './sealing.schema.ts';
 import { SharedKeys } from './shared-keys.ts';
-import { ReadSealing } from './read-sealing.ts';
 
 /** Few enough that no other writer waits long: sealing them takes less than a millisecond, their commit one fsync. */
 const TEXTS_AT_ONCE = 50;
@@ -31,7 +30,6 @@ export class Rekey {
   constructor(
     private readonly database: Database,
     private readonly store: SealedStore,
-    private readonly sealing: ReadSealing,
     private readonly keyring: Keyring,
     private readonly shared: SharedKeys,
     private readonly audit: AuditStore,
@@ -45,7 +43,7 @@ export class Rekey {
     if (!refreshed.ok)
       throw conflict('kek_file_unusable', { cause: refreshed.findings[0]?.message }).withFindings(refreshed.findings);
     await this.requireEverywhere(this.keyring.current.id);
-    const before = await this.sealing.run();
+    const before = await this.state();
     await this.record(caller, { kind: 'sealing.rekey-begun', data: { keyId: before.keyId, left: leftOf(before) } });
     const resealed: Record<string, number> = {};
     let unreadable = 0;
@@ -56,17 +54,30 @@ export class Rekey {
       unreadable += done.unreadable;
       findings.push(...done.findings);
     }
-    const after = await this.sealing.run();
+    const after = await this.state();
     const counts = { resealed, unreadable, left: leftOf(after) };
     await this.record(caller, { kind: 'sealing.rekeyed', data: { keyId: after.keyId, ...counts } });
     return { ...after, findings: [...after.findings, ...findings.slice(0, MAX_FINDINGS)], resealed, unreadable };
   }
 
+  /** Lists the key-encryption keys, and how many stored secrets need each. */
+  async state(): Promise<Sealing> {
+    const { findings } = this.keyring.refresh();
+    const sealedBy = await this.store.byKey(this.database.read);
+    const ids = new Set([...this.keyring.all.map(({ id }) => id), ...sealedBy.keys()]);
+    const keys = [...ids].map((id) => ({ id, role: this.roleOf(id), sealed: sealedBy.get(id) ?? 0 }));
+    return { keyId: this.keyring.current.id, keys, findings: [...findings, ...keys.flatMap(findingsOf)] };
+  }
+
+  private roleOf(id: string): SealingKeyState['role'] {
+    if (id === this.keyring.current.id) return 'seals';
+    if (this.keyring.find(id) === null) return 'missing';
+    return this.keyring.isForgotten(id) ? 'forgotten' : 'opens';
+  }
+
   private async requireEverywhere(keyId: string): Promise<void> {
     const lacking = await this.shared.lacking(keyId);
-    if (lacking.length === 0) return;
-    const hosts = lacking.join(', ');
-    throw conflict('kek_not_everywhere', { hosts, keyId });
+    if (lacking.length > 0) throw conflict('kek_not_everywhere', { hosts: lacking.join(', '), keyId });
   }
 
   private async rekey(column: SealedColumn): Promise<Progress> {
@@ -103,3 +114,16 @@ export class Rekey {
 /** How many secrets are not sealed with the current key. */
 const leftOf = ({ keyId, keys }: Sealing): number =>
   keys.filter(({ id }) => id !== keyId).reduce((sum, { sealed }) => sum + sealed, 0);
+
+const findingsOf = ({ id, role, sealed }: SealingKeyState): readonly Finding[] => {
+  if (sealed === 0 || role === 'seals') return [];
+  const params = { keyId: id, sealed };
+  switch (role) {
+    case 'opens':
+      return [warning('kek_still_needed', 'kek', params)];
+    case 'forgotten':
+      return [error('kek_forgotten', 'kek', params)];
+    case 'missing':
+      return [error('kek_missing', 'kek', params)];
+  }
+};

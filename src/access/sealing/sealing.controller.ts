@@ -1,17 +1,13 @@
 import { Controller, Get, Post } from '@nestjs/common';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { type Caller } from '../../kernel/caller.ts';
+import type { Caller } from '../../kernel/caller.ts';
 import { forbidden } from '../../kernel/refusal.ts';
 import { Rekey } from './rekey.ts';
 import { rekeyedSchema, sealingSchema } from './sealing.schema.ts';
-import { ReadSealing } from './read-sealing.ts';
 
 @Controller('v1/sealing')
 export class SealingController {
-  constructor(
-    private readonly readSealing: ReadSealing,
-    private readonly rekey: Rekey,
-  ) {}
+  constructor(private readonly rekey: Rekey) {}
 
   @Get()
   @Operation(
@@ -24,7 +20,7 @@ export class SealingController {
   one(@TheCaller() { scope }: Caller) {
     if (scope.kind === 'customer')
       throw forbidden('forbidden', { detail: 'A customer’s token cannot see how secrets are sealed.' });
-    return this.readSealing.run();
+    return this.rekey.state();
   }
 
   @Post('rekey')

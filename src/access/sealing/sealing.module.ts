@@ -4,10 +4,9 @@ import { SealedStore } from './sealed.store.ts';
 import { SealingController } from './sealing.controller.ts';
 import { SealingProcessesStore } from './sealing-processes.store.ts';
 import { SharedKeys } from './shared-keys.ts';
-import { ReadSealing } from './read-sealing.ts';
 
 @Module({
   controllers: [SealingController],
-  providers: [SealedStore, ReadSealing, SealingProcessesStore, SharedKeys, Rekey],
+  providers: [SealedStore, SealingProcessesStore, SharedKeys, Rekey],
 })
 export class SealingModule {}
