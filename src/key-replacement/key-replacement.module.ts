@@ -13,7 +13,6 @@ import { KeyRotationController } from './ssh-keys/key-rotation.controller.ts';
 import { KeyRotations } from './ssh-keys/key-rotations.ts';
 import { SeparateKeys } from './ssh-keys/separate-keys.ts';
 import { SharedKeysStore } from './ssh-keys/shared-keys.store.ts';
-import { AddressChange } from './tunnel-keys/address-change.ts';
 import { ContinueReplacement } from './tunnel-keys/continue-replacement.ts';
 import { KeyReplacement } from './tunnel-keys/key-replacement.ts';
 import { TrustedKeysStore } from './tunnel-keys/trusted-keys.store.ts';
@@ -41,7 +40,6 @@ import { UpdateNode } from './tunnel-keys/update-node.ts';
     TrustedKeysStore,
     KeyReplacement,
     UpdateNode,
-    AddressChange,
     ContinueReplacement,
   ],
 })

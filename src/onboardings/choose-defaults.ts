@@ -81,3 +81,7 @@ export class ChooseDefaults {
     return (await this.credentials.defaultFor(caller, customerId, user)).id;
   }
 }
+
+/** As in a discovery, the jump host of the first node also serves the others. */
+export const placesOf = (nodes: readonly SshEndpoint[] = []): Required<SshEndpoint>[] =>
+  nodes.map(({ address, sshPort, via = nodes[0]?.via ?? null }) => ({ address, sshPort, via }));

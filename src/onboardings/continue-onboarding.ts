@@ -1,78 +1,51 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { instanceOptions } from '../changes/engine/plan/instance-of-job.ts';
 import { RequestJob } from '../changes/engine/plan/request-job.ts';
-import type { NewJob, JobKindName } from '../changes/engine/records/job-requests.schema.ts';
+import type { NewJob } from '../changes/engine/records/job-requests.schema.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
-import type { Caller } from '../kernel/caller.ts';
+import { type Caller, theServiceAsCaller } from '../kernel/caller.ts';
 import { conflict } from '../kernel/refusal.ts';
 import { onlyCustomer } from '../kernel/scope.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
-import { presentPlan } from '../changes/engine/records/jobs.schema.ts';
-import { isAllowed, refusal, type Plan } from '../changes/rules/jobs/plan.ts';
-import { info } from '../kernel/finding.ts';
-import { findingsOfConflict } from './findings-of-conflict.ts';
-import type { Onboarding, OnboardingProgress, Given, Planned } from './onboarding.entity.ts';
+import { findingsOfConflict, RegisterCluster } from './register-cluster.ts';
+import type { Onboarding, OnboardingProgress } from './onboarding.entity.ts';
 import type { OnboardingInput } from './onboardings.schema.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
-import { RegisterCluster } from './register-cluster.ts';
 import { isOver, stageAfter } from './rules/stage.ts';
-import { claimChanged } from './waiting/rules/holds.ts';
+import { JobEnds } from '../changes/engine/records/job-ends.ts';
+import type { Job } from '../changes/engine/records/job.entity.ts';
+import { PlanOnboarding } from './plan-onboarding.ts';
 
 const READY: OnboardingProgress = { stage: 'ready', findings: [] };
-
-/** Plans the job that gives a registered cluster its vote. A device that the cluster already has is taken over. */
-@Injectable()
-export class PlanVote {
-  constructor(private readonly requestJob: RequestJob) {}
-
-  /** @returns null if another call has started the job meanwhile */
-  async run(
-    caller: Caller,
-    clusterId: string,
-    { options, restricted, waitingName, nodes = [] }: Pick<Given, 'options'> & Partial<Given>,
-  ): Promise<Planned | null> {
-    const planOf = async (kind: JobKindName, given = options): Promise<Plan | null> => {
-      const requested = await this.requestJob.run(caller, { kind, clusterId, options: given, dryRun: true });
-      return requested.kind === 'plan' ? requested.plan : null;
-    };
-    const first = await planOf('onboard');
-    const kind = first?.findings.some(({ code }) => code === 'device_already_there') ? 'reconcile' : 'onboard';
-    const plan = kind === 'onboard' ? first : await planOf(kind);
-    if (!plan) return null;
-    const hasOtherNode = plan.nodes?.some(({ via }) => !nodes.some((node) => node.via === via));
-    if (waitingName !== undefined && hasOtherNode)
-      return { kind, plan: presentPlan(refusal([claimChanged(waitingName)])) };
-    const restriction = restricted && isAllowed(plan) ? await planOf('restrict', {}) : null;
-    return { kind, plan: restriction ? followedBy(plan, restriction) : presentPlan(plan) };
-  }
-}
-
-/** The outline stays that of the first job, which is the one that gets approved. */
-const followedBy = (plan: Plan, restriction: Plan): Planned['plan'] => {
-  if (!isAllowed(restriction)) return presentPlan(refusal(restriction.findings, plan.quorum));
-  const findings = [...plan.findings, info('restriction_follows', 'onboarding'), ...restriction.findings];
-  return { ...presentPlan({ ...plan, findings }), outline: presentPlan(plan).outline };
-};
 
 /**
  * Takes an onboarding as far as it can go. Nothing happens between calls, so every step has the rights of a caller, and is in the audit
  * log under their name. Each step looks first whether it is done.
  */
 @Injectable()
-export class ContinueOnboarding {
+export class ContinueOnboarding implements OnModuleInit {
+  private readonly log = new Logger('onboardings');
+
   constructor(
     private readonly database: Database,
     private readonly onboardings: OnboardingsStore,
     private readonly read: ReadOnboarding,
     private readonly registration: RegisterCluster,
-    private readonly planVote: PlanVote,
+    private readonly plans: PlanOnboarding,
     private readonly clusters: ClustersStore,
     private readonly arbiters: ArbitersStore,
     private readonly requestJob: RequestJob,
+    private readonly ends: JobEnds,
   ) {}
+
+  onModuleInit(): void {
+    this.ends.listen((job) => {
+      this.restrictAfterVote(job).catch((thrown: unknown) => this.log.warn(`after job ${job.id}: ${String(thrown)}`));
+    });
+  }
 
   /** Registers the cluster, starts its qnetd or makes the plan. The only change of a cluster is the restriction after its vote. */
   async run(asker: Caller, id: string, input: OnboardingInput): Promise<void> {
@@ -147,7 +120,7 @@ export class ContinueOnboarding {
   }
 
   private async plan(caller: Caller, { given }: Onboarding, cluster: ClusterWithNodes): Promise<OnboardingProgress> {
-    const planned = await this.planVote.run(caller, cluster.id, given);
+    const planned = await this.plans.vote(caller, cluster.id, given);
     if (!planned) return READY;
     const { allowed, findings } = planned.plan;
     if (allowed) return { stage: 'plan', findings: [], planned };
@@ -156,6 +129,16 @@ export class ContinueOnboarding {
 
   private store(onboarding: Onboarding, change: Partial<Onboarding>): Promise<void> {
     return this.database.write((tx) => this.onboardings.update(tx, onboarding, change));
+  }
+
+  /**
+   * Continues an onboarding that is to end restricted, for the person who approved its plan: they may have closed their terminal. If this
+   * fails, the onboarding stays unfinished, and the next call continues it.
+   */
+  private async restrictAfterVote({ id, kind, state, customerId, askedBy }: Job): Promise<void> {
+    if (state !== 'done' || customerId === null || !['onboard', 'reconcile'].includes(kind)) return;
+    const onboarding = await this.onboardings.ofJob(this.database.read, customerId, id);
+    if (onboarding?.given.restricted) await this.run(theServiceAsCaller(id, askedBy), onboarding.id, {});
   }
 }
 

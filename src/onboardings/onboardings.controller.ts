@@ -21,9 +21,10 @@ import {
 } from './onboardings.schema.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { Onboardings } from './onboardings.ts';
-import { PreviewOnboarding } from './preview-onboarding.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
 import { pageMatching } from '../platform/database/list.ts';
+import { PlanOnboarding } from './plan-onboarding.ts';
+import { Secret } from '../platform/crypto/secret.ts';
 
 @Controller('v1/onboardings')
 export class OnboardingsController {
@@ -33,7 +34,7 @@ export class OnboardingsController {
     private readonly onboardings: Onboardings,
     private readonly read: ReadOnboarding,
     private readonly next: ContinueOnboarding,
-    private readonly previews: PreviewOnboarding,
+    private readonly plans: PlanOnboarding,
   ) {}
 
   @Post()
@@ -59,7 +60,7 @@ export class OnboardingsController {
   @Requires('operate')
   @Answers(200, 'The choices. Nothing was changed or stored.', previewSchema)
   preview(@TheCaller() caller: Caller, @Body({ schema: newOnboarding }) body: NewOnboarding) {
-    return this.previews.run(caller, body);
+    return this.plans.preview(caller, body);
   }
 
   @Get()
@@ -149,7 +150,8 @@ export class OnboardingsController {
     await this.onboardings.delete(caller, id, ifMatch);
   }
 
-  private async present({ scope }: Caller, id: string, lines?: readonly string[]) {
-    return presentOnboarding(await this.read.withId(scope, id), lines);
+  private async present({ scope }: Caller, id: string, lines: readonly Secret[] = []) {
+    const revealed = lines.map((line) => line.reveal());
+    return presentOnboarding(await this.read.withId(scope, id), revealed);
   }
 }

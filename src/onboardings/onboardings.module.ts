@@ -6,21 +6,17 @@ import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
 import { ChooseDefaults } from './choose-defaults.ts';
-import { ContinueOnboarding, PlanVote } from './continue-onboarding.ts';
-import { InvitedNodes } from './invited-nodes.ts';
+import { ContinueOnboarding } from './continue-onboarding.ts';
 import { OnboardingsController } from './onboardings.controller.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { Onboardings } from './onboardings.ts';
-import { PreviewOnboarding } from './preview-onboarding.ts';
-import { PruneOnboardings } from './prune-onboardings.ts';
+import { PlanOnboarding } from './plan-onboarding.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
 import { RegisterCluster } from './register-cluster.ts';
-import { RestrictAfterVote } from './restrict-after-vote.ts';
 import { DropWaitingHosts } from './waiting/drop-waiting-hosts.ts';
 import { ReadWaitingHosts } from './waiting/read-waiting-hosts.ts';
 import { WaitingClusters } from './waiting/waiting-clusters.ts';
 import { WaitingController } from './waiting/waiting.controller.ts';
-import { WaitingStore } from './waiting/waiting.store.ts';
 
 @Module({
   imports: [CustomersModule, HostsModule, TunnelsModule, ArbitersModule, ClustersModule, JobsModule],
@@ -30,14 +26,9 @@ import { WaitingStore } from './waiting/waiting.store.ts';
     Onboardings,
     ReadOnboarding,
     ChooseDefaults,
-    InvitedNodes,
     RegisterCluster,
-    PlanVote,
     ContinueOnboarding,
-    RestrictAfterVote,
-    PreviewOnboarding,
-    PruneOnboardings,
-    WaitingStore,
+    PlanOnboarding,
     WaitingClusters,
     ReadWaitingHosts,
     DropWaitingHosts,

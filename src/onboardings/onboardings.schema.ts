@@ -3,7 +3,7 @@ import { jobSchema, planSchema } from '../changes/engine/records/jobs.schema.ts'
 import { newNode } from '../inventory/clusters/clusters.schema.ts';
 import { MAX_NODES } from '../inventory/clusters/rules/discovery.ts';
 import { fingerprintField, newCredential } from '../inventory/hosts/hosts.schema.ts';
-import { INVITATION_STATES } from '../inventory/tunnels/rules/invitation-state.ts';
+import { INVITATION_STATES } from '../inventory/tunnels/rules/enrolment.ts';
 import { lineOptions } from '../inventory/tunnels/tunnels.schema.ts';
 import { iso } from '../kernel/time.ts';
 import { confirmed, findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';

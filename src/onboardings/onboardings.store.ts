@@ -5,10 +5,19 @@ import { ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
-import { insertRows, lockIfShared, updateRow } from '../platform/database/rows.ts';
+import { insertRows, lockIfShared, updateRow, plainRows } from '../platform/database/rows.ts';
 import { Onboarding } from './onboarding.entity.ts';
 import { listPage } from '../platform/database/list.ts';
 import type { ListFilter } from '../kernel/list-filter.ts';
+import type { RecordedNode } from './waiting/rules/holds.ts';
+
+const NODES = `SELECT c.id AS "clusterId", c.name AS "clusterName", c.state, n.via, k.fingerprint
+  FROM clusters c JOIN nodes n ON n.cluster_id = c.id JOIN host_keys k ON k.id = n.host_key_id WHERE c.customer_id = ?`;
+
+const WITH_VOTE = `SELECT n.via FROM nodes n JOIN clusters c ON c.id = n.cluster_id
+  WHERE c.state = 'onboarded' AND n.via IN (SELECT id FROM tunnels WHERE waits_until IS NOT NULL)`;
+
+export type NodeOnRecord = RecordedNode & { readonly state: 'registered' | 'onboarded' };
 
 /** The findings of the provider's onboardings may name its arbiters and its other customers. */
 const visibleIn = (scope: Scope) => (scope.kind === 'customer' ? { ...ownedBy(scope), byCustomer: true } : {});
@@ -67,5 +76,15 @@ export class OnboardingsStore {
 
   async delete(tx: Transaction, where: { id: string } | { customerId: string }): Promise<void> {
     await tx.manager.delete(Onboarding, where);
+  }
+
+  /** The tunnels that are still marked as waiting, although their clusters have the vote. */
+  async tunnelsWithVote(session: Session): Promise<string[]> {
+    return (await plainRows<{ via: string }>(session, WITH_VOTE, [])).map(({ via }) => via);
+  }
+
+  /** Callers have checked the scope. */
+  nodesOf(session: Session, customerId: string): Promise<NodeOnRecord[]> {
+    return plainRows<{ [Field in keyof NodeOnRecord]: NodeOnRecord[Field] }>(session, NODES, [customerId]);
   }
 }

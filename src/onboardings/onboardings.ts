@@ -1,4 +1,4 @@
-import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit, Inject } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { Customers } from '../customers/customers.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
@@ -6,30 +6,34 @@ import { isSameEndpoint, type SshEndpoint } from '../inventory/hosts/rules/ssh-e
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { requireMatch } from '../kernel/expected-version.ts';
 import { conflict } from '../kernel/refusal.ts';
-import { Clock } from '../kernel/time.ts';
+import { Clock, DAY_MS, plus } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { ChooseDefaults } from './choose-defaults.ts';
-import { InvitedNodes } from './invited-nodes.ts';
+import { ChooseDefaults, placesOf } from './choose-defaults.ts';
 import type { Given, Onboarding } from './onboarding.entity.ts';
 import type { FurtherLines, NewOnboarding, OnboardingInput } from './onboardings.schema.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { ReadOnboarding, type OnboardingState } from './read-onboarding.ts';
-import { placesOf } from './rules/places.ts';
 import { isOver } from './rules/stage.ts';
 import { WaitingClusters } from './waiting/waiting-clusters.ts';
 import { valuesOf } from '../audit/rules/values.ts';
+import { isTrusted } from '../kernel/clock-change.ts';
+import { Loops } from '../platform/clock/loops.ts';
+import { Invitations, type RevocationReason } from '../inventory/tunnels/invitations.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Secret } from '../platform/crypto/secret.ts';
 
 /** With the lines for its nodes, which are not stored. */
-export interface WithLines {
+interface WithLines {
   readonly id: string;
-  readonly lines: readonly string[];
+  readonly lines: readonly Secret[];
 }
 
 type Subject = Pick<Onboarding, 'customerId' | 'arbiterId' | 'clusterId'>;
 
 /** Repeated calls must not let the list grow without end. */
 const MAX_HOST_KEYS = 200;
+const RETENTION_MS = 30 * DAY_MS;
 
 /** The entries of onboardings. Nothing here contacts a host. */
 @Injectable()
@@ -39,13 +43,17 @@ export class Onboardings implements OnModuleInit {
     private readonly store: OnboardingsStore,
     private readonly read: ReadOnboarding,
     private readonly defaults: ChooseDefaults,
-    private readonly invited: InvitedNodes,
+    private readonly invitations: Invitations,
     private readonly waiting: WaitingClusters,
     private readonly clusters: ClustersStore,
     private readonly customers: Customers,
     private readonly audit: AuditStore,
+    @Inject(CONFIG) private readonly config: Config,
     private readonly clock: Clock,
-  ) {}
+    loops: Loops,
+  ) {
+    loops.add('prune-onboardings', () => this.prune());
+  }
 
   onModuleInit(): void {
     this.customers.beforeDelete((tx, _actor, customerId) => this.store.delete(tx, { customerId }));
@@ -56,7 +64,7 @@ export class Onboardings implements OnModuleInit {
     const before = await findFromEarlierAttempt(caller, (scope, id) => this.store.find(this.database.read, scope, id));
     if (before) return { id: before.id, lines: [] };
     const { asked, waitingName } = await this.waiting.resolve(caller.scope, request);
-    if (asked.invitation) this.invited.requireTunnels();
+    if (asked.invitation && !this.config.tunnels) throw conflict('tunnels_off');
     const subject = await this.subjectOf(caller, asked);
     const nodes = placesOf(asked.nodes);
     const earlier = await this.findEarlier(caller, subject, nodes);
@@ -77,7 +85,8 @@ export class Onboardings implements OnModuleInit {
       return { id: unfinished.id, lines: [] };
     }
     const invitation =
-      asked.invitation && (await this.invited.invite(caller, { ...asked.invitation, customerId: subject.customerId }));
+      asked.invitation &&
+      (await this.invitations.create(caller, { ...asked.invitation, customerId: subject.customerId }));
     const lines = invitation?.lines ?? [];
     const onboarding: Onboarding = {
       id: caller.newResourceId ?? randomUUIDv7(),
@@ -111,24 +120,17 @@ export class Onboardings implements OnModuleInit {
       if (input.nodes && given.nodes.length === 0) throw conflict('wrong_stage', { reason: 'no-addresses' });
       return withInput(given, input);
     };
-    await this.change(
-      caller,
-      id,
-      edit,
-      input.arbiterId && (await this.defaults.arbiterId(caller, null, input.arbiterId)),
-    );
+    const arbiterId = input.arbiterId && (await this.defaults.arbiterId(caller, null, input.arbiterId));
+    await this.change(caller, id, edit, arbiterId);
   }
 
   /** New lines for the nodes that are missing. */
   async invite(caller: Caller, id: string, { proxy, revokeEarlier }: FurtherLines): Promise<WithLines> {
     const { onboarding, missingNodes: nodes } = await this.read.withId(caller.scope, id);
     if (nodes === 0) throw conflict('wrong_stage', { reason: 'none-missing' });
-    const invitation = await this.invited.invite(caller, { customerId: onboarding.customerId, nodes, proxy });
+    const invitation = await this.invitations.create(caller, { customerId: onboarding.customerId, nodes, proxy });
     await this.change(caller, id, (given) => ({ ...given, invitationIds: [...given.invitationIds, invitation.id] }));
-    if (revokeEarlier)
-      await this.database.write((tx) =>
-        this.invited.revoke(tx, caller.actor, onboarding.given.invitationIds, 'replaced'),
-      );
+    if (revokeEarlier) await this.database.write((tx) => this.revokeInvitations(tx, caller, onboarding, 'replaced'));
     return { id, lines: invitation.lines };
   }
 
@@ -138,19 +140,31 @@ export class Onboardings implements OnModuleInit {
       requireMatch(ifMatch, onboarding.version);
       await this.store.delete(tx, { id });
       await this.record(tx, caller, 'deleted', onboarding);
-      await this.invited.revoke(tx, caller.actor, onboarding.given.invitationIds, 'onboarding deleted');
+      await this.revokeInvitations(tx, caller, onboarding, 'onboarding deleted');
     });
+  }
+
+  private async revokeInvitations(tx: Transaction, { actor }: Caller, { given }: Onboarding, reason: RevocationReason) {
+    for (const invitationId of given.invitationIds)
+      await this.invitations.revokeLines(tx, actor, { invitationId }, reason);
+  }
+
+  /** Deletes old onboardings, unless their job is under way. What they have done is in the audit log. */
+  private async prune(): Promise<void> {
+    if (!isTrusted(this.clock)) return;
+    const before = plus(this.clock.now(), -RETENTION_MS);
+    for (const onboarding of await this.store.createdBefore(this.database.read, before)) {
+      const { stage } = await this.read.of(onboarding);
+      if (stage === 'preparing' || stage === 'running') continue;
+      await this.database.write((tx) => this.store.delete(tx, { id: onboarding.id }));
+    }
   }
 
   /** The customer is added last, so that a request that is refused leaves none behind. */
   private async subjectOf(caller: Caller, asked: NewOnboarding): Promise<Subject> {
     if (asked.clusterId !== undefined) {
-      const { customerId, arbiterId, id } = await this.clusters.require(
-        this.database.read,
-        caller.scope,
-        asked.clusterId,
-      );
-      return { customerId, arbiterId, clusterId: id };
+      const cluster = await this.clusters.require(this.database.read, caller.scope, asked.clusterId);
+      return { customerId: cluster.customerId, arbiterId: cluster.arbiterId, clusterId: cluster.id };
     }
     const knownId = await this.defaults.customerId(caller, asked);
     const arbiterId = await this.defaults.arbiterId(caller, knownId, asked.arbiterId);

@@ -10,13 +10,12 @@ import type { Caller } from '../kernel/caller.ts';
 import { error, hasError, type Finding } from '../kernel/finding.ts';
 import { Database } from '../platform/database/database.ts';
 import { ChooseDefaults } from './choose-defaults.ts';
-import { findingsOfConflict } from './findings-of-conflict.ts';
-import type { InvitedNode } from './invited-nodes.ts';
+import type { InvitedNode, OnboardingState } from './read-onboarding.ts';
 import type { OnboardingProgress } from './onboarding.entity.ts';
 import type { OnboardingInput } from './onboardings.schema.ts';
-import type { OnboardingState } from './read-onboarding.ts';
 import { stageAfter } from './rules/stage.ts';
 import { claimChanged } from './waiting/rules/holds.ts';
+import { Refusal } from '../kernel/refusal.ts';
 
 type Outcome = { readonly clusterId: string; readonly findings: readonly Finding[] } | OnboardingProgress;
 
@@ -131,3 +130,12 @@ const foundIn = (draft: ClusterDraft): NonNullable<OnboardingProgress['found']> 
     confirmed: status === 'confirmed',
   })),
 });
+
+/**
+ * What is wrong with the hosts or the records, for an onboarding to show.
+ * @throws anything else again, because it is about the request or the service
+ */
+export const findingsOfConflict = (thrown: unknown): readonly Finding[] => {
+  if (!(thrown instanceof Refusal) || thrown.reason !== 'conflict' || thrown.code === 'service_frozen') throw thrown;
+  return thrown.findings.length > 0 ? thrown.findings : [thrown.asFinding('onboarding')];
+};

@@ -7,7 +7,6 @@ import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { requireWritten } from '../kernel/expected-version.ts';
-import { notFound } from '../kernel/refusal.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { Clock, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
@@ -74,8 +73,7 @@ export class Removals {
   }
 
   private async ofArbiter(session: Session, scope: Scope, id: string): Promise<RemovedRows> {
-    const arbiter = await this.arbiters.find(session, scope, id);
-    if (!arbiter) throw notFound('arbiter');
+    const arbiter = await this.arbiters.require(session, scope, id);
     const instances = await this.arbiters.instancesOf(session, scope, id);
     const instanceIds = instances.map((instance) => instance.id);
     const clusters = (

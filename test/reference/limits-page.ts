@@ -129,7 +129,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'the shortest state that is still kept beyond that limit': time('record-history.ts', 'LASTING_MS'),
     'events of one kind for a cluster in a day': count('cluster-events.store.ts', 'DAILY_EVENTS'),
     'messages and their deliveries': time('prune-notices.ts', 'KEPT_MS'),
-    'the record of an onboarding; its cluster and jobs stay': time('prune-onboardings.ts', 'RETENTION_MS'),
+    'the record of an onboarding; its cluster and jobs stay': time('onboardings/onboardings.ts', 'RETENTION_MS'),
     'a tunnel that no node uses': time('enrolment.ts', 'UNUSED_MS'),
     'where a certificate was seen, after it has gone': time('record-sightings.ts', 'LISTED_MS'),
     'a closed ticket, for reopening': time('reopening.ts', 'REOPENS_WITHIN_MS'),

@@ -13,9 +13,8 @@ import {
   statusOf,
   TheCaller,
 } from '../../platform/http/decorators.ts';
-import { type Caller } from '../../kernel/caller.ts';
+import type { Caller } from '../../kernel/caller.ts';
 import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
-import { notFound } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import type { Arbiter } from './arbiter.entity.ts';
 import {
@@ -75,9 +74,7 @@ export class ArbitersController {
   @Requires('read')
   @Answers(200, 'The arbiter.', arbiterSchema)
   async one(@TheCaller() { scope }: Caller, @Id() id: string) {
-    const arbiter = await this.store.find(this.database.read, scope, id);
-    if (!arbiter) throw notFound('arbiter');
-    return this.present(scope, arbiter);
+    return this.present(scope, await this.store.require(this.database.read, scope, id));
   }
 
   @Patch(':id')

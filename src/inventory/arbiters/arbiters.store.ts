@@ -11,6 +11,7 @@ import { indexed } from '../../platform/database/index-choice.ts';
 import type { ColumnsExcept } from '../../platform/database/table.ts';
 import { listPage } from '../../platform/database/list.ts';
 import type { ListFilter } from '../../kernel/list-filter.ts';
+import { notFound } from '../../kernel/refusal.ts';
 
 /** Arbiters belong to the MSP: a customer's scope contains none. */
 /** These columns never change, or have a method of their own. */
@@ -23,6 +24,13 @@ type UpdatedInstance = ColumnsExcept<
 export class ArbitersStore {
   async find(session: Session, scope: Scope, id: string): Promise<Arbiter | null> {
     return scope.kind === 'all' ? rowWhere(session, Arbiter, { id }) : null;
+  }
+
+  /** @throws a refusal: 404 */
+  async require(session: Session, scope: Scope, id: string): Promise<Arbiter> {
+    const arbiter = await this.find(session, scope, id);
+    if (!arbiter) throw notFound('arbiter');
+    return arbiter;
   }
 
   async page(session: Session, scope: Scope, filter: ListFilter, request: PageRequest): Promise<Page<Arbiter>> {

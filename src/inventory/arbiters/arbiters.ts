@@ -14,8 +14,8 @@ import { isUniqueViolation } from '../../platform/database/constraint.ts';
 import { createOnce, type Created } from '../../platform/database/create-once.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
-import { conflict, forbidden, invalid, notFound } from '../../kernel/refusal.ts';
-import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
+import { conflict, forbidden, invalid } from '../../kernel/refusal.ts';
+import type { Arbiter } from './arbiter.entity.ts';
 import { arbiterValues, type ArbiterChange, type NewArbiter } from './arbiters.schema.ts';
 import { ArbitersStore } from './arbiters.store.ts';
 import { isStandby, newInstance } from './ensure-instance.ts';
@@ -25,8 +25,17 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import type { HostKey } from '../hosts/host-key.entity.ts';
 import { CheckVoteAddress } from './check-vote-address.ts';
 import { voteAddressOf } from './rules/vote-address.ts';
-import { settingsOf, type ArbiterWithKey } from './arbiter-settings.ts';
 import { nameKey } from '../../kernel/folded.ts';
+
+type ArbiterWithKey = Arbiter & { readonly hostKey: HostKey | null };
+
+/** What a repeated registration must agree with. */
+const settingsOf = (entry: ArbiterWithKey) => {
+  const { address, voteAddress, sshPort, via, credentialId, isolation, standbyFor, hostKey } = entry;
+  // A fingerprint in a request confirms the key, so a key that was only seen is not the same.
+  const hostKeyFingerprint = hostKey?.status === 'confirmed' ? hostKey.fingerprint : null;
+  return { address, voteAddress, sshPort, via, credentialId, hostKeyFingerprint, isolation, standbyFor };
+};
 
 @Injectable()
 export class Arbiters {
@@ -44,10 +53,7 @@ export class Arbiters {
   ) {}
 
   /** Only adds the entry. A `prepare-arbiter` job sets up the host. */
-  async register(
-    caller: Caller,
-    asked: NewArbiter,
-  ): Promise<{ arbiter: Created<Arbiter>; instances: QnetdInstance[] }> {
+  async register(caller: Caller, asked: NewArbiter): Promise<{ arbiter: Created<Arbiter> }> {
     if (caller.scope.kind === 'customer')
       throw forbidden('forbidden', {
         detail: 'Arbiters belong to the provider. Use a token that is not restricted to one customer.',
@@ -55,8 +61,7 @@ export class Arbiters {
     const before = await findFromEarlierAttempt(caller, (scope, id) =>
       this.arbiters.find(this.database.read, scope, id),
     );
-    const arbiter = before ? { ...before, isNew: true } : await this.create(caller, asked);
-    return { arbiter, instances: await this.arbiters.instancesOf(this.database.read, caller.scope, arbiter.id) };
+    return { arbiter: before ? { ...before, isNew: true } : await this.create(caller, asked) };
   }
 
   private async create(caller: Caller, asked: NewArbiter): Promise<Created<Arbiter>> {
@@ -102,7 +107,7 @@ export class Arbiters {
   }
 
   private async insert(tx: Transaction, actor: Actor, arbiter: Arbiter, hostKey: HostKey): Promise<ArbiterWithKey> {
-    const { id, name, address, credentialId, standbyFor } = arbiter;
+    const { id, standbyFor } = arbiter;
     if (standbyFor !== null) await this.requirePlaceBeside(tx, standbyFor, hostKey);
     await this.requireFreeAddress(tx, arbiter);
     await this.hostKeys.insert(tx, actor, hostKey);
@@ -111,11 +116,7 @@ export class Arbiters {
     // Each customer's own instance is created with their first cluster.
     if (arbiter.isolation === 'shared')
       await this.arbiters.insertInstance(tx, newInstance(id, { customerId: null, port: QNETD_PORT }));
-    await this.audit.record(tx, actor, null, {
-      kind: 'arbiter.registered',
-      values: arbiterValues(null, arbiter),
-      data: { arbiterId: id, name, address, credentialId, ...separateVoteAddress(arbiter) },
-    });
+    await this.record(tx, actor, null, arbiter);
     return { ...arbiter, hostKey };
   }
 
@@ -126,8 +127,7 @@ export class Arbiters {
     ifMatch: string | undefined,
     change: ArbiterChange,
   ): Promise<{ arbiter: Arbiter; findings: Finding[] }> {
-    const before = await this.arbiters.find(this.database.read, caller.scope, id);
-    if (!before) throw notFound('arbiter');
+    const before = await this.arbiters.require(this.database.read, caller.scope, id);
     requireMatch(ifMatch, before.version);
     const { arbiter, save } = await this.draftChange(caller, before, change);
     const changing = this.database.write(async (tx) => {
@@ -160,8 +160,7 @@ export class Arbiters {
     { hostKeyFingerprint, ...change }: ArbiterChange,
   ): Promise<{ arbiter: Arbiter; save: (tx: Transaction) => Promise<void> }> {
     const arbiter = { ...before, ...change, version: before.version + 1 };
-    const { id: arbiterId, name, address, credentialId } = arbiter;
-    await this.requireCredential(caller, credentialId);
+    await this.requireCredential(caller, arbiter.credentialId);
     await this.routes.require(change.via, null);
     const hostKey = await this.hostKeys.prepareChange(caller.scope, before.hostKeyId, {
       ...arbiter,
@@ -170,12 +169,7 @@ export class Arbiters {
     const save = async (tx: Transaction): Promise<void> => {
       requireWritten(await this.arbiters.update(tx, arbiter, before.version));
       if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
-      const data = { arbiterId, name, address, credentialId, ...separateVoteAddress(arbiter) };
-      await this.audit.record(tx, caller.actor, null, {
-        kind: 'arbiter.changed',
-        data,
-        values: arbiterValues(before, arbiter),
-      });
+      await this.record(tx, caller.actor, before, arbiter);
     };
     return { arbiter, save };
   }
@@ -190,10 +184,16 @@ export class Arbiters {
     await this.hosts.deleteHostKey(tx, hostKeyId);
   }
 
+  private record(tx: Transaction, actor: Actor, before: Arbiter | null, after: Arbiter): Promise<void> {
+    const { id: arbiterId, name, address, credentialId, voteAddress } = after;
+    const data = { arbiterId, name, address, credentialId, ...(voteAddress !== null && { voteAddress }) };
+    const kind = before ? 'arbiter.changed' : 'arbiter.registered';
+    return this.audit.record(tx, actor, null, { kind, data, values: arbiterValues(before, after) });
+  }
+
   private async requirePlaceBeside(tx: Transaction, id: string, hostKey: HostKey): Promise<void> {
     await this.arbiters.hold(tx, id);
-    const arbiter = await this.arbiters.find(tx, EVERYTHING, id);
-    if (!arbiter) throw notFound('arbiter');
+    const arbiter = await this.arbiters.require(tx, EVERYTHING, id);
     if (arbiter.standbyFor !== null) throw isStandby(arbiter.name);
     const present = await this.arbiters.standbyOf(tx, id);
     if (present) throw conflict('standby_exists', { name: present.name });
@@ -225,18 +225,14 @@ export class Arbiters {
 
   private async requireCredential({ scope }: Caller, id: string): Promise<void> {
     const credential = await this.hosts.findCredential(this.database.read, scope, id);
-    if (credential?.customerId !== null) throw wrongCredential();
+    if (credential?.customerId !== null) throw invalid(error('credential_not_found', 'credentialId'));
   }
 }
 
 export const hostTaken = ({ name }: Arbiter) => conflict('host_taken', { name });
 
-const wrongCredential = () => invalid(error('credential_not_found', 'credentialId'));
-
 const oldAddressInUse = (before: Arbiter, clusterIds: readonly string[]): Finding =>
   warning('clusters_use_old_address', before.name, { clusterIds, address: voteAddressOf(before) });
-
-const separateVoteAddress = ({ voteAddress }: Arbiter) => (voteAddress === null ? {} : { voteAddress });
 
 const explainTakenName =
   (name: string) =>

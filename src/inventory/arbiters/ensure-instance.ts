@@ -61,13 +61,11 @@ export class EnsureInstance {
     if (arbiter.standbyFor !== null) throw isStandby(arbiter.name);
     const instances = await this.arbiters.instancesOf(session, EVERYTHING, arbiter.id);
     const taken = instances.map(({ port }) => port);
+    const [first, last] = this.config.qnetdPorts;
     const port = freePort(this.config.qnetdPorts, taken);
-    if (port === null) throw noPortLeft(arbiter.name, this.config.qnetdPorts);
+    if (port === null) throw conflict('no_port_left', { arbiter: arbiter.name, first, last });
     return newInstance(arbiter.id, { customerId, port });
   }
 }
 
 export const isStandby = (name: string) => conflict('arbiter_is_standby', { name });
-
-const noPortLeft = (arbiter: string, [first, last]: readonly [number, number]) =>
-  conflict('no_port_left', { arbiter, first, last });

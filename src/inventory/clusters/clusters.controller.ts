@@ -2,7 +2,7 @@ import { Body, Controller, Get, Param, Patch, Post } from '@nestjs/common';
 import type { Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { type Caller } from '../../kernel/caller.ts';
+import type { Caller } from '../../kernel/caller.ts';
 import { hostChange, type HostChange } from '../hosts/hosts.schema.ts';
 import {
   clusterChange,

@@ -13,28 +13,21 @@ import { DuplicatesStore } from './duplicates.store.ts';
 import { Nodes } from './nodes.ts';
 import { Restrictions } from './restrictions.ts';
 
+const SERVICES = [
+  ClustersStore,
+  DuplicatesStore,
+  ClusterReferences,
+  Clusters,
+  Nodes,
+  DiscoverCluster,
+  DeleteUnusedInstance,
+  Restrictions,
+];
+
 @Module({
   imports: [AccessModule, HostsModule, CustomersModule, ArbitersModule],
   controllers: [ClustersController],
-  providers: [
-    ClustersStore,
-    DuplicatesStore,
-    ClusterReferences,
-    Clusters,
-    Nodes,
-    DiscoverCluster,
-    DeleteUnusedInstance,
-    Restrictions,
-  ],
-  exports: [
-    ClustersStore,
-    ClusterReferences,
-    DiscoverCluster,
-    DuplicatesStore,
-    Clusters,
-    Nodes,
-    DeleteUnusedInstance,
-    Restrictions,
-  ],
+  providers: SERVICES,
+  exports: SERVICES,
 })
 export class ClustersModule {}

@@ -144,8 +144,7 @@ export class Nodes {
 }
 
 export const requireNoJob = ({ jobId }: Cluster): void => {
-  if (jobId === null) return;
-  throw conflict('cluster_busy', { jobId });
+  if (jobId !== null) throw conflict('cluster_busy', { jobId });
 };
 
 const requireFreeAddress = (others: readonly Node[], place: SshEndpoint): void => {

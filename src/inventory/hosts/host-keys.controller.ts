@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Id, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { type Caller } from '../../kernel/caller.ts';
+import type { Caller } from '../../kernel/caller.ts';
 import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { customerOf } from '../../kernel/scope.ts';

@@ -22,10 +22,7 @@ import type { SshEndpoint } from './rules/ssh-endpoint.ts';
 import type { OfferedHostKey } from '../../platform/ssh/host-key.ts';
 import { hostKeyValues } from './hosts.schema.ts';
 
-interface HostToRegister {
-  readonly address: string;
-  readonly sshPort: number;
-  readonly via?: string | null;
+interface HostToRegister extends SshEndpoint {
   readonly credentialId: string;
   /** Given by the user who registers the host, and so trusted. Without it, a user must confirm the key that the host presents. */
   readonly hostKeyFingerprint?: string;

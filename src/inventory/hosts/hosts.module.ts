@@ -13,31 +13,22 @@ import { SshCredentialsController } from './ssh-credentials.controller.ts';
 import { Routes } from './routes.ts';
 import { ReadHosts } from './read-hosts.ts';
 
+const SERVICES = [
+  HostsStore,
+  Installation,
+  SshCredentials,
+  HostKeys,
+  ReadHostKeys,
+  ReachHosts,
+  ReadHosts,
+  Routes,
+  Choosers,
+];
+
 @Module({
   imports: [CustomersModule, PermitsModule],
   controllers: [SshCredentialsController, HostKeysController],
-  providers: [
-    HostsStore,
-    Installation,
-    SshCredentials,
-    HostKeys,
-    ReadHostKeys,
-    ReachHosts,
-    ReadHosts,
-    Routes,
-    Choosers,
-  ],
-  exports: [
-    PermitsModule,
-    HostsStore,
-    SshCredentials,
-    Installation,
-    HostKeys,
-    ReachHosts,
-    ReadHostKeys,
-    ReadHosts,
-    Routes,
-    Choosers,
-  ],
+  providers: SERVICES,
+  exports: [PermitsModule, ...SERVICES],
 })
 export class HostsModule {}

@@ -4,7 +4,6 @@ import { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows, insertRows, lockIfShared, plainRows, rowWhere, updateRow } from '../../platform/database/rows.ts';
-import type { ColumnsExcept } from '../../platform/database/table.ts';
 import type { Page, PageRequest, Filter } from '../../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { HostKey, type HostPlace } from './host-key.entity.ts';
@@ -21,8 +20,6 @@ const CREDENTIAL_USERS = `SELECT id FROM nodes WHERE credential_id = ? UNION ALL
 type Confirmation = Pick<HostKey, 'fingerprint' | 'byCustomer'>;
 
 /** SSH credentials and host keys, each within a scope, and the id by which hosts know this installation. */
-type UpdatedKey = ColumnsExcept<HostKey, 'customerId' | 'createdAt'>;
-
 @Injectable()
 export class HostsStore {
   async findCredential(session: Session, scope: Scope, id: string): Promise<SshCredential | null> {
@@ -173,21 +170,7 @@ export class HostsStore {
 
   /** @returns false when the row no longer has the version that the change was made on */
   async updateHostKey(tx: Transaction, hostKey: HostKey, expectedVersion: number): Promise<boolean> {
-    const { id, address, port, via, chosenBy, status, fingerprint, changedTo, seenAt, confirmedAt } = hostKey;
-    const { byCustomer, version } = hostKey;
-    const change: UpdatedKey = {
-      address,
-      port,
-      via,
-      chosenBy,
-      status,
-      fingerprint,
-      changedTo,
-      seenAt,
-      confirmedAt,
-      byCustomer,
-      version,
-    };
+    const { id, customerId: _owner, createdAt: _created, ...change } = hostKey;
     return (await tx.manager.update(HostKey, { id, version: expectedVersion }, change)).affected === 1;
   }
 

@@ -13,7 +13,7 @@ import {
   statusOf,
   TheCaller,
 } from '../../platform/http/decorators.ts';
-import { type Caller } from '../../kernel/caller.ts';
+import type { Caller } from '../../kernel/caller.ts';
 import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { SshCredentials } from './ssh-credentials.ts';
@@ -27,8 +27,8 @@ import {
   credentialQuery,
   type CredentialChange,
   type DefaultCredential,
+  type NewCredential,
 } from './hosts.schema.ts';
-import type { NewCredential } from './hosts.schema.ts';
 import { HostsStore } from './hosts.store.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
 

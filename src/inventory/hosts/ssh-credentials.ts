@@ -61,7 +61,7 @@ export class SshCredentials implements OnModuleInit {
     const credential = await this.draft({ ...asked, customerId }, caller.newResourceId ?? undefined);
     const { user, isShared, generate } = asked;
     return this.database.write(async (tx) => {
-      if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
+      if (customerId !== null) await this.customers.require(tx, caller.scope, customerId);
       return createOnce(tx, {
         noun: 'SSH credential',
         twins: () => this.twinsOf(tx, credential),
@@ -87,8 +87,7 @@ export class SshCredentials implements OnModuleInit {
       preferred(await this.hosts.credentialsOf(session, scope, customerId), user);
     const known = await find(this.database.read);
     if (known) return known;
-    const customer = await this.customers.find(this.database.read, scope, customerId);
-    if (!customer) throw notFound('customer');
+    const customer = await this.customers.require(this.database.read, scope, customerId);
     const credential = await this.draft({ name: automaticName(user, customer.name), customerId, user });
     return this.database.write(async (tx) => {
       // Two requests at once must get the same key.
@@ -114,7 +113,7 @@ export class SshCredentials implements OnModuleInit {
 
   /** The best candidate, or else a new key for this customer alone. @param user without it, any user, but root first */
   async defaultFor(asker: Asker, customerId: string, user?: string): Promise<SshCredential> {
-    if (!(await this.customers.find(this.database.read, asker.scope, customerId))) throw notFound('customer');
+    await this.customers.require(this.database.read, asker.scope, customerId);
     const [found] = (await this.candidatesFor(asker, customerId)).flatMap((some) => preferred(some, user) ?? []);
     return found ?? this.ofCustomer(asker, customerId, user);
   }

@@ -1,6 +1,6 @@
 import { Body, Controller, Delete, Get, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
-import { type Caller } from '../../kernel/caller.ts';
+import type { Caller } from '../../kernel/caller.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
@@ -31,8 +31,7 @@ export class JumpHostsController {
   @Answers(201, 'The jump host. The host was not changed.', jumpHostSchema)
   @LocatedIn('/v1/jump-hosts')
   async create(@TheCaller() caller: Caller, @Body({ schema: newJumpHost }) body: NewJumpHost) {
-    const jumpHost = await this.jumpHosts.register(caller, body);
-    return presentJumpHost(jumpHost);
+    return presentJumpHost(await this.jumpHosts.register(caller, body));
   }
 
   @Get()

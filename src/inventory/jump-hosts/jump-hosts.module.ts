@@ -4,7 +4,7 @@ import { HostsModule } from '../hosts/hosts.module.ts';
 import { JumpHostsController } from './jump-hosts.controller.ts';
 import { JumpHostsStore } from './jump-hosts.store.ts';
 import { JumpHosts } from './jump-hosts.ts';
-import { JumpRoutes } from './jump-routes.ts';
+import { JumpRoutes } from './jump-route.ts';
 
 @Module({
   imports: [CustomersModule, HostsModule],

@@ -43,8 +43,7 @@ export class JumpHosts {
     const { scope, actor } = caller;
     const { name, address, sshPort, credentialId } = asked;
     const customerId = ownerFor(caller, asked.customerId ?? undefined);
-    if (customerId !== null && !(await this.customers.find(this.database.read, scope, customerId)))
-      throw notFound('customer');
+    if (customerId !== null) await this.customers.require(this.database.read, scope, customerId);
     await this.requireCredential(scope, customerId, credentialId);
     const chosenBy = await this.choosers.ofRegistration(scope, customerId, asked);
     const hostKey = await this.hostKeys.prepare(scope, customerId, { ...asked, chosenBy });

@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import type { Finding } from '../../kernel/finding.ts';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { HostConnections } from '../../platform/ssh/host-connections.ts';
@@ -6,6 +7,11 @@ import type { Route } from '../../platform/ssh/route.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import { hostFailure } from '../hosts/host-session.ts';
 import type { JumpHost } from './jump-host.entity.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import { Database } from '../../platform/database/database.ts';
+import { ReachHosts } from '../hosts/reach-hosts.ts';
+import { Routes, type OwnedRoute, type RouteSource } from '../hosts/routes.ts';
+import { JumpHostsStore } from './jump-hosts.store.ts';
 
 /** Long enough to bridge the steps of a discovery or a plan. Regular readings keep their streams open anyway. */
 const IDLE_MS = 30_000;
@@ -76,5 +82,36 @@ export class JumpRoute implements Route {
   /** Its own code, because a refused key or connection would otherwise be blamed on the host behind it. */
   private failure(address: HostAddress, { code: reason, message: said }: Finding): SshFailure {
     return new SshFailure('jump_host_failed', address, { jumpHost: this.jumpHost.name, reason, said });
+  }
+}
+
+/** The routes through jump hosts, one for each in this process. */
+@Injectable()
+export class JumpRoutes implements RouteSource, OnApplicationShutdown {
+  /** By id and version: a corrected record gets a new login, while jobs finish over the old one. */
+  private readonly known = new Map<string, JumpRoute>();
+
+  constructor(
+    private readonly database: Database,
+    private readonly store: JumpHostsStore,
+    private readonly reach: ReachHosts,
+    routes: Routes,
+  ) {
+    routes.register(this);
+  }
+
+  async find(id: string): Promise<OwnedRoute | null> {
+    const jumpHost = await this.store.find(this.database.read, EVERYTHING, id);
+    if (!jumpHost) return null;
+    const key = `${id} ${jumpHost.version}`;
+    const route = this.known.getOrInsertComputed(
+      key,
+      () => new JumpRoute(jumpHost, () => this.reach.connections([{ ...jumpHost, via: null }])),
+    );
+    return { route, customerId: jumpHost.customerId, jumpAddress: jumpHost.address };
+  }
+
+  async onApplicationShutdown(): Promise<void> {
+    await Promise.all([...this.known.values()].map((route) => route.close()));
   }
 }

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { ownerFor, type Caller } from '../../kernel/caller.ts';
-import { notFound } from '../../kernel/refusal.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { ArbitersStore } from '../arbiters/arbiters.store.ts';
 import { ClustersStore } from '../clusters/clusters.store.ts';
@@ -31,16 +30,15 @@ export class FindSubject {
    */
   async run(session: Session, caller: Caller, { customerId, clusterId, arbiterId }: NamedSubject): Promise<Subject> {
     if (clusterId !== undefined) {
-      const cluster = await this.clusters.find(session, caller.scope, clusterId);
-      if (!cluster) throw notFound('cluster');
+      const cluster = await this.clusters.require(session, caller.scope, clusterId);
       return { customerId: cluster.customerId, clusterId, arbiterId: null };
     }
     if (arbiterId !== undefined) {
-      if (!(await this.arbiters.find(session, caller.scope, arbiterId))) throw notFound('arbiter');
+      await this.arbiters.require(session, caller.scope, arbiterId);
       return { customerId: null, clusterId: null, arbiterId };
     }
     const owner = ownerFor(caller, customerId);
-    if (owner !== null && !(await this.customers.find(session, caller.scope, owner))) throw notFound('customer');
+    if (owner !== null) await this.customers.require(session, caller.scope, owner);
     return { customerId: owner, clusterId: null, arbiterId: null };
   }
 }

@@ -64,13 +64,8 @@ export class MaintenanceStore {
   /** The windows that people have planned for the same subject and period, or for the same work a moment ago; oldest first. */
   async twinsOf(session: Session, window: MaintenanceWindowRow): Promise<MaintenanceWindowRow[]> {
     const { from, to, customerId, clusterId, arbiterId } = window;
-    const overlapping = await entityRows(session, MaintenanceWindowRow, OVER, [
-      clusterId,
-      customerId,
-      arbiterId,
-      to,
-      from,
-    ]);
+    const subject = [clusterId, customerId, arbiterId];
+    const overlapping = await entityRows(session, MaintenanceWindowRow, OVER, [...subject, to, from]);
     const isSameWork = (other: MaintenanceWindowRow): boolean => WORK.every((field) => other[field] === window[field]);
     return overlapping
       .filter((other) => other.haNode === null && isSameSubject(window, other))

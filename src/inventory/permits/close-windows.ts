@@ -6,7 +6,7 @@ import { CustomersStore } from '../../customers/customers.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { notFound } from '../../kernel/refusal.ts';
-import { Clock, iso, SECOND_MS } from '../../kernel/time.ts';
+import { Clock, iso, SECOND_MS, plus } from '../../kernel/time.ts';
 import { randomUUIDv7, randomNonceText } from '../../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import type { HostAddress } from '../../kernel/names.ts';
@@ -20,8 +20,18 @@ import { hostFailure } from '../hosts/host-session.ts';
 import { ReachHosts } from '../hosts/reach-hosts.ts';
 import { PermitsStore } from './permits.store.ts';
 import { Permits } from './permits.ts';
-import { allOpenWindows, openWindows, bestWindow, closedEarly, closings, type AccessWindow } from './rules/windows.ts';
+import {
+  allOpenWindows,
+  openWindows,
+  bestWindow,
+  closedEarly,
+  closings,
+  type AccessWindow,
+  WINDOW_STORED_MS,
+} from './rules/windows.ts';
 import { WINDOW_PROBE } from './window-probe.ts';
+import { isTrusted } from '../../kernel/clock-change.ts';
+import { Loops } from '../../platform/clock/loops.ts';
 
 /** A job that is running in a window. */
 export interface WindowUse {
@@ -36,6 +46,18 @@ type FindUses = (session: Session, customerId: string | null) => Promise<WindowU
 const HAND_OVER_MS = 40 * SECOND_MS;
 const RECHECK_MS = 250;
 
+const PROBE_MS = 15 * SECOND_MS;
+/** A person waits for the answer. */
+const DEADLINE_MS = 45 * SECOND_MS;
+const AT_ONCE = 32;
+
+interface Probe {
+  readonly node: Node;
+  readonly permits: GatePermits;
+}
+
+type Unconfirmed = Pick<Node, 'customerId' | 'clusterId' | 'address'> & { readonly finding: Finding };
+
 /** Closes windows in the records. From then on, each script tells its node. */
 @Injectable()
 export class CloseWindows {
@@ -46,9 +68,14 @@ export class CloseWindows {
     private readonly store: PermitsStore,
     private readonly permits: Permits,
     private readonly customers: CustomersStore,
+    private readonly clusters: ClustersStore,
+    private readonly reach: ReachHosts,
     private readonly audit: AuditStore,
     private readonly clock: Clock,
-  ) {}
+    loops: Loops,
+  ) {
+    loops.add('prune-windows', () => this.prune());
+  }
 
   consider(findUses: FindUses): void {
     this.findUses = findUses;
@@ -90,33 +117,16 @@ export class CloseWindows {
     await this.audit.record(tx, actor, customerId, { kind: 'access-window.closed', data });
     tx.afterCommit(() => this.permits.forget());
   }
-}
 
-const PROBE_MS = 15 * SECOND_MS;
-/** A person waits for the answer. */
-const DEADLINE_MS = 45 * SECOND_MS;
-const AT_ONCE = 32;
+  /** Deletes the windows that no node accepts any more. The audit log still has them. */
+  private async prune(): Promise<void> {
+    if (!isTrusted(this.clock)) return;
+    const before = plus(this.clock.now(), -WINDOW_STORED_MS);
+    await this.database.write((tx) => this.store.deleteWindowsIssuedBefore(tx, before));
+  }
 
-interface Probe {
-  readonly node: Node;
-  readonly permits: GatePermits;
-}
-
-type Unconfirmed = Pick<Node, 'customerId' | 'clusterId' | 'address'> & { readonly finding: Finding };
-
-/** Tells the nodes at once that windows are closed. The same call tries to use such a window, so a node confirms by refusing it. */
-@Injectable()
-export class DeliverClosing {
-  constructor(
-    private readonly database: Database,
-    private readonly store: PermitsStore,
-    private readonly permits: Permits,
-    private readonly clusters: ClustersStore,
-    private readonly reach: ReachHosts,
-    private readonly clock: Clock,
-  ) {}
-
-  async run(scope: Scope): Promise<{ confirmed: number; unconfirmed: Unconfirmed[] }> {
+  /** Tells the nodes at once that windows are closed. The same call tries to use such a window, so a node confirms by refusing it. */
+  async deliver(scope: Scope): Promise<{ confirmed: number; unconfirmed: Unconfirmed[] }> {
     const probes = await this.probes(scope);
     const deadline = AbortSignal.timeout(DEADLINE_MS);
     const unconfirmed: Unconfirmed[] = [];

@@ -68,10 +68,8 @@ export class Permits {
     const open = openWindows(windows, customerId, this.clock.now());
     if (open.length < 2) return open[0] ?? null;
     const clusters = await this.store.restrictedClusters(this.database.read, onlyCustomer(customerId));
-    return bestWindow(
-      open,
-      clusters.map(({ restriction }) => restriction),
-    );
+    const restrictions = clusters.map(({ restriction }) => restriction);
+    return bestWindow(open, restrictions);
   }
 
   /** A gate has a copy of the allow-list, so a failure of the database need not stop a reading. */

@@ -3,7 +3,6 @@ import { CustomersStore } from '../../customers/customers.store.ts';
 import { ROUTINE_DIGESTS } from '../../corosync/scripts.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { customerLabel } from '../../kernel/permit.ts';
-import { notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING, onlyCustomer, type Scope } from '../../kernel/scope.ts';
 import { Clock, isoOrNull } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -11,7 +10,7 @@ import { Installation } from '../hosts/installation.ts';
 import type { DraftQuery } from './permits.schema.ts';
 import { PermitsStore } from './permits.store.ts';
 import { Permits } from './permits.ts';
-import { supersededUntil } from './rules/check-permit.ts';
+import { supersededUntil } from './rules/stored-permits.ts';
 import { outdatedParts } from './rules/restriction.ts';
 import { allOpenWindows, closedFor, openWindows } from './rules/windows.ts';
 import { presentSigner } from './signers.ts';
@@ -44,8 +43,7 @@ export class ReadRestrictions {
 
   /** Its nodes keep their label when it is renamed. */
   private async labelsOf(customerId: string): Promise<string[]> {
-    const customer = await this.customers.find(this.database.read, EVERYTHING, customerId);
-    if (!customer) throw notFound('customer');
+    const customer = await this.customers.require(this.database.read, EVERYTHING, customerId);
     const clusters = await this.store.restrictedClusters(this.database.read, onlyCustomer(customerId));
     return [...new Set([customerLabel(customer), ...clusters.map(({ restriction }) => restriction.customer)])];
   }

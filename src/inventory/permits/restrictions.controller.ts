@@ -6,7 +6,7 @@ import { EVERYTHING, onlyCustomer } from '../../kernel/scope.ts';
 import { isoOrNull } from '../../kernel/time.ts';
 import { Answers, Id, IfMatch, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { forbidden } from '../../kernel/refusal.ts';
-import { CloseWindows, DeliverClosing } from './close-windows.ts';
+import { CloseWindows } from './close-windows.ts';
 import {
   closingSchema,
   draftQuery,
@@ -38,7 +38,6 @@ export class RestrictionsController {
     private readonly signers: Signers,
     private readonly storePermit: StorePermit,
     private readonly closeWindows: CloseWindows,
-    private readonly deliverClosing: DeliverClosing,
   ) {}
 
   @Get()
@@ -125,6 +124,6 @@ export class RestrictionsController {
   async close(@TheCaller() caller: Caller, @Body({ schema: windowsToClose }) { customerId }: WindowsToClose) {
     requireProvider(caller);
     const closing = await this.closeWindows.all(caller.actor, customerId ?? null);
-    return { ...closing, ...(await this.deliverClosing.run(customerId ? onlyCustomer(customerId) : EVERYTHING)) };
+    return { ...closing, ...(await this.closeWindows.deliver(customerId ? onlyCustomer(customerId) : EVERYTHING)) };
   }
 }

@@ -2,8 +2,7 @@ import { Module } from '@nestjs/common';
 import { CustomersModule } from '../../customers/customers.module.ts';
 import { ClustersModule } from '../clusters/clusters.module.ts';
 import { HostsModule } from '../hosts/hosts.module.ts';
-import { CloseWindows, DeliverClosing } from './close-windows.ts';
-import { PruneWindows } from './prune-windows.ts';
+import { CloseWindows } from './close-windows.ts';
 import { ReadRestrictions } from './read-restrictions.ts';
 import { RestrictionsController } from './restrictions.controller.ts';
 import { Signers } from './signers.ts';
@@ -13,7 +12,7 @@ import { StorePermit } from './store-permit.ts';
 @Module({
   imports: [CustomersModule, HostsModule, ClustersModule],
   controllers: [RestrictionsController],
-  providers: [ReadRestrictions, Signers, StorePermit, CloseWindows, DeliverClosing, PruneWindows],
+  providers: [ReadRestrictions, Signers, StorePermit, CloseWindows],
   exports: [Signers, CloseWindows, StorePermit],
 })
 export class RestrictionsModule {}

@@ -2,7 +2,7 @@ import { Injectable, Logger } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { ROUTINE_DIGESTS } from '../../corosync/scripts.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
-import { THE_SERVICE } from '../../kernel/actor.ts';
+import { THE_SERVICE, type Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import type { Permit, SignedPermit } from '../../kernel/permit.ts';
 import { notFound, unprocessable } from '../../kernel/refusal.ts';
@@ -14,7 +14,7 @@ import { Installation } from '../hosts/installation.ts';
 import type { PermitRow, Signer } from './permit.entity.ts';
 import { PermitsStore } from './permits.store.ts';
 import { Permits } from './permits.ts';
-import { customerIdOf, isLaterRoutine, refusalOfPermit } from './rules/check-permit.ts';
+import { customerIdOf, isLaterRoutine, refusalOfPermit } from './rules/stored-permits.ts';
 import { parsePermit } from './rules/parse-permit.ts';
 import { signersFile } from './rules/restriction.ts';
 
@@ -49,14 +49,10 @@ export class StorePermit {
       );
       if (earlier) return earlier;
       const stored = await this.permits.stored(tx);
-      const refusal = refusalOfPermit(permit, {
-        installation,
-        scripts: ROUTINE_DIGESTS,
-        stored,
-        now: this.clock.now(),
-      });
+      const now = this.clock.now();
+      const refusal = refusalOfPermit(permit, { installation, scripts: ROUTINE_DIGESTS, stored, now });
       if (refusal) throw refusal;
-      return this.insert(tx, caller, rowOf(permit, signed, signer));
+      return this.insert(tx, caller.actor, rowOf(permit, signed, signer));
     });
   }
 
@@ -85,11 +81,11 @@ export class StorePermit {
     await this.database.write(async (tx) => {
       const signer = (await this.store.holdSigners(tx)).find((one) => one.fingerprint === fingerprint);
       if (signer && isLaterRoutine(permit, await this.permits.stored(tx), this.clock.now()))
-        await this.insert(tx, { actor: THE_SERVICE }, rowOf(permit, signed, signer));
+        await this.insert(tx, THE_SERVICE, rowOf(permit, signed, signer));
     });
   }
 
-  private async insert(tx: Transaction, { actor }: Pick<Caller, 'actor'>, row: PermitRow): Promise<PermitRow> {
+  private async insert(tx: Transaction, actor: Actor, row: PermitRow): Promise<PermitRow> {
     const { id: permitId, customerId, signerName: signer, signerFingerprint: fingerprint } = row;
     if (customerId !== null && !(await this.customers.hold(tx, customerId))) throw notFound('customer');
     if (row.kind === 'routine') await this.store.deleteRoutine(tx);

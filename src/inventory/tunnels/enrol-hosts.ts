@@ -7,7 +7,7 @@ import { DOWNLOAD } from '../../platform/tunnel/answer-proof.ts';
 import type { ListenerAnswer } from '../../platform/tunnel/listener/messages.ts';
 import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
 import type { InvitedHost } from '../../platform/tunnel/serve-listener.ts';
-import { REFUSED, TRY_AGAIN, RecordEnrolment, WITHDRAWN } from './record-enrolment.ts';
+import { REFUSED, TRY_AGAIN, RecordEnrolment, WITHDRAWN, accepted, refusal } from './record-enrolment.ts';
 import { InvitationsStore } from './invitations.store.ts';
 import { isReusable, parseReport } from './rules/enrolment.ts';
 import { TryLogin } from './try-login.ts';
@@ -16,7 +16,6 @@ import { TunnelsStore } from './tunnels.store.ts';
 
 const WAIT_MS = 20_000;
 
-const refusal = (text: string): ListenerAnswer => ({ ok: false, text });
 const DISK_FULL = refusal("The disk of Umpire's server is full. Run the command again when it has room.");
 const FAULT = refusal('Umpire could not answer; its log says why. Run the command again when that is repaired.');
 
@@ -58,7 +57,7 @@ export class EnrolHosts {
 
   private async download(id: string): Promise<ListenerAnswer> {
     const script = await this.invitations.findScript(this.database.read, id);
-    return script ? { ok: true, text: script.text } : refusal(WITHDRAWN);
+    return script ? accepted(script.text) : refusal(WITHDRAWN);
   }
 
   private async run(
@@ -75,13 +74,11 @@ export class EnrolHosts {
       await live.arrival(enrolled.id, AbortSignal.timeout(WAIT_MS));
       if (live.stateOf(enrolled.id) === 'absent') return refusal('The tunnel has not come up.');
       const failure = await this.login.afterSetup(enrolled);
-      return failure
-        ? refusal(`The tunnel is open, but Umpire cannot log in (${failure.code}).`)
-        : { ok: true, text: '' };
+      return failure ? refusal(`The tunnel is open, but Umpire cannot log in (${failure.code}).`) : accepted();
     }
     if (command === 'check') {
       const flaw = await this.enrolment.check(host, line);
-      return flaw === null ? { ok: true, text: '' } : refusal(flaw);
+      return flaw === null ? accepted() : refusal(flaw);
     }
     const report = parseReport(command);
     if (!report) return refusal('Umpire does not understand the name, address or port that this host reports.');

@@ -5,7 +5,7 @@ import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Id, IfMatch, LocatedIn, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
 import { asOneWord } from './enrolment-texts.ts';
-import { Invitations, type NewInvitation } from './invitations.ts';
+import { Invitations } from './invitations.ts';
 import {
   invitationPageSchema,
   invitationSchema,
@@ -13,6 +13,7 @@ import {
   newInvitation,
   presentInvitation,
   invitationQuery,
+  type NewInvitation,
 } from './tunnels.schema.ts';
 import { pageMatching } from '../../platform/database/list.ts';
 

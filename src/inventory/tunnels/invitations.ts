@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { Customers } from '../../customers/customers.ts';
@@ -17,32 +17,14 @@ import { Database, type Transaction } from '../../platform/database/database.ts'
 import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { ArbitersStore } from '../arbiters/arbiters.store.ts';
 import { idOfScript, pastedLine } from './enrolment-texts.ts';
-import { InvitationsStore } from './invitations.store.ts';
-import { RevokeInvitations } from './revoke-invitations.ts';
-import { INVITATION_MS, isReusable } from './rules/enrolment.ts';
-import { countUnused, stateOfInvitation, type InvitationState } from './rules/invitation-state.ts';
+import { InvitationsStore, type LinesToRevoke } from './invitations.store.ts';
+import { INVITATION_MS, isReusable, countUnused, stateOfInvitation, type InvitationState } from './rules/enrolment.ts';
 import { SetupScripts } from './setup-scripts.ts';
 import type { InvitationLine } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels, type TunnelWithState } from './tunnels.ts';
-
-export interface NewInvitation {
-  readonly customerId?: string | undefined;
-  /** Instead of `customerId`. A new name is added. */
-  readonly customer?: string | undefined;
-  readonly nodes: number;
-  /** The URL of an HTTP proxy. It may contain a password, so it is not stored. */
-  readonly proxy?: string | undefined;
-  readonly reusable?: Reuse | undefined;
-  readonly clusterId?: string | undefined;
-  readonly revokeEarlier?: boolean | undefined;
-}
-
-interface Reuse {
-  readonly hosts: number;
-  readonly validSeconds: number;
-  readonly arbiterId?: string | undefined;
-}
+import type { NewInvitation } from './tunnels.schema.ts';
+import { RevocationHooks } from '../../access/revocation-hooks.ts';
 
 export interface Invitation {
   readonly id: string;
@@ -61,11 +43,18 @@ export interface Invitation {
   readonly tunnels: readonly TunnelWithState[];
 }
 
+export type RevocationReason =
+  | 'requested'
+  | 'replaced'
+  | 'onboarding deleted'
+  | 'token revoked'
+  | 'tunnel keys replaced';
+
 type Purpose = Pick<InvitationLine, 'customerId' | 'hostLimit' | 'clusterId'>;
 
 /** Invitations for a customer's nodes to connect through a tunnel. */
 @Injectable()
-export class Invitations {
+export class Invitations implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly store: InvitationsStore,
@@ -75,11 +64,18 @@ export class Invitations {
     private readonly arbiters: ArbitersStore,
     private readonly scripts: SetupScripts,
     private readonly tunnels: Tunnels,
-    private readonly revocation: RevokeInvitations,
+    private readonly hooks: RevocationHooks,
     private readonly audit: AuditStore,
     @Inject(CONFIG) private readonly config: Config,
     private readonly clock: Clock,
   ) {}
+
+  onModuleInit(): void {
+    this.hooks.add(async (tx, actor, tokenId) => {
+      await this.store.holdLinesOfToken(tx, tokenId);
+      await this.revokeLines(tx, actor, { tokenId }, 'token revoked');
+    });
+  }
 
   /**
    * Only hashes of the tokens are stored, so the lines cannot be shown again.
@@ -87,7 +83,8 @@ export class Invitations {
    */
   async create(caller: Caller, asked: NewInvitation): Promise<Invitation & { readonly lines: readonly Secret[] }> {
     const { reusable, clusterId = null } = asked;
-    if (asked.customerId !== undefined) await this.requireCustomer(caller, asked.customerId);
+    if (asked.customerId !== undefined)
+      await this.customersStore.require(this.database.read, caller.scope, asked.customerId);
     if (!this.config.tunnels) throw conflict('tunnels_off');
     await this.requireArbiter(reusable?.arbiterId);
     // Last, so that a request that is refused leaves no new customer behind.
@@ -97,6 +94,7 @@ export class Invitations {
     const invitationId = caller.newResourceId ?? randomUUIDv7();
     const expiresAt = plus(this.clock.now(), reusable ? reusable.validSeconds * SECOND_MS : INVITATION_MS);
     const tokens = Array.from({ length: reusable ? 1 : asked.nodes }, () => new Secret(randomNonceText()));
+    // It may contain a password, so it is not stored.
     const proxy = asked.proxy === undefined ? null : new URL(asked.proxy);
     const lines = tokens.map((token) => pastedLine({ server, key, token, proxy, script }));
     const { tokenId, actor } = caller;
@@ -138,21 +136,25 @@ export class Invitations {
 
   async page(scope: Scope, customerId: string | undefined, request: PageRequest): Promise<Page<Invitation>> {
     const { items, next } = await this.store.pageOfLines(this.database.read, scope, customerId, request);
-    const invitations = [];
-    for (const { lines } of items) invitations.push(await this.withTunnels(lines));
-    return { items: invitations, next };
+    return { items: await Array.fromAsync(items, ({ lines }) => this.withTunnels(lines)), next };
   }
 
   /** @throws a problem: 404, 412 and 428 as for every DELETE */
   async revoke({ scope, actor }: Caller, invitationId: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       requireMatch(ifMatch, this.summaryOf(await this.store.linesOf(tx, scope, invitationId)).version);
-      await this.revocation.run(tx, actor, { invitationId }, 'requested');
+      await this.revokeLines(tx, actor, { invitationId }, 'requested');
     });
   }
 
-  private async requireCustomer({ scope }: Caller, id: string): Promise<void> {
-    if (!(await this.customersStore.find(this.database.read, scope, id))) throw notFound('customer');
+  /**
+   * Once the transaction has committed, no host enrols with these lines. Those that have done so keep their tunnels. Leaves out the
+   * invitations that have expired or were revoked before.
+   */
+  async revokeLines(tx: Transaction, actor: Actor, which: LinesToRevoke, reason: RevocationReason): Promise<void> {
+    const lines = await this.store.revokeLines(tx, which, this.clock.now());
+    for (const [invitationId, customerId] of new Map(lines.map((line) => [line.invitationId, line.customerId])))
+      await this.audit.record(tx, actor, customerId, { kind: 'invitation.revoked', data: { invitationId, reason } });
   }
 
   private async requireArbiter(id: string | undefined): Promise<void> {
@@ -166,13 +168,13 @@ export class Invitations {
     const isAlike = (other: Purpose): boolean =>
       isReusable(line) ? isReusable(other) : other.clusterId === line.clusterId;
     for (const { invitationId } of (await this.store.linesOfCustomer(tx, line.customerId)).filter(isAlike))
-      await this.revocation.run(tx, actor, { invitationId }, 'replaced');
+      await this.revokeLines(tx, actor, { invitationId }, 'replaced');
   }
 
   /** If the token was revoked while this request ran, that has missed the new lines. */
   private async requireValidToken(caller: Caller, invitationId: string): Promise<void> {
     if (await caller.isStillValid()) return;
-    await this.database.write((tx) => this.revocation.run(tx, THE_SERVICE, { invitationId }, 'token revoked'));
+    await this.database.write((tx) => this.revokeLines(tx, THE_SERVICE, { invitationId }, 'token revoked'));
     throw unauthenticated('token_invalid', { reason: 'unknown-or-revoked' });
   }
 

@@ -63,7 +63,8 @@ const REGISTERED = [
 const waits = (hostname: string): string =>
   `${hostname} has connected. Its cluster stays as it is until your provider approves it.`;
 
-const accepted = (...lines: readonly string[]): ListenerAnswer => ({ ok: true, text: lines.join('\n') });
+export const refusal = (text: string): ListenerAnswer => ({ ok: false, text });
+export const accepted = (...lines: readonly string[]): ListenerAnswer => ({ ok: true, text: lines.join('\n') });
 const unchanged = (...notes: readonly string[]): ListenerAnswer =>
   accepted('unchanged', ...notes, 'Nothing was changed.');
 
@@ -123,7 +124,7 @@ export class RecordEnrolment {
       if (failure) return lockedOut(call.report.hostname, failure);
       return unchanged(...(isRegistered ? REGISTERED : [`${call.report.hostname} is already set up.`]));
     }
-    if (flaw !== null) return { ok: false, text: flaw };
+    if (flaw !== null) return refusal(flaw);
     const checked = { ...call, isLockedOut: failure !== null };
     const credential = await this.credentials.ofCustomer(AS_SERVICE, line.customerId, 'root');
     return retryIfDuplicate(() => this.database.write((tx) => this.enrol(tx, checked, line.tokenHash, credential)));
@@ -161,9 +162,9 @@ export class RecordEnrolment {
     credential: SshCredential,
   ): Promise<ListenerAnswer> {
     const line = await this.invitations.holdLine(tx, tokenHash);
-    if (!line) return { ok: false, text: WITHDRAWN };
+    if (!line) return refusal(WITHDRAWN);
     const { enrolled, isSetUp, flaw } = await this.lookUp(tx, call, line);
-    if (flaw !== null) return { ok: false, text: flaw };
+    if (flaw !== null) return refusal(flaw);
     const { customerId, invitationId } = line;
     const { hostname, address, sshPort } = call.report;
     const { fingerprint, remoteAddress } = call.host;

@@ -3,29 +3,36 @@ import { Inject, Injectable, Logger, type OnApplicationShutdown, type OnModuleIn
 import type { HostAddress } from '../../kernel/names.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
-import type { Endpoint, ServerHere, TunnelConfig } from '../../platform/config/tunnel-config.ts';
+import type { Endpoint, ServerHere, TunnelConfig, ListenAddress } from '../../platform/config/tunnel-config.ts';
 import type { SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { Database } from '../../platform/database/database.ts';
 import { throttled } from '../../platform/log/throttled.ts';
 import type { Route } from '../../platform/ssh/route.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
-import type { ProcessServer } from '../../platform/tunnel/processes/process-server.ts';
+import { ProcessServer, type ProcessRefusal } from '../../platform/tunnel/processes/process-server.ts';
 import { startListener } from '../../platform/tunnel/start-listener.ts';
 import { TunnelFailure, type TunnelHub, type TunnelState } from '../../platform/tunnel/tunnel-hub.ts';
 import { TunnelServer } from '../../platform/tunnel/tunnel-server.ts';
 import { Routes, type OwnedRoute, type RouteSource } from '../hosts/routes.ts';
 import type { SshEndpoint } from '../hosts/rules/ssh-endpoint.ts';
 import { EnrolHosts } from './enrol-hosts.ts';
-import { ProcessLogins } from './process-logins.ts';
 import { TunnelKeys } from './tunnel-keys.ts';
 import { TunnelsStore } from './tunnels.store.ts';
+import { AuditStore } from '../../audit/audit.store.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
+import { TunnelClient } from '../../platform/tunnel/processes/tunnel-client.ts';
 
 const RETRY_MS = 1_000;
 
 const SAME_USER =
   'the tunnel listener runs as the same user as Umpire itself, so a flaw in it could expose the key file and the database. ' +
   'Only the installed system service gives it a user of its own';
+const PROCESS_REFUSALS: Readonly<Record<ProcessRefusal, string>> = {
+  'public address': 'its address is public. Set UMPIRE_TUNNEL_SERVER to an address in a private network',
+  'wrong key': "it has not proven the tunnel server's key. All processes need the same version and UMPIRE_TUNNEL_KEY",
+};
+
 const ownKeyRefused = (remoteAddress: string): string =>
   `a login from ${remoteAddress} with the tunnel server's own key was refused. Somebody has a backup and the key file`;
 
@@ -41,7 +48,7 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
     private readonly store: TunnelsStore,
     private readonly keys: TunnelKeys,
     private readonly enrolment: EnrolHosts,
-    private readonly processes: ProcessLogins,
+    private readonly audit: AuditStore,
     private readonly routes: Routes,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
@@ -106,7 +113,7 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
     // Both are created now, so that each backup from now on has them.
     const key = { first: await this.keys.get('first'), second: await this.keys.get('second') }[name];
     if (place.runs === 'here') await this.startServer(address, place, key);
-    else this.hub = this.processes.connect(place, () => this.keys.get(name));
+    else this.hub = this.connect(place, () => this.keys.get(name));
   }
 
   /** Nodes learn of a new port through their tunnels, so the old one stays open for them. If ports are mapped, only the operator can do that. */
@@ -142,6 +149,39 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
       else this.log.warn(`some nodes still use port ${one}, but the tunnel server cannot listen there`);
     if (isSeparate) this.log.log('the tunnel listener runs as another user than Umpire itself');
     else this.log.warn(SAME_USER);
-    if (place.forProcesses) this.processServer = await this.processes.serve(server, key, place.forProcesses);
+    if (place.forProcesses) this.processServer = await this.serveProcesses(server, key, place.forProcesses);
+  }
+
+  /** With several processes, the others log in to the one that runs the tunnel server. Such a login opens every tunnel, so each is recorded. */
+  private async serveProcesses(hub: TunnelHub, key: SshKeyPair, { host, port }: ListenAddress): Promise<ProcessServer> {
+    const warn = throttled((line) => this.log.warn(line));
+    const server = new ProcessServer({
+      key,
+      hub,
+      onLogin: (remoteAddress) => this.recordLogin(remoteAddress),
+      onRefusal: (remoteAddress, reason) =>
+        warn(`a process at ${remoteAddress} was refused: ${PROCESS_REFUSALS[reason]}`),
+      onFault: (thrown) => this.log.error(thrown),
+    });
+    this.log.log(`the other processes reach the tunnels on port ${await server.listen(host, port)}`);
+    return server;
+  }
+
+  private connect(server: Endpoint, key: () => Promise<SshKeyPair>): TunnelHub {
+    const warn = throttled((line) => this.log.warn(line));
+    const onLoginFailure = (thrown: unknown): void => {
+      const { code, message } = thrown as NodeJS.ErrnoException;
+      warn(
+        `no login to the tunnel server at ${server.host}, port ${server.port} (${code ?? message}). ` +
+          'Allow that port between the processes, and see the log there',
+      );
+    };
+    return new TunnelClient({ server, key, onLoginFailure });
+  }
+
+  private async recordLogin(remoteAddress: string): Promise<void> {
+    const event = { kind: 'tunnel.process-logged-in', data: { remoteAddress } } as const;
+    await this.database.write((tx) => this.audit.record(tx, THE_SERVICE, null, event));
+    this.log.log(`a process at ${remoteAddress} has logged in, and can reach every tunnel`);
   }
 }

@@ -2,7 +2,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { endpointText, type Endpoint } from '../../platform/config/tunnel-config.ts';
 import { count, flag, id, instant, json, table, text, word, type Row } from '../../platform/database/table.ts';
-import type { HostReading } from './rules/host-reading.ts';
+import type { HostReading } from './rules/enrolment.ts';
 
 export type TrustedKeys = 'former' | 'former-and-current' | 'current-and-next';
 

@@ -4,14 +4,10 @@ import { CustomersModule } from '../../customers/customers.module.ts';
 import { ArbitersModule } from '../arbiters/arbiters.module.ts';
 import { HostsModule } from '../hosts/hosts.module.ts';
 import { EnrolHosts } from './enrol-hosts.ts';
-import { InvitationsController } from './invitations.controller.ts';
 import { InvitationsStore } from './invitations.store.ts';
 import { Invitations } from './invitations.ts';
-import { ProcessLogins } from './process-logins.ts';
 import { RecordEnrolment } from './record-enrolment.ts';
-import { RevokeInvitations } from './revoke-invitations.ts';
 import { SetupScripts } from './setup-scripts.ts';
-import { SweepTunnels } from './sweep-tunnels.ts';
 import { TryLogin } from './try-login.ts';
 import { TunnelAccess } from './tunnel-access.ts';
 import { TunnelKeysStore } from './tunnel-keys.store.ts';
@@ -19,6 +15,7 @@ import { TunnelKeys } from './tunnel-keys.ts';
 import { TunnelsController } from './tunnels.controller.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels } from './tunnels.ts';
+import { InvitationsController } from './invitations.controller.ts';
 
 @Module({
   imports: [AccessModule, ArbitersModule, CustomersModule, HostsModule],
@@ -33,13 +30,10 @@ import { Tunnels } from './tunnels.ts';
     RecordEnrolment,
     TryLogin,
     EnrolHosts,
-    ProcessLogins,
     TunnelAccess,
     Tunnels,
     Invitations,
-    RevokeInvitations,
-    SweepTunnels,
   ],
-  exports: [TunnelsStore, InvitationsStore, TunnelKeys, TunnelAccess, Tunnels, Invitations, RevokeInvitations],
+  exports: [TunnelsStore, InvitationsStore, TunnelKeys, TunnelAccess, Tunnels, Invitations],
 })
 export class TunnelsModule {}

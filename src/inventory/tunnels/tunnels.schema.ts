@@ -3,8 +3,7 @@ import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { DAY_MS, SECOND_MS } from '../../kernel/time.ts';
 import { canDelete, label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { Invitation } from './invitations.ts';
-import { MAX_INVITATION_MS } from './rules/enrolment.ts';
-import { INVITATION_STATES } from './rules/invitation-state.ts';
+import { MAX_INVITATION_MS, INVITATION_STATES } from './rules/enrolment.ts';
 import type { TunnelWithState } from './tunnels.ts';
 import { by } from '../../platform/http/filters.ts';
 
@@ -57,6 +56,7 @@ export const newInvitation = lineOptions
     error: 'needs reusable or clusterId',
   })
   .meta({ id: 'NewInvitation' });
+export type NewInvitation = z.output<typeof newInvitation>;
 
 const tunnelState = z.enum(['connected', 'absent', 'contested']);
 const suspended = z.boolean().describe('Whether it is refused since a restore, until `restore.keep` names it.');

@@ -1,7 +1,12 @@
-import { Injectable, type OnModuleInit } from '@nestjs/common';
+import {
+  Injectable,
+  type OnModuleInit,
+  type BeforeApplicationShutdown,
+  type OnApplicationBootstrap,
+} from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { Customers } from '../../customers/customers.ts';
-import type { Actor } from '../../kernel/actor.ts';
+import { type Actor, THE_SERVICE } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { requireMatch } from '../../kernel/expected-version.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
@@ -12,6 +17,9 @@ import { InvitationsStore } from './invitations.store.ts';
 import { TunnelAccess } from './tunnel-access.ts';
 import type { Tunnel } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
+import { Clock, plus, type Instant } from '../../kernel/time.ts';
+import { Loops, type Repeat } from '../../platform/clock/loops.ts';
+import { UNUSED_MS } from './rules/enrolment.ts';
 
 export interface TunnelWithState extends Tunnel {
   readonly state: TunnelState;
@@ -21,7 +29,9 @@ type Reason = 'requested' | 'customer deleted' | 'no longer used' | 'never used'
 
 /** The records of tunnels. Nothing here touches a host. */
 @Injectable()
-export class Tunnels implements OnModuleInit {
+export class Tunnels implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
+  private readonly repeat: Repeat;
+
   constructor(
     private readonly database: Database,
     private readonly store: TunnelsStore,
@@ -29,7 +39,11 @@ export class Tunnels implements OnModuleInit {
     private readonly access: TunnelAccess,
     private readonly customers: Customers,
     private readonly audit: AuditStore,
-  ) {}
+    private readonly clock: Clock,
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('sweep-tunnels', () => this.sweep());
+  }
 
   onModuleInit(): void {
     this.customers.beforeDelete(async (tx, actor, customerId) => {
@@ -37,6 +51,14 @@ export class Tunnels implements OnModuleInit {
       for (const tunnel of await this.store.matching(tx, { customerId }))
         await this.remove(tx, actor, tunnel, 'customer deleted');
     });
+  }
+
+  onApplicationBootstrap(): void {
+    this.repeat.start();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.repeat.stop();
   }
 
   /** @throws a problem: 404 */
@@ -64,11 +86,42 @@ export class Tunnels implements OnModuleInit {
     this.access.live?.remove(id);
   }
 
-  /** From now on it leads nowhere. `SweepTunnels` closes its connection. */
+  /** From now on it leads nowhere. `sweep` closes its connection. */
   async remove(tx: Transaction, actor: Actor, tunnel: Tunnel, reason: Reason): Promise<void> {
     const { id: tunnelId, customerId, hostname: name, fingerprint } = tunnel;
     if (!(await this.store.delete(tx, tunnelId))) return;
     const data = { tunnelId, name, fingerprint, reason };
     await this.audit.record(tx, actor, customerId, { kind: 'tunnel.deleted', data });
+  }
+
+  /**
+   * Deletes the tunnels that no node uses, and closes those that were deleted or suspended. It compares the tables, because nodes disappear in many ways
+   * and in any process.
+   */
+  private async sweep(): Promise<void> {
+    await this.access.offerCurrentKey();
+    const before = plus(this.clock.now(), -UNUSED_MS);
+    for (const { id } of await this.store.newlyUsed(this.database.read))
+      await this.database.write((tx) => this.store.update(tx, id, { wasUsed: true }));
+    await this.deleteAbandoned(before);
+    if (await this.invitations.hasLinesExpired(this.database.read, before))
+      await this.database.write((tx) => this.invitations.deleteLinesExpired(tx, before));
+    await this.closeDeleted();
+  }
+
+  private async deleteAbandoned(before: Instant): Promise<void> {
+    if ((await this.store.abandoned(this.database.read, before)).length === 0) return;
+    await this.database.write(async (tx) => {
+      for (const tunnel of await this.store.abandoned(tx, before))
+        await this.remove(tx, THE_SERVICE, tunnel, tunnel.wasUsed ? 'no longer used' : 'never used');
+    });
+  }
+
+  private async closeDeleted(): Promise<void> {
+    const { live } = this.access;
+    // In this order, so that a tunnel that enrols meanwhile stays.
+    const connected = live?.ids() ?? [];
+    const admitted = await this.store.admittedIds(this.database.read);
+    for (const id of connected) if (!admitted.has(id)) live?.remove(id);
   }
 }

@@ -38,7 +38,8 @@ export class ExchangeKeys {
     const needed = await this.users.groupsNeeding(this.database.read, rotation.fingerprint, user);
     const exchange = async (host: KeyUser): Promise<Finding | null> => {
       if (rotation.phase === 'installing') return this.install(visit, credential, host);
-      return needed.has(host.groupId) ? stillNeeded(host) : this.remove(visit, credential, host);
+      if (needed.has(host.groupId)) return error('old_key_still_needed', host.address);
+      return this.remove(visit, credential, host);
     };
     const findings: Finding[] = [];
     const groups = Map.groupBy(hosts, ({ groupId }) => groupId);
@@ -83,7 +84,7 @@ export class ExchangeKeys {
   private async install(visit: Visit, credential: Rotating, host: KeyUser): Promise<Finding | null> {
     const failure = await this.edit(visit, credential, host, 'add').catch(hostFailure);
     const isAccepted = await accepts(visit, { ...host, withOtherKey: !host.withOtherKey });
-    return isAccepted ? null : (failure ?? notAccepted(host));
+    return isAccepted ? null : (failure ?? error('new_key_refused', host.address));
   }
 
   /** The key that goes is removed through a login with the key that stays, so this cannot lock the service out. */
@@ -99,7 +100,7 @@ export class ExchangeKeys {
     const notEdited = await this.edit(visit, credential, host, 'remove').catch(hostFailure);
     // The account on a jump host may not be allowed to run anything. A person then removes the key.
     if (notEdited && host.kind !== 'jump-host') return notEdited;
-    return (await accepts(visit, withOther)) ? (notEdited ?? stillAccepted(host)) : null;
+    return (await accepts(visit, withOther)) ? (notEdited ?? error('old_key_still_accepted', host.address)) : null;
   }
 
   /** Adds or removes the key that this login does not use. */
@@ -110,9 +111,3 @@ export class ExchangeKeys {
     return null;
   }
 }
-
-const notAccepted = ({ address }: HostRef): Finding => error('new_key_refused', address);
-
-const stillAccepted = ({ address }: HostRef): Finding => error('old_key_still_accepted', address);
-
-const stillNeeded = ({ address }: HostRef): Finding => error('old_key_still_needed', address);

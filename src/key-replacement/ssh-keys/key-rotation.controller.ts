@@ -46,8 +46,7 @@ export class KeyRotationController {
   )
   @LocatedIn('/v1/ssh-credentials')
   async begin(@TheCaller() caller: Caller, @Id() id: string) {
-    const credential = await this.rotations.begin(caller, id);
-    return presentCredential(credential);
+    return presentCredential(await this.rotations.begin(caller, id));
   }
 
   @Delete(':id/rotation')

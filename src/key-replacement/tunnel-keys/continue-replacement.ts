@@ -12,7 +12,6 @@ import { Loops, type Repeat } from '../../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { endpointText } from '../../platform/config/tunnel-config.ts';
 import { sideBySide } from '../../platform/side-by-side.ts';
-import { AddressChange } from './address-change.ts';
 import { KeyReplacement } from './key-replacement.ts';
 import { hasSettled, isDue, isMoveDue, trustsFormerKeys } from './rules/progress.ts';
 import { UpdateNode } from './update-node.ts';
@@ -30,7 +29,6 @@ export class ContinueReplacement {
 
   constructor(
     private readonly replacement: KeyReplacement,
-    private readonly addresses: AddressChange,
     private readonly update: UpdateNode,
     private readonly keys: TunnelKeys,
     private readonly access: TunnelAccess,
@@ -63,10 +61,10 @@ export class ContinueReplacement {
   private async nextAddressStep(): Promise<Step | null> {
     const server = this.config.tunnels?.address;
     if (!server) return null;
-    const outdated = await this.addresses.outdated(server);
+    const outdated = await this.replacement.unmoved(server);
     const due = outdated.filter((tunnel) => isMoveDue(tunnel, endpointText(server), this.clock.now()));
     return due.length > 0
-      ? (visit) => sideBySide(due, NODES_AT_ONCE, (tunnel) => this.addresses.update(visit, tunnel, server))
+      ? (visit) => sideBySide(due, NODES_AT_ONCE, (tunnel) => this.update.address(visit, tunnel, server))
       : null;
   }
 
@@ -83,7 +81,7 @@ export class ContinueReplacement {
     await this.access.offerCurrentKey();
     const obstacle = due.some(trustsFormerKeys) ? await this.backUp(keys) : null;
     await sideBySide(due, NODES_AT_ONCE, (tunnel) =>
-      obstacle ? this.update.storeFailure(tunnel, obstacle) : this.update.run(visit, tunnel, keys),
+      obstacle ? this.update.storeFailure(tunnel, obstacle) : this.update.trust(visit, tunnel, keys),
     );
   }
 

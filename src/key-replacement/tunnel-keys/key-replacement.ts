@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
-import { RevokeInvitations } from '../../inventory/tunnels/revoke-invitations.ts';
 import { TunnelAccess } from '../../inventory/tunnels/tunnel-access.ts';
 import { TunnelKeys, type KeyPairs, type KeySet } from '../../inventory/tunnels/tunnel-keys.ts';
 import { Tunnels, type TunnelWithState } from '../../inventory/tunnels/tunnels.ts';
@@ -11,6 +10,9 @@ import { Clock } from '../../kernel/time.ts';
 import { generateSshKey } from '../../platform/crypto/ssh-keys.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { TrustedKeysStore, type OpenInvitation } from './trusted-keys.store.ts';
+import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
+import { endpointText, type Endpoint } from '../../platform/config/tunnel-config.ts';
+import { Invitations } from '../../inventory/tunnels/invitations.ts';
 
 export interface ReplacementProgress {
   readonly keys: KeySet;
@@ -23,8 +25,9 @@ export interface ReplacementProgress {
 const fingerprintsOf = ({ first, second }: KeyPairs): string[] => [first.fingerprint, second.fingerprint];
 
 /**
- * Replaces both keys of the tunnel server: nodes get the next keys, the server switches to them, and nodes lose the former ones. These
- * are the changes of the records, each in one transaction. `ContinueReplacement` does the rest, in any process and at any time.
+ * Replaces both keys of the tunnel server: nodes get the next keys, the server switches to them, and nodes lose the former ones. It also
+ * moves tunnels to the address that the server has now. These are the changes of the records, each in one transaction.
+ * `ContinueReplacement` does the rest, in any process and at any time.
  */
 @Injectable()
 export class KeyReplacement {
@@ -32,9 +35,10 @@ export class KeyReplacement {
     private readonly database: Database,
     private readonly store: TrustedKeysStore,
     private readonly keys: TunnelKeys,
+    private readonly records: TunnelsStore,
     private readonly tunnels: Tunnels,
     private readonly access: TunnelAccess,
-    private readonly revocation: RevokeInvitations,
+    private readonly invitations: Invitations,
     private readonly freezes: FreezeStore,
     private readonly audit: AuditStore,
     private readonly clock: Clock,
@@ -84,7 +88,7 @@ export class KeyReplacement {
       const invitations = (await this.store.openInvitations(tx, this.clock.now())).map(({ id }) => id);
       requireNamed(invitations);
       for (const invitationId of invitations)
-        await this.revocation.run(tx, actor, { invitationId }, 'tunnel keys replaced');
+        await this.invitations.revokeLines(tx, actor, { invitationId }, 'tunnel keys replaced');
       const lockedOut = (await this.store.outdated(tx, true)).map(({ id }) => id);
       requireNamed(lockedOut);
       await this.keys.switchTo(tx, next, this.clock.now());
@@ -94,6 +98,26 @@ export class KeyReplacement {
       await this.audit.record(tx, actor, null, { kind: 'tunnel-keys.switched', data });
     });
     await this.access.offerCurrentKey();
+  }
+
+  /** The tunnels that are not known to call this address. */
+  async unmoved(server: Endpoint): Promise<TunnelWithState[]> {
+    return this.tunnels.withStates(await this.store.notCalling(this.database.read, endpointText(server)));
+  }
+
+  /** Makes the moves to this address due at once, also those that have failed. @throws a refusal: `service_frozen` */
+  requestMove(actor: Actor, server: Endpoint, customerId: string | undefined): Promise<void> {
+    const address = endpointText(server);
+    return this.database.write(async (tx) => {
+      await this.freezes.requireNone(tx);
+      for (const tunnel of await this.store.notCalling(tx, address)) {
+        if (tunnel.customerId !== (customerId ?? tunnel.customerId)) continue;
+        await this.records.update(tx, tunnel.id, { wantedAddress: address, addressFailure: null });
+        if (tunnel.wantedAddress === address) continue;
+        const data = { tunnelId: tunnel.id, name: tunnel.hostname, fingerprint: tunnel.fingerprint, address };
+        await this.audit.record(tx, actor, tunnel.customerId, { kind: 'tunnel.move-requested', data });
+      }
+    });
   }
 
   private change(work: (tx: Transaction, keys: KeySet) => Promise<void>): Promise<void> {

@@ -5,7 +5,6 @@ import { conflict, forbidden } from '../../kernel/refusal.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import type { Endpoint, TunnelConfig } from '../../platform/config/tunnel-config.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { AddressChange } from './address-change.ts';
 import { ContinueReplacement } from './continue-replacement.ts';
 import { KeyReplacement } from './key-replacement.ts';
 import {
@@ -21,7 +20,6 @@ import {
 export class TunnelServerController {
   constructor(
     private readonly replacement: KeyReplacement,
-    private readonly addresses: AddressChange,
     private readonly work: ContinueReplacement,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
@@ -73,7 +71,7 @@ export class TunnelServerController {
   @Answers(200, 'The address, and the tunnels that have not moved to it.', tunnelAddressSchema)
   async address(@TheCaller() caller: Caller) {
     const server = this.serverFor(caller);
-    return presentAddress(server, await this.addresses.outdated(server));
+    return presentAddress(server, await this.replacement.unmoved(server));
   }
 
   @Post('tunnel-address/move')
@@ -85,7 +83,7 @@ export class TunnelServerController {
   @Requires('admin')
   @Answers(202, 'They are being moved. That is done when `tunnels` is empty.', tunnelAddressSchema)
   async move(@TheCaller() caller: Caller, @Body({ schema: tunnelMove }) { customerId }: z.output<typeof tunnelMove>) {
-    await this.addresses.request(caller.actor, this.serverFor(caller), customerId);
+    await this.replacement.requestMove(caller.actor, this.serverFor(caller), customerId);
     const progress = await this.address(caller);
     void this.work.wake();
     return progress;

@@ -4,11 +4,11 @@ import type { TunnelWithState } from '../../inventory/tunnels/tunnels.ts';
 import { onHostOfTunnel } from '../../kernel/guarded-commands.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { quoted } from '../../kernel/shell-word.ts';
-import { iso } from '../../kernel/time.ts';
 import { type TunnelConfig, endpointText, type Endpoint } from '../../platform/config/tunnel-config.ts';
 import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { ReplacementProgress } from './key-replacement.ts';
 import { NODE_STATES, phaseOf, PHASES, stateOf, MOVE_STATES, moveStateOf } from './rules/progress.ts';
+import { isoOrNull } from '../../kernel/time.ts';
 
 export const forcedSwitch = z
   .strictObject({
@@ -61,7 +61,7 @@ const presentTunnel = (tunnel: TunnelWithState, publicKey: string) => {
 
 export const presentProgress = ({ keys, outdated, invitations }: ReplacementProgress, inUse: TunnelConfig['key']) => ({
   fingerprint: keys.current[inUse].fingerprint,
-  replacedAt: keys.replacedAt === null ? null : iso(keys.replacedAt),
+  replacedAt: isoOrNull(keys.replacedAt),
   phase: phaseOf(keys.next !== null, outdated),
   tunnels: outdated.map((tunnel) => presentTunnel(tunnel, keys.current[inUse].publicKey)),
   invitations: invitations.map((invitation) => withIsoTimes(invitation, 'expiresAt')),

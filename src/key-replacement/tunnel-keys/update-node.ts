@@ -9,7 +9,7 @@ import { CheckPermits } from '../../inventory/permits/check-permits.ts';
 import { asEnrolled } from '../../inventory/tunnels/try-login.ts';
 import { knownHosts } from '../../inventory/tunnels/enrolment-texts.ts';
 import { keysIn, TunnelKeys, type KeySet } from '../../inventory/tunnels/tunnel-keys.ts';
-import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
+import { type Tunnel, calling } from '../../inventory/tunnels/tunnel.entity.ts';
 import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
@@ -17,10 +17,15 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import { Clock } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { TrustedKeysStore } from './trusted-keys.store.ts';
+import { answer } from '../../corosync/facts/sections.ts';
+import { endpointText, tunnelAddress, type Endpoint } from '../../platform/config/tunnel-config.ts';
+
+/** For settings that somebody has edited. Such a node counts as calling another address. */
+const UNREADABLE = 'an unknown address';
 
 const fingerprintsIn = (keys: KeySet): string[] => keysIn(keys).map(({ fingerprint }) => fingerprint);
 
-/** Makes one node trust exactly the keys that the tunnel server has. Repeating it does no harm. */
+/** Changes what one node knows of the tunnel server. Repeating it does no harm. */
 @Injectable()
 export class UpdateNode {
   constructor(
@@ -34,7 +39,8 @@ export class UpdateNode {
     private readonly clock: Clock,
   ) {}
 
-  async run(visit: Visit, tunnel: Tunnel, keys: KeySet): Promise<void> {
+  /** Makes it trust exactly the keys that the server has. */
+  async trust(visit: Visit, tunnel: Tunnel, keys: KeySet): Promise<void> {
     const { id: tunnelId, customerId, hostname: name, fingerprint } = tunnel;
     const data = { tunnelId, name, fingerprint, trustedKeys: fingerprintsIn(keys) };
     const payload = { PAYLOAD_KNOWN_HOSTS: knownHosts(keysIn(keys).map(({ publicKey }) => publicKey)) };
@@ -58,12 +64,45 @@ export class UpdateNode {
     });
   }
 
-  async hostBehind(tunnel: Tunnel): Promise<HostRef> {
+  /** Asks the node what it calls if that is unknown, and otherwise moves it. */
+  async address(visit: Visit, tunnel: Tunnel, server: Endpoint): Promise<void> {
+    const finding = await (
+      tunnel.calledAddress ? this.move(visit, tunnel, server) : this.readAddress(visit, tunnel)
+    ).catch(hostFailure);
+    if (!finding) return;
+    const addressFailure = { finding, at: this.clock.now() };
+    await this.database.write((tx) => this.tunnels.update(tx, tunnel.id, { addressFailure }));
+  }
+
+  private async readAddress(visit: Visit, tunnel: Tunnel): Promise<null> {
+    const sections = await visit(await this.hostBehind(tunnel), (session) => session.read(SCRIPTS.lookTunnel));
+    const { data } = tunnelAddress.safeParse(`[${answer(sections, 'host')}]:${answer(sections, 'port')}`);
+    const calledAddress = data ? endpointText(data) : UNREADABLE;
+    await this.database.write((tx) => this.tunnels.update(tx, tunnel.id, { calledAddress, addressFailure: null }));
+    return null;
+  }
+
+  /** @returns why it cannot begin */
+  private async move(visit: Visit, tunnel: Tunnel, server: Endpoint): Promise<Finding | null> {
+    const missingWindow = await this.missingWindow(tunnel);
+    if (missingWindow) return missingWindow;
+    const args = [server.host, String(server.port)];
+    await visit(await this.hostBehind(tunnel), (session) => session.change(SCRIPTS.moveTunnel, { args }));
+    const { id: tunnelId, customerId, hostname: name, fingerprint } = tunnel;
+    const data = { tunnelId, name, fingerprint, address: endpointText(server) };
+    await this.database.write(async (tx) => {
+      await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'tunnel.moved', data });
+      await this.tunnels.update(tx, tunnelId, calling(server));
+    });
+    return null;
+  }
+
+  private async hostBehind(tunnel: Tunnel): Promise<HostRef> {
     return (await this.store.nodeBehind(this.database.read, tunnel.id)) ?? asEnrolled(tunnel);
   }
 
   /** @returns null unless the node is restricted, and no window is open */
-  async missingWindow({ id }: Tunnel): Promise<Finding | null> {
+  private async missingWindow({ id }: Tunnel): Promise<Finding | null> {
     const node = await this.store.nodeBehind(this.database.read, id);
     const cluster = node && (await this.clusters.find(this.database.read, EVERYTHING, node.clusterId));
     return cluster && ((await this.permits.windows([cluster]))[0] ?? null);

@@ -16,15 +16,15 @@ import { isTrustedSince } from '../../kernel/clock-change.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { Clock } from '../../kernel/time.ts';
 import { Loops } from '../../platform/clock/loops.ts';
-import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
-import { WaitingStore, type NodeOnRecord } from './waiting.store.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
+import { OnboardingsStore } from '../onboardings.store.ts';
 
 /** Ends the wait of a host: it stays once its cluster is approved, and is dropped if its invitation expires before that. */
 @Injectable()
 export class DropWaitingHosts {
   constructor(
     private readonly database: Database,
-    private readonly store: WaitingStore,
+    private readonly store: OnboardingsStore,
     private readonly tunnelsStore: TunnelsStore,
     private readonly tunnels: Tunnels,
     private readonly clustersStore: ClustersStore,
@@ -42,7 +42,7 @@ export class DropWaitingHosts {
   private async run(stop: AbortSignal): Promise<void> {
     const waiting = await this.tunnelsStore.waiting(this.database.read, EVERYTHING);
     if (waiting.length === 0) return;
-    for (const id of await this.store.withVote(this.database.read))
+    for (const id of await this.store.tunnelsWithVote(this.database.read))
       await this.database.write((tx) => this.endWait(tx, { id }));
     const expired = waiting.filter((host) => this.hasExpired(host));
     if (expired.length === 0) return;
@@ -55,7 +55,7 @@ export class DropWaitingHosts {
   /** Deletes the record that was made for a plan, so that no job can start any more. @returns whether the host is to be dropped */
   private async begin(tx: Transaction, host: Tunnel): Promise<boolean> {
     if (!(await this.isStillExpired(tx, host))) return false;
-    const clusterId = (await this.nodeOf(tx, host))?.clusterId;
+    const clusterId = (await this.store.nodesOf(tx, host.customerId)).find(({ via }) => via === host.id)?.clusterId;
     if (clusterId !== undefined) {
       const cluster = await this.clustersStore.require(tx, EVERYTHING, clusterId);
       const jobs = await this.jobs.page(tx, EVERYTHING, { clusterId }, { limit: 1, after: null });
@@ -88,9 +88,5 @@ export class DropWaitingHosts {
   private async isStillExpired(tx: Transaction, { id }: Tunnel): Promise<boolean> {
     const host = await this.tunnelsStore.find(tx, EVERYTHING, id);
     return host !== null && this.hasExpired(host);
-  }
-
-  private async nodeOf(session: Session, { id, customerId }: Tunnel): Promise<NodeOnRecord | undefined> {
-    return (await this.store.nodesOf(session, customerId)).find(({ via }) => via === id);
   }
 }

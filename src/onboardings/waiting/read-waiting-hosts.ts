@@ -5,7 +5,7 @@ import type { ListedCluster } from '../../inventory/clusters/rules/discovery.ts'
 import { hostFailure } from '../../inventory/hosts/host-session.ts';
 import { Installation } from '../../inventory/hosts/installation.ts';
 import { asEnrolled } from '../../inventory/tunnels/try-login.ts';
-import type { ClaimedCluster } from '../../inventory/tunnels/rules/host-reading.ts';
+import type { ClaimedCluster } from '../../inventory/tunnels/rules/enrolment.ts';
 import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
 import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
 import { fail } from '../../kernel/finding.ts';

@@ -13,8 +13,7 @@ import { OnboardingsStore } from '../onboardings.store.ts';
 import { ReadOnboarding } from '../read-onboarding.ts';
 import { groupHosts, type Group } from './rules/groups.ts';
 import { holdOf, ownRecordOf } from './rules/holds.ts';
-import { evaluateGroup, type OnboardingAttempt, type Evaluation } from './rules/state.ts';
-import { WaitingStore } from './waiting.store.ts';
+import { evaluateGroup, type Evaluation } from './rules/state.ts';
 
 export type WaitingTunnel = Tunnel & { readonly isConnected: boolean };
 
@@ -30,7 +29,6 @@ export interface WaitingCluster extends Group<WaitingTunnel>, Evaluation {
 export class WaitingClusters {
   constructor(
     private readonly database: Database,
-    private readonly store: WaitingStore,
     private readonly tunnelsStore: TunnelsStore,
     private readonly tunnels: Tunnels,
     private readonly invitations: InvitationsStore,
@@ -83,7 +81,7 @@ export class WaitingClusters {
   }
 
   private async ofCustomer(scope: Scope, customerId: string, all: readonly WaitingTunnel[]): Promise<WaitingCluster[]> {
-    const recorded = await this.store.nodesOf(this.database.read, customerId);
+    const recorded = await this.onboardings.nodesOf(this.database.read, customerId);
     const hasVote = ({ id }: Tunnel): boolean => recorded.some(({ via, state }) => via === id && state === 'onboarded');
     const groups = groupHosts(all.filter((host) => !hasVote(host)));
     const onboardings = await this.onboardings.createdIn(this.database.read, scope, customerId);
@@ -95,15 +93,12 @@ export class WaitingClusters {
         clusterId === null
           ? one.clusterId === null && one.given.nodes.some(({ via }) => via === id)
           : one.clusterId === clusterId;
-      const attempt = await this.attemptOf(onboardings.find(isOwn));
+      const last = onboardings.find(isOwn);
+      const attempt = last ? presentOnboarding(await this.read.of(last)) : null;
       const expiresAt = Math.min(...group.hosts.map(({ waitsUntil }) => waitsUntil ?? Infinity)) as Instant;
       const evaluation = evaluateGroup(group, holdOf(group, groups, recorded), attempt);
       clusters.push({ ...group, ...evaluation, id, customerId, clusterId, expiresAt });
     }
     return clusters;
-  }
-
-  private async attemptOf(onboarding: Onboarding | undefined): Promise<OnboardingAttempt | null> {
-    return onboarding ? presentOnboarding(await this.read.of(onboarding)) : null;
   }
 }

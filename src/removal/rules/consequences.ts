@@ -41,22 +41,16 @@ export const consequencesOf = (
   { force = false, withClusters = false },
 ): Finding[] => {
   const ports = instances.filter(({ state }) => state === 'prepared').map(({ port }) => port);
+  const qnetds = ports.length > 0 && `qnetd with its keys and firewall rules (port ${ports.join(', ')})`;
   return [
-    ...(isVoting ? [stillVoting(name, force)] : []),
+    ...(isVoting ? [(force ? warning : error)('still_voting', name, { force })] : []),
     ...hostInUse(name, needs).map((finding): Finding => (force ? { ...finding, severity: 'warning' } : finding)),
     ...(arbiter && clusters.length > 0 && !withClusters ? [hasClusters(name, clusters)] : []),
     ...dependants.map((finding): Finding => ({ ...finding, severity: 'warning' })),
     ...jobs.map(({ id, state }) => (state === 'frozen' ? abandoned(name, id) : underWay(name, id))),
     ...clusters.flatMap((cluster) => cluster.nodes.map((node) => leftOnNode(cluster, node, commands.get(node.id)))),
-    ...(arbiter
-      ? [
-          leftOn(
-            arbiter.address,
-            ports.length > 0 && `qnetd with its keys and firewall rules (port ${ports.join(', ')})`,
-          ),
-        ]
-      : []),
-    ...(leavesInstance ? [unusedInstance(name)] : []),
+    ...(arbiter ? [leftOn(arbiter.address, qnetds)] : []),
+    ...(leavesInstance ? [info('instance_still_there', name)] : []),
   ];
 };
 
@@ -89,13 +83,8 @@ export const leftOnNode = (
 const leftOn = (address: string, installed: string | false, command?: string): Finding =>
   warning('left_on_host', address, { detail: installed, ...(command && { command }) });
 
-const stillVoting = (name: string, force: boolean): Finding =>
-  (force ? warning : error)('still_voting', name, { force });
-
 const hasClusters = (name: string, clusters: readonly GoneCluster[]): Finding =>
   error('arbiter_has_clusters', name, { clusters: clusters.map((cluster) => cluster.name) });
 
 const underWay = (name: string, jobId: string): Finding =>
   error('change_in_progress', name, { reason: 'under-way', jobId });
-
-const unusedInstance = (name: string): Finding => info('instance_still_there', name);

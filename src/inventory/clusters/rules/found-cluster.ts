@@ -1,13 +1,10 @@
 import type { Chooser } from '../../../kernel/chooser.ts';
-import { isSameEndpoint } from '../../hosts/rules/ssh-endpoint.ts';
+import { isSameEndpoint, type SshEndpoint } from '../../hosts/rules/ssh-endpoint.ts';
 
 /** A node as it was found in its cluster, and how it was reached. */
-export interface FoundNode {
+export interface FoundNode extends Required<SshEndpoint> {
   /** That of its record, which may not exist yet. */
   readonly id: string;
-  readonly address: string;
-  readonly sshPort: number;
-  readonly via: string | null;
   readonly customerId?: string | null;
   readonly credentialId: string;
   readonly hostKeyId: string;

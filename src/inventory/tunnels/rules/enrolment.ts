@@ -1,5 +1,7 @@
 import { hostAddress } from '../../../kernel/names.ts';
 import { DAY_MS, HOUR_MS, type Instant } from '../../../kernel/time.ts';
+import type { Finding } from '../../../kernel/finding.ts';
+import type { ListedCluster, ListedNode } from '../../clusters/rules/discovery.ts';
 
 export const INVITATION_MS = HOUR_MS;
 /** For a reusable one. */
@@ -129,3 +131,33 @@ export const flawOfKey = (
 /** While a cluster connects, a second command is easily pasted into the same node. It stays valid for the node that it was meant for. */
 export const spendsLine = (line: Line, enrolled: Enrolled | null): boolean =>
   enrolled === null || (enrolled.wasUsed && enrolled.invitationId !== line.invitationId);
+
+export const INVITATION_STATES = ['open', 'used', 'expired', 'revoked'] as const;
+export type InvitationState = (typeof INVITATION_STATES)[number];
+
+const usesLeft = ({ tunnelId, hostLimit, hostCount }: Line): number =>
+  hostLimit === null ? Number(tunnelId === null) : hostLimit - hostCount;
+
+/** How many further hosts could enrol with these lines. */
+export const countUnused = (lines: readonly Line[], now: Instant): number =>
+  lines
+    .filter(({ isRevoked, expiresAt }) => !isRevoked && now < expiresAt)
+    .reduce((sum, line) => sum + usesLeft(line), 0);
+
+export const stateOfInvitation = (lines: readonly Line[], now: Instant): InvitationState => {
+  if (lines.some(({ isRevoked }) => isRevoked)) return 'revoked';
+  if (lines.every((line) => usesLeft(line) === 0)) return 'used';
+  return countUnused(lines, now) > 0 ? 'open' : 'expired';
+};
+
+/** What a host says about its cluster. Nobody has vouched for it. */
+export interface ClaimedCluster extends Pick<ListedCluster, 'name' | 'self'> {
+  readonly nodes: readonly Pick<ListedNode, 'nodeId' | 'name' | 'isMember' | 'hostKeys'>[];
+}
+
+export interface HostReading {
+  readonly at: Instant;
+  /** null if it could not be read; `findings` then says why. */
+  readonly cluster: ClaimedCluster | null;
+  readonly findings: readonly Finding[];
+}

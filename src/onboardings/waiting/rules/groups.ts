@@ -1,4 +1,4 @@
-import type { ClaimedCluster, HostReading } from '../../../inventory/tunnels/rules/host-reading.ts';
+import type { ClaimedCluster, HostReading } from '../../../inventory/tunnels/rules/enrolment.ts';
 
 /** A host that has connected with a reusable invitation. */
 export interface WaitingHost {

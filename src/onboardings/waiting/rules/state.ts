@@ -1,4 +1,4 @@
-import type { HostReading } from '../../../inventory/tunnels/rules/host-reading.ts';
+import type { HostReading } from '../../../inventory/tunnels/rules/enrolment.ts';
 import { hasElapsed } from '../../../kernel/clock-change.ts';
 import { error, warning, type Finding } from '../../../kernel/finding.ts';
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';

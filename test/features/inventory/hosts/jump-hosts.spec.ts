@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Cluster, Credential, JumpHost, Scan } from '../../../../client/umpire.ts';
-import { JumpRoutes } from '../../../../src/inventory/jump-hosts/jump-routes.ts';
+import { JumpRoutes } from '../../../../src/inventory/jump-hosts/jump-route.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { Ssh } from '../../../../src/platform/ssh/ssh.ts';
 import { directoryForAllTests, forAllTests } from '../../../runner/set-up.ts';
