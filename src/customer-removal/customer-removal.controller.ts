@@ -8,7 +8,6 @@ import { covers } from '../kernel/scope.ts';
 import { Clock } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Id, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import { BeginRemoval } from './begin-removal.ts';
 import { isAwaited } from './continue-removal.ts';
 import {
   customerPlanSchema,
@@ -17,7 +16,7 @@ import {
   type RemovalRequest,
 } from './customer-removal.schema.ts';
 import { CustomerRemovalsStore } from './customer-removals.store.ts';
-import { PlanRemoval, withoutKeyNote } from './plan-removal.ts';
+import { withoutKeyNote, RequestRemoval } from './request-removal.ts';
 import { WatchRemovals } from './watch-removals.ts';
 
 /** A customer's token would delete itself halfway. */
@@ -31,8 +30,7 @@ export class CustomerRemovalController {
   constructor(
     private readonly database: Database,
     private readonly store: CustomerRemovalsStore,
-    private readonly planRemoval: PlanRemoval,
-    private readonly beginRemoval: BeginRemoval,
+    private readonly request: RequestRemoval,
     private readonly removals: WatchRemovals,
     private readonly clock: Clock,
   ) {}
@@ -60,9 +58,9 @@ export class CustomerRemovalController {
     requireProvider(caller, id);
     if (asked.dryRun) {
       response.status(200);
-      return this.planRemoval.run(caller, id, asked);
+      return this.request.plan(caller, id, asked);
     }
-    await this.beginRemoval.run(caller, id, asked);
+    await this.request.begin(caller, id, asked);
     this.removals.wake();
     response.setHeader('Location', `/v1/customers/${id}/removal`);
     return this.one(caller, id);

@@ -15,13 +15,12 @@ import { OverviewModule } from '../overview/overview.module.ts';
 import { RemovalModule } from '../removal/removal.module.ts';
 import { RenewalModule } from '../renewal/renewal.module.ts';
 import { ReportsModule } from '../reports/reports.module.ts';
-import { BeginRemoval } from './begin-removal.ts';
 import { ContinueRemoval } from './continue-removal.ts';
 import { CustomerAccess } from './customer-access.ts';
 import { CustomerRemovalController } from './customer-removal.controller.ts';
 import { CustomerRemovalsStore } from './customer-removals.store.ts';
 import { HostAccess } from './host-access.ts';
-import { PlanRemoval } from './plan-removal.ts';
+import { RequestRemoval } from './request-removal.ts';
 import { WatchRemovals } from './watch-removals.ts';
 
 @Module({
@@ -44,14 +43,6 @@ import { WatchRemovals } from './watch-removals.ts';
     OverviewModule,
   ],
   controllers: [CustomerRemovalController],
-  providers: [
-    CustomerRemovalsStore,
-    HostAccess,
-    CustomerAccess,
-    PlanRemoval,
-    BeginRemoval,
-    ContinueRemoval,
-    WatchRemovals,
-  ],
+  providers: [CustomerRemovalsStore, HostAccess, CustomerAccess, RequestRemoval, ContinueRemoval, WatchRemovals],
 })
 export class CustomerRemovalModule {}
