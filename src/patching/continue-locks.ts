@@ -8,12 +8,12 @@ import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
 import { ChangeLock } from '../inventory/reboot-locks/change-lock.ts';
 import type { RebootLock } from '../inventory/reboot-locks/reboot-lock.entity.ts';
 import { RebootLocksStore } from '../inventory/reboot-locks/reboot-locks.store.ts';
-import { broken, type LockChange } from '../inventory/reboot-locks/rules/states.ts';
+import { broken, type LockChange, isHeld } from '../inventory/reboot-locks/rules/states.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
-import { theServiceAsCaller } from '../kernel/caller.ts';
-import type { Finding } from '../kernel/finding.ts';
-import { Refusal } from '../kernel/refusal.ts';
-import { EVERYTHING } from '../kernel/scope.ts';
+import { theServiceAsCaller, type Caller } from '../kernel/caller.ts';
+import { type Finding, info } from '../kernel/finding.ts';
+import { Refusal, conflict, forbidden } from '../kernel/refusal.ts';
+import { EVERYTHING, covers } from '../kernel/scope.ts';
 import { Clock, type Instant } from '../kernel/time.ts';
 import { Loops, type Repeat } from '../platform/clock/loops.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -21,11 +21,14 @@ import { Database } from '../platform/database/database.ts';
 import { VotesStore } from '../votes/store/votes.store.ts';
 import { isPeerDown, whileGranted, whileReturning, type Peers } from './rules/findings.ts';
 import { nextFor } from './rules/next.ts';
+import { JobControl } from '../changes/engine/run/job-control.ts';
+import { isOwner } from '../inventory/reboot-locks/rules/owner.ts';
+import type { LockRelease } from './reboot-locks.schema.ts';
 
 /** A plan waits 25 s for a node that is down. */
 const AT_ONCE = 16;
 
-/** Requests the jobs that take a lock to its end. It decides nothing about hosts: their plans and steps do, on what they have just read. */
+/** Takes a lock to its end, and requests the jobs for that. It decides nothing about hosts: their plans and steps do, on what they have just read. */
 @Injectable()
 export class ContinueLocks {
   private readonly repeat: Repeat;
@@ -39,6 +42,7 @@ export class ContinueLocks {
     private readonly clusters: ClustersStore,
     private readonly votes: VotesStore,
     private readonly jobs: JobsStore,
+    private readonly control: JobControl,
     private readonly requestJob: RequestJob,
     private readonly clock: Clock,
     ends: JobEnds,
@@ -54,7 +58,39 @@ export class ContinueLocks {
     });
   }
 
-  wake(): void {
+  /** Only a request: the lock ends when a job has seen that its node is back. @throws a refusal: 404, 409 */
+  release(caller: Caller, id: string, { owner, rebooted, withdrawn }: LockRelease): Promise<RebootLock> {
+    return this.changeFor(caller, id, (lock) => {
+      if (!isOwner(lock, caller, owner ?? null)) throw conflict('lock_of_another');
+      const reboots = rebooted ?? lock.reboots;
+      if (!isHeld(lock.state) || (lock.state === 'returning' && reboots === lock.reboots)) return null;
+      const failure = withdrawn || lock.state === 'draining' ? [info('lock_withdrawn', lock.nodeName)] : lock.failure;
+      return { state: 'returning', reboots, failure };
+    });
+  }
+
+  /** @throws a refusal: 404; 403 for a customer's token, if the provider has the lock */
+  break(caller: Caller, id: string): Promise<RebootLock> {
+    return this.changeFor(caller, id, (lock) => {
+      if (!covers(caller.scope, lock.askedBy.customerId))
+        throw forbidden('forbidden', { detail: 'Only the provider can break its own lock.' });
+      return isHeld(lock.state) ? broken(lock) : null;
+    });
+  }
+
+  private async changeFor(caller: Caller, id: string, decide: (lock: RebootLock) => LockChange | null) {
+    const { before, after } = await this.database.write(async (tx) => {
+      const lock = await this.locks.hold(tx, caller.scope, id);
+      const change = decide(lock);
+      return { before: lock, after: change ? await this.changeLock.run(tx, caller.actor, lock, change) : lock };
+    });
+    // A drain that cannot be cancelled any more fails at its last step, which grants only a lock that is still draining.
+    if (before.state === 'draining') await this.control.cancel(caller, before.jobId).catch(unlessOvertaken);
+    this.wake();
+    return after;
+  }
+
+  private wake(): void {
     void this.repeat.wake();
   }
 

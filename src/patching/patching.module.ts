@@ -6,13 +6,12 @@ import { PermitsModule } from '../inventory/permits/permits.module.ts';
 import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { ContinueLocks } from './continue-locks.ts';
-import { EndLock } from './end-lock.ts';
 import { RebootLocksController } from './reboot-locks.controller.ts';
 import { TakeLock } from './take-lock.ts';
 
 @Module({
   imports: [ClustersModule, MaintenanceModule, PermitsModule, RebootLocksModule, VotesModule, JobsModule],
   controllers: [RebootLocksController],
-  providers: [TakeLock, EndLock, ContinueLocks],
+  providers: [TakeLock, ContinueLocks],
 })
 export class PatchingModule {}

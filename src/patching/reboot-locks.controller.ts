@@ -8,7 +8,6 @@ import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Id, LocatedIn, MayAlsoAnswer, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { pageRequest, presentPage } from '../platform/http/schemas.ts';
-import { EndLock } from './end-lock.ts';
 import {
   lockPageSchema,
   lockQuery,
@@ -20,6 +19,7 @@ import {
   type NewLock,
 } from './reboot-locks.schema.ts';
 import { TakeLock } from './take-lock.ts';
+import { ContinueLocks } from './continue-locks.ts';
 
 @Controller('v1/reboot-locks')
 export class RebootLocksController {
@@ -27,7 +27,7 @@ export class RebootLocksController {
     private readonly database: Database,
     private readonly locks: RebootLocksStore,
     private readonly takeLock: TakeLock,
-    private readonly endLock: EndLock,
+    private readonly continuation: ContinueLocks,
   ) {}
 
   @Post()
@@ -81,7 +81,7 @@ export class RebootLocksController {
   @Requires('operate')
   @Answers(202, 'The lock. The next node may go once it is `released`.', lockSchema)
   async release(@TheCaller() caller: Caller, @Id() id: string, @Body({ schema: lockRelease }) asked: LockRelease) {
-    return presentLock(await this.endLock.release(caller, id, asked));
+    return presentLock(await this.continuation.release(caller, id, asked));
   }
 
   @Post(':id/break')
@@ -94,6 +94,6 @@ export class RebootLocksController {
   @Requires('operate')
   @Answers(200, 'The lock. Its findings say what is left to do.', lockSchema)
   async break(@TheCaller() caller: Caller, @Id() id: string) {
-    return presentLock(await this.endLock.break(caller, id));
+    return presentLock(await this.continuation.break(caller, id));
   }
 }
