@@ -71,7 +71,7 @@ const readUrl = (text: string): URL | null => {
   return isBare && isDecodable(url.username) && isDecodable(url.password) ? url : null;
 };
 
-const isDecodable = (text: string): boolean => !/%(?![0-9a-f]{2})/i.test(text);
+const isDecodable = (text: string): boolean => orNull(() => decodeURIComponent(text)) !== null;
 
 const readPassword = (file: string): Secret | null =>
   orNull(() => new Secret(readFileSync(file, 'utf8').replace(/\r?\n$/, '')));

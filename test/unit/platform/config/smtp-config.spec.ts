@@ -57,6 +57,7 @@ describe('the configuration of e-mail', () => {
     [{ UMPIRE_SMTP_URL: 'http://m.example', ...FROM }, /^UMPIRE_SMTP_URL/],
     [{ UMPIRE_SMTP_URL: 'smtp://m.example?tls=off', ...FROM }, /^UMPIRE_SMTP_URL/],
     [{ UMPIRE_SMTP_URL: 'smtp://u:%zz@m.example', ...FROM }, /^UMPIRE_SMTP_URL/],
+    [{ UMPIRE_SMTP_URL: 'smtp://u:%ff@m.example', ...FROM }, /^UMPIRE_SMTP_URL/],
     [{ UMPIRE_SMTP_URL: 'smtp://', ...FROM }, /^UMPIRE_SMTP_URL/],
     [
       { UMPIRE_SMTP_URL: 'smtp://m.example', UMPIRE_SMTP_PASSWORD_FILE: '/nowhere', ...FROM },
