@@ -3,9 +3,8 @@ import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { Action } from '../kernel/action.ts';
 import { qnetdJob } from '../kernel/findings/actions.ts';
-import { arbiterChecks, type ArbiterSeen } from './rules/arbiter-checks.ts';
-import { arbiterProbe, type ArbiterProbe } from './rules/arbiter-probe.ts';
-import { nodeInComment, type NamedKey } from './rules/authorized-keys.ts';
+import { arbiterChecks, COPY_CHECK, TEST_CHECKS, type ArbiterSeen } from './rules/arbiter-checks.ts';
+import { arbiterProbe, nodeInComment, type ArbiterProbe, type NamedKey } from './rules/arbiter-probe.ts';
 import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
 import type { Found } from '../changes/rules/gates/situation.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
@@ -19,7 +18,6 @@ import { ConformanceStore } from './conformance.store.ts';
 import { ArbiterTestsStore } from '../failover/arbiter-tests.store.ts';
 import { OwnStandby } from '../failover/own-standby.ts';
 import { CheckInstance } from './check-instance.ts';
-import { COPY_CHECK, TEST_CHECKS } from './rules/test-checks.ts';
 
 /** Checks an arbiter's host and each of its qnetd instances. Changes nothing. */
 @Injectable()

@@ -12,14 +12,12 @@ import { instanceProbe } from './rules/instance-probe.ts';
 import { NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
 import { nodeProbe } from './rules/node-probe.ts';
 import { withoutRefusedJobs } from './rules/pending-file.ts';
-import { CAN_RECONNECT, type NewConnection } from './rules/reconnect-check.ts';
-import { tryNewConnection } from './try-new-connection.ts';
-import { TUNNEL_KEYS_ONLY } from './rules/tunnel-check.ts';
+import { CAN_RECONNECT, TUNNEL_KEYS_ONLY, type NewConnection } from './rules/connection-checks.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import { DatabaseDirectory, TrustFlags } from '../corosync/qnetd/nss.ts';
 import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
 import { Clock } from '../kernel/time.ts';
-import type { HostSession } from '../inventory/hosts/host-session.ts';
+import { hostFailure, type HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS, UMPIRE_GATE } from '../corosync/scripts.ts';
 import { gatherFacts } from '../changes/engine/hosts/gather-facts.ts';
 import { AuthorizedKeys } from '../changes/steps/access/authorized-keys.ts';
@@ -37,6 +35,14 @@ import {
   type RestrictionOnRecord,
   type RestrictionSeen,
 } from './rules/restriction-checks.ts';
+import { hasVote, nodeGlance } from '../changes/rules/gates/step-gates.ts';
+import { tryOnce } from '../changes/steps/certificates/try-certificate.ts';
+import { handshakeFailed, portClosed } from '../changes/steps/port/rules/findings.ts';
+import { connectFailureIn } from '../corosync/qnetd/port-test.ts';
+import { couldNotConnect, gotNoAnswer, type Trial } from '../corosync/qnetd/trial.ts';
+
+/** Each waits five seconds for a dropped connection. By the last, a device whose whole line was cut has noticed that. */
+const TRIES = 4;
 
 export type SessionTo = (host: { readonly id: string; readonly address: string }) => HostSession;
 
@@ -71,35 +77,35 @@ export class CheckCluster {
     to: SessionTo,
     offered: ReadonlyMap<string, readonly string[] | null>,
   ): Promise<readonly CheckedNow[]> {
+    const { cluster } = served;
     const arbiter = await this.arbiter(served, to(served.arbiter));
     const nodes = await Promise.all(
-      served.cluster.nodes.map(async (node) => ({
+      cluster.nodes.map(async (node) => ({
         node,
+        subject: subjectOf(node, cluster.nodes),
         probed: await this.node(served, node, arbiter, to(node)),
       })),
     );
-    const byName = new Map(nodes.map(({ node, probed }) => [subjectOf(node, served.cluster.nodes), probed]));
+    const byName = new Map(nodes.map(({ subject, probed }) => [subject, probed]));
     const probes = nodes.flatMap(({ probed }) => ('seen' in probed ? probed.seen.probe : []));
-    const ofNodes = nodes.flatMap(({ node, probed }) =>
-      runChecks(NODE_CHECKS, subjectOf(node, served.cluster.nodes), probed),
-    );
-    const ofTunnels = nodes.flatMap(({ node, probed }) => {
-      const [subject, methods] = [subjectOf(node, served.cluster.nodes), offered.get(node.id)];
+    const ofNodes = nodes.flatMap(({ subject, probed }) => runChecks(NODE_CHECKS, subject, probed));
+    const ofTunnels = nodes.flatMap(({ node, subject, probed }) => {
+      const methods = offered.get(node.id);
       if (methods === undefined) return [];
       return runChecks([TUNNEL_KEYS_ONLY], subject, 'seen' in probed ? { seen: { node: subject, methods } } : probed);
     });
     const ofConnections = await Promise.all(
-      nodes.map(async ({ node, probed }) => {
-        const tried = 'seen' in probed ? await this.newConnection(served.cluster, node, probed.seen, to(node)) : probed;
-        return runChecks([CAN_RECONNECT], subjectOf(node, served.cluster.nodes), tried);
+      nodes.map(async ({ node, subject, probed }) => {
+        const tried = 'seen' in probed ? await this.newConnection(cluster, node, probed.seen, to(node)) : probed;
+        return runChecks([CAN_RECONNECT], subject, tried);
       }),
     );
     return [
-      ...withoutRefusedJobs(ofNodes, probes, clusterJob('reconcile', served.cluster.id)),
+      ...withoutRefusedJobs(ofNodes, probes, clusterJob('reconcile', cluster.id)),
       ...ofConnections.flat(),
       ...ofTunnels,
-      ...(await this.checkRestriction(served.cluster, to)),
-      ...runChecks(CLUSTER_CHECKS, served.cluster.name, { seen: byName }),
+      ...(await this.checkRestriction(cluster, to)),
+      ...runChecks(CLUSTER_CHECKS, cluster.name, { seen: byName }),
     ];
   }
 
@@ -116,10 +122,8 @@ export class CheckCluster {
     arbiter: NodeSeen['arbiter'],
     session: HostSession,
   ): Promise<Probed<NodeSeen>> {
-    const unsigned = await this.checkPermits.signature(
-      [cluster],
-      [SCRIPTS.lookConformanceNode, SCRIPTS.gatherCertificates],
-    );
+    const scripts = [SCRIPTS.lookConformanceNode, SCRIPTS.gatherCertificates];
+    const unsigned = await this.checkPermits.signature([cluster], scripts);
     if (unsigned) return { unreachable: unsigned };
     const found = await gatherFacts(session, SCRIPTS.lookConformanceNode, this.clock, nodeProbe);
     if (!('facts' in found)) return found;
@@ -144,6 +148,10 @@ export class CheckCluster {
     };
   }
 
+  /**
+   * Has a node make a test handshake beside the connection of its device. Only the way to qnetd is judged: certificates have their own
+   * checks, and a vote that is missing already has its own alert.
+   */
   private async newConnection(
     cluster: ClusterWithNodes,
     { address: subject, name }: Node,
@@ -153,7 +161,25 @@ export class CheckCluster {
     const unsigned = await this.checkPermits.signature([cluster], [SCRIPTS.tryCertificate]);
     if (unsigned) return { unreachable: unsigned };
     const dial = { subject, name, address, port, clusterName: cluster.name };
-    return tryNewConnection(session, dial, Boolean(database.certificates?.length), this.clock);
+    for (let tries = 1; ; tries += 1) {
+      let trial: Trial;
+      try {
+        trial = await tryOnce({ host: () => session, input: dial });
+      } catch (thrown) {
+        return { unreachable: hostFailure(thrown) };
+      }
+      if (trial.verdict !== 'unclear' || !gotNoAnswer(trial)) return { seen: { port, obstacle: null } };
+      const { why } = trial;
+      const obstacle = couldNotConnect(trial)
+        ? portClosed(dial, connectFailureIn(why), why)
+        : handshakeFailed(dial, why);
+      const found = await gatherFacts(session, SCRIPTS.lookGates, this.clock, (sections) =>
+        nodeGlance(sections, subject),
+      );
+      // Without a database, the handshake ends as if qnetd had not answered.
+      if (!database.certificates?.length || !hasVote({ found })) return { unreachable: obstacle };
+      if (tries === TRIES) return { seen: { port, obstacle } };
+    }
   }
 
   /** Whether the nodes of a restricted cluster still are. */

@@ -26,7 +26,7 @@ import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
 import { instanceChecks, type InstanceSeen } from './rules/instance-checks.ts';
 import { instanceProbe, type InstanceProbe } from './rules/instance-probe.ts';
 import { OLD_HOST_CHECK, REVOCATION_CHECK } from './rules/refusal-checks.ts';
-import type { RedirectSeen } from './rules/redirect-check.ts';
+import type { RedirectSeen } from './rules/port-check.ts';
 
 /** Checks one qnetd instance on its arbiter. Changes nothing. */
 @Injectable()

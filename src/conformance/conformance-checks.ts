@@ -76,7 +76,8 @@ export class ConformanceChecks {
   async checkNow(caller: Caller, subject: ConformanceSubject): Promise<ShownConformance> {
     const found = await this.find(caller, subject);
     const row = await this.run(subject, NEVER, 'always');
-    if (!row) throw nothingToCheck(subject, found.name);
+    const code = subject.kind === 'cluster' ? 'not_onboarded' : 'arbiter_not_prepared';
+    if (!row) throw conflict(error(code, found.name, { reason: 'nothing-to-check' }));
     return this.shown(caller, subject, found, row);
   }
 
@@ -87,9 +88,9 @@ export class ConformanceChecks {
   async run(subject: ConformanceSubject, signal: AbortSignal, storing: Storing): Promise<ConformanceRow | null> {
     const { id } = subject;
     await Promise.allSettled([this.running.get(id)]);
-    const current = this.running.get(id) ?? this.check(subject, signal, storing).finally(() => this.running.delete(id));
-    this.running.set(id, current);
-    return current;
+    return this.running.getOrInsertComputed(id, () =>
+      this.check(subject, signal, storing).finally(() => this.running.delete(id)),
+    );
   }
 
   private async find({ scope }: Caller, { kind, id }: ConformanceSubject): Promise<Arbiter | Cluster> {
@@ -212,11 +213,3 @@ const isStillConformant = (before: ConformanceRow | null, row: ConformanceRow): 
 
 /** After the first check every result is new, but only the problems are worth recording. */
 const isNoteworthy = ({ from, to }: CheckChange): boolean => from !== null || to !== 'met';
-
-const nothingToCheck = ({ kind }: ConformanceSubject, name: string) => {
-  const finding =
-    kind === 'cluster'
-      ? error('not_onboarded', name, { reason: 'nothing-to-check' })
-      : error('arbiter_not_prepared', name, { reason: 'nothing-to-check' });
-  return conflict(finding);
-};

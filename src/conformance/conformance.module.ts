@@ -16,10 +16,9 @@ import { CompareRevocations } from './compare-revocations.ts';
 import { RestartImpactController } from './restart-impact.controller.ts';
 import { RestoreRevocations } from './restore-revocations.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
-import { WatchConformance } from './watch-conformance.ts';
+import { WatchConformance, EarlyChecks } from './watch-conformance.ts';
 import { FailoverModule } from '../failover/failover.module.ts';
 import { CheckInstance } from './check-instance.ts';
-import { EarlyChecks } from './early-checks.ts';
 
 @Module({
   imports: [

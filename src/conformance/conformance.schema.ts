@@ -61,15 +61,7 @@ export const presentConformance = ({ subject, row, qnetd }: ShownConformance) =>
     subject,
     checkedAt: row && iso(row.checkedAt),
     state: conformanceState(results.flatMap<WithResult>((checks) => (checks.length === 0 ? [NOT_CHECKED] : checks))),
-    qnetd: qnetd && {
-      name: qnetd.name,
-      shared: qnetd.isShared,
-      checkedAt: qnetd.checkedAt && iso(qnetd.checkedAt),
-    },
-    checks: results.flat().map((check) => ({
-      ...check,
-      due: outcomeOf(check) === 'due',
-      since: iso(check.since),
-    })),
+    qnetd: qnetd && { name: qnetd.name, shared: qnetd.isShared, checkedAt: qnetd.checkedAt && iso(qnetd.checkedAt) },
+    checks: results.flat().map((check) => ({ ...check, due: outcomeOf(check) === 'due', since: iso(check.since) })),
   };
 };

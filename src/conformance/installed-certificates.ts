@@ -6,10 +6,10 @@ import { readCertificates, type SeenCertificate } from '../certificates/seen-cer
 import type { CertificateDatabase, InstalledCertificate } from './rules/certificate-checks.ts';
 import type { DatabaseSide } from '../corosync/nss/nss-listing.ts';
 import { originOf } from '../certificates/rules/origin.ts';
-import { HostRefusal, type HostSession } from '../inventory/hosts/host-session.ts';
+import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { SshFailure } from '../platform/ssh/ssh-failure.ts';
+import { nullIfFailed } from '../votes/read/null-if-failed.ts';
 
 interface DatabaseLocation {
   readonly host: string;
@@ -67,13 +67,8 @@ export class InstalledCertificates {
     path: string,
     side: DatabaseSide,
   ): Promise<readonly SeenCertificate[] | null> {
-    try {
-      const seen = await readCertificates(session, side, path);
-      // The script skips a missing database. But there must be one here, so an empty result counts as unreadable.
-      return seen && seen.length > 0 ? seen : null;
-    } catch (thrown) {
-      if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return null;
-      throw thrown;
-    }
+    const seen = await readCertificates(session, side, path).catch(nullIfFailed);
+    // The script skips a missing database. But there must be one here, so an empty result counts as unreadable.
+    return seen && seen.length > 0 ? seen : null;
   }
 }

@@ -19,7 +19,7 @@ import { Database } from '../platform/database/database.ts';
 import { KeptConnections } from '../votes/read/kept-connections.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { CompareRevocations } from './compare-revocations.ts';
-import { EarlyChecks } from './early-checks.ts';
+import { EarlyChecks } from './watch-conformance.ts';
 
 const ARBITERS_AT_ONCE = 8;
 

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Diagnosis, WhatIf } from '../../client/umpire.ts';
-import { asPrepared } from '../../src/conformance/rules/fixes.ts';
+import { asPrepared } from '../../src/conformance/rules/check.ts';
 import { placeOf } from '../../src/corosync/qnetd/instance-place.ts';
 import { actionFor } from '../../src/kernel/findings/catalogue.ts';
 import { launchBrowser, Visitor } from '../browser/browser.ts';

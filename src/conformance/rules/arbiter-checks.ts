@@ -1,10 +1,17 @@
 import type { Action } from '../../kernel/action.ts';
 import { unlessConnected } from '../../kernel/guarded-commands.ts';
-import type { ArbiterProbe, QnetdProcess, InstalledFiles } from './arbiter-probe.ts';
-import { nodeInComment, type NamedKey } from './authorized-keys.ts';
-import { failed, met, metIf, unknown, type Check, type CheckVerdict } from './check.ts';
+import {
+  nodeInComment,
+  type ArbiterProbe,
+  type QnetdProcess,
+  type InstalledFiles,
+  type NamedKey,
+} from './arbiter-probe.ts';
+import { failed, met, metIf, unknown, commands, quoted, byRunning, type Check, type CheckVerdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
-import { commands, quoted, byRunning } from './fixes.ts';
+import type { TestKind, TestResult } from '../../failover/rules/test-result.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import { iso, type Instant } from '../../kernel/time.ts';
 
 /** The input of the checks of an arbiter's host. */
 export interface ArbiterSeen {
@@ -16,13 +23,7 @@ export interface ArbiterSeen {
   readonly customerKeys: ReadonlySet<string>;
   /** The names of customers' nodes in corosync. */
   readonly nodeNames: ReadonlySet<string>;
-  /** The job that updates Umpire's files on the host. */
-  readonly update: Action;
-}
-
-interface Seen {
-  readonly probe: Pick<ArbiterProbe, 'guard' | 'restorer' | 'restorerRuns'>;
-  /** The test of any of its qnetds, which updates the files of the whole host. */
+  /** The test of any of its qnetds, which updates Umpire's files on the whole host. */
   readonly update: Action;
 }
 
@@ -33,14 +34,14 @@ const filesVerdict = (files: InstalledFiles | null, works: boolean, update: Acti
   return metIf(isCurrent && works, byRunning(update, problem), { files: digest, mayBeOlder: !isCurrent });
 };
 
-const BOOT_GUARD_CURRENT: Check<Seen> = {
+const BOOT_GUARD_CURRENT: Check<ArbiterSeen> = {
   code: 'boot_guard_current',
   check: ({ probe, update }) =>
     filesVerdict(probe.guard, true, update, 'The boot guard is missing, was changed, or is that of another version.'),
 };
 
 /** Only for an arbiter that has a firewall or a redirect. */
-const RULES_COME_BACK: Check<Seen> = {
+const RULES_COME_BACK: Check<ArbiterSeen> = {
   code: 'rules_come_back',
   check: ({ probe, update }) =>
     filesVerdict(probe.restorer, probe.restorerRuns, update, 'umpire-rules.timer is missing, stopped or outdated.'),
@@ -102,26 +103,17 @@ const othersVerdict = ({ name, probe: { qnetds, mainPids } }: ArbiterSeen): Chec
 
 /** The checks of the host on which an arbiter's instances run. */
 export const ARBITER_CHECKS: readonly Check<ArbiterSeen>[] = [
-  {
-    code: 'no_customer_key',
-    // An attacker who takes over one node would otherwise control the arbiter of all customers.
-    check: keysVerdict,
-  },
-  {
-    code: 'no_other_qnetd',
-    // The one that Debian starts when its package is installed serves any client without TLS.
-    check: othersVerdict,
-  },
+  // An attacker who takes over one node would otherwise control the arbiter of all customers.
+  { code: 'no_customer_key', check: keysVerdict },
+  // The one that Debian starts when its package is installed serves any client without TLS.
+  { code: 'no_other_qnetd', check: othersVerdict },
   {
     code: 'qnetd_version',
     // Older versions were never tested with this service.
     check: ({ name, probe }) => versionVerdict(name, 'corosync-qnetd', probe.packages.get('corosync-qnetd')),
   },
-  {
-    code: 'clock_right',
-    // TLS checks the validity of certificates by the host’s own clock.
-    check: ({ name, probe }) => clockVerdict(name, probe.clockOffsetMs, probe.clockMarginMs),
-  },
+  // TLS checks the validity of certificates by the host’s own clock.
+  { code: 'clock_right', check: ({ name, probe }) => clockVerdict(name, probe.clockOffsetMs, probe.clockMarginMs) },
   BOOT_GUARD_CURRENT,
   RULES_COME_BACK,
 ];
@@ -129,3 +121,31 @@ export const ARBITER_CHECKS: readonly Check<ArbiterSeen>[] = [
 /** The checks that apply to one host. @param hasRules whether any of its instances has a firewall or a redirect */
 export const arbiterChecks = (hasRules: boolean): readonly Check<ArbiterSeen>[] =>
   ARBITER_CHECKS.filter((check) => hasRules || check !== RULES_COME_BACK);
+
+interface TestSeen extends TestResult {
+  /** Runs the test again. */
+  readonly repeat: Action;
+}
+
+const testVerdict = ({ at, jobId, finding, repeat }: TestSeen): CheckVerdict =>
+  metIf(
+    finding === null,
+    { mend: finding?.message ?? '', action: repeat },
+    { testedAt: iso(at), jobId, cause: finding?.code ?? null },
+  );
+
+/** The results of tests as evidence. An instance has each of these checks from its first such test on. */
+export const TEST_CHECKS: Readonly<Record<TestKind, Check<TestSeen>>> = {
+  'prove-arbiter': { code: 'split_decided', check: testVerdict },
+  'sync-standby': { code: 'standby_ready', check: testVerdict },
+};
+
+/** A warning does not keep the standby from taking over. */
+export const COPY_CHECK: Check<{ readonly testedAt: Instant; readonly finding: Finding | null }> = {
+  code: 'standby_copy_ready',
+  check: ({ testedAt, finding }) =>
+    metIf(finding?.severity !== 'error', finding?.message ?? '', {
+      testedAt: iso(testedAt),
+      cause: finding?.code ?? null,
+    }),
+};

@@ -10,8 +10,7 @@ import {
 import type { InstancePlace } from '../../corosync/qnetd/instance-place.ts';
 import type { Action } from '../../kernel/action.ts';
 import { unlessQnetdIsNeeded } from '../../kernel/guarded-commands.ts';
-import { failed, met, unknown, type Check, type CheckVerdict } from './check.ts';
-import { byRunning, commands } from './fixes.ts';
+import { failed, met, unknown, byRunning, commands, type Check, type CheckVerdict } from './check.ts';
 
 const OF_UNITS = ['disabled', 'masked', 'missing', 'requirement-masked', 'condition-failed'] as const;
 /** From `unit-needs.sh` and `start-needs.sh`. */

@@ -1,8 +1,7 @@
 import type { CertificateOrigin } from '../../certificates/rules/origin.ts';
 import { lifeStage, type Validity } from '../../certificates/rules/profile.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
-import { failed, met, metIf, unknown, type CheckVerdict } from './check.ts';
-import { removeCertificates, type Fix } from './fixes.ts';
+import { failed, met, metIf, unknown, removeCertificates, type CheckVerdict, type Fix } from './check.ts';
 
 /** A certificate in an NSS database, compared with those that this service has issued. */
 export interface InstalledCertificate {

@@ -2,7 +2,8 @@ import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { CONFORMANCE, type CheckCode } from '../../kernel/findings/conformance.ts';
-import type { Fix } from './fixes.ts';
+import type { InstancePlace } from '../../corosync/qnetd/instance-place.ts';
+import { unlessQnetdIsNeeded } from '../../kernel/guarded-commands.ts';
 
 /** `unknown`: the host could not be read, or its output was not understood. That never counts as `met` (invariant 21). */
 export const CHECK_RESULTS = ['met', 'failed', 'unknown'] as const;
@@ -90,3 +91,51 @@ const limited = (items: readonly string[]): readonly string[] => {
 export const clipped = (text: string, most: number): string =>
   text.length > most ? `${text.slice(0, most - 1)}…` : text;
 const printable = (text: string): string => clipped(text.replaceAll(/[\p{Cc}\u2028\u2029]/gu, '\uFFFD'), MAX_TEXT);
+
+/** How to fix a failed check. If the text begins with `#`, it can be pasted into a root shell on the host. Otherwise it is for the user. */
+export type Fix = string | { readonly mend: string; readonly action: Action };
+
+/** @param why what is wrong, or has to be done first */
+export const byRunning = (action: Action, why = ''): Fix => ({
+  mend: `${why} Run "${action.command}".`.trimStart(),
+  action,
+});
+
+/** Commands for root's shell on a host. */
+export const commands = (where: string, remark: string, ...lines: readonly string[]): string =>
+  [`# On ${asComment(where)}, as root. ${asComment(remark)}`.trimEnd(), ...lines].join('\n');
+
+/** Quotes any text as one word for a POSIX shell. */
+export const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
+
+/** Removes line breaks, so that the text stays within its comment. */
+const asComment = (text: string): string => text.replaceAll(/[\p{Cc}\u2028\u2029]/gu, ' ');
+
+const DEFAULTS = '/etc/default/corosync-qnetd';
+
+/**
+ * Restores the settings from the preparation of an instance: removes changes to its unit, and sets the options that require TLS. This restarts
+ * qnetd, which disconnects unauthorised clients, but also interrupts the vote of every cluster for some seconds.
+ */
+export const asPrepared = (where: string, { key, unit, socket }: InstancePlace): string =>
+  commands(
+    where,
+    'This restarts qnetd, so check with umpire restart-safe first. If it does not help, run umpire prepare.',
+    ...(key === 'stock'
+      ? [
+          `{ grep -v '^COROSYNC_QNETD_OPTIONS=' ${DEFAULTS}; echo 'COROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"'; } >${DEFAULTS}.new`,
+          `mv ${DEFAULTS}.new ${DEFAULTS}`,
+        ]
+      : []),
+    `systemctl revert ${unit}`,
+    // After several starts in a row, systemd would stop qnetd and refuse to start it.
+    unlessQnetdIsNeeded(socket, `systemctl reset-failed ${unit}; systemctl restart ${unit}`),
+  );
+
+/** Deletes certificates from an NSS database. Each command deletes all certificates of that nickname. */
+export const removeCertificates = (where: string, database: string, nicknames: readonly string[]): string =>
+  commands(
+    where,
+    'Find out first who installed it.',
+    ...nicknames.map((nickname) => `certutil -D -d sql:${database} -n ${quoted(nickname)}`),
+  );

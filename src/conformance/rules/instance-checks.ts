@@ -8,14 +8,30 @@ import { unauthorisedClients, type RegisteredCluster } from '../../votes/rules/i
 import type { Instant } from '../../kernel/time.ts';
 import { QNETD_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeign, noStock, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
-import { failed, met, metIf, unknown, unreached, type Check, type CheckEvidence, type CheckVerdict } from './check.ts';
-import type { InstanceProbe } from './instance-probe.ts';
-import { asPrepared, byRunning, commands } from './fixes.ts';
-import { fixedAddressesVerdict, portVerdict, type FirewallSeen, type GuardedPort } from './port-check.ts';
+import {
+  failed,
+  met,
+  metIf,
+  unknown,
+  unreached,
+  asPrepared,
+  byRunning,
+  commands,
+  type Check,
+  type CheckEvidence,
+  type CheckVerdict,
+} from './check.ts';
+import { qnetdOptions, type InstanceProbe } from './instance-probe.ts';
+import {
+  fixedAddressesVerdict,
+  portVerdict,
+  redirectVerdict,
+  type FirewallSeen,
+  type GuardedPort,
+  type RedirectSeen,
+} from './port-check.ts';
 import { isWithin } from '../../kernel/ip-range.ts';
-import { qnetdOptions } from './qnetd-arguments.ts';
-import { redirectVerdict, type RedirectSeen } from './redirect-check.ts';
-import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './versions.ts';
+import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './host-checks.ts';
 import { mostClients } from '../../changes/rules/gates/capacity.ts';
 
 /** The input of the checks of a qnetd instance. */
@@ -157,16 +173,10 @@ const steadyVerdict = (seen: InstanceSeen): CheckVerdict => {
 
 /** A firewall is the operator's choice. Without one, required TLS and client certificates protect the port. */
 const FIREWALL_CHECKS: readonly Check<InstanceSeen>[] = [
-  {
-    code: 'port_open_to_nodes_only',
-    // Other hosts can then neither flood qnetd nor exploit a flaw in it.
-    check: reachVerdict,
-  },
-  {
-    code: 'firewall_addresses_fixed',
-    // Many lines get a new address every night, and the nodes behind them would lose their vote for good.
-    check: ({ firewall }) => fixedAddressesVerdict(firewall),
-  },
+  // Other hosts can then neither flood qnetd nor exploit a flaw in it.
+  { code: 'port_open_to_nodes_only', check: reachVerdict },
+  // Many lines get a new address every night, and the nodes behind them would lose their vote for good.
+  { code: 'firewall_addresses_fixed', check: ({ firewall }) => fixedAddressesVerdict(firewall) },
 ];
 
 const REDIRECT_CHECK: Check<InstanceSeen> = {
@@ -177,47 +187,23 @@ const REDIRECT_CHECK: Check<InstanceSeen> = {
 
 /** The checks of prepared qnetd instances. */
 export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
-  {
-    code: 'tls_demanded',
-    // By default, qnetd gives its vote to any client. The running process is checked, because it may be older than its configuration file.
-    check: tlsVerdict,
-  },
-  {
-    code: 'client_certificates_demanded',
-    // Without one, the connection is encrypted, but any client can claim to be any cluster.
-    check: clientCertificateVerdict,
-  },
-  {
-    code: 'process_unprivileged',
-    // It processes data from unauthenticated clients, so an attacker who takes it over must not gain any privileges.
-    check: privilegeVerdict,
-  },
-  {
-    code: 'trust_restorable',
-    // Since NSS 3.102, qnetd keeps refusing a certificate that was distrusted once, unless it was started with NSS_DISABLE_PKIX_VERIFY.
-    // Nodes would then have no vote after an off-boarding or revocation is undone.
-    check: trustVerdict,
-  },
-  {
-    code: 'clients_verified',
-    // Existing connections stay open when stricter options are set.
-    check: verifiedVerdict,
-  },
-  {
-    code: 'clients_known',
-    // A client that poses as a node can take the vote of its cluster.
-    check: knownVerdict,
-  },
-  {
-    code: 'database_ours',
-    // qnetd accepts every certificate signed by a CA in this database.
-    check: ({ database }) => noForeign(database),
-  },
-  {
-    code: 'no_stock_certificate',
-    // They are valid for a hundred years, the key of their CA is stored next to them, and this service cannot revoke them.
-    check: ({ database }) => noStock(database),
-  },
+  // By default, qnetd gives its vote to any client. The running process is checked, because it may be older than its configuration file.
+  { code: 'tls_demanded', check: tlsVerdict },
+  // Without one, the connection is encrypted, but any client can claim to be any cluster.
+  { code: 'client_certificates_demanded', check: clientCertificateVerdict },
+  // It processes data from unauthenticated clients, so an attacker who takes it over must not gain any privileges.
+  { code: 'process_unprivileged', check: privilegeVerdict },
+  // Since NSS 3.102, qnetd keeps refusing a certificate that was distrusted once, unless it was started with NSS_DISABLE_PKIX_VERIFY.
+  // Nodes would then have no vote after an off-boarding or revocation is undone.
+  { code: 'trust_restorable', check: trustVerdict },
+  // Existing connections stay open when stricter options are set.
+  { code: 'clients_verified', check: verifiedVerdict },
+  // A client that poses as a node can take the vote of its cluster.
+  { code: 'clients_known', check: knownVerdict },
+  // qnetd accepts every certificate signed by a CA in this database.
+  { code: 'database_ours', check: ({ database }) => noForeign(database) },
+  // They are valid for a hundred years, the key of their CA is stored next to them, and this service cannot revoke them.
+  { code: 'no_stock_certificate', check: ({ database }) => noStock(database) },
   {
     code: 'server_certificate_valid',
     // qdevice accepts an expired server certificate and only logs a warning.
@@ -225,16 +211,10 @@ export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
   },
   ...FIREWALL_CHECKS,
   REDIRECT_CHECK,
-  {
-    code: 'room_left',
-    // A full one cannot take back a node that reconnects.
-    check: roomVerdict,
-  },
-  {
-    code: 'runs_steadily',
-    // Each restart costs its clusters their vote for seconds, which may be too short for any other alert.
-    check: steadyVerdict,
-  },
+  // A full one cannot take back a node that reconnects.
+  { code: 'room_left', check: roomVerdict },
+  // Each restart costs its clusters their vote for seconds, which may be too short for any other alert.
+  { code: 'runs_steadily', check: steadyVerdict },
   QNETD_STARTS_AT_BOOT,
 ];
 

@@ -1,4 +1,4 @@
-import { HOUR_MS, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
+import { HOUR_MS, MINUTE_MS, plus, earliestOf, type Instant } from '../../kernel/time.ts';
 import { isUnreached, type CheckedNow, type CheckResult } from './check.ts';
 import { dueAfter, outcomeOf, type Due, type CheckOutcome } from './due.ts';
 
@@ -84,7 +84,7 @@ export const confirmationAt = (checks: readonly StoredCheck[], now: Instant): In
   const times = checks
     .filter((check) => outcomeOf(check) === 'failed')
     .map(({ since }) => plus(since, CONFIRM_AFTER_MS));
-  return times.filter((at) => at > now).toSorted((a, b) => a - b)[0] ?? null;
+  return earliestOf(times.filter((at) => at > now));
 };
 
 export const EVERY_MS = 6 * HOUR_MS;

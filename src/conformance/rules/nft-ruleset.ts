@@ -1,3 +1,5 @@
+import { parseJson } from '../../kernel/json.ts';
+
 /** An nftables rule set as `nft -j list ruleset` prints it (libnftables-json(5)), reduced to what decides about incoming connections. */
 export interface Ruleset {
   readonly baseChains: readonly BaseChain[];
@@ -72,8 +74,7 @@ export const readRuleset = (text: string): Ruleset | null => {
       const place = placeOf(value, value['chain']);
       const rule = statementsOf(value['expr']);
       if (!place || !rule) return null;
-      const key = placeIn(...place);
-      rules.getOrInsert(key, []).push(rule);
+      rules.getOrInsert(placeIn(...place), []).push(rule);
     }
     if (kind === 'set') {
       const place = placeOf(value, value['name']);
@@ -87,17 +88,9 @@ export const readRuleset = (text: string): Ruleset | null => {
 };
 
 const objectsIn = (text: string): readonly Statement[] | null => {
-  const parsed = jsonOf(text);
+  const parsed = parseJson(text);
   const list = isRow(parsed) ? parsed['nftables'] : null;
   if (!Array.isArray(list) || list.length > MAX_OBJECTS) return null;
   const objects = statementsOf(list);
   return objects?.[0]?.kind === 'metainfo' ? objects : null;
-};
-
-const jsonOf = (text: string): unknown => {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 };

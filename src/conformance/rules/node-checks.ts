@@ -3,20 +3,19 @@ import type { Finding } from '../../kernel/finding.ts';
 import { arbiterAmong } from '../../corosync/facts/guests.ts';
 import { pveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { Nickname } from '../../corosync/qnetd/nss.ts';
-import { describeGuestArbiter } from '../../kernel/findings/qnetd-obstacles.ts';
+import { describeGuestArbiter, describeGuestRouter } from '../../kernel/findings/qnetd-obstacles.ts';
 import { deviceFor } from '../../votes/rules/arithmetic.ts';
 import { plainAddress } from '../../votes/rules/addresses.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { DEVICE_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeignCa, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
-import { failed, metIf, unknown, unreached, type Check, type CheckVerdict } from './check.ts';
+import { failed, metIf, unknown, unreached, met, byRunning, commands, type Check, type CheckVerdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
-import { byRunning, commands } from './fixes.ts';
 import type { InstanceProbe } from './instance-probe.ts';
 import type { NodeProbe } from './node-probe.ts';
-import { ROUTER_APART } from './router-check.ts';
-import { SBD_CHECKS } from './sbd-checks.ts';
 import { SUPPORT_CHECKS } from './support-checks.ts';
+import { diskOutageRisk } from '../../corosync/sbd/disk-outage.ts';
+import { sbdTimeouts } from '../../corosync/sbd/outlasts-device.ts';
 
 /** The input of the checks of a node. */
 export interface NodeSeen {
@@ -56,10 +55,8 @@ const tlsRunning = ({ probe: { running }, repair }: NodeSeen): CheckVerdict => {
 };
 
 const pointsAtInstance = ({ probe: { config, running, hasStoredSide }, instance, repair }: NodeSeen): CheckVerdict => {
-  if (hasStoredSide)
-    return failed(byRunning(repair, 'A hand-over was not finished, so the device ignores corosync.conf.'), {
-      hasStoredSide,
-    });
+  const unfinished = 'A hand-over was not finished, so the device ignores corosync.conf.';
+  if (hasStoredSide) return failed(byRunning(repair, unfinished), { hasStoredSide });
   if (config === null || running === null) return unknown({ ...NO_CONFIG, ...NOT_RUNNING });
   const net = config.quorum.device?.net ?? null;
   const evidence = {
@@ -67,15 +64,9 @@ const pointsAtInstance = ({ probe: { config, running, hasStoredSide }, instance,
     running: `${(running.get('quorum.device.net.host') ?? 'none').toLowerCase()} port ${running.get('quorum.device.net.port') ?? '5403'}`,
     wanted: `${instance.host} port ${instance.port}`,
   };
-  const holds = evidence.file === evidence.wanted && evidence.running === evidence.wanted;
-  return metIf(
-    holds,
-    byRunning(
-      repair,
-      `The device must use ${evidence.wanted}.${evidence.file === evidence.wanted ? ` ${RELOAD}` : ''}`,
-    ),
-    evidence,
-  );
+  const isFileRight = evidence.file === evidence.wanted;
+  const fix = byRunning(repair, `The device must use ${evidence.wanted}.${isFileRight ? ` ${RELOAD}` : ''}`);
+  return metIf(isFileRight && evidence.running === evidence.wanted, fix, evidence);
 };
 
 const isAsCounted = ({ probe: { config }, repair }: NodeSeen): CheckVerdict => {
@@ -85,31 +76,21 @@ const isAsCounted = ({ probe: { config }, repair }: NodeSeen): CheckVerdict => {
   const wanted = deviceFor(nodes);
   const device = config.quorum.device;
   // Without `votes`, votequorum gives the device one vote less than there are nodes.
-  const has = device && { algorithm: device.net?.algorithm ?? null, votes: device.votes ?? nodes - 1 };
+  const votes = device ? (device.votes ?? nodes - 1) : null;
+  const algorithm = device?.net?.algorithm ?? null;
   return metIf(
-    has?.algorithm === wanted.algorithm && has.votes === wanted.votes,
+    algorithm === wanted.algorithm && votes === wanted.votes,
     byRunning(repair, `With ${nodes} nodes, the device must use ${wanted.algorithm} with ${wanted.votes} votes.`),
-    {
-      nodes,
-      algorithm: has?.algorithm ?? null,
-      votes: has?.votes ?? null,
-      wanted: `${wanted.algorithm} ${wanted.votes}`,
-    },
+    { nodes, algorithm, votes, wanted: `${wanted.algorithm} ${wanted.votes}` },
   );
 };
 
-const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): CheckVerdict =>
-  keyMode === null
-    ? unknown({ why: 'the mode of key4.db could not be read' })
-    : metIf(
-        Number.parseInt(keyMode, 8) % 8 === 0,
-        commands(
-          address,
-          'Other users may have read the key, so rotate the certificates of the cluster afterwards.',
-          `chmod 0660 ${database.path}/*`,
-        ),
-        { file: `${database.path}/key4.db`, mode: keyMode },
-      );
+const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): CheckVerdict => {
+  if (keyMode === null) return unknown({ why: 'the mode of key4.db could not be read' });
+  const remark = 'Other users may have read the key, so rotate the certificates of the cluster afterwards.';
+  const fix = commands(address, remark, `chmod 0660 ${database.path}/*`);
+  return metIf(Number.parseInt(keyMode, 8) % 8 === 0, fix, { file: `${database.path}/key4.db`, mode: keyMode });
+};
 
 const isNotTheArbiter = ({ address, isRouted, probe, arbiter, instance }: NodeSeen): CheckVerdict => {
   if ('unreachable' in arbiter) return unreached(arbiter.unreachable);
@@ -130,45 +111,55 @@ const isNotTheArbiter = ({ address, isRouted, probe, arbiter, instance }: NodeSe
   );
 };
 
+const routerIsApart = ({ address, probe: { routers, isPveClusterStopped } }: NodeSeen): CheckVerdict => {
+  if (isPveClusterStopped) return unreached(pveClusterStopped(address));
+  if (routers === null) return unknown({ why: 'the gateway or the guests of the cluster could not be read' });
+  const guests = routers.map(({ name }) => name);
+  if (guests[0] === undefined) return met({ guests });
+  return failed(`${describeGuestRouter(guests[0])} Route the vote through a device outside the cluster.`, { guests });
+};
+
+const outlastsDevice = ({ address, probe: { config, sbd } }: NodeSeen): CheckVerdict => {
+  if (sbd === null) return met({ sbd: 'does not depend on the device' });
+  if (config === null) return unknown(NO_CONFIG);
+  const { watchdog, sync, outlasts, setting } = sbdTimeouts(sbd, config.quorum.device);
+  return metIf(
+    outlasts,
+    `The watchdog timeout of sbd on ${address} is ${watchdog} s, shorter than the device's sync_timeout of ${sync} s. Set ${setting} in /etc/default/sbd before sbd is started again. If sbd has already reset the nodes, off-board the cluster first.`,
+    { watchdogSeconds: watchdog, syncSeconds: sync },
+  );
+};
+
+const survivesDiskOutage = ({ address, probe: { config, sbdDisk } }: NodeSeen): CheckVerdict => {
+  if (!sbdDisk) return met({ sbd: 'has no disk, or does not depend on the device' });
+  if (config === null) return unknown(NO_CONFIG);
+  const { watchdogSeconds } = sbdDisk;
+  if (watchdogSeconds === null) return unknown({ why: 'sbd watches no disk' });
+  const risk = diskOutageRisk(address, sbdDisk, config.quorum.device);
+  return risk ? failed(risk, { watchdogSeconds }) : met({ watchdogSeconds });
+};
+
 /** The checks of each node of an onboarded cluster. */
 export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
-  {
-    code: 'tls_in_config',
-    // With any other value, the device continues without TLS if qnetd does not offer it.
-    check: tlsInFile,
-  },
-  {
-    code: 'tls_in_corosync',
-    // The file may have been changed without a reload.
-    check: tlsRunning,
-  },
-  {
-    code: 'device_points_at_instance',
-    // This service does not watch the vote of any other qnetd.
-    check: pointsAtInstance,
-  },
+  // With any other value, the device continues without TLS if qnetd does not offer it.
+  { code: 'tls_in_config', check: tlsInFile },
+  // The file may have been changed without a reload.
+  { code: 'tls_in_corosync', check: tlsRunning },
+  // This service does not watch the vote of any other qnetd.
+  { code: 'device_points_at_instance', check: pointsAtInstance },
   {
     code: 'client_certificate_valid',
     // qnetd only notices an invalid certificate at the next connection.
     check: ({ database, rotation, now }) => ownCertificate(database, Nickname.clusterCert, byRunning(rotation), now),
   },
-  {
-    code: 'key_file_private',
-    // With the key, any machine can pose as the node.
-    check: keyIsPrivate,
-  },
-  {
-    code: 'no_foreign_ca',
-    // The owner of such a CA could pose as the arbiter.
-    check: ({ database }) => noForeignCa(database),
-  },
+  // With the key, any machine can pose as the node.
+  { code: 'key_file_private', check: keyIsPrivate },
+  // The owner of such a CA could pose as the arbiter.
+  { code: 'no_foreign_ca', check: ({ database }) => noForeignCa(database) },
   DEVICE_STARTS_AT_BOOT,
   ...SUPPORT_CHECKS,
-  {
-    code: 'device_as_counted',
-    // A device with other values is worse than none.
-    check: isAsCounted,
-  },
+  // A device with other values is worse than none.
+  { code: 'device_as_counted', check: isAsCounted },
   {
     code: 'qdevice_version',
     // Older versions were never tested with this service.
@@ -179,11 +170,11 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
     // TLS checks the validity of certificates by the host’s own clock.
     check: ({ address, probe }) => clockVerdict(address, probe.clockOffsetMs, probe.clockMarginMs),
   },
-  {
-    code: 'arbiter_apart',
-    // Otherwise both fail together.
-    check: isNotTheArbiter,
-  },
-  ROUTER_APART,
-  ...SBD_CHECKS,
+  // Otherwise both fail together.
+  { code: 'arbiter_apart', check: isNotTheArbiter },
+  // A guest needs the quorum that the vote is meant to give (invariant 38).
+  { code: 'router_apart', check: routerIsApart },
+  // sbd does not trust a quorum that includes a device which may answer later than the watchdog waits.
+  { code: 'sbd_outlasts_device', check: outlastsDevice },
+  { code: 'sbd_survives_disk_outage', check: survivesDiskOutage },
 ];

@@ -1,13 +1,14 @@
 import type { Action } from '../../kernel/action.ts';
-import { failed, met, unknown, type CheckEvidence, type CheckVerdict } from './check.ts';
+import { failed, met, unknown, byRunning, metIf, type CheckEvidence, type CheckVerdict, type Fix } from './check.ts';
 import { everyAddress, contains, listed, union, without, type AddressRanges } from '../../kernel/address-ranges.ts';
 import { addressText, ipAddress, type IpAddress } from '../../kernel/ip-address.ts';
 import { ipRange } from '../../kernel/ip-range.ts';
-import { byRunning, type Fix } from './fixes.ts';
 import { admittedBy } from './nft-admitted.ts';
-import type { Ruleset } from './nft-ruleset.ts';
+import { isRow, placeIn, type Ruleset } from './nft-ruleset.ts';
 import { describeTranslation } from '../../kernel/findings/closed-ports.ts';
 import { findTranslation, type ConnectingNode, type PortFirewall } from '../../votes/rules/firewall/port-firewall.ts';
+import type { Redirect } from '../../inventory/arbiters/rules/vote-address.ts';
+import { conditionHolds, type Question } from './nft-condition.ts';
 
 /** The input of the check of an arbiter's port. */
 export interface GuardedPort {
@@ -27,7 +28,7 @@ export interface GuardedPort {
   readonly oldTables: boolean | null;
 }
 
-export const FAMILIES = [4, 6] as const;
+const FAMILIES = [4, 6] as const;
 
 interface Known {
   readonly text: string;
@@ -40,21 +41,16 @@ const known = (texts: readonly string[]): readonly Known[] =>
     return address ? [{ text, address }] : [];
   });
 
-export const ofFamily = (texts: readonly string[], family: 4 | 6): AddressRanges =>
+const ofFamily = (texts: readonly string[], family: 4 | 6): AddressRanges =>
   union(texts.map(ipRange).flatMap((range) => (range?.family === family ? [[range.first, range.last] as const] : [])));
 
 /** Rules that were not understood can only block more addresses. Addresses that the other rules block are therefore certainly blocked. */
 export const portVerdict = (guarded: GuardedPort): CheckVerdict => {
   const { port, ruleset, nodes, others, oldTables } = guarded;
-  const expected = [...nodes].toSorted();
+  const expected = nodes.toSorted();
   const names = nodes.filter((node) => ipAddress(node) === null);
-  if (names.length > 0)
-    return unknown({
-      port,
-      expected,
-      why: 'some nodes are registered by host name, so their addresses are unknown',
-      names,
-    });
+  const why = 'some nodes are registered by host name, so their addresses are unknown';
+  if (names.length > 0) return unknown({ port, expected, why, names });
   if (ruleset === null) return unknown({ port, expected, why: 'the nft rules could not be read' });
   const required = known(nodes);
   const allowed = [...nodes, ...others];
@@ -110,4 +106,40 @@ export const fixedAddressesVerdict = (firewall: FirewallSeen): CheckVerdict => {
   return translation
     ? failed(describeTranslation(translation), { port, admit, translated: translation.addresses })
     : met({ port, admit });
+};
+
+/** A redirect as it is recorded. */
+export interface RedirectSeen extends Redirect {
+  /** The qnetd's own port. */
+  readonly to: number;
+  /** The job that loads it again. */
+  readonly repair: Action;
+}
+
+/** The addresses whose connections the table of redirect.sh leads to the qnetd on this port. */
+const redirected = (ruleset: Ruleset, question: Question, to: number): AddressRanges => {
+  const place = { ruleset, family: 'inet', table: `umpire_redirect_${to}` };
+  const rules = ruleset.rules.get(placeIn(place.family, place.table, 'prerouting')) ?? [];
+  const sources = rules
+    .filter((rule) => rule.some(({ kind, value }) => kind === 'redirect' && isRow(value) && value['port'] === to))
+    .map((rule) => rule.filter(({ kind }) => kind === 'match').map((one) => conditionHolds(one, { question, place })))
+    .filter((conditions) => !conditions.includes('never'))
+    .flat()
+    .flatMap((holds) => (typeof holds === 'object' && !holds.negated ? holds.ranges : []));
+  return union(sources);
+};
+
+export const redirectVerdict = ({ port, sources, to, repair }: RedirectSeen, ruleset: Ruleset | null): CheckVerdict => {
+  if (ruleset === null) return unknown({ port, why: 'the nft rules could not be read' });
+  const pairs = FAMILIES.map((family) => ({
+    recorded: ofFamily(sources, family),
+    loaded: redirected(ruleset, { family, port }, to),
+  }));
+  const lacksSources = pairs.some(({ recorded, loaded }) => without(recorded, loaded).length > 0);
+  const hasOtherSources = pairs.some(({ recorded, loaded }) => without(loaded, recorded).length > 0);
+  const problem = lacksSources
+    ? `The nodes dial port ${port}, but the arbiter does not redirect it to their qnetd for all of their addresses.`
+    : `The arbiter redirects port ${port} for addresses that were not declared.`;
+  const evidence = { port, sources, lacksSources, hasOtherSources };
+  return metIf(!lacksSources && !hasOtherSources, byRunning(repair, problem), evidence);
 };

@@ -3,8 +3,7 @@ import { outdatedParts, type Restriction } from '../../inventory/permits/rules/r
 import { onHosts, type Action } from '../../kernel/action.ts';
 import { SIGN_SCRIPTS } from '../../kernel/findings/actions.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { failed, met, metIf, unknown, type Check, type CheckVerdict } from './check.ts';
-import { byRunning, quoted, type Fix } from './fixes.ts';
+import { failed, met, metIf, unknown, byRunning, quoted, type Check, type CheckVerdict, type Fix } from './check.ts';
 
 /** What is known about a restricted node without reading it. */
 export interface RestrictionOnRecord {

@@ -1,8 +1,7 @@
 import { needsNameServer, type SupportState } from '../../corosync/facts/support-state.ts';
 import type { Action } from '../../kernel/action.ts';
 import { isDnsName } from '../../kernel/names.ts';
-import { met, metIf, unknown, type Check, type CheckEvidence, type CheckVerdict } from './check.ts';
-import { byRunning } from './fixes.ts';
+import { met, metIf, unknown, byRunning, type Check, type CheckEvidence, type CheckVerdict } from './check.ts';
 import type { NodeProbe } from './node-probe.ts';
 
 interface Seen {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { keepChecks } from '../../../../src/conformance/rules/judge.ts';
-import { redirectVerdict } from '../../../../src/conformance/rules/redirect-check.ts';
+import { redirectVerdict } from '../../../../src/conformance/rules/port-check.ts';
 import { qnetdJob } from '../../../../src/kernel/findings/actions.ts';
 import { arbiterSeen, NOW, ofArbiter, output, port, rules, source } from './seen.ts';
 

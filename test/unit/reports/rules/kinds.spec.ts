@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { mappingsOf, SOURCES } from '../../../../src/reports/rules/framework-map.ts';
 import { LEFT_OUT_KINDS } from '../../../../src/reports/rules/kinds/changes.ts';
-import { ARBITER_CHECKS } from '../../../../src/conformance/rules/arbiter-checks.ts';
+import { ARBITER_CHECKS, COPY_CHECK, TEST_CHECKS } from '../../../../src/conformance/rules/arbiter-checks.ts';
 import { INSTANCE_CHECKS } from '../../../../src/conformance/rules/instance-checks.ts';
 import { CLUSTER_CHECKS } from '../../../../src/conformance/rules/cluster-checks.ts';
 import { NODE_CHECKS } from '../../../../src/conformance/rules/node-checks.ts';
-import { CAN_RECONNECT } from '../../../../src/conformance/rules/reconnect-check.ts';
-import { TUNNEL_KEYS_ONLY } from '../../../../src/conformance/rules/tunnel-check.ts';
+import { CAN_RECONNECT, TUNNEL_KEYS_ONLY } from '../../../../src/conformance/rules/connection-checks.ts';
 import { RESTRICTION_CHECKS } from '../../../../src/conformance/rules/restriction-checks.ts';
 import { HOUR_MS } from '../../../../src/kernel/time.ts';
 import { AUDIT_KINDS } from '../../../../src/audit/rules/event.ts';
@@ -17,7 +16,6 @@ import { JOB_KINDS } from '../../../../src/changes/engine/records/job-requests.s
 import type { ReportDocument } from '../../../../src/reports/rules/document.ts';
 import { certificates, configuration, jobs, report, reports } from './world.ts';
 import { OLD_HOST_CHECK, REVOCATION_CHECK } from '../../../../src/conformance/rules/refusal-checks.ts';
-import { COPY_CHECK, TEST_CHECKS } from '../../../../src/conformance/rules/test-checks.ts';
 
 const figures = ({ summary }: ReportDocument): Record<string, unknown> =>
   Object.fromEntries(summary.map(({ key, value }) => [key, value]));
