@@ -6,12 +6,12 @@ import { GuestsController } from './guests.controller.ts';
 import { GuestsStore } from './guests.store.ts';
 import { MarkGuest } from './mark-guest.ts';
 import { PredictGuests } from './predict-guests.ts';
-import { ReadGuests, StoreReadings, WatchGuests } from './watch-guests.ts';
+import { StoreReadings, WatchGuests } from './watch-guests.ts';
 
 @Module({
   imports: [ClustersModule, RebootLocksModule, VotesModule],
   controllers: [GuestsController],
-  providers: [GuestsStore, ReadGuests, StoreReadings, WatchGuests, PredictGuests, MarkGuest],
+  providers: [GuestsStore, StoreReadings, WatchGuests, PredictGuests, MarkGuest],
   exports: [GuestsStore, PredictGuests],
 })
 export class GuestsModule {}

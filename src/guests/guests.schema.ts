@@ -7,9 +7,8 @@ import { GUEST_TYPES } from './rules/evidence/evidence.ts';
 import { MOST_GUESTS } from './rules/evidence/facts.ts';
 import { actionOf, isConfirmable, isProtected } from './rules/prediction/predict.ts';
 import { OUTCOMES, REASON_CODES, REASONS } from './rules/prediction/reasons.ts';
-import { WARNINGS } from './rules/prediction/warnings.ts';
+import { WARNINGS, GUEST_VERDICTS, type Tally } from './rules/protection.ts';
 import { headlineOf } from './rules/headline.ts';
-import { GUEST_VERDICTS, type Tally } from './rules/protection.ts';
 
 export const PROBLEMS: Readonly<Record<NonNullable<GuestsAnswer['problem']>, string>> = {
   not_onboarded: 'Umpire reads the guests only of onboarded clusters.',

@@ -8,9 +8,8 @@ import { Database } from '../platform/database/database.ts';
 import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
 import { GuestsStore } from './guests.store.ts';
 import { confirmationOf } from './rules/confirmations.ts';
-import { singleFailures } from './rules/failures.ts';
+import { singleFailures, type DecidedFailure, type Knowledge } from './rules/prediction/loss.ts';
 import { evaluated, knowledgeOf, type State } from './rules/next-state.ts';
-import type { DecidedFailure, Knowledge } from './rules/prediction/loss.ts';
 import { isConfirmable } from './rules/prediction/predict.ts';
 import { protectionOf } from './rules/protection.ts';
 
@@ -32,33 +31,23 @@ export class MarkGuest {
   ) {}
 
   async asNeeded(caller: Caller, clusterId: string, guestId: number, isNeeded: boolean): Promise<void> {
-    await this.change(
-      caller,
-      clusterId,
-      guestId,
-      isNeeded ? 'cluster.guest-needed' : 'cluster.guest-not-needed',
-      ({ notNeeded }) => {
-        if (notNeeded.includes(guestId) !== isNeeded) return null;
-        return { notNeeded: isNeeded ? notNeeded.filter((id) => id !== guestId) : [...notNeeded, guestId] };
-      },
-    );
+    const kind = isNeeded ? 'cluster.guest-needed' : 'cluster.guest-not-needed';
+    await this.change(caller, clusterId, guestId, kind, ({ notNeeded }) => {
+      if (notNeeded.includes(guestId) !== isNeeded) return null;
+      return { notNeeded: isNeeded ? notNeeded.filter((id) => id !== guestId) : [...notNeeded, guestId] };
+    });
   }
 
   /** @throws `conflict` if Umpire can tell by itself what would become of the guest */
   async confirm(caller: Caller, clusterId: string, guestId: number): Promise<void> {
-    await this.change(
-      caller,
-      clusterId,
-      guestId,
-      'cluster.guest-confirmed',
-      ({ confirmations }, knowledge, failures) => {
-        if (confirmations.some((one) => one.guestId === guestId)) return null;
-        const { predictions } = protectionOf(knowledge, failures, [], knowledge.readAt);
-        const own = predictions.find(({ guest }) => guest.id === guestId);
-        if (!own || !isConfirmable(own)) throw conflict('nothing_to_confirm', { guestId });
-        return { confirmations: [...confirmations, confirmationOf(own.guest, knowledge.setup)] };
-      },
-    );
+    const withConfirmation: Change = ({ confirmations }, knowledge, failures) => {
+      if (confirmations.some((one) => one.guestId === guestId)) return null;
+      const { predictions } = protectionOf(knowledge, failures, [], knowledge.readAt);
+      const own = predictions.find(({ guest }) => guest.id === guestId);
+      if (!own || !isConfirmable(own)) throw conflict('nothing_to_confirm', { guestId });
+      return { confirmations: [...confirmations, confirmationOf(own.guest, knowledge.setup)] };
+    };
+    await this.change(caller, clusterId, guestId, 'cluster.guest-confirmed', withConfirmation);
   }
 
   async unconfirm(caller: Caller, clusterId: string, guestId: number): Promise<void> {
@@ -86,10 +75,8 @@ export class MarkGuest {
       if (change === null) return;
       const state = evaluated({ ...before, ...change }, knowledge, failures);
       await this.guests.putState(tx, cluster, before, state, this.clock.now());
-      await this.audit.record(tx, actor, cluster.customerId, {
-        kind,
-        data: { clusterId, name: cluster.name, guestId },
-      });
+      const data = { clusterId, name: cluster.name, guestId };
+      await this.audit.record(tx, actor, cluster.customerId, { kind, data });
     });
   }
 }

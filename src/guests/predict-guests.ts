@@ -7,9 +7,8 @@ import type { GuestRecovery } from '../votes/rules/events/guest-recovery.ts';
 import type { WhatIfAnswer } from '../votes/rules/what-if-answer.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import { GuestsStore } from './guests.store.ts';
-import { failureIn, singleFailures } from './rules/failures.ts';
+import { failureIn, singleFailures, type DecidedFailure } from './rules/prediction/loss.ts';
 import { eventsNeededSince, knowledgeOf, type ReadingProblem, type State } from './rules/next-state.ts';
-import type { DecidedFailure } from './rules/prediction/loss.ts';
 import { NO_GUESTS, protectionOf, type Protection } from './rules/protection.ts';
 import { recoveriesIn } from './rules/recovery.ts';
 

@@ -23,7 +23,7 @@ import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.t
 import { GuestsStore, type Owner } from './guests.store.ts';
 import type { NodeReport, GuestEvidence } from './rules/evidence/evidence.ts';
 import { reportIn } from './rules/evidence/read-report.ts';
-import { singleFailures } from './rules/failures.ts';
+import { singleFailures } from './rules/prediction/loss.ts';
 import {
   eventsNeededSince,
   firstState,
@@ -118,18 +118,62 @@ const problemOf = ({ code }: Finding): ReadingProblem => {
   return code === 'signature_needed' || code === 'window_needed' ? 'refused' : 'node_absent';
 };
 
-/** Asks the nodes of a Proxmox VE cluster about its guests, over the connections in which their votes are read. */
+/** Reads the guests of each onboarded Proxmox VE cluster that this process watches: regularly, after a failure, and on request. */
 @Injectable()
-export class ReadGuests {
+export class WatchGuests {
+  private readonly repeat: Repeat;
+  /** By the id of the cluster. */
+  private readonly requested = new Map<string, Promise<void>>();
+
   constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly guests: GuestsStore,
     private readonly sessions: ReadingSessions,
     private readonly views: NewestViews,
     private readonly votes: EvaluateVotes,
+    private readonly store: StoreReadings,
     private readonly watchers: Watchers,
     private readonly clock: Clock,
-  ) {}
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('read-guests', () => this.run());
+  }
 
-  async run(cluster: ClusterWithNodes): Promise<Reading> {
+  /** Reads one cluster, unless that has just been done. */
+  refresh(cluster: ClusterWithNodes): Promise<void> {
+    return this.requested.getOrInsertComputed(cluster.id, (id) =>
+      this.readOne(cluster).finally(() => this.requested.delete(id)),
+    );
+  }
+
+  private async readOne(cluster: ClusterWithNodes): Promise<void> {
+    const state = await this.guests.state(this.database.read, cluster.id);
+    if (state && !hasElapsed(state.triedAt, SHORTEST_PAUSE_MS, this.clock.now())) return;
+    await this.store.run([{ cluster, reading: await this.read(cluster) }]);
+  }
+
+  private async run(): Promise<void> {
+    const session = this.database.read;
+    const unwatched = await this.guests.unwatched(session);
+    if (unwatched.length > 0) await this.database.write((tx) => this.guests.delete(tx, unwatched));
+    const due = await this.guests.due(session, this.clock.now());
+    const ids = due.filter(({ arbiterId }) => this.watchers.owns(arbiterId)).map(({ id }) => id);
+    for (let from = 0; from < Math.min(ids.length, MOST); from += BATCH)
+      await this.readBatch(await this.clusters.findAll(session, EVERYTHING, ids.slice(from, from + BATCH)));
+  }
+
+  private async readBatch(clusters: readonly ClusterWithNodes[]): Promise<void> {
+    const readings: ClusterReading[] = [];
+    await this.repeat.each(clusters, BATCH, async (cluster) => {
+      readings.push({ cluster, reading: await this.read(cluster) });
+    });
+    // In a fixed order, so that two processes cannot lock each other out.
+    await this.store.run(readings.toSorted((a, b) => a.cluster.id.localeCompare(b.cluster.id)));
+  }
+
+  /** Asks the nodes about their guests, over the connections in which their votes are read. */
+  private async read(cluster: ClusterWithNodes): Promise<Reading> {
     const at = this.clock.now();
     const results = await Promise.all(cluster.nodes.map((node) => this.ofNode(node)));
     if (this.watchers.owns(cluster.arbiterId)) await this.sessions.release(cluster.nodes);
@@ -150,59 +194,5 @@ export class ReadGuests {
     } catch (thrown) {
       return problemOf(hostFailure(thrown));
     }
-  }
-}
-
-/** Reads the guests of each onboarded Proxmox VE cluster that this process watches: regularly, after a failure, and on request. */
-@Injectable()
-export class WatchGuests {
-  private readonly repeat: Repeat;
-  /** By the id of the cluster. */
-  private readonly requested = new Map<string, Promise<void>>();
-
-  constructor(
-    private readonly database: Database,
-    private readonly clusters: ClustersStore,
-    private readonly guests: GuestsStore,
-    private readonly read: ReadGuests,
-    private readonly store: StoreReadings,
-    private readonly watchers: Watchers,
-    private readonly clock: Clock,
-    loops: Loops,
-  ) {
-    this.repeat = loops.add('read-guests', () => this.run());
-  }
-
-  /** Reads one cluster, unless that has just been done. */
-  refresh(cluster: ClusterWithNodes): Promise<void> {
-    const work =
-      this.requested.get(cluster.id) ?? this.readOne(cluster).finally(() => this.requested.delete(cluster.id));
-    this.requested.set(cluster.id, work);
-    return work;
-  }
-
-  private async readOne(cluster: ClusterWithNodes): Promise<void> {
-    const state = await this.guests.state(this.database.read, cluster.id);
-    if (state && !hasElapsed(state.triedAt, SHORTEST_PAUSE_MS, this.clock.now())) return;
-    await this.store.run([{ cluster, reading: await this.read.run(cluster) }]);
-  }
-
-  private async run(): Promise<void> {
-    const session = this.database.read;
-    const unwatched = await this.guests.unwatched(session);
-    if (unwatched.length > 0) await this.database.write((tx) => this.guests.delete(tx, unwatched));
-    const due = await this.guests.due(session, this.clock.now());
-    const ids = due.filter(({ arbiterId }) => this.watchers.owns(arbiterId)).map(({ id }) => id);
-    for (let from = 0; from < Math.min(ids.length, MOST); from += BATCH)
-      await this.readBatch(await this.clusters.findAll(session, EVERYTHING, ids.slice(from, from + BATCH)));
-  }
-
-  private async readBatch(clusters: readonly ClusterWithNodes[]): Promise<void> {
-    const readings: ClusterReading[] = [];
-    await this.repeat.each(clusters, BATCH, async (cluster) => {
-      readings.push({ cluster, reading: await this.read.run(cluster) });
-    });
-    // In a fixed order, so that two processes cannot lock each other out.
-    await this.store.run(readings.toSorted((a, b) => a.cluster.id.localeCompare(b.cluster.id)));
   }
 }

@@ -6,7 +6,7 @@ import { EFFECTS } from '../../../src/inventory/maintenance/rules/window.ts';
 import { LINES } from '../../../src/kernel/findings/lines.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { PROBLEMS } from '../../../src/guests/guests.schema.ts';
-import { WARNINGS } from '../../../src/guests/rules/prediction/warnings.ts';
+import { WARNINGS } from '../../../src/guests/rules/protection.ts';
 import { words as french } from '../../../web/words/service/french.ts';
 import { words as german } from '../../../web/words/service/german.ts';
 import { read } from '../../architecture/house.ts';
