@@ -10,7 +10,7 @@ import { RestrictionsModule } from '../inventory/permits/restrictions.module.ts'
 import { PortFirewalls } from './evaluate/port-firewalls.ts';
 import { TraceFirewall } from './read/trace-firewall.ts';
 import { WatchFirewalls } from './watch/watch-firewalls.ts';
-import { ExtendStates } from './store/extend-states.ts';
+import { SharedTimes } from './store/shared-times/shared-times.ts';
 import { FreshnessStore } from './store/freshness.store.ts';
 import { EvaluateInstances } from './evaluate/evaluate-instances.ts';
 import { EvaluateVotes } from './evaluate/evaluate-votes.ts';
@@ -20,11 +20,10 @@ import { ProcessReadings } from './evaluate/process-readings.ts';
 import { StoreStates } from './evaluate/store-states.ts';
 import { LinesStore } from './store/lines.store.ts';
 import { MeasureLines } from './watch/measure-lines.ts';
-import { ReadLines } from './read/read-lines.ts';
 import { NewestViews } from './store/newest-views.ts';
 import { ClusterEventsStore } from './store/events/cluster-events.store.ts';
 import { ClusterEventsController } from './serve/events/cluster-events.controller.ts';
-import { CorrectHistory } from './evaluate/correct-history.ts';
+import { RecordHistory } from './evaluate/record-history.ts';
 import { CorrectRecord } from './evaluate/correct-record.ts';
 import { ReadJournals } from './read/read-journals.ts';
 import { JournalCursorsStore } from './store/events/journal-cursors.store.ts';
@@ -32,28 +31,22 @@ import { RecordEvents } from './evaluate/record-events.ts';
 import { PruneHistory } from './store/prune-history.ts';
 import { ReadVotes } from './read/read-votes.ts';
 import { ReadingSessions } from './read/reading-sessions.ts';
-import { RecordHistory } from './evaluate/record-history.ts';
 import { RecordReasons } from './evaluate/record-reasons.ts';
-import { RecentHistoryStore } from './store/recent-history.store.ts';
-import { RecordClientAddresses } from './evaluate/record-client-addresses.ts';
+import { HistoryStore } from './store/history.store.ts';
 import { ReportPace } from './evaluate/report-pace.ts';
-import { ReportSequences } from './store/report-sequences.ts';
+import { AcceptReport } from './serve/accept-report.ts';
 import { ReportsController } from './serve/reports.controller.ts';
 import { SharedTimesStore } from './store/shared-times/shared-times.store.ts';
-import { SharedTimes } from './store/shared-times/shared-times.ts';
-import { AcceptReport } from './serve/accept-report.ts';
 import { VotesController } from './serve/votes.controller.ts';
-import { StoppedUnits } from './evaluate/stopped-units.ts';
 import { KeptConnections } from './read/kept-connections.ts';
 import { VotesStore } from './store/votes.store.ts';
 import { WatchClosely } from './watch/watch-closely.ts';
 import { WatchFreshness } from './watch/watch-freshness.ts';
 import { RefreshNodes } from './watch/refresh-nodes.ts';
 import { WatchRegistered } from './watch/watch-registered.ts';
-import { WatchVotes } from './watch/watch-votes.ts';
+import { WatchVotes, CheckNodes } from './watch/watch-votes.ts';
 import { WatchersStore } from './store/watchers/watchers.store.ts';
 import { Watchers } from './store/watchers/watchers.ts';
-import { CheckNodes } from './watch/check-nodes.ts';
 
 @Module({
   imports: [
@@ -68,7 +61,6 @@ import { CheckNodes } from './watch/check-nodes.ts';
   ],
   controllers: [VotesController, ClusterEventsController, ReportsController],
   providers: [
-    StoppedUnits,
     WatchersStore,
     Watchers,
     VotesStore,
@@ -77,7 +69,6 @@ import { CheckNodes } from './watch/check-nodes.ts';
     RecordEvents,
     RecordReasons,
     JournalCursorsStore,
-    CorrectHistory,
     CorrectRecord,
     ReadJournals,
     NewestViews,
@@ -87,31 +78,26 @@ import { CheckNodes } from './watch/check-nodes.ts';
     StoreStates,
     FollowHaMaintenance,
     RecordHistory,
-    RecentHistoryStore,
+    HistoryStore,
     ReportPace,
-    RecordClientAddresses,
     ProcessReadings,
     ReadingSessions,
     KeptConnections,
     ReadVotes,
     SharedTimesStore,
     SharedTimes,
-    ExtendStates,
     PortFirewalls,
     TraceFirewall,
     WatchFirewalls,
     LinesStore,
-    ReadLines,
     MeasureLines,
     CheckNodes,
     WatchVotes,
     WatchRegistered,
     RefreshNodes,
     WatchClosely,
-
     WatchFreshness,
     PruneHistory,
-    ReportSequences,
     AcceptReport,
   ],
   exports: [
@@ -124,6 +110,7 @@ import { CheckNodes } from './watch/check-nodes.ts';
     RefreshNodes,
     WatchClosely,
     VotesStore,
+    HistoryStore,
     ClusterEventsStore,
     JournalCursorsStore,
     RecordReasons,

@@ -122,7 +122,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'report schedules of a customer': count('report-schedules.ts', 'MAX_PER_CUSTOMER'),
   },
   'What is kept': {
-    'a reading of a node': size('bounded-reading.ts', 'MAX_NODE_BYTES'),
+    'a reading of a node': size('reading-budgets.ts', 'MAX_NODE_BYTES'),
     'the readings of a node in a day; its agent has a limit of its own': size('reading-budgets.ts', 'DAILY_BYTES'),
     'readings that are kept beyond that limit, the newest first': count('reading-budgets.ts', 'NEWEST_ROWS'),
     'changes of a vote in a day': count('record-history.ts', 'DAILY_TRANSITIONS'),

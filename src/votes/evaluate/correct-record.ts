@@ -5,7 +5,7 @@ import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { instant, plus, type Instant } from '../../kernel/time.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { quorumNeeded } from '../rules/arithmetic.ts';
-import { BRIEF_MS, mayBeCorrected } from '../rules/events/brief-doubts.ts';
+import { BRIEF_MS, mayBeCorrected } from '../rules/events/corrected-history.ts';
 import { cursorAt, isWhole, type NodeStatus } from '../rules/events/cursor.ts';
 import type { EventDraft } from '../rules/events/event.ts';
 import { LAG_MS } from '../rules/events/moments.ts';
@@ -15,7 +15,7 @@ import { ClusterEventsStore } from '../store/events/cluster-events.store.ts';
 import type { JournalCursor } from '../store/events/journal-cursor.entity.ts';
 import { JournalCursorsStore } from '../store/events/journal-cursors.store.ts';
 import { VotesStore } from '../store/votes.store.ts';
-import { CorrectHistory } from './correct-history.ts';
+import { RecordHistory } from './record-history.ts';
 
 /** What the nodes of a cluster have answered in one round. The maps are by the id of the node. */
 export interface Answers {
@@ -48,7 +48,7 @@ export class CorrectRecord {
     private readonly votes: VotesStore,
     private readonly events: ClusterEventsStore,
     private readonly cursors: JournalCursorsStore,
-    private readonly history: CorrectHistory,
+    private readonly history: RecordHistory,
   ) {}
 
   /** @returns whether the cursor has moved */
@@ -94,7 +94,7 @@ export class CorrectRecord {
     const quorum = quorumNeeded({ nodeCount: nodes.length, device: cluster.device, twoNode: false });
     const corrections = { events, moments, nodes, clusterName: cluster.name, quorum };
     await this.events.revise(tx, [{ cluster, before, after: events }], now);
-    const isHistoryCorrected = await this.history.run(tx, cluster.id, since, corrections, now);
+    const isHistoryCorrected = await this.history.correct(tx, cluster.id, since, corrections, now);
     return { events, hasChanged: isHistoryCorrected || before.some(({ to }) => to === null || to > since) };
   }
 }

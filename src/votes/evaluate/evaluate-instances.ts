@@ -7,21 +7,67 @@ import { comesFrom, outsideAddressOf } from '../rules/addresses.ts';
 import { foreignAddressesIn } from '../rules/client-addresses.ts';
 import type { RegisteredCluster } from '../rules/imposters.ts';
 import { instanceState, type ArbiterViewContent } from '../rules/instance-state.ts';
-import { foldedName } from '../rules/changed-clusters.ts';
+import { foldedName, changedClusters } from '../rules/changed-clusters.ts';
 import { Clock, MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import { findingsKey } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
-import { NewestViews } from '../store/newest-views.ts';
-import type { InstanceSource } from '../store/source.ts';
-import { StoppedUnits } from './stopped-units.ts';
-import type { ReadingChanges, ReadInstance } from './reading-changes.ts';
+import { NewestViews, type ViewContent } from '../store/newest-views.ts';
+import { isStock, type InstanceSource, type Source } from '../store/source.ts';
+import { EvaluateVotes } from './evaluate-votes.ts';
 import type { InstanceStateRow } from '../store/vote.entity.ts';
 import { VotesStore } from '../store/votes.store.ts';
+import { clustersIn } from '../rules/views.ts';
 
 /** A healthy instance is evaluated again after this time even if its readings are the same, because the registered clusters may have changed. */
 const REEVALUATE_AFTER_MS = MINUTE_MS;
+
+/** An instance that was read again. */
+export interface ReadInstance {
+  readonly source: InstanceSource;
+  readonly isChanged: boolean;
+  /** The folded names of the clusters whose data changed; `all` if the state of qnetd itself changed. */
+  readonly clusters: ReadonlySet<string> | 'all';
+}
+
+/** What a batch of readings changes. Only the clusters affected are evaluated again. */
+export class ReadingChanges {
+  readonly clusterIds: Set<string>;
+  /** Clusters for which only the agents on their nodes reported a change. */
+  readonly reported = new Set<string>();
+  /** Clusters with a node that said the same as before. */
+  readonly repeated = new Set<string>();
+  private readonly byInstance = new Map<string, ReadInstance>();
+
+  /** @param clusterIds clusters to evaluate again in any case */
+  constructor(clusterIds: readonly string[]) {
+    this.clusterIds = new Set(clusterIds);
+  }
+
+  /** Leaves out a stock qnetd, which has neither a stored state nor alerts. */
+  get instances(): readonly ReadInstance[] {
+    return [...this.byInstance.values()].filter(({ source }) => !isStock(source));
+  }
+
+  addUnchanged(source: Source): void {
+    if (source.kind !== 'arbiter') this.repeated.add(source.clusterId);
+    else if (!this.byInstance.has(source.instanceId))
+      this.byInstance.set(source.instanceId, { source, isChanged: false, clusters: new Set() });
+  }
+
+  /** @param before the previous view; null if there was none or it had expired */
+  addChanged(source: Source, before: ViewContent | null, now: ViewContent): void {
+    if (source.kind !== 'arbiter') {
+      (source.kind === 'push' ? this.reported : this.clusterIds).add(source.clusterId);
+      return;
+    }
+    const changed = changedClusters(before as ArbiterViewContent | null, now as ArbiterViewContent);
+    const earlier = this.byInstance.get(source.instanceId)?.clusters ?? new Set<string>();
+    const clusters = changed === 'all' || earlier === 'all' ? 'all' : new Set([...earlier, ...changed]);
+    this.byInstance.set(source.instanceId, { source, isChanged: true, clusters });
+  }
+}
 
 /** Evaluates each qnetd instance from its newest view: whether it answers, and whether unauthorised clients are connected. */
 @Injectable()
@@ -33,7 +79,7 @@ export class EvaluateInstances {
     private readonly clusters: ClustersStore,
     private readonly dependencies: DependenciesStore,
     private readonly views: NewestViews,
-    private readonly stopped: StoppedUnits,
+    private readonly evaluate: EvaluateVotes,
     private readonly votes: VotesStore,
     private readonly clock: Clock,
   ) {}
@@ -70,7 +116,7 @@ export class EvaluateInstances {
     const view = await this.views.of(source);
     if (!view) throw new Error(`qnetd ${source.instanceId} has never been read`);
     const { registered, awaitsVote } = await this.registeredAt(source, view.content);
-    const unit = await this.stopped.unitOf(source.instanceId, view.content);
+    const unit = await this.evaluate.stoppedUnitOf(source.instanceId, view.content);
     const { state, findings, clients } = instanceState(view.content, registered, unit);
     const at = this.clock.now();
     const known = await this.votes.findInstanceState(session, source.instanceId);
@@ -99,7 +145,7 @@ export class EvaluateInstances {
     { instanceId }: InstanceSource,
     { reading }: ArbiterViewContent,
   ): Promise<{ registered: RegisteredCluster[]; awaitsVote: boolean }> {
-    const listed = new Map((reading.kind === 'known' ? reading.value : []).map(({ name, clients }) => [name, clients]));
+    const listed = new Map(clustersIn(reading).map(({ name, clients }) => [name, clients]));
     const registered: RegisteredCluster[] = [];
     let awaitsVote = false;
     const yielder = new EventLoopYielder();

@@ -1,6 +1,6 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable, Inject } from '@nestjs/common';
 import { CustomersStore } from '../../customers/customers.store.ts';
-import { placeOf } from '../../corosync/qnetd/instance-place.ts';
+import { placeOf, STOCK_INSTANCE } from '../../corosync/qnetd/instance-place.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
 import { portsOf, voteAddressOf, votePortOf } from '../../inventory/arbiters/rules/vote-address.ts';
@@ -9,7 +9,7 @@ import { nodeId, type ClusterName } from '../../kernel/names.ts';
 import { freshUntil, limitsOf } from '../rules/cadence.ts';
 import { isFresh, type Inventory, type ClusterViews } from '../rules/views.ts';
 import { voteState } from '../rules/evaluate-vote.ts';
-import { hasRepairCommand } from '../rules/repair.ts';
+import { hasRepairCommand } from '../rules/rule.ts';
 import type { VoteState } from '../rules/vote-state.ts';
 import { Clock, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
@@ -17,12 +17,11 @@ import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { PortFirewalls } from './port-firewalls.ts';
-import type { NewestView } from '../store/newest-view.ts';
-import { NewestViews } from '../store/newest-views.ts';
+import { NewestViews, type NewestView } from '../store/newest-views.ts';
 import type { NodeViewContent } from '../store/raw-reading.ts';
 import { showsDevice, withForeignDevice } from '../rules/foreign-device.ts';
 import { nodeSource, stockSource, type InstanceSource, type NodeSource, type Source } from '../store/source.ts';
-import { StoppedUnits } from './stopped-units.ts';
+import type { ArbiterViewContent } from '../rules/instance-state.ts';
 
 /** The vote state of a cluster at one moment. */
 export interface Evaluation {
@@ -44,7 +43,6 @@ export class EvaluateVotes {
     private readonly clusters: ClustersStore,
     private readonly arbiters: ArbitersStore,
     private readonly dependencies: DependenciesStore,
-    private readonly stopped: StoppedUnits,
     private readonly customers: CustomersStore,
     private readonly views: NewestViews,
     private readonly firewalls: PortFirewalls,
@@ -61,7 +59,7 @@ export class EvaluateVotes {
       if (view) ofNodes.push({ source, view });
     }
     const firewall = await this.firewalls.ofCluster(cluster);
-    const unit = await this.stopped.unitOf(cluster.instanceId, ofArbiter?.content);
+    const unit = await this.stoppedUnitOf(cluster.instanceId, ofArbiter?.content);
     const otherQnetds = await this.otherQnetdsOf(cluster);
     const at = this.clock.now();
     const views: ClusterViews = {
@@ -81,14 +79,15 @@ export class EvaluateVotes {
     const sources = [{ source: instance, view: ofArbiter }, ...ofNodes]
       .filter(({ source, view }) => view && this.isFresh(source, view.lastAt, at))
       .map(({ source }) => source);
-    return {
-      cluster,
-      vote: await this.stateOf(cluster, views),
-      views,
-      at,
-      sources,
-      freshUntil: freshUntil(views),
-    };
+    return { cluster, vote: await this.stateOf(cluster, views), views, at, sources, freshUntil: freshUntil(views) };
+  }
+
+  /** The systemd unit of a qnetd that has to be started. Votes are evaluated often, so the instance is loaded only if it does not run. */
+  async stoppedUnitOf(instanceId: string, content: ArbiterViewContent | undefined): Promise<string | undefined> {
+    if (content?.status?.kind !== 'down' && content?.reading.kind !== 'down') return undefined;
+    // The stock qnetd of a cluster that is not onboarded has no record.
+    const instance = await this.arbiters.findInstance(this.database.read, instanceId);
+    return (instance ? placeOf(instance) : STOCK_INSTANCE).unit;
   }
 
   private async otherQnetdsOf(cluster: ClusterWithNodes): Promise<Inventory['otherQnetds']> {

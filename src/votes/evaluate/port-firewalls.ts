@@ -4,20 +4,23 @@ import type { ToolReading } from '../../corosync/tools/tool.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
-import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { Database } from '../../platform/database/database.ts';
 import { NewestViews } from '../store/newest-views.ts';
 import { plainAddress } from '../rules/addresses.ts';
-import type { FirewalledNode, Inventory } from '../rules/views.ts';
+import { clustersIn, type FirewalledNode, type Inventory } from '../rules/views.ts';
 import { firewallCommand, translatedAddresses, type PortFirewall } from '../rules/firewall/port-firewall.ts';
+import type { Evaluation } from './evaluate-votes.ts';
+import { clientAddresses, hasSuspects } from '../rules/client-addresses.ts';
 
-/** Collects what findings say about the firewall of a port and the nodes behind it. */
+/** Keeps what is known about the firewall of a port and the nodes behind it. */
 @Injectable()
 export class PortFirewalls {
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
     private readonly customers: CustomersStore,
     private readonly views: NewestViews,
   ) {}
@@ -38,7 +41,7 @@ export class PortFirewalls {
     clusters: readonly ClusterWithNodes[],
     listed?: ToolReading<readonly QnetdCluster[]>,
   ): Promise<FirewalledNode[]> {
-    const clients = new Map((listed?.kind === 'known' ? listed.value : []).map((one) => [one.name, one.clients]));
+    const clients = new Map(clustersIn(listed).map((one) => [one.name, one.clients]));
     const described: FirewalledNode[] = [];
     for (const { name, nodes } of clusters.filter(({ state }) => state === 'onboarded'))
       for (const node of nodes) {
@@ -55,5 +58,26 @@ export class PortFirewalls {
     if (nodes.every(({ trace }) => trace === null) && translatedAddresses(nodes).length === 0) return undefined;
     const instance = await this.arbiters.findInstance(this.database.read, cluster.instanceId);
     return instance?.firewalled ? { ...(await this.of(instance)), nodes } : undefined;
+  }
+
+  /**
+   * Remembers the address from which each node's device last connected. Behind an address translation only qnetd's list shows it, and only
+   * while the node is connected. A firewall that is set up later needs it.
+   */
+  async recordClientAddresses(evaluations: readonly Evaluation[]): Promise<void> {
+    const changed: { id: string; wayIn: string }[] = [];
+    for (const evaluation of evaluations) {
+      const addresses = clientAddresses(evaluation.views, evaluation.vote, await this.permittedFor(evaluation));
+      for (const { id, wayIn: before } of evaluation.cluster.nodes) {
+        const wayIn = addresses.get(id) ?? before;
+        if (wayIn !== null && wayIn !== before) changed.push({ id, wayIn });
+      }
+    }
+    if (changed.length > 0) await this.database.write((tx) => this.clusters.recordClientAddresses(tx, changed));
+  }
+
+  private async permittedFor({ vote, cluster }: Evaluation): Promise<readonly string[]> {
+    if (!hasSuspects(vote)) return [];
+    return (await this.arbiters.findInstance(this.database.read, cluster.instanceId))?.admit ?? [];
   }
 }

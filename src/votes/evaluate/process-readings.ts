@@ -2,23 +2,21 @@ import { Injectable } from '@nestjs/common';
 import { isInFuture } from '../../kernel/clock-change.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
-import { Database } from '../../platform/database/database.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
-import { EvaluateInstances } from './evaluate-instances.ts';
+import { EvaluateInstances, ReadingChanges } from './evaluate-instances.ts';
 import { EvaluateVotes } from './evaluate-votes.ts';
 import { StoreStates } from './store-states.ts';
-import { textOfNode } from '../store/bounded-reading.ts';
+import { textOfNode, ReadingBudgets } from '../store/reading-budgets.ts';
 import { NewestViews, parseReading } from '../store/newest-views.ts';
 import { digestOf, textOf } from '../store/raw-reading.ts';
-import { ReadingBudgets } from '../store/reading-budgets.ts';
-import { ReadingChanges } from './reading-changes.ts';
-import { RecordClientAddresses } from './record-client-addresses.ts';
-import { RepeatedReadings } from '../store/repeated-readings.ts';
+import { PortFirewalls } from './port-firewalls.ts';
 import { ReportPace } from './report-pace.ts';
-import { SharedTimes } from '../store/shared-times/shared-times.ts';
+import { SharedTimes, type SharedTime } from '../store/shared-times/shared-times.ts';
 import type { NewReading, Source } from '../store/source.ts';
 import type { Reading } from '../store/vote.entity.ts';
 import { VotesStore } from '../store/votes.store.ts';
+import type { Extension } from '../store/shared-times/shared-times.store.ts';
 
 interface Waiting {
   readonly readings: readonly NewReading[];
@@ -37,6 +35,46 @@ const isOfArbiter = ({ readings }: Pick<Waiting, 'readings'>): boolean =>
 
 /** The most readings in one transaction, so that the first of them does not wait too long. */
 const MAX_BATCH = 500;
+
+/** What a batch of readings changes in the rows that are already stored. */
+export class RepeatedReadings {
+  private readonly repeated = new Map<string, Required<Extension> & { readonly time: SharedTime | null }>();
+  private readonly replaced: { readonly id: string; readonly time: SharedTime | null }[] = [];
+  private readonly toAttach = new Map<SharedTime, readonly Extension[]>();
+
+  constructor(
+    private readonly times: SharedTimes,
+    private readonly votes: VotesStore,
+  ) {}
+
+  /** The content of this row was read again. */
+  add({ kind }: Source, id: string, at: Instant): void {
+    const looks = (this.repeated.get(id)?.looks ?? 0) + 1;
+    this.repeated.set(id, { id, at, looks, time: this.times.forReadings(kind) });
+  }
+
+  /** A new row follows this one, whose time is therefore final. */
+  addReplaced({ kind }: Source, id: string): void {
+    this.replaced.push({ id, time: this.times.forReadings(kind) });
+  }
+
+  /** @returns whether some of the repeats need `store` as well */
+  async extendInMemory(session: Session): Promise<boolean> {
+    for (const [time, rows] of Map.groupBy(this.repeated.values(), (row) => row.time))
+      if (time) this.toAttach.set(time, await time.extend(session, rows));
+    return this.unshared().length > 0 || [...this.toAttach.values()].some((rows) => rows.length > 0);
+  }
+
+  async store(tx: Transaction): Promise<void> {
+    await this.votes.extendReadings(tx, this.unshared());
+    for (const [time, rows] of this.toAttach) await time.attach(tx, rows);
+    for (const { time, id } of this.replaced) await time?.release(tx, [id]);
+  }
+
+  private unshared(): Required<Extension>[] {
+    return [...this.repeated.values()].filter(({ time }) => time === null);
+  }
+}
 
 /** The database changes that a batch of readings causes. */
 interface Batch {
@@ -69,7 +107,7 @@ export class ProcessReadings {
     private readonly evaluateInstances: EvaluateInstances,
     private readonly states: StoreStates,
     private readonly pace: ReportPace,
-    private readonly clientAddresses: RecordClientAddresses,
+    private readonly firewalls: PortFirewalls,
     private readonly times: SharedTimes,
   ) {}
 
@@ -143,7 +181,7 @@ export class ProcessReadings {
     const reported = this.pace.admit([...changes.reported].filter((id) => !changed.has(id)));
     const readAgain = await this.votes.awaitingSecondReading(this.database.read, [...changes.repeated]);
     const evaluations = await this.evaluate.evaluateAll(new Set([...changed, ...reported, ...readAgain]));
-    await this.clientAddresses.run(evaluations);
+    await this.firewalls.recordClientAddresses(evaluations);
     await this.yielder.yieldIfDue();
     const evaluated = new Set(evaluations.map(({ cluster }) => cluster.id));
     const unwatched = clusterIds.filter((id) => !evaluated.has(id));

@@ -3,12 +3,14 @@ import { warning, type Finding } from '../../kernel/finding.ts';
 import { DAY_MS, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import type { Transaction } from '../../platform/database/database.ts';
-import { RecentHistoryStore } from '../store/recent-history.store.ts';
-import { VotesStore } from '../store/votes.store.ts';
-import type { NewTransition } from './state-change.ts';
+import { HistoryStore } from '../store/history.store.ts';
+import { correctedHistory, type Corrections } from '../rules/events/corrected-history.ts';
+import type { VoteTransition } from '../store/vote.entity.ts';
+
+export type NewTransition = Omit<VoteTransition, 'id'>;
 
 /** For each cluster. An outage takes about four. */
-export const DAILY_TRANSITIONS = 200;
+const DAILY_TRANSITIONS = 200;
 /** Beyond that number, a state stays in the history only if it has lasted this long. */
 const LASTING_MS = 10 * MINUTE_MS;
 /** Larger findings lose their parameters, and the end of their messages. */
@@ -21,37 +23,63 @@ const SHORT_MESSAGE_CHARACTERS = 200;
  */
 @Injectable()
 export class RecordHistory {
-  constructor(
-    private readonly votes: VotesStore,
-    private readonly recent: RecentHistoryStore,
-  ) {}
+  constructor(private readonly history: HistoryStore) {}
 
   /** @returns the clusters whose change only replaced their last transition */
   async run(tx: Transaction, transitions: readonly NewTransition[], now: Instant): Promise<ReadonlySet<string>> {
     const byCluster = Map.groupBy(transitions, ({ clusterId }) => clusterId);
     const replaced = new Set<string>();
-    for (const clusterId of await this.recent.withAtLeast(
-      tx,
-      [...byCluster.keys()],
-      DAILY_TRANSITIONS,
-      plus(now, -DAY_MS),
-    )) {
+    const busy = await this.history.withAtLeast(tx, [...byCluster.keys()], DAILY_TRANSITIONS, plus(now, -DAY_MS));
+    for (const clusterId of busy) {
       const own = byCluster.get(clusterId) ?? [];
       const newest = own.at(-1);
       if (!newest) continue;
       const present = { ...newest, from: 'unknown' } as const;
-      const [last, beforeLast] = await this.recent.lastTwo(tx, clusterId);
+      const [last, beforeLast] = await this.history.lastTwo(tx, clusterId);
       const isFlapping = beforeLast?.findings.some(({ code }) => code === 'vote_flapping');
       if (last && isFlapping && newest.at - last.at < LASTING_MS) {
-        await this.recent.delete(tx, last.id);
+        await this.history.delete(tx, last.id);
         replaced.add(clusterId);
         byCluster.set(clusterId, [present]);
       } else byCluster.set(clusterId, [...own.slice(0, -1), flapping(newest), present]);
     }
-    await this.votes.insertTransitions(tx, [...byCluster.values()].flat().map(rowOf));
+    await this.history.insert(tx, [...byCluster.values()].flat().map(rowOf));
     return replaced;
   }
+
+  /**
+   * Makes the history agree with the corrected events. What Umpire saw is only marked as corrected, and never deleted.
+   * @returns whether it has changed anything
+   */
+  async correct(tx: Transaction, clusterId: string, since: Instant, by: Corrections, now: Instant): Promise<boolean> {
+    const stored = await this.history.since(tx, clusterId, since);
+    const seen = stored.filter(({ learnedAt }) => !learnedAt);
+    const [first] = stored;
+    if (!first || seen.some(({ findings }) => findings.some(({ code }) => code === 'vote_flapping'))) return false;
+    const asChanges = [first, ...seen.filter((one) => one !== first)].map(({ at, to, presence, findings }) => ({
+      from: at,
+      state: to,
+      presence,
+      findings,
+    }));
+    const changes = correctedHistory(asChanges, by);
+    if (changes.length > DAILY_TRANSITIONS * Math.ceil((now - since + 1) / DAY_MS)) return false;
+    const wanted = changes.map(({ from: at, state: to, presence, findings }, index) => {
+      const from = changes[index - 1]?.state ?? first.from;
+      return { ...first, id: randomUUIDv7(), at, from, to, presence, findings, learnedAt: now };
+    });
+    const inForce = stored.filter(({ correctedAt }) => !correctedAt);
+    const [wantedKeys, keysInForce] = [new Set(wanted.map(keyOf)), new Set(inForce.map(keyOf))];
+    const wrong = inForce.filter((one) => !wantedKeys.has(keyOf(one)));
+    const missing = wanted.filter((one) => !keysInForce.has(keyOf(one)));
+    for (const { id, learnedAt } of wrong)
+      await (learnedAt ? this.history.delete(tx, id) : this.history.markCorrected(tx, id, now));
+    await this.history.insert(tx, missing);
+    return wrong.length + missing.length > 0;
+  }
 }
+
+const keyOf = ({ at, from, to, presence }: VoteTransition): string => [at, from, to, presence].join();
 
 const flapping = (transition: NewTransition): NewTransition => ({
   ...transition,

@@ -2,10 +2,10 @@ import { Inject, Injectable } from '@nestjs/common';
 import { isInFuture } from '../../kernel/clock-change.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
-import { Clock, type Instant } from '../../kernel/time.ts';
+import { Clock, iso, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import type { Transaction } from '../../platform/database/database.ts';
-import { ExtendStates } from '../store/extend-states.ts';
+import { SharedTimes } from '../store/shared-times/shared-times.ts';
 import { JournalCursorsStore } from '../store/events/journal-cursors.store.ts';
 import { FreshnessStore } from '../store/freshness.store.ts';
 import { sourcesOf, type Evaluation } from './evaluate-votes.ts';
@@ -13,14 +13,14 @@ import { conditionsIn } from '../rules/events/checked-events.ts';
 import { countedThroughout, limitsOf, type Heard } from '../rules/cadence.ts';
 import type { ClusterViews } from '../rules/views.ts';
 import type { Source } from '../store/source.ts';
-import { closing, gapBetween, stateChange, type StateChange } from './state-change.ts';
 import { EvaluatedClusters } from './evaluated-clusters.ts';
 import { FollowHaMaintenance, type Evaluated } from './follow-ha-maintenance.ts';
 import { RecordEvents, type Checked } from './record-events.ts';
-import { RecordHistory } from './record-history.ts';
+import { RecordHistory, type NewTransition } from './record-history.ts';
 import type { VoteStateRow } from '../store/vote.entity.ts';
 import { VotesStore } from '../store/votes.store.ts';
 import { Watchers } from '../store/watchers/watchers.ts';
+import { findingsKey, info, warning, type Finding } from '../../kernel/finding.ts';
 
 type Change = StateChange & Evaluated;
 
@@ -35,7 +35,7 @@ export class StoreStates {
     private readonly cursors: JournalCursorsStore,
     private readonly audit: AuditStore,
     private readonly evaluated: EvaluatedClusters,
-    private readonly extend: ExtendStates,
+    private readonly times: SharedTimes,
     private readonly haMaintenance: FollowHaMaintenance,
     @Inject(Watchers) private readonly watchers: Pick<Watchers, 'owns'>,
     @Inject(CONFIG) private readonly config: Config,
@@ -56,7 +56,7 @@ export class StoreStates {
     );
     const transitions = changes.flatMap((change) => change.transitions);
     await this.votes.putStates(tx, rows);
-    await this.extend.run(tx, extended);
+    await this.times.extendStates(tx, extended);
     await this.votes.clampFutureTransitions(tx, inFuture);
     const flapping = await this.history.run(tx, transitions, this.clock.now());
     const events = changes.flatMap(({ row, known }) =>
@@ -151,3 +151,89 @@ const auditOf = ({ clusterId, customerId, state: to, findings }: VoteStateRow, b
     data: { clusterId, from: before?.state ?? null, to, findings: findings.map((finding) => finding.code) },
   } as const,
 });
+
+/** The database changes that an evaluation causes. */
+interface StateChange {
+  /** The new row; null if nothing has changed. */
+  readonly row: VoteStateRow | null;
+  readonly transitions: readonly NewTransition[];
+}
+
+/** An evaluation is due when the first view expires. If it is later than this, the service was not watching. */
+const UNWATCHED_MS = 15 * SECOND_MS;
+
+/** @param gap the time before the evaluation in which the service did not watch, see `gapBetween` */
+const stateChange = (
+  before: VoteStateRow | undefined,
+  evaluation: Evaluation,
+  gap: NewTransition | null,
+): StateChange => {
+  const isGapNews = gap && before && before.presence !== 'unknown';
+  const known = isGapNews ? { ...before, state: gap.to, presence: gap.presence, since: gap.at } : before;
+  const row = rowOf(known, evaluation);
+  const { clusterId, customerId, state, presence, findings, judgedAt: at } = row;
+  const transitions = isGapNews ? [gap] : [];
+  if (known?.state !== state || known.presence !== presence)
+    transitions.push({ clusterId, customerId, at, from: known?.state ?? null, to: state, presence, findings });
+  const isUnchanged = before && !gap && !isInFuture(before.judgedAt, at) && !differs(before, row);
+  return { row: isUnchanged ? null : row, transitions };
+};
+
+const rowOf = (known: VoteStateRow | undefined, { cluster, vote, at, freshUntil }: Evaluation): VoteStateRow => {
+  const { state, presence, findings, arbiter, lossesSurvived, votes } = vote;
+  return {
+    clusterId: cluster.id,
+    customerId: cluster.customerId,
+    state,
+    presence,
+    findings,
+    since: known?.state === state ? (Math.min(known.since, at) as Instant) : at,
+    arbiterVote: arbiter.vote,
+    lossesWithArbiter: lossesSurvived.withArbiter,
+    lossesWithoutArbiter: lossesSurvived.withoutArbiter,
+    votes,
+    judgedAt: at,
+    freshUntil,
+    evaluateAt: at,
+  };
+};
+
+/**
+ * Ends the history of a cluster that is no longer watched, at the time when its last views expired. Otherwise its last state would seem to
+ * continue, and the time without events after it would count as time in which it ran.
+ */
+const closing = (before: VoteStateRow, now: Instant): NewTransition => {
+  const at = Math.min(before.freshUntil ?? now, now) as Instant;
+  return toUnknown(before, at, info('vote_watched_no_more', 'service'));
+};
+
+const toUnknown = ({ clusterId, customerId, state }: VoteStateRow, at: Instant, finding: Finding): NewTransition => ({
+  clusterId,
+  customerId,
+  at,
+  from: state,
+  to: 'unknown',
+  presence: 'unknown',
+  findings: [finding],
+});
+
+/**
+ * Marks the time in which the service did not watch, for example because it was down, as unknown. It begins when the last views expired.
+ * Null if the evaluation came on time.
+ */
+const gapBetween = (before: VoteStateRow, now: Instant): NewTransition | null => {
+  const { freshUntil } = before;
+  if (freshUntil === null || now - freshUntil <= UNWATCHED_MS) return null;
+  const finding = warning('vote_not_watched', 'service', { from: iso(freshUntil), to: iso(now) });
+  return toUnknown(before, freshUntil, finding);
+};
+
+/** Whether anything differs that users or alerts see. */
+const differs = (known: VoteStateRow, now: VoteStateRow): boolean =>
+  known.state !== now.state ||
+  known.presence !== now.presence ||
+  known.lossesWithArbiter !== now.lossesWithArbiter ||
+  known.lossesWithoutArbiter !== now.lossesWithoutArbiter ||
+  known.arbiterVote !== now.arbiterVote ||
+  JSON.stringify(known.votes) !== JSON.stringify(now.votes) ||
+  findingsKey(known.findings) !== findingsKey(now.findings);

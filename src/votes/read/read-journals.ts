@@ -4,7 +4,6 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 import { journalIn, uptimeIn, type JournalBoot } from '../../corosync/tools/journal.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
-import { hostFailure } from '../../inventory/hosts/host-session.ts';
 import { Clock, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { CorrectRecord } from '../evaluate/correct-record.ts';
@@ -25,6 +24,7 @@ import { NewestViews } from '../store/newest-views.ts';
 import { nodeSource } from '../store/source.ts';
 import { VotesStore } from '../store/votes.store.ts';
 import { ReadingSessions } from './reading-sessions.ts';
+import { nullIfFailed } from './null-if-failed.ts';
 
 /** The nodes of the cluster are not read again before that. */
 const READ_MS = 10 * SECOND_MS;
@@ -144,12 +144,7 @@ export class ReadJournals {
   /** @returns null if the node no longer answers, takes too long, or its gate refuses */
   private async read(node: Node, { bootId, uptimeMs }: NodeCursor): Promise<JournalBoot[] | null> {
     const args = [bootId, String(Math.floor(uptimeMs / SECOND_MS))];
-    try {
-      const sections = await this.sessions.to(node).read(SCRIPTS.lookJournal, { args, timeoutMs: READ_MS });
-      return journalIn(answer(sections, 'journal') ?? '');
-    } catch (thrown) {
-      hostFailure(thrown);
-      return null;
-    }
+    const reading = this.sessions.to(node).read(SCRIPTS.lookJournal, { args, timeoutMs: READ_MS });
+    return reading.then((sections) => journalIn(answer(sections, 'journal') ?? ''), nullIfFailed);
   }
 }

@@ -16,17 +16,17 @@ import type { Device } from '../rules/arithmetic.ts';
 import type { ClusterViews } from '../rules/views.ts';
 import type { VoteState } from '../rules/vote-state.ts';
 import { Clock, SECOND_MS } from '../../kernel/time.ts';
-import { HostRefusal, type HostSession, type ReadOptions } from '../../inventory/hosts/host-session.ts';
+import { hostFailure, type HostSession, type ReadOptions } from '../../inventory/hosts/host-session.ts';
 import { StorePermit } from '../../inventory/permits/store-permit.ts';
 import { listingAll } from '../../corosync/compose-scripts.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { SshFailure, type SshFailureCode } from '../../platform/ssh/ssh-failure.ts';
+import type { SshFailureCode } from '../../platform/ssh/ssh-failure.ts';
 import type { Script } from '../../platform/ssh/script.ts';
 import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import { ProcessReadings } from '../evaluate/process-readings.ts';
 import { withoutUptime, type RawReading } from '../store/raw-reading.ts';
-import { nodeSource, stockSource, type InstanceSource, type NewReading } from '../store/source.ts';
+import { nodeSource, stockSource, instanceSource, type InstanceSource, type NewReading } from '../store/source.ts';
 import type { Answered } from './read-journals.ts';
 import { ReadingSessions } from './reading-sessions.ts';
 
@@ -97,7 +97,7 @@ export class ReadVotes {
     instances: readonly Pick<QnetdInstance, 'arbiterId' | 'id' | keyof InstanceIdentity>[],
     session: HostSession,
   ): Promise<readonly string[]> {
-    const asked = instances.map((instance) => ({ source: sourceOf(instance), key: placeOf(instance).key }));
+    const asked = instances.map((instance) => ({ source: instanceSource(instance), key: placeOf(instance).key }));
     const readings = await withSecondAttempt(
       () => this.probeInstances(asked, session),
       ([first]) => first,
@@ -144,7 +144,7 @@ export class ReadVotes {
     device: Device,
   ): Promise<VoteState & { views: ClusterViews }> {
     const { instanceId, arbiterId } = cluster;
-    const asked = { source: sourceOf({ id: instanceId, arbiterId }), key: qnetd.key };
+    const asked = { source: instanceSource({ id: instanceId, arbiterId }), key: qnetd.key };
     const readings = await Promise.all([
       this.probeInstances([asked], hostOf(arbiterId)),
       ...cluster.nodes.map(async (node) => (await this.probeNode(node, hostOf(node.id))).reading),
@@ -184,12 +184,6 @@ export class ReadVotes {
   }
 }
 
-const sourceOf = ({ id, arbiterId }: Pick<QnetdInstance, 'id' | 'arbiterId'>): InstanceSource => ({
-  kind: 'arbiter',
-  instanceId: id,
-  arbiterId,
-});
-
 /** The output of one instance. A missing section reads like a failed command. */
 const outputOf = (key: string, sections: Sections): Readonly<Record<string, ToolOutput>> => ({
   status: section(sections, `status.${key}`),
@@ -210,7 +204,6 @@ const rawOf = async (session: HostSession, script: Script, options: ReadOptions)
   try {
     return { tools: Object.fromEntries(await session.read(script, options)) };
   } catch (thrown) {
-    if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return { unreachable: thrown.finding };
-    throw thrown;
+    return { unreachable: hostFailure(thrown) };
   }
 };

@@ -30,8 +30,7 @@ export class ReadingSession extends HostSession {
     if (sections.delete('ungated')) await this.logOut();
     const stamp = sections.get('sshd')?.stdout;
     if (stamp === undefined) return sections;
-    if (!firstStamps.has(connection)) firstStamps.set(connection, stamp);
-    if (firstStamps.get(connection) !== stamp) await this.logOut();
+    if (firstStamps.getOrInsert(connection, stamp) !== stamp) await this.logOut();
     return sections;
   }
 }

@@ -4,13 +4,14 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import type { FirewallTrace } from '../../inventory/clusters/rules/firewall-trace.ts';
-import { hostFailure, type HostSession } from '../../inventory/hosts/host-session.ts';
+import type { HostSession } from '../../inventory/hosts/host-session.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { evaluateTrace } from '../rules/firewall/trace.ts';
 import { testPort } from './test-port.ts';
 import { votePortOf } from '../../inventory/arbiters/rules/vote-address.ts';
+import { nullIfFailed } from './null-if-failed.ts';
 
 /** A node's test takes five seconds. */
 const TEST_SECONDS = 6;
@@ -62,23 +63,11 @@ export class TraceFirewall {
   }
 }
 
-const opened = async (session: HostSession | null): Promise<HostSession | null> => {
-  try {
-    await session?.open();
-    return session;
-  } catch (thrown) {
-    hostFailure(thrown);
-    return null;
-  }
-};
+const opened = async (session: HostSession | null): Promise<HostSession | null> =>
+  session && session.open().then(() => session, nullIfFailed);
 
 const observe = async (arbiter: HostSession, instance: QnetdInstance, seconds: number): Promise<PortTraffic | null> => {
   const args = [instance.port, seconds, votePortOf(instance)].map(String);
   const options = { args, timeoutMs: seconds * SECOND_MS + SPARE_MS };
-  try {
-    return portTraffic(await arbiter.read(SCRIPTS.watchPort, options));
-  } catch (thrown) {
-    hostFailure(thrown);
-    return null;
-  }
+  return arbiter.read(SCRIPTS.watchPort, options).then(portTraffic, nullIfFailed);
 };

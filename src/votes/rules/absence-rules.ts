@@ -3,8 +3,7 @@ import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { SKEW_MS } from './cadence.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { isQuorate } from './ha-rules.ts';
-import { effectiveVote, opinionOf } from './opinion.ts';
-import { isEarlierRing, isSameRing, joiningMembers } from './rings.ts';
+import { effectiveVote, opinionOf, isEarlierRing, isSameRing, joiningMembers } from './opinion.ts';
 import { about, clientsOf, ownCluster, type NodeRule } from './rule.ts';
 import { voteError } from './vote-finding.ts';
 

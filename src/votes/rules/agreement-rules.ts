@@ -1,7 +1,50 @@
 import { inOrder } from '../../kernel/in-order.ts';
-import { allIdsAreKnown, inventoryIds, sameIds, type ClusterRule } from './rule.ts';
-import { comparedValuesIn, type ComparedValues } from './compared-values.ts';
+import { allIdsAreKnown, inventoryIds, sameIds, ownCluster, type ClusterRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
+import type { NodeId } from '../../kernel/names.ts';
+import type { RingId } from '../../corosync/tools/tool.ts';
+import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
+
+/** The values of one fresh view on which all views must agree; null for those that it does not contain. */
+export interface ComparedValues {
+  readonly by: string;
+  readonly membership: readonly NodeId[] | null;
+  readonly ringId: RingId | null;
+  readonly configuredNodes: readonly NodeId[] | null;
+  readonly configVersion: string | null;
+}
+
+const ofNode = ({ subject, quorum }: NodeEvidence): ComparedValues[] => {
+  const status = valueOf(quorum);
+  if (status === null) return [];
+  const membership = status.members.map((member) => member.nodeId);
+  return [{ by: subject, membership, ringId: status.ringId, configuredNodes: null, configVersion: null }];
+};
+
+const ofDevice = ({ subject, device }: NodeEvidence): ComparedValues[] => {
+  const daemon = valueOf(device);
+  if (daemon === null) return [];
+  const { membership, ringId, configVersion } = daemon;
+  const configuredNodes = daemon.configuredNodes.map((node) => node.nodeId);
+  return [{ by: `qdevice of ${subject}`, membership, ringId, configuredNodes, configVersion }];
+};
+
+const atArbiter = (evidence: Evidence): ComparedValues[] =>
+  (ownCluster(evidence)?.clients ?? [])
+    .toSorted((a, b) => a.nodeId - b.nodeId || a.port - b.port)
+    .map(({ nodeId, membership, ringId, configuredNodes, configVersion }) => {
+      // Between INIT and the first lists, the ring id of a client is not set yet (`qnetd-client.h`).
+      const validRingId = membership === null ? null : ringId;
+      return { by: `arbiter for node ${nodeId}`, membership, ringId: validRingId, configuredNodes, configVersion };
+    });
+
+/** The values of all fresh views, nodes first, in an order that does not depend on the order of the inputs. */
+export const comparedValuesIn = (evidence: Evidence): readonly ComparedValues[] => {
+  const nodes = evidence.nodes.flatMap(ofNode);
+  return evidence.inventory.device === null
+    ? nodes
+    : [...nodes, ...evidence.nodes.flatMap(ofDevice), ...atArbiter(evidence)];
+};
 
 /** `10.0.0.1: 1, 2; arbiter for node 2: 2` */
 const bySource = (compared: readonly ComparedValues[], describe: (values: ComparedValues) => string | null): string[] =>

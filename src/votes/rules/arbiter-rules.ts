@@ -2,8 +2,7 @@ import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { isVerified } from './addresses.ts';
 import { valueOf } from './evidence.ts';
 import { hasLoneNode } from './forced-vote-rules.ts';
-import { countsDeviceVotes, effectiveVote } from './opinion.ts';
-import { isSupersededBy } from './rings.ts';
+import { countsDeviceVotes, effectiveVote, isSupersededBy } from './opinion.ts';
 import { about, allIdsAreKnown, clientsOf, inventoryIds, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteWarning } from './vote-finding.ts';
 

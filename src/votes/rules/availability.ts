@@ -1,9 +1,8 @@
 import { countsFor, coveredMs, excusing, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import { plus, type Instant, type Period } from '../../kernel/time.ts';
 import { Interruptions, type Interruption, type Part } from './interruptions.ts';
-import type { Running } from './phases.ts';
+import type { Running, Stretch } from './stretches.ts';
 import type { Presence } from './vote-state.ts';
-import type { Stretch } from './stretches.ts';
 
 /** Milliseconds for each presence of the vote. */
 export type PresenceTimes = Readonly<Record<Presence, number>>;

@@ -1,7 +1,7 @@
 import type { QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { arbiterEvidence } from './evidence.ts';
-import type { ArbiterView } from './views.ts';
+import { clustersIn, type ArbiterView } from './views.ts';
 
 type Content = Omit<ArbiterView, 'at'>;
 
@@ -20,7 +20,7 @@ const qnetdStateOf = (content: Content): string => {
 };
 
 const byName = ({ reading }: Content): ReadonlyMap<string, QnetdCluster> =>
-  new Map(reading.kind === 'known' ? reading.value.map((cluster) => [cluster.name, cluster]) : []);
+  new Map(clustersIn(reading).map((cluster) => [cluster.name, cluster]));
 
 /** Views share the objects of unchanged clusters, so few have to be compared. */
 const differs = (one?: QnetdCluster, other?: QnetdCluster): boolean =>

@@ -6,11 +6,10 @@ import { valueOf, evidenceIn, type NodeEvidence, type Evidence } from './evidenc
 import { hasForcedVotes } from './forced-vote-rules.ts';
 import { findingsIn } from './healthy-cluster.ts';
 import { lossesSurvived } from './losses.ts';
-import { effectiveVote, opinionOf } from './opinion.ts';
+import { effectiveVote, opinionOf, isSupersededBy } from './opinion.ts';
 import type { ArbiterVote, Presence, SourceState, State, Votes, VoteState } from './vote-state.ts';
 import { quorateSituation } from './present-situation.ts';
 import { loweredByPushes } from './pushes.ts';
-import { isSupersededBy } from './rings.ts';
 import { deviceVoteOf } from './risk-rules.ts';
 import { expectedQuorum, ownCluster } from './rule.ts';
 import { isMissingView } from './view-rules.ts';

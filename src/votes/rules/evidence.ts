@@ -9,11 +9,10 @@ import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
 import type { QdeviceNet } from '../../corosync/tools/qdevice-tool-net.ts';
-import type { NodeDetails } from './node-details.ts';
-import { chooseReference } from './rings.ts';
 import {
   ageMs,
   isFresh,
+  type NodeDetails,
   type ArbiterView,
   type Inventory,
   type InventoryNode,
@@ -22,6 +21,7 @@ import {
   type FormerQnetd,
   type OtherQnetd,
 } from './views.ts';
+import { chooseReference } from './opinion.ts';
 
 /**
  * A reading after the freshness check. Only `known` has a value, so that no rule can use a stale one (stale means unknown). `down` is fresh

@@ -9,13 +9,12 @@ import * as onNode from './node-rules.ts';
 import { clientComesFromItsNode } from './origin-rules.ts';
 import { usesNoOtherQnetd } from './other-qnetd.ts';
 import * as risk from './risk-rules.ts';
-import { withObstacle, type ClusterRule, type NodeRule } from './rule.ts';
+import { withObstacle, repairOf, type ClusterRule, type NodeRule } from './rule.ts';
 import * as view from './view-rules.ts';
 import { hasOneVote } from './split-brain-rules.ts';
 import { isProvenQuorate } from './verdict.ts';
 import { voteError, voteWarning, type VoteFinding } from './vote-finding.ts';
 import { isConnected } from './opinion.ts';
-import { repairOf } from './repair.ts';
 
 /** No hand-over keeps the node's device from starting. Only Umpire may lift a hold, because only it knows which qnetd the others use. */
 const deviceIsNotHeld: NodeRule = ({ inventory }, node) => {

@@ -2,7 +2,7 @@ import type { QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
 import { info, warning, type Finding } from '../../kernel/finding.ts';
 import { arbiterEvidence, valueOf } from './evidence.ts';
 import { unauthorisedClients, type RegisteredCluster } from './imposters.ts';
-import { firstOfEachCode } from './shortened.ts';
+import { firstOfEachCode } from './vote-finding.ts';
 import { withStartAdvice } from './view-rules.ts';
 import type { ArbiterView } from './views.ts';
 

@@ -1,14 +1,13 @@
 import type { NodeId } from '../../kernel/names.ts';
 import type { QuorumFlag, QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import type { QuorumMember } from '../../corosync/tools/quorumtool-members.ts';
-import { configuredNodesAreOurs, membersAreOurs } from './agreement-rules.ts';
+import { configuredNodesAreOurs, membersAreOurs, comparedValuesIn } from './agreement-rules.ts';
 import type { Partition } from './device-vote.ts';
 import { valueOf, type Evidence, type NodeEvidence } from './evidence.ts';
 import { hasForcedVotes } from './forced-vote-rules.ts';
 import { opinionOf, ownVotes, countsDeviceVotes, effectiveVote, isConnected, rowVote } from './opinion.ts';
 import { allIdsAreKnown, inventoryIds, isTwoNode, ownCluster, sameIds, clientsOf, unwritableIds } from './rule.ts';
 import { activePartitionOf, namesOf, type Situation, type Unknown } from './situation.ts';
-import { comparedValuesIn } from './compared-values.ts';
 import { verdictOf } from './verdict.ts';
 import { whatIf, type NodeOutcome } from './what-if.ts';
 import { arbiterRunsTheAlgorithm, hasNoStrangers, isListedOnce } from './arbiter-rules.ts';

@@ -73,14 +73,8 @@ const agentFindings = (pushes: readonly NodeView[], { inventory, at, limits }: C
     const subject = subjectOf(node, inventory.nodes);
     const last = pushes.filter((view) => view.id === node.id).toSorted((a, b) => b.at - a.at)[0];
     if (!last) return [];
-    if (!isFresh(last, at, limits.nodeFreshMs)) return [silent(subject, ageMs(last, at))];
+    if (!isFresh(last, at, limits.nodeFreshMs)) return [voteInfo('agent_silent', subject, { ageMs: ageMs(last, at) })];
     const offsetMs = last.clockOffsetMs ?? 0;
-    return Math.abs(offsetMs) > MAX_SKEW_MS ? [clockDiffers(subject, offsetMs)] : [];
+    const seconds = Math.round(offsetMs / SECOND_MS);
+    return Math.abs(offsetMs) > MAX_SKEW_MS ? [voteInfo('node_clock_differs', subject, { seconds })] : [];
   });
-
-const silent = (subject: string, forMs: number): VoteFinding => voteInfo('agent_silent', subject, { ageMs: forMs });
-
-const clockDiffers = (subject: string, offsetMs: number): VoteFinding => {
-  const seconds = Math.round(offsetMs / SECOND_MS);
-  return voteInfo('node_clock_differs', subject, { seconds });
-};

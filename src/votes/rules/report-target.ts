@@ -1,4 +1,4 @@
-import { error, fail, succeed, warning, type Finding, type Result } from '../../kernel/finding.ts';
+import { error, fail, succeed, warning, type Result } from '../../kernel/finding.ts';
 import { hostAddress, type HostAddress } from '../../kernel/names.ts';
 
 /** Where agents send their reports. */
@@ -8,6 +8,8 @@ export interface ReportTarget {
   /** False for http: others on the network can then read the token. */
   readonly isEncrypted: boolean;
 }
+
+const FIELD = 'options.reportTo';
 
 const URL_FORM =
   /^(?<scheme>https?):\/\/(?:\[(?<ipv6>[0-9A-Fa-f:.]+)\]|(?<host>[A-Za-z0-9.-]+))(?<port>:\d{1,5})?(?<path>(?:\/[A-Za-z0-9._~-]+)*)\/?$/;
@@ -25,19 +27,17 @@ const isPrivate = (address: HostAddress): boolean => IP.test(address) && PRIVATE
 export const reportTarget = (text: string): Result<ReportTarget> => {
   const { scheme, ipv6, host, port = '', path = '' } = URL_FORM.exec(text)?.groups ?? {};
   const address = hostAddress(ipv6 ?? host ?? '');
-  if (scheme === undefined || !address.ok || Number(port.slice(1)) > 65_535) return fail(invalid());
+  if (scheme === undefined || !address.ok || Number(port.slice(1)) > 65_535)
+    return fail(error('invalid_report_target', FIELD));
   const isEncrypted = scheme === 'https';
-  if (!isEncrypted && !isPrivate(address.value)) return fail(inTheOpen());
+  if (!isEncrypted && !isPrivate(address.value)) return fail(error('report_target_in_the_open', FIELD));
   const url = `${scheme}://${ipv6 === undefined ? address.value : `[${address.value}]`}${port}${path}`;
-  return succeed({ url, isEncrypted }, isEncrypted ? [] : [inClear(address.value)]);
+  return succeed(
+    { url, isEncrypted },
+    isEncrypted ? [] : [warning('report_target_in_clear', FIELD, { address: address.value })],
+  );
 };
 
 /** Where the agents of a cluster send their reports. */
 export const readingsUrl = ({ url }: Pick<ReportTarget, 'url'>, clusterId: string): string =>
   `${url}/v1/clusters/${clusterId}/readings`;
-
-const FIELD = 'options.reportTo';
-
-const invalid = (): Finding => error('invalid_report_target', FIELD);
-const inTheOpen = (): Finding => error('report_target_in_the_open', FIELD);
-const inClear = (address: HostAddress): Finding => warning('report_target_in_clear', FIELD, { address });

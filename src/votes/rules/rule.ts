@@ -4,6 +4,10 @@ import type { QnetdClient, QnetdCluster } from '../../corosync/tools/qnetd-tool.
 import { quorumNeeded, type Shape } from './arithmetic.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import type { VoteFinding } from './vote-finding.ts';
+import type { Repair } from '../../kernel/findings/votes.ts';
+import { quoted } from '../../kernel/shell-word.ts';
+import type { Inventory } from './views.ts';
+import type { VoteState } from './vote-state.ts';
 
 /** States what is true of a healthy cluster. Returns null if this was SEEN to be true, or if the rule does not apply. */
 export type ClusterRule = (evidence: Evidence) => VoteFinding | null;
@@ -56,3 +60,15 @@ export const shapeOf = (evidence: Evidence): Shape => ({
 });
 
 export const expectedQuorum = (evidence: Evidence): number => quorumNeeded(shapeOf(evidence));
+
+/**
+ * What brings all devices of a cluster back to its qnetd. A frozen job blocks every other job on its cluster, and finishes the hand-over
+ * itself.
+ */
+export const repairOf = ({ clusterName, path = clusterName, hasJob }: Inventory): Repair => ({
+  repairCommand: `umpire ${hasJob ? 'retry' : 'reconcile'} ${quoted(path)}`,
+  hasJob: Boolean(hasJob),
+});
+
+export const hasRepairCommand = ({ findings }: VoteState): boolean =>
+  findings.some(({ params }) => 'repairCommand' in params);

@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/names.ts';
 import { quorumNeeded } from './arithmetic.ts';
 import type { NodeNames, Partition } from './device-vote.ts';
 import { effectiveVote } from './opinion.ts';
-import type { ClusterViews } from './views.ts';
+import { clustersIn, type ClusterViews } from './views.ts';
 import type { QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import type { WhatIfQuestion } from './what-if.ts';
 
@@ -38,9 +38,7 @@ export const activePartitionOf = (listed: QnetdCluster | null): Partition | null
 
 /** The cluster as qnetd last listed it, however long ago. */
 export const lastListed = ({ arbiter, inventory }: ClusterViews): QnetdCluster | null =>
-  arbiter?.reading.kind === 'known'
-    ? (arbiter.reading.value.find(({ name }) => name === inventory.clusterName) ?? null)
-    : null;
+  clustersIn(arbiter?.reading).find(({ name }) => name === inventory.clusterName) ?? null;
 
 const lastHadTwoNode = ({ nodes }: ClusterViews): boolean =>
   nodes.some(

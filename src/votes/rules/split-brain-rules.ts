@@ -4,8 +4,7 @@ import type { QdeviceNet } from '../../corosync/tools/qdevice-tool-net.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { opinionOf, effectiveVote } from './opinion.ts';
-import { repairOf } from './repair.ts';
-import { clientsOf, type ClusterRule } from './rule.ts';
+import { repairOf, clientsOf, type ClusterRule } from './rule.ts';
 import { voteError, voteWarning } from './vote-finding.ts';
 
 /** Without `--force`, the guests would go on writing for minutes while they shut down. */

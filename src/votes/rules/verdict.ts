@@ -1,8 +1,7 @@
 import type { NodeId } from '../../kernel/names.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
-import { effectiveVote, opinionOf, type Opinion } from './opinion.ts';
-import { joiningMembers } from './rings.ts';
+import { effectiveVote, opinionOf, joiningMembers, type Opinion } from './opinion.ts';
 import { clientsOf, expectedQuorum, ownCluster, type ClusterRule } from './rule.ts';
 import { voteError, voteWarning, type VoteFindingCode } from './vote-finding.ts';
 

@@ -1,8 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { valueOf, type Evidence, type NodeEvidence } from './evidence.ts';
 import { ifOthersDialElsewhere } from './other-qnetd.ts';
-import { repairOf } from './repair.ts';
-import { about, ifForeign, ownCluster, withObstacle, type ClusterRule, type NodeRule } from './rule.ts';
+import { repairOf, about, ifForeign, ownCluster, withObstacle, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 
 /** These only mean that a view is missing, expired or unreadable. They prove nothing about the cluster. */

@@ -10,7 +10,15 @@ import type { ToolReading } from '../../corosync/tools/tool.ts';
 import type { FirewallTrace } from '../../inventory/clusters/rules/firewall-trace.ts';
 import type { ConnectingNode, PortFirewall } from './firewall/port-firewall.ts';
 import type { Device } from './arithmetic.ts';
-import type { NodeDetails } from './node-details.ts';
+import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
+import type { HaPause } from '../../corosync/facts/ha-pause.ts';
+import type { SystemState } from '../../corosync/facts/system-state.ts';
+import type { DeviceWait } from '../../kernel/findings/device-wait.ts';
+import type { StateFault } from '../../kernel/findings/state-directory.ts';
+import type { Obstacle } from '../../corosync/facts/obstacle.ts';
+import type { CleanDepartures } from '../../corosync/tools/departures.ts';
+import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
+import type { VersionExit } from '../../corosync/tools/version-exit.ts';
 
 export interface InventoryNode {
   /** The id in the database. Two nodes may share an address and differ only in the port. */
@@ -92,6 +100,36 @@ export interface ArbiterView extends Timed {
 /** How a node prints too much: in a single reading, or by changing its readings too often. */
 export type Excess = 'size' | 'rate';
 
+/** What a reading shows besides the votes. The reports of agents have none of it. */
+export interface NodeDetails {
+  /** Missing if the votes are as configured. */
+  readonly forcedVotes?: ForcedVotes;
+  /** Set if corosync has exited because the node missed a change of corosync.conf. */
+  readonly versionExit?: VersionExit;
+  readonly obstacle?: Obstacle;
+  /** Missing if corosync can store its ring id. */
+  readonly stateFault?: StateFault;
+  readonly wait?: DeviceWait;
+  /** It has stopped waiting for nodes that may have newer data. */
+  readonly mayBeOutdated?: boolean;
+  /** Missing if it runs, and on nodes without Proxmox VE. */
+  readonly isPveClusterStopped?: boolean;
+  /** Missing while HA would recover every guest, and on nodes without Proxmox VE. */
+  readonly haPause?: HaPause;
+  /** The names of the nodes in HA's maintenance mode; missing if there is none. */
+  readonly haMaintenance?: readonly string[];
+  /** Missing once it has booted, until it begins to shut down. */
+  readonly systemState?: SystemState;
+  /** Only read if the device is not connected, or does not answer. */
+  readonly lastAttempt?: LastAttempt;
+  /** Only read while a node is absent. */
+  readonly departures?: CleanDepartures;
+  /** Its corosync has not run for 20 seconds. */
+  readonly isCorosyncNew?: boolean;
+  /** Its corosync is new, and has neither been stopped nor failed. */
+  readonly isCorosyncStarting?: boolean;
+}
+
 /** The result of reading a node. */
 export type NodeView = Timed & {
   /** The `id` of the registered node. */
@@ -143,3 +181,7 @@ export const ageMs = (view: { readonly at: Instant }, now: Instant): number => M
 /** A view from far in the future does not count either, because then some clock is wrong. */
 export const isFresh = (view: { readonly at: Instant }, now: Instant, limitMs: number): boolean =>
   Math.abs(now - view.at) <= limitMs;
+
+/** The clusters in qnetd's list; none if it could not be read. */
+export const clustersIn = (reading: ArbiterView['reading'] | undefined): readonly QnetdCluster[] =>
+  reading?.kind === 'known' ? reading.value : [];

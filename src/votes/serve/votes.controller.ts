@@ -1,13 +1,12 @@
 import { Controller, Get, Query } from '@nestjs/common';
 import type { z } from 'zod';
-import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Id, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { pageRequest, presentPage } from '../../platform/http/schemas.ts';
-import { notFound } from '../../kernel/refusal.ts';
 import { ClusterEventsStore } from '../store/events/cluster-events.store.ts';
 import { historyQuery, historySchema, outageQuery, outagesSchema, presentTransition } from './votes.schema.ts';
 import { VotesStore } from '../store/votes.store.ts';
@@ -34,7 +33,7 @@ export class VotesController {
     @Id() id: string,
     @Query({ schema: historyQuery }) query: z.output<typeof historyQuery>,
   ) {
-    await this.require(caller, id);
+    await this.clusters.require(this.database.read, caller.scope, id);
     const filter = { ...query, asSeen: query.asSeen === 'true' };
     const page = await this.votes.transitions(this.database.read, caller.scope, id, filter, pageRequest(query));
     return presentPage(mapPage(page, presentTransition));
@@ -49,15 +48,9 @@ export class VotesController {
     @Id() id: string,
     @Query({ schema: outageQuery }) query: z.output<typeof outageQuery>,
   ) {
-    await this.require(caller, id);
+    await this.clusters.require(this.database.read, caller.scope, id);
     const filter = { ...query, clusterId: id, kind: 'node_down' } as const;
     const page = await this.events.page(this.database.read, caller.scope, filter, pageRequest(query));
     return presentPage(mapPage(page, (outage) => withIsoTimes(outage, 'from', 'to')));
-  }
-
-  private async require({ scope }: Caller, id: string): Promise<ClusterWithNodes> {
-    const cluster = await this.clusters.find(this.database.read, scope, id);
-    if (!cluster) throw notFound('cluster');
-    return cluster;
   }
 }

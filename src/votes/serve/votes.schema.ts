@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { EVENT_SOURCES } from '../rules/events/event.ts';
 import type { VoteState } from '../rules/vote-state.ts';
-import { iso, type Instant } from '../../kernel/time.ts';
+import { iso, isoOrNull, type Instant } from '../../kernel/time.ts';
 import { findingSchema, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
 import type { VoteTransition } from '../store/vote.entity.ts';
 import { by } from '../../platform/http/filters.ts';
@@ -41,7 +41,7 @@ export const voteSchema = z.object({
 
 export const presentVote = ({ sources, ...vote }: VoteState, since: Instant | null) => ({
   ...vote,
-  since: since === null ? null : iso(since),
+  since: isoOrNull(since),
   sources: sources.map((source) => ({ ...source, at: iso(source.at) })),
 });
 

@@ -3,8 +3,7 @@ import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow } from '../../platform/database/each-row.ts';
 import { plainRows } from '../../platform/database/rows.ts';
-import type { MeasuredCluster } from '../rules/lines/extent.ts';
-import type { ClusterLines } from '../rules/lines/line.ts';
+import type { MeasuredCluster, ClusterLines } from '../rules/lines/line.ts';
 
 export interface WatchedCluster extends Omit<MeasuredCluster, 'nodes'> {
   readonly id: string;

@@ -22,8 +22,7 @@ import { systemStateIn } from '../../corosync/facts/system-state.ts';
 import { answer, section, type Sections } from '../../corosync/facts/sections.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import type { ArbiterViewContent } from '../rules/instance-state.ts';
-import type { NodeDetails } from '../rules/node-details.ts';
-import type { Excess, NodeView } from '../rules/views.ts';
+import type { NodeDetails, Excess, NodeView } from '../rules/views.ts';
 import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
 

@@ -1,6 +1,7 @@
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { RawReading } from './raw-reading.ts';
+import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 
 /** Where a reading comes from: `arbiter` and `node` are read over SSH, `push` is reported by the agent on a node. */
 export type Source = InstanceSource | NodeSource;
@@ -39,11 +40,13 @@ export const nodeSource = (node: NodeAtAddress, kind: NodeSource['kind'] = 'node
   return { kind, nodeId, clusterId, customerId, address };
 };
 
-/** A qnetd that the stock tools have set up has no record, so its readings are filed under the id of its arbiter. */
-export const stockSource = (arbiterId: string): InstanceSource => ({
+export const instanceSource = ({ id, arbiterId }: Pick<QnetdInstance, 'id' | 'arbiterId'>): InstanceSource => ({
   kind: 'arbiter',
-  instanceId: arbiterId,
+  instanceId: id,
   arbiterId,
 });
+
+/** A qnetd that the stock tools have set up has no record, so its readings are filed under the id of its arbiter. */
+export const stockSource = (arbiterId: string): InstanceSource => instanceSource({ id: arbiterId, arbiterId });
 
 export const isStock = ({ instanceId, arbiterId }: InstanceSource): boolean => instanceId === arbiterId;

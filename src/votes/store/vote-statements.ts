@@ -1,61 +1,30 @@
 import { lastAtOf } from './shared-times/shared-time.entity.ts';
+import type { Bound } from '../../platform/database/each-row.ts';
+import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
+import type { Table } from '../../platform/database/table.ts';
 
-/** Properties with their columns, for tables that get hundreds of rows a second and are therefore written without TypeORM. */
-export const READING_COLUMNS = [
-  ['id', 'id'],
-  ['source', 'source'],
-  ['instanceId', 'instance_id'],
-  ['clusterId', 'cluster_id'],
-  ['customerId', 'customer_id'],
-  ['nodeId', 'node_id'],
-  ['at', 'at'],
-  ['lastAt', 'last_at'],
-  ['looks', 'looks'],
-  ['digest', 'digest'],
-  ['raw', 'raw'],
-] as const;
+type Columns = readonly (readonly [property: string, column: string])[];
 
-export const STATE_COLUMNS = [
-  ['clusterId', 'cluster_id'],
-  ['customerId', 'customer_id'],
-  ['state', 'state'],
-  ['since', 'since'],
-  ['presence', 'presence'],
-  ['findings', 'findings'],
-  ['arbiterVote', 'arbiter_vote'],
-  ['lossesWithArbiter', 'losses_with_arbiter'],
-  ['lossesWithoutArbiter', 'losses_without_arbiter'],
-  ['judgedAt', 'judged_at'],
-  ['freshUntil', 'fresh_until'],
-  ['evaluateAt', 'evaluate_at'],
-  ['votes', 'votes'],
-] as const;
+/** For tables that get hundreds of rows a second, and are therefore written without TypeORM. */
+const columnsOf = <Row>({ options }: Table<Row>, ...leftOut: (keyof Row)[]): Columns =>
+  Object.entries<{ readonly name?: string } | undefined>(options.columns)
+    .filter(([property]) => !leftOut.some((one) => one === property))
+    .map(([property, column]) => [property, column?.name ?? property]);
 
-export const TRANSITION_COLUMNS = [
-  ['id', 'id'],
-  ['clusterId', 'cluster_id'],
-  ['customerId', 'customer_id'],
-  ['at', 'at'],
-  ['from', 'from_state'],
-  ['to', 'to_state'],
-  ['presence', 'presence'],
-  ['findings', 'findings'],
-  ['learnedAt', 'learned_at'],
-] as const;
+export const READING_COLUMNS = columnsOf(Reading, 'sharedTimeId');
+export const STATE_COLUMNS = columnsOf(VoteStateRow, 'freshUntil', 'sharedTimeId', 'lines');
+export const TRANSITION_COLUMNS = columnsOf(VoteTransition, 'correctedAt');
+export const INSTANCE_COLUMNS = columnsOf(InstanceStateRow);
 
-const insertInto = (columns: readonly (readonly [string, string])[], table: string): string =>
+const bound = (value: Bound | object = null): Bound =>
+  typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
+
+/** The values of each row, in the order of these columns. */
+export const valuesOf = (rows: readonly Record<string, Bound | object | undefined>[], columns: Columns): Bound[][] =>
+  rows.map((row) => columns.map(([property]) => bound(row[property])));
+
+const insertInto = (columns: Columns, table: string): string =>
   `INSERT INTO ${table} (${columns.map(([, column]) => column).join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`;
-
-export const INSTANCE_COLUMNS = [
-  ['instanceId', 'instance_id'],
-  ['arbiterId', 'arbiter_id'],
-  ['state', 'state'],
-  ['since', 'since'],
-  ['findings', 'findings'],
-  ['clients', 'clients'],
-  ['judgedAt', 'judged_at'],
-  ['evaluateAt', 'evaluate_at'],
-] as const;
 
 const CLAMP = `UPDATE readings SET at = CASE WHEN at > ? THEN ? ELSE at END, last_at = ?, shared_time_id = NULL
   WHERE ${lastAtOf('readings')} > ? AND source = ?`;
@@ -77,11 +46,11 @@ export const PRUNE_READINGS = `DELETE FROM readings WHERE id IN (
 export const INSERT_READING = insertInto(READING_COLUMNS, 'readings');
 export const INSERT_TRANSITION = insertInto(TRANSITION_COLUMNS, 'vote_transitions');
 /** The first column is the key. */
-const orReplace = ([key, ...others]: readonly (readonly [string, string])[]): string =>
+const orReplace = ([key, ...others]: Columns): string =>
   `ON CONFLICT (${key?.[1]}) DO UPDATE SET ${others.map(([, column]) => `${column} = excluded.${column}`).join(', ')}`;
 
 export const PUT_STATE = `${insertInto(STATE_COLUMNS, 'vote_states')} ${orReplace(STATE_COLUMNS)}, shared_time_id = NULL`;
 /** Without a change, the time of the next alert evaluation stays as it is. */
 export const PUT_INSTANCE_STATE = `${insertInto(INSTANCE_COLUMNS, 'instance_states')} ${orReplace(
-  INSTANCE_COLUMNS.slice(0, -1),
+  columnsOf(InstanceStateRow, 'evaluateAt'),
 )}, evaluate_at = COALESCE(excluded.evaluate_at, instance_states.evaluate_at)`;

@@ -74,8 +74,6 @@ export const VoteStateRow = table('vote_states', {
 });
 export type VoteStateRow = Row<typeof VoteStateRow>;
 
-export type { InstanceCondition };
-
 /** The last evaluated state of each prepared qnetd instance. */
 export const InstanceStateRow = table('instance_states', {
   instanceId: id().primary(),

@@ -14,7 +14,6 @@ import {
   CLAMP_INSTANCE,
   CLAMP_NODE,
   INSERT_READING,
-  INSERT_TRANSITION,
   INSTANCE_COLUMNS,
   NEWEST_OF_INSTANCE,
   NEWEST_OF_NODE,
@@ -23,20 +22,16 @@ import {
   PUT_STATE,
   READING_COLUMNS,
   STATE_COLUMNS,
-  TRANSITION_COLUMNS,
+  valuesOf,
 } from './vote-statements.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
 import { inPeriod } from '../../platform/database/list.ts';
 import type { ListFilter } from '../../kernel/list-filter.ts';
 
-const bound = (value: Bound | object = null): Bound =>
-  typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
-
 @Injectable()
 export class VotesStore {
   async insertReadings(tx: Transaction, readings: readonly Reading[]): Promise<void> {
-    const rows = readings.map((row) => READING_COLUMNS.map(([property]) => row[property]));
-    await eachRow(tx, INSERT_READING, rows);
+    await eachRow(tx, INSERT_READING, valuesOf(readings, READING_COLUMNS));
   }
 
   async deleteReadings(tx: Transaction, ids: readonly string[]): Promise<void> {
@@ -116,8 +111,8 @@ export class VotesStore {
   }
 
   async putStates(tx: Transaction, rows: readonly VoteStateRow[]): Promise<void> {
-    const values = rows.map((row) => STATE_COLUMNS.map(([property]) => bound(row[property])));
-    await eachRow(tx, PUT_STATE, values);
+    const stored = rows.map((row) => ({ ...row, ownFreshUntil: row.freshUntil }));
+    await eachRow(tx, PUT_STATE, valuesOf(stored, STATE_COLUMNS));
   }
 
   /** Makes the alerts of a cluster due, although its state has not changed. */
@@ -132,11 +127,6 @@ export class VotesStore {
   ): Promise<void> {
     const values = inFuture.map(({ clusterId, at }) => [at - 1, clusterId, at - 1]);
     await eachRow(tx, 'UPDATE vote_transitions SET at = ? WHERE cluster_id = ? AND at > ?', values);
-  }
-
-  async insertTransitions(tx: Transaction, transitions: readonly VoteTransition[]): Promise<void> {
-    const values = transitions.map((row) => TRANSITION_COLUMNS.map(([property]) => bound(row[property])));
-    await eachRow(tx, INSERT_TRANSITION, values);
   }
 
   transitions(
@@ -198,8 +188,7 @@ export class VotesStore {
 
   /** @param rows with null as `evaluateAt` if no alert can have changed; the stored value then stays */
   async putInstanceStates(tx: Transaction, rows: readonly InstanceStateRow[]): Promise<void> {
-    const values = rows.map((row) => INSTANCE_COLUMNS.map(([property]) => bound(row[property])));
-    await eachRow(tx, PUT_INSTANCE_STATE, values);
+    await eachRow(tx, PUT_INSTANCE_STATE, valuesOf(rows, INSTANCE_COLUMNS));
   }
 
   /** Deletes the state of a cluster, but not its history. */

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable, Logger, Inject } from '@nestjs/common';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { Clock, MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
@@ -6,14 +6,45 @@ import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { LinesStore, type WatchedCluster } from '../store/lines.store.ts';
-import { ReadLines, type ReadQnetd } from '../read/read-lines.ts';
-import { extentOf, isArbiterAtFault, type MeasuredCluster } from '../rules/lines/extent.ts';
-import { figuresOf, withSample, type LineHistory } from '../rules/lines/history.ts';
-import { isWorthStoring, NOT_MEASURED, type ClusterLines } from '../rules/lines/line.ts';
-import { sampleOf } from '../rules/lines/sample.ts';
+import {
+  extentOf,
+  isArbiterAtFault,
+  isWorthStoring,
+  NOT_MEASURED,
+  type MeasuredCluster,
+  type ClusterLines,
+} from '../rules/lines/line.ts';
+import {
+  figuresOf,
+  withSample,
+  sampleOf,
+  byPeer,
+  type LineHistory,
+  type MeasuredQnetd,
+} from '../rules/lines/history.ts';
+import { answer, section, type Sections } from '../../corosync/facts/sections.ts';
+import { placeOf } from '../../corosync/qnetd/instance-place.ts';
+import { SCRIPTS } from '../../corosync/scripts.ts';
+import type { QnetdClient } from '../../corosync/tools/qnetd-tool.ts';
+import { readConnections } from '../../corosync/tools/ss.ts';
+import { NewestViews } from '../store/newest-views.ts';
+import { ReadingSessions } from '../read/reading-sessions.ts';
+import { clustersIn } from '../rules/views.ts';
+import { instanceSource } from '../store/source.ts';
+import { nullIfFailed } from '../read/null-if-failed.ts';
 
 /** A connection that lasts less than a minute would otherwise go uncounted. */
 const AFTER_CHANGE_MS = 20 * SECOND_MS;
+
+/** The next check of the arbiter waits for this one. */
+const READ_MS = 4 * SECOND_MS;
+
+/** By the name of the cluster. */
+type Clients = ReadonlyMap<string, readonly QnetdClient[]>;
+
+interface ReadQnetd extends MeasuredQnetd {
+  readonly clients: Clients;
+}
 
 /** By node id. */
 type Histories = ReadonlyMap<number, LineHistory>;
@@ -35,11 +66,15 @@ interface Remembered {
 export class MeasureLines {
   private readonly arbiters = new Map<string, Remembered>();
   private readonly everyMs: number;
+  private readonly log = new Logger('votes');
+  /** The arbiters for which the log already says that ss fails. */
+  private readonly reported = new Set<string>();
 
   constructor(
     private readonly database: Database,
     private readonly store: LinesStore,
-    private readonly reader: ReadLines,
+    private readonly sessions: ReadingSessions,
+    private readonly views: NewestViews,
     @Inject(CONFIG) { cadence }: Config,
     private readonly clock: Clock,
   ) {
@@ -57,7 +92,7 @@ export class MeasureLines {
     const pauseMs = hasChanged ? Math.min(AFTER_CHANGE_MS, this.everyMs) : this.everyMs;
     if (before && !hasElapsed(before.measuredAt, pauseMs, now))
       return void this.arbiters.set(arbiter.id, { ...before, hasChanged });
-    const qnetds = await this.reader.run(arbiter, instances);
+    const qnetds = await this.readQnetds(arbiter, instances);
     const disturbed = await this.store.disturbedSince(this.database.read, arbiter.id, before?.measuredAt ?? now);
     const clusters = new Map<string, Histories>();
     const measured = new Map<string, MeasuredCluster>();
@@ -77,6 +112,49 @@ export class MeasureLines {
 
   forget(arbiterId: string): void {
     this.arbiters.delete(arbiterId);
+  }
+
+  /**
+   * Reads the kernel's figures for the clients that the qnetds of an arbiter have just listed.
+   * @returns by the id of the instance; without those that could not be read
+   */
+  private async readQnetds(
+    arbiter: Arbiter,
+    instances: readonly QnetdInstance[],
+  ): Promise<ReadonlyMap<string, ReadQnetd>> {
+    const serving: (QnetdInstance & { readonly clients: Clients })[] = [];
+    for (const instance of instances) {
+      const listed = clustersIn((await this.views.of(instanceSource(instance)))?.content.reading);
+      const clients = new Map(listed.map(({ name, clients: own }) => [name, own]));
+      if (clients.size > 0) serving.push({ ...instance, clients });
+    }
+    const sections = serving.length > 0 ? await this.read(arbiter, serving) : null;
+    if (sections === null) return new Map();
+    const connections = readConnections(section(sections, 'connections'));
+    if (connections === null) this.reportOnce(arbiter);
+    const byPort = Map.groupBy(connections ?? [], ({ localPort }) => localPort);
+    const qnetds = serving.flatMap(({ clients, ...instance }) => {
+      const started = answer(sections, `started.${placeOf(instance).key}`);
+      const own = byPeer(byPort.get(instance.port) ?? []);
+      return started === null ? [] : [[instance.id, { started, clients, connections: own }] as const];
+    });
+    return new Map(qnetds);
+  }
+
+  /** An arbiter that does not answer is reported by its regular checks. */
+  private async read(arbiter: Arbiter, instances: readonly QnetdInstance[]): Promise<Sections | null> {
+    const ports = instances.map(({ port }) => port);
+    const range = [Math.min(...ports), Math.max(...ports)].map(String);
+    const args = [...range, ...instances.map((instance) => placeOf(instance).key)];
+    return this.sessions.to(arbiter).read(SCRIPTS.lookLines, { args, timeoutMs: READ_MS }).catch(nullIfFailed);
+  }
+
+  private reportOnce({ id, name }: Arbiter): void {
+    if (this.reported.has(id)) return;
+    this.reported.add(id);
+    this.log.warn(
+      `The connections to the arbiter ${name} are not measured: its "ss" is missing, or was not understood.`,
+    );
   }
 }
 

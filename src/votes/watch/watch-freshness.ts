@@ -3,13 +3,12 @@ import { Clock } from '../../kernel/time.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
-import { ExtendStates, type ExtendedState } from '../store/extend-states.ts';
+import { SharedTimes, type ExtendedState } from '../store/shared-times/shared-times.ts';
 import { FreshnessStore } from '../store/freshness.store.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
 import { ProcessReadings } from '../evaluate/process-readings.ts';
 import { ReportPace } from '../evaluate/report-pace.ts';
-import { SharedTimes } from '../store/shared-times/shared-times.ts';
 import { Watchers } from '../store/watchers/watchers.ts';
 
 /** Clusters per batch. */
@@ -29,7 +28,6 @@ export class WatchFreshness {
     private readonly readings: ProcessReadings,
     private readonly pace: ReportPace,
     private readonly times: SharedTimes,
-    private readonly extend: ExtendStates,
     @Inject(Watchers) private readonly watchers: Pick<Watchers, 'processId'>,
     private readonly clock: Clock,
     loops: Loops,
@@ -44,12 +42,8 @@ export class WatchFreshness {
       const expiring = this.times.expiringStates();
       while (expiring.length > 0) await this.handle(expiring.splice(0, BATCH));
       await this.times.run();
-      const stale = await this.freshness.staleClusters(
-        this.database.read,
-        this.clock.now(),
-        BATCH,
-        this.watchers.processId,
-      );
+      const { processId } = this.watchers;
+      const stale = await this.freshness.staleClusters(this.database.read, this.clock.now(), BATCH, processId);
       await this.handle(stale);
       isMore = stale.length === BATCH;
     }
@@ -73,7 +67,7 @@ export class WatchFreshness {
       if (freshUntil === null) expired.push(clusterId);
       else stillFresh.push({ clusterId, freshUntil, isWatchedHere: true });
     }
-    if (stillFresh.length > 0) await this.database.write((tx) => this.extend.run(tx, stillFresh));
+    if (stillFresh.length > 0) await this.database.write((tx) => this.times.extendStates(tx, stillFresh));
     return expired;
   }
 }

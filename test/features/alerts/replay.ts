@@ -7,7 +7,7 @@ import { ProcessReadings } from '../../../src/votes/evaluate/process-readings.ts
 import type { RawReading } from '../../../src/votes/store/raw-reading.ts';
 import { nodeSource, type NewReading, type Source } from '../../../src/votes/store/source.ts';
 import { VoteStateRow } from '../../../src/votes/store/vote.entity.ts';
-import { UnreachableHosts } from '../../../src/votes/watch/check-nodes.ts';
+import { UnreachableHosts } from '../../../src/votes/watch/watch-votes.ts';
 import { HOSTS, type HostName } from '../../fixtures/faults/recording.ts';
 import type { Chance } from '../audit/seeded.ts';
 import type { AlertsApp } from './alerts-app.ts';

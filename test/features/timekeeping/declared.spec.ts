@@ -70,9 +70,6 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'timekeeping/watch-clock.ts': COMPARED,
   'votes/evaluate/evaluate-instances.ts': COMPARED,
   'votes/store/newest-views.ts': COMPARED,
-  'votes/store/newest-view.ts':
-    'it holds only the times of past readings, and the next reading replaces those in the future',
-  'votes/store/shared-times/shared-time.ts': 'it only compares the time that it has stored with the one to store',
   'votes/store/shared-times/shared-times.ts': COMPARED,
   'votes/serve/accept-report.ts': COMPARED,
   'votes/watch/watch-closely.ts': INTERVAL,

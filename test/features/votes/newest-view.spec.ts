@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ArbiterViewContent } from '../../../src/votes/rules/instance-state.ts';
 import { instant } from '../../../src/kernel/time.ts';
-import { NewestView } from '../../../src/votes/store/newest-view.ts';
+import { NewestView } from '../../../src/votes/store/newest-views.ts';
 import { parseArbiterReading } from '../../../src/votes/store/raw-reading.ts';
 import { STOCK_PORT } from '../../fleet/arbiter.ts';
 import { SimulatedCluster } from '../../fleet/cluster.ts';

@@ -7,6 +7,7 @@ import { JUDGING_MS } from '../../../src/votes/rules/state-now.ts';
 import { SharedTimeRow } from '../../../src/votes/store/shared-times/shared-time.entity.ts';
 import { SharedTimes } from '../../../src/votes/store/shared-times/shared-times.ts';
 import { Reading, VoteTransition } from '../../../src/votes/store/vote.entity.ts';
+import { HistoryStore } from '../../../src/votes/store/history.store.ts';
 import { VotesStore } from '../../../src/votes/store/votes.store.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { startApp, type TestApp } from '../app.ts';
@@ -128,7 +129,7 @@ onEachDatabase('checks that find nothing new', (start) => {
 
   it('do not extend a state by a judgement that cannot be stored', async () => {
     const expiry = plus(app.clock.now(), ARBITER_EXPIRES_MS);
-    vi.spyOn(VotesStore.prototype, 'insertTransitions').mockRejectedValue(new Error('disk full'));
+    vi.spyOn(HistoryStore.prototype, 'insert').mockRejectedValue(new Error('disk full'));
     app.clock.advance(MINUTE_MS);
     await keep(await saying('arbiter'));
     await expect(app.umpire.app.get(ProcessReadings, { strict: false }).reevaluate([app.clusterId])).rejects.toThrow(

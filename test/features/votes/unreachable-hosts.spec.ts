@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { UnreachableHosts } from '../../../src/votes/watch/check-nodes.ts';
+import { UnreachableHosts } from '../../../src/votes/watch/watch-votes.ts';
 
 /** The beats at which a host is checked, given whether it answers. */
 const asked = (patience: UnreachableHosts, answers: readonly boolean[]): string =>

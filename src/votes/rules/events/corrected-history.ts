@@ -1,9 +1,8 @@
 import type { Finding } from '../../../kernel/finding.ts';
-import type { Instant } from '../../../kernel/time.ts';
+import { SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import type { Presence, State } from '../vote-state.ts';
 import { hasTwoVotes } from '../split-brain.ts';
-import { voteError } from '../vote-finding.ts';
-import { BRIEF_MS, briefDoubtsIn } from './brief-doubts.ts';
+import { voteError, type VoteFindingCode } from '../vote-finding.ts';
 import { asSeenLate, ERROR_MS, type NamedNode } from './corrected-events.ts';
 import { ofCluster, type Condition, type EventDraft, type EventKind } from './event.ts';
 import { UNLOGGED_START_MS, type Moment } from './moments.ts';
@@ -32,6 +31,54 @@ const UNSURE: Standing = { state: 'unknown', presence: 'unknown', findings: [] }
 
 const isSame = (one: Standing, other: Standing): boolean =>
   one.state === other.state && one.presence === other.presence && hasTwoVotes(one) === hasTwoVotes(other);
+
+/** corosync counts a vote for 10 s after the last word of its device. Umpire needs a few readings more to see that all is well again. */
+export const BRIEF_MS = 30 * SECOND_MS;
+
+/** What a device and qnetd show while they reconnect, as they do in many jobs. */
+const OF_CONNECTING: readonly string[] = [
+  'one_failure_from_loss',
+  'qnetd_down',
+  'cluster_absent_at_arbiter',
+  'client_absent',
+  'client_undecided',
+  'client_unconfirmed',
+  'qdevice_down',
+  'qdevice_unreadable',
+  'device_not_connected',
+  'device_not_registered',
+  'device_not_alive',
+  'device_held',
+  'device_in_hand_over',
+  'vote_not_cast',
+  'views_disagree',
+  // In a hand-over, some readings are from before it, while the record already names the new qnetd.
+  'split_brain_suspected',
+  'move_unfinished',
+  'uses_former_host',
+  'uses_other_qnetd',
+] satisfies VoteFindingCode[];
+
+const isOk = ({ state }: HistoryEntry): boolean => state === 'ok';
+const isAboutConnecting = ({ findings }: HistoryEntry): boolean =>
+  findings.every(({ code, severity }) => severity === 'info' || OF_CONNECTING.includes(code));
+
+/** Whether the present state may yet turn out to be a brief doubt, or to show an event that has already ended. */
+export const mayBeCorrected = (state: State, changedAt: number, now: number): boolean =>
+  state !== 'ok' && now - changedAt <= BRIEF_MS;
+
+/**
+ * The changes that only show devices reconnecting, between two healthy states that are seconds apart. Only the nodes know whether the
+ * vote was missing meanwhile.
+ * @param seen oldest first
+ */
+const briefDoubtsIn = (seen: readonly HistoryEntry[]): HistoryEntry[] =>
+  seen.filter((change, index) => {
+    if (isOk(change) || !isAboutConnecting(change)) return false;
+    const begin = seen[seen.slice(0, index).findLastIndex(isOk) + 1] ?? change;
+    const end = seen.slice(index).find(isOk);
+    return end !== undefined && end.from - begin.from <= BRIEF_MS;
+  });
 
 /** Also those that are too short for an event. */
 const faultsAt = (moment: Moment, nodes: readonly NamedNode[]): Condition[] =>

@@ -1,6 +1,6 @@
 import type { JournalBoot } from '../../../corosync/tools/journal.ts';
 import { SECOND_MS, MINUTE_MS } from '../../../kernel/time.ts';
-import { isSameRing } from '../rings.ts';
+import { isSameRing } from '../opinion.ts';
 import { statesInBoot, type NodePhase } from './boot-states.ts';
 import type { NodeCursor, NodeStatus } from './cursor.ts';
 import type { EventDraft } from './event.ts';

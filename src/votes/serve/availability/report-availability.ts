@@ -11,11 +11,10 @@ import { MaintenanceStore } from '../../../inventory/maintenance/maintenance.sto
 import { Database } from '../../../platform/database/database.ts';
 import { onlyCustomer } from '../../../kernel/scope.ts';
 import type { Caller } from '../../../kernel/caller.ts';
-import { notFound } from '../../../kernel/refusal.ts';
 import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
 import { ClusterEventsStore } from '../../store/events/cluster-events.store.ts';
 import { VotesStore } from '../../store/votes.store.ts';
-import { HistoryStore } from './history.store.ts';
+import { HistoryStore } from '../../store/history.store.ts';
 
 /** The most interruptions in a response. The vote history contains every change. */
 const MAX_INTERRUPTIONS = 500;
@@ -68,9 +67,7 @@ export class ReportAvailability {
    * @throws `notFound`
    */
   async run({ scope }: Pick<Caller, 'scope'>, clusterId: string, period: Period): Promise<AvailabilityReport> {
-    const cluster = await this.clusters.find(this.database.read, scope, clusterId);
-    if (!cluster) throw notFound('cluster');
-    const { customerId, arbiterId } = cluster;
+    const { customerId, arbiterId } = await this.clusters.require(this.database.read, scope, clusterId);
     return this.of({ clusterId, customerId, arbiterId }, period);
   }
 

@@ -25,9 +25,10 @@ import {
   type RestartVerdict,
 } from '../../rules/restart-impact.ts';
 import { stateNow } from '../../rules/state-now.ts';
-import type { ArbiterView } from '../../rules/views.ts';
+import { clustersIn, type ArbiterView } from '../../rules/views.ts';
 import { NewestViews } from '../../store/newest-views.ts';
 import { RiskStore, type ClusterWithVote } from './risk.store.ts';
+import { instanceSource } from '../../store/source.ts';
 
 /** The part of an arbiter that the caller may see. */
 interface VisibleArbiter {
@@ -81,23 +82,6 @@ export interface InstanceView {
   readonly isFresh: boolean;
 }
 
-/** The newest views of qnetd instances. */
-@Injectable()
-export class InstanceViews {
-  constructor(
-    private readonly newest: NewestViews,
-    private readonly evaluate: EvaluateVotes,
-    private readonly clock: Clock,
-  ) {}
-
-  async ofInstance(instance: QnetdInstance): Promise<InstanceView> {
-    const source = { kind: 'arbiter', instanceId: instance.id, arbiterId: instance.arbiterId } as const;
-    const newest = await this.newest.of(source);
-    const view = newest && { ...newest.content, at: newest.lastAt };
-    return { instance, view, isFresh: view !== null && this.evaluate.isFresh(source, view.at, this.clock.now()) };
-  }
-}
-
 /**
  * Who depends on an arbiter. Customers see only the instances that serve them, and only their own clusters there.
  * Every method throws `notFound` for an arbiter that does not exist or does not serve the caller.
@@ -111,7 +95,7 @@ export class ArbiterRisk {
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
     private readonly risk: RiskStore,
-    private readonly views: InstanceViews,
+    private readonly views: NewestViews,
     private readonly locks: RebootLocksStore,
     private readonly evaluate: EvaluateVotes,
     private readonly clock: Clock,
@@ -120,7 +104,7 @@ export class ArbiterRisk {
   /** The clients that were connected when qnetd was last read. */
   async clients(caller: Caller, arbiterId: string): Promise<ListedClients> {
     const { instances, clusters, isWhole } = await this.find(caller, arbiterId);
-    const views = await Promise.all(instances.map((instance) => this.views.ofInstance(instance)));
+    const views = await Promise.all(instances.map((instance) => this.viewOf(instance)));
     const clients = views.flatMap((view) => rowsOf(view, clusters));
     return { views, isWhole, clients: clients.filter(({ cluster }) => isWhole || cluster !== null) };
   }
@@ -131,13 +115,10 @@ export class ArbiterRisk {
     const locks = new Map((await this.locks.held(this.database.read)).map((lock) => [lock.clusterId, lock]));
     const instances: InstanceImpact[] = [];
     for (const instance of arbiter.instances)
-      instances.push(await this.impactOfInstance(arbiter, await this.views.ofInstance(instance), locks));
+      instances.push(await this.impactOfInstance(arbiter, await this.viewOf(instance), locks));
     const safe = instances.every((instance) => instance.safe);
-    const verdict = restartVerdict(
-      safe,
-      instances.flatMap(({ clusters }) => clusters),
-    );
-    return { arbiterId, at: this.clock.now(), safe, verdict, instances };
+    const clusters = instances.flatMap((instance) => instance.clusters);
+    return { arbiterId, at: this.clock.now(), safe, verdict: restartVerdict(safe, clusters), instances };
   }
 
   private async find({ scope }: Caller, arbiterId: string): Promise<VisibleArbiter> {
@@ -149,6 +130,13 @@ export class ArbiterRisk {
     const serving = new Set(clusters.map(({ instanceId }) => instanceId));
     const instances = await this.arbiters.instancesOf(session, EVERYTHING, arbiterId);
     return { arbiter, clusters, isWhole, instances: instances.filter(({ id }) => isWhole || serving.has(id)) };
+  }
+
+  private async viewOf(instance: QnetdInstance): Promise<InstanceView> {
+    const source = instanceSource(instance);
+    const newest = await this.views.of(source);
+    const view = newest && { ...newest.content, at: newest.lastAt };
+    return { instance, view, isFresh: view !== null && this.evaluate.isFresh(source, view.at, this.clock.now()) };
   }
 
   private async impactOfInstance(
@@ -182,10 +170,9 @@ export class ArbiterRisk {
 }
 
 const rowsOf = ({ instance, view }: InstanceView, clusters: readonly ClusterWithVote[]): ClientRow[] => {
-  if (view?.reading.kind !== 'known') return [];
   const own = clusters.filter(({ instanceId }) => instanceId === instance.id);
   const byName = new Map(own.map((cluster) => [cluster.name, cluster]));
-  return view.reading.value.flatMap(({ name: clusterName, clients }) => {
+  return clustersIn(view?.reading).flatMap(({ name: clusterName, clients }) => {
     const cluster = byName.get(clusterName) ?? null;
     return clients.map((client) => ({ instanceId: instance.id, clusterName, client, cluster }));
   });
@@ -200,9 +187,8 @@ const isWatched = ({ state }: ClusterWithVote): boolean => state === 'onboarded'
  * still running or the device was set up by hand. All that is known is that they rely on qnetd.
  */
 const unwatchedOn = ({ view }: InstanceView, own: readonly ClusterWithVote[]): ClusterImpact[] => {
-  if (view?.reading.kind !== 'known') return [];
   const byName = new Map(own.map((cluster) => [cluster.name, cluster]));
-  return view.reading.value.flatMap(({ name }) => {
+  return clustersIn(view?.reading).flatMap(({ name }) => {
     const cluster = byName.get(name);
     if (cluster && isWatched(cluster)) return [];
     return [{ clusterId: cluster?.id ?? null, customerId: cluster?.customerId ?? null, name, ...unknownImpact(name) }];

@@ -5,13 +5,13 @@ import { ClustersModule } from '../../../inventory/clusters/clusters.module.ts';
 import { VotesModule } from '../../votes.module.ts';
 import { AnswerWhatIf } from './answer-what-if.ts';
 import { ArbiterRiskController } from './arbiter-risk.controller.ts';
-import { ArbiterRisk, InstanceViews } from './arbiter-risk.ts';
+import { ArbiterRisk } from './arbiter-risk.ts';
 import { RiskStore } from './risk.store.ts';
 
 @Module({
   imports: [RebootLocksModule, ArbitersModule, ClustersModule, VotesModule],
   controllers: [ArbiterRiskController],
-  providers: [RiskStore, InstanceViews, AnswerWhatIf, ArbiterRisk],
+  providers: [RiskStore, AnswerWhatIf, ArbiterRisk],
   exports: [AnswerWhatIf, ArbiterRisk],
 })
 export class RiskModule {}

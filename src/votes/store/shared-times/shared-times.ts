@@ -1,14 +1,14 @@
-import { Inject, Injectable, type BeforeApplicationShutdown, type OnModuleInit } from '@nestjs/common';
+import { Injectable, Inject, type BeforeApplicationShutdown, type OnModuleInit } from '@nestjs/common';
 import { hasElapsed } from '../../../kernel/clock-change.ts';
 import { Clock, instant, MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import { withinMs } from '../../../platform/clock/within.ts';
 import { CONFIG, type Config } from '../../../platform/config/config.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
-import { Database } from '../../../platform/database/database.ts';
+import { Database, type Transaction, type Session } from '../../../platform/database/database.ts';
 import { limitsOf } from '../../rules/cadence.ts';
 import type { Source } from '../source.ts';
-import { SharedTime } from './shared-time.ts';
-import { SharedTimesStore, type SharingTable } from './shared-times.store.ts';
+import { SharedTimesStore, type SharingTable, type Extension } from './shared-times.store.ts';
+import { FreshnessStore } from '../freshness.store.ts';
 
 /** Other processes see only what is stored. */
 const STORE_FOR_OTHERS_MS = 2 * SECOND_MS;
@@ -16,6 +16,94 @@ const STORE_FOR_OTHERS_MS = 2 * SECOND_MS;
 const EXPIRING_MS = 5 * SECOND_MS;
 /** A database that hangs must not hold up the stop. That then counts as a crash. */
 const RELEASE_MS = 3 * SECOND_MS;
+
+/**
+ * One stored time that stands for the times of many rows, which are only in memory. It is the earliest of them, so it never claims too much
+ * for any row. So a row must be in memory for the whole time that it refers to the shared time.
+ */
+export class SharedTime {
+  private readonly rows = new Map<string, Extension>();
+  private storedAt: Instant | null = null;
+
+  constructor(
+    readonly id: string,
+    private readonly table: SharingTable,
+    private readonly store: SharedTimesStore,
+  ) {}
+
+  timeOf(rowId: string): Instant | undefined {
+    return this.rows.get(rowId)?.at;
+  }
+
+  idsWhere(matches: (at: Instant) => boolean): string[] {
+    return [...this.rows.values()].filter(({ at }) => matches(at)).map(({ id }) => id);
+  }
+
+  /** Whether `put` would change the stored time. */
+  get hasMoved(): boolean {
+    return this.rows.size > 0 && this.earliest() !== this.storedAt;
+  }
+
+  /**
+   * Extends rows in memory. The database says which rows refer to this time, because another process may have written them.
+   * @returns those that need `attach`: they do not refer to this time, or their own has gone back
+   */
+  async extend(session: Session, extensions: readonly Extension[]): Promise<Extension[]> {
+    const toAttach = await this.unattached(session, extensions);
+    this.remember(extensions);
+    return toAttach;
+  }
+
+  /** Extends and attaches rows because of what the transaction stores. If that fails, they keep their times. */
+  async extendOnCommit(tx: Transaction, extensions: readonly Extension[]): Promise<void> {
+    const toAttach = new Set(await this.unattached(tx, extensions));
+    this.remember([...toAttach]);
+    await this.attach(tx, [...toAttach]);
+    tx.afterCommit(() => this.remember(extensions.filter((one) => !toAttach.has(one))));
+  }
+
+  async attach(tx: Transaction, extensions: readonly Extension[]): Promise<void> {
+    if (extensions.length === 0) return;
+    await this.store.attach(tx, this.table, this.id, extensions);
+    await this.put(tx);
+  }
+
+  /** Stores the times of these rows in the rows themselves. Ignores those that are not in memory. */
+  async release(tx: Transaction, ids: readonly string[]): Promise<void> {
+    const rows = ids.flatMap((id) => this.rows.get(id) ?? []);
+    await this.store.release(tx, this.table, this.id, rows);
+    tx.afterCommit(() => rows.forEach(({ id }) => this.rows.delete(id)));
+  }
+
+  async put(tx: Transaction): Promise<void> {
+    const at = this.earliest();
+    await this.store.put(tx, { id: this.id, at });
+    tx.afterCommit(() => (this.storedAt = at));
+  }
+
+  private async unattached(session: Session, extensions: readonly Extension[]): Promise<Extension[]> {
+    if (extensions.length === 0) return [];
+    const ids = extensions.map(({ id }) => id);
+    const referring = new Set(await this.store.referring(session, this.table, this.id, ids));
+    return extensions.filter(({ id, at }) => !referring.has(id) || at < (this.timeOf(id) ?? Infinity));
+  }
+
+  private remember(extensions: readonly Extension[]): void {
+    for (const { id, at, looks = 0 } of extensions)
+      this.rows.set(id, { id, at, looks: looks + (this.rows.get(id)?.looks ?? 0) });
+  }
+
+  private earliest(): Instant {
+    return [...this.rows.values()].reduce((first, { at }) => Math.min(first, at), Infinity) as Instant;
+  }
+}
+
+export interface ExtendedState {
+  readonly clusterId: string;
+  readonly freshUntil: Instant | null;
+  /** Whether this process watches the cluster, and so will extend its state again. */
+  readonly isWatchedHere: boolean;
+}
 
 /**
  * Lets a check that finds nothing new write nothing. The times that it moves stay in memory, and three stored times stand for all of them.
@@ -34,6 +122,7 @@ export class SharedTimes implements OnModuleInit, BeforeApplicationShutdown {
   constructor(
     private readonly database: Database,
     private readonly store: SharedTimesStore,
+    private readonly freshness: FreshnessStore,
     @Inject(CONFIG) private readonly config: Config,
     private readonly clock: Clock,
   ) {
@@ -58,9 +147,16 @@ export class SharedTimes implements OnModuleInit, BeforeApplicationShutdown {
     return this.isSharing ? { arbiter: this.arbiters, node: this.nodes, push: null }[kind] : null;
   }
 
-  /** @returns null if the time must be stored in the state's own row */
-  forState(freshUntil: Instant): SharedTime | null {
-    return this.isSharing && !this.isExpiring(freshUntil) ? this.states : null;
+  /** Moves the expiry of states that have not changed, in memory where it can. */
+  async extendStates(tx: Transaction, states: readonly ExtendedState[]): Promise<void> {
+    const byTime = Map.groupBy(states, ({ freshUntil, isWatchedHere }) =>
+      isWatchedHere && freshUntil !== null && this.isSharing && !this.isExpiring(freshUntil) ? this.states : null,
+    );
+    for (const [time, some] of byTime) {
+      const rows = some.flatMap(({ clusterId: id, freshUntil: at }) => (at === null ? [] : { id, at }));
+      if (time) await time.extendOnCommit(tx, rows);
+      else await this.freshness.putFreshUntil(tx, some);
+    }
   }
 
   /** When this process has last read the content of a row, if that is not stored in the row. */

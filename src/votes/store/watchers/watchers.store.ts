@@ -55,9 +55,8 @@ export class WatchersStore {
   }
 
   /** Equal requests count once. */
-  async request(tx: Transaction, requests: readonly CheckRequest[]): Promise<void> {
-    const rows = requests.map(({ arbiterId, name, subjectId }) => [arbiterId, name, subjectId]);
-    await eachRow(tx, REQUEST, rows);
+  async request(tx: Transaction, { arbiterId, name, subjectId }: CheckRequest): Promise<void> {
+    await eachRow(tx, REQUEST, [[arbiterId, name, subjectId]]);
   }
 
   async takeRequests(tx: Transaction, arbiterId: string): Promise<CheckRequest[]> {

@@ -60,7 +60,7 @@ export class Watchers implements OnApplicationBootstrap, OnModuleDestroy {
   async request(request: CheckRequest): Promise<void> {
     if (this.owns(request.arbiterId)) return void (await this.queue.wake(request.name, request.subjectId));
     await this.database
-      .write((tx) => this.store.request(tx, [request]))
+      .write((tx) => this.store.request(tx, request))
       .catch((thrown: unknown) => this.repeat.logFailure(thrown));
   }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { QnetdClient } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
-import { clientPage } from '../../../../src/votes/serve/risk/client-page.ts';
+import { clientPage } from '../../../../src/votes/serve/risk/risk.schema.ts';
 import type { ClientRow } from '../../../../src/votes/serve/risk/arbiter-risk.ts';
 
 const row = (nodeId: number, address: string, port: number): ClientRow => ({

@@ -1,16 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { instant, MINUTE_MS } from '../../../../src/kernel/time.ts';
-import { extentOf, isArbiterAtFault, type MeasuredCluster } from '../../../../src/votes/rules/lines/extent.ts';
-import { figuresOf, withSample, type LineHistory } from '../../../../src/votes/rules/lines/history.ts';
 import {
+  extentOf,
+  isArbiterAtFault,
   evaluateLines,
   isWorthStoring,
   NOT_MEASURED,
+  type MeasuredCluster,
   type ClusterLines,
   type Extent,
   type LineFigures,
 } from '../../../../src/votes/rules/lines/line.ts';
-import type { Sample } from '../../../../src/votes/rules/lines/sample.ts';
+import { figuresOf, withSample, type LineHistory, type Sample } from '../../../../src/votes/rules/lines/history.ts';
 
 type Minute = (Partial<Sample> & { readonly isExcused?: boolean }) | null;
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { inOrder, MAX_NAMED } from '../../../../src/kernel/in-order.ts';
-import { firstOfEachCode, shortened } from '../../../../src/votes/rules/shortened.ts';
+import { firstOfEachCode, shortened } from '../../../../src/votes/rules/vote-finding.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import { anyError } from '../../any-finding.ts';
 import { faults, withClient, withClients, withDevice, withQuorum, world, type Fault } from './worlds.ts';

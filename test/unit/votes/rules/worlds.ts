@@ -1,6 +1,6 @@
 import type { ClusterName, NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
-import type { NodeDetails } from '../../../../src/votes/rules/node-details.ts';
+import type { NodeDetails, NodeView, ClusterViews } from '../../../../src/votes/rules/views.ts';
 import type { ForcedVotes } from '../../../../src/corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../../../src/corosync/facts/ha-pause.ts';
 import type { Hold } from '../../../../src/corosync/tools/device-hold.ts';
@@ -17,7 +17,6 @@ import {
   type Device,
 } from '../../../../src/votes/rules/arithmetic.ts';
 import type { Partition } from '../../../../src/votes/rules/device-vote.ts';
-import type { NodeView, ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { problemsIn, whatIf } from '../../../../src/votes/rules/what-if.ts';
 import { anyError } from '../../any-finding.ts';
 

@@ -2,9 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { DAY_MS, instant, MINUTE_MS, SECOND_MS } from '../../../../src/kernel/time.ts';
 import type { ToolOutput } from '../../../../src/kernel/tool-output.ts';
-import { boundedReading, textOfNode } from '../../../../src/votes/store/bounded-reading.ts';
+import { boundedReading, textOfNode, ReadingBudgets } from '../../../../src/votes/store/reading-budgets.ts';
 import { parseNodeReading, rawOf, type RawReading } from '../../../../src/votes/store/raw-reading.ts';
-import { ReadingBudgets } from '../../../../src/votes/store/reading-budgets.ts';
 import { nodeSource, stockSource, type Source } from '../../../../src/votes/store/source.ts';
 
 const KIB = 1024;
