@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { DeliveryModule } from '../delivery/delivery.module.ts';
-import { AlarmPath, Readiness } from './readiness.ts';
+import { Readiness } from './readiness.ts';
 import { HealthController } from './health.controller.ts';
 import { SendHeartbeat } from './send-heartbeat.ts';
 import { WorkersStore } from './workers.store.ts';
@@ -8,7 +8,7 @@ import { WorkersStore } from './workers.store.ts';
 @Module({
   imports: [DeliveryModule],
   controllers: [HealthController],
-  providers: [WorkersStore, AlarmPath, Readiness, SendHeartbeat],
+  providers: [WorkersStore, Readiness, SendHeartbeat],
   exports: [Readiness, SendHeartbeat],
 })
 export class HealthModule {}

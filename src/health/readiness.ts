@@ -16,9 +16,10 @@ import { WorkersStore } from './workers.store.ts';
 
 const TIMEOUT_MS = 3_000;
 
-/** Finds out whether an alarm would get from a reading to a receiver, in all processes that share the database. */
+/** Whether Umpire works, so that an alarm would get from a reading to a receiver. `/readyz` and the heartbeat both give this answer. */
 @Injectable()
-export class AlarmPath {
+export class Readiness {
+  readonly names: readonly string[] = ['database', 'queue', 'alarms'];
   /** Only a process that shares its database needs one. */
   private readonly id: string;
   /** A worker may start a little after this process. */
@@ -26,6 +27,7 @@ export class AlarmPath {
 
   constructor(
     private readonly database: Database,
+    private readonly queue: WorkQueue,
     private readonly store: WorkersStore,
     private readonly silence: FindSilence,
     private readonly loops: Loops,
@@ -37,8 +39,34 @@ export class AlarmPath {
     loops.add('share-stages', () => database.write((tx) => store.put(tx, this.self(), this.lately())));
   }
 
-  /** The findings name no receiver, because anybody may read them. */
-  async failures(): Promise<Finding[]> {
+  /** @returns a finding for everything that does not work */
+  async failures(): Promise<readonly Finding[]> {
+    const found = await Promise.all([
+      withinMs(TIMEOUT_MS, this.ofDatabaseAndAlarms()).catch((thrown: unknown) => [this.databaseFailure(thrown)]),
+      withinMs(TIMEOUT_MS, this.ofQueue()).catch(() => [error('unusable', 'queue')]),
+    ]);
+    return found.flat();
+  }
+
+  /** Every stage of an alarm needs the database, so its failure says it all. */
+  private async ofDatabaseAndAlarms(): Promise<Finding[]> {
+    // A database still answers on a full disk, but cannot store anything.
+    if (await isDatabaseFull(this.database, this.config)) return [error('unusable', 'database', { isDiskFull: true })];
+    await this.database.ping();
+    return this.ofAlarms();
+  }
+
+  private databaseFailure(thrown: unknown): Finding {
+    const trouble = this.database.isLocked ? 'locked' : troubleOf(thrown);
+    return error('unusable', 'database', trouble ? { trouble } : {});
+  }
+
+  private async ofQueue(): Promise<Finding[]> {
+    return (await this.queue.ping()).ok ? [] : [error('unusable', 'queue')];
+  }
+
+  /** Looks at all processes that share the database. The findings name no receiver, because anybody may read them. */
+  private async ofAlarms(): Promise<Finding[]> {
     const workers = await this.workers();
     const stages = new Set(workers.flatMap(({ brokenStages }) => brokenStages));
     return [
@@ -73,44 +101,5 @@ export class AlarmPath {
   private lately(): Period {
     const now = this.clock.now();
     return { from: plus(now, -PATIENCE_MS), to: plus(now, PATIENCE_MS) };
-  }
-}
-
-/** Whether Umpire works, so that an alarm would arrive. `/readyz` and the heartbeat both give this answer. */
-@Injectable()
-export class Readiness {
-  readonly names: readonly string[] = ['database', 'queue', 'alarms'];
-
-  constructor(
-    private readonly database: Database,
-    private readonly queue: WorkQueue,
-    private readonly alarms: AlarmPath,
-    @Inject(CONFIG) private readonly config: Config,
-  ) {}
-
-  /** @returns a finding for everything that does not work */
-  async failures(): Promise<readonly Finding[]> {
-    const found = await Promise.all([
-      withinMs(TIMEOUT_MS, this.ofDatabaseAndAlarms()).catch((thrown: unknown) => [this.databaseFailure(thrown)]),
-      withinMs(TIMEOUT_MS, this.ofQueue()).catch(() => [error('unusable', 'queue')]),
-    ]);
-    return found.flat();
-  }
-
-  /** Every stage of an alarm needs the database, so its failure says it all. */
-  private async ofDatabaseAndAlarms(): Promise<Finding[]> {
-    // A database still answers on a full disk, but cannot store anything.
-    if (await isDatabaseFull(this.database, this.config)) return [error('unusable', 'database', { isDiskFull: true })];
-    await this.database.ping();
-    return this.alarms.failures();
-  }
-
-  private databaseFailure(thrown: unknown): Finding {
-    const trouble = this.database.isLocked ? 'locked' : troubleOf(thrown);
-    return error('unusable', 'database', trouble ? { trouble } : {});
-  }
-
-  private async ofQueue(): Promise<Finding[]> {
-    return (await this.queue.ping()).ok ? [] : [error('unusable', 'queue')];
   }
 }
