@@ -3,23 +3,21 @@ import { NamesModule } from '../names/names.module.ts';
 import { AuditController } from './audit.controller.ts';
 import { AuditStore } from './audit.store.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';
-import { CheckController } from './check.controller.ts';
 import { CheckpointsController } from './checkpoints.controller.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
 import { AuditCheckpoints } from './checkpoints.ts';
 import { ExportAudit } from './export-audit.ts';
-import { ExportController, ExportsAtOnce } from './export.controller.ts';
+import { ExportController } from './export.controller.ts';
 import { KeepCheckpoints, RecheckLog } from './keep-checkpoints.ts';
 import { LogKey } from './log-key.ts';
 import { CheckpointFiles } from './checkpoint-files.ts';
 import { NamedEvents } from './named-events.ts';
-import { Prove } from './prove.ts';
 
 /** Global, because every room writes audit events. */
 @Global()
 @Module({
   imports: [NamesModule],
-  controllers: [AuditController, CheckController, CheckpointsController, ExportController],
+  controllers: [AuditController, CheckpointsController, ExportController],
   providers: [
     AuditStore,
     AuditTreeStore,
@@ -27,10 +25,8 @@ import { Prove } from './prove.ts';
     CheckpointsStore,
     CheckpointFiles,
     AuditCheckpoints,
-    Prove,
     NamedEvents,
     ExportAudit,
-    ExportsAtOnce,
     RecheckLog,
     KeepCheckpoints,
   ],

@@ -114,10 +114,8 @@ export class AuditStore {
   find(session: Session, scope: Scope, id: string): Promise<AuditEventRow | null> {
     const customerId = customerOf(scope);
     const whose = customerId === null ? [{}] : [{ customerId }, sharedWith(customerId)];
-    return session.manager.findOneBy(
-      AuditEventRow,
-      whose.map((where) => ({ id, ...where })),
-    );
+    const where = whose.map((owned) => ({ id, ...owned }));
+    return session.manager.findOneBy(AuditEventRow, where);
   }
 
   async newest(session: Session): Promise<AuditEventRow | null> {

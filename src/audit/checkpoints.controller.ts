@@ -1,20 +1,25 @@
 import { Controller, Get, Query, Req, StreamableFile } from '@nestjs/common';
 import type { Request } from 'express';
 import { z } from 'zod';
+import type { Caller } from '../kernel/caller.ts';
+import { invalid, notFound, forbidden } from '../kernel/refusal.ts';
+import { iso } from '../kernel/time.ts';
+import { ed25519Pem } from '../platform/crypto/ed25519.ts';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
-import type { Caller } from '../kernel/caller.ts';
+import { by } from '../platform/http/filters.ts';
 import { pageQuery, pageRequest, presentPage, pageOf, resource, time, uuid } from '../platform/http/schemas.ts';
-import { iso } from '../kernel/time.ts';
-import { ed25519Pem } from '../platform/crypto/ed25519.ts';
+import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
+import { AuditTreeStore } from './audit-tree.store.ts';
+import { AuditStore } from './audit.store.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
 import { AuditCheckpoints } from './checkpoints.ts';
 import { LogKey } from './log-key.ts';
-import { Prove } from './prove.ts';
-import { vkeyText, type VerifierKey } from './rules/signed-note.ts';
-import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
-import { by } from '../platform/http/filters.ts';
+import { canonicalJson, leafText } from './rules/leaf.ts';
+import { consistencyRanges, inclusionRanges, type LeafRange } from './rules/merkle.ts';
+import { vkeyText } from './rules/signed-note.ts';
+import { isWithheld } from './rules/withheld.ts';
 
 const size = z.coerce.number().int().min(1).max(Number.MAX_SAFE_INTEGER);
 const hash = z.string().describe('SHA-256, base64.');
@@ -70,12 +75,6 @@ const consistencySchema = resource('ConsistencyProof', {
   checkpoint: note,
 });
 
-const presentLogKey = (key: VerifierKey) => ({
-  origin: key.name,
-  keyId: key.id,
-  vkey: vkeyText(key),
-  publicKey: ed25519Pem(key.publicKey),
-});
 const presentKept = ({ filedAt: _, ...row }: AuditCheckpointRow) => ({ ...row, createdAt: iso(row.createdAt) });
 
 /** Proofs that the log was not rewritten. Checkpoints and hashes reveal nothing about the events, so every customer can read them. */
@@ -86,7 +85,8 @@ export class CheckpointsController {
     private readonly checkpoints: AuditCheckpoints,
     private readonly kept: CheckpointsStore,
     private readonly key: LogKey,
-    private readonly prove: Prove,
+    private readonly audit: AuditStore,
+    private readonly tree: AuditTreeStore,
   ) {}
 
   @Get('key')
@@ -94,7 +94,8 @@ export class CheckpointsController {
   @Requires('read')
   @Answers(200, 'The key to verify checkpoints with.', logKeySchema)
   async verifier() {
-    return presentLogKey(await this.key.verifier());
+    const key = await this.key.verifier();
+    return { origin: key.name, keyId: key.id, vkey: vkeyText(key), publicKey: ed25519Pem(key.publicKey) };
   }
 
   @Get('checkpoint')
@@ -131,11 +132,30 @@ export class CheckpointsController {
   )
   @Requires('read')
   @Answers(200, 'Proof that an event is in the log.', inclusionSchema)
-  inclusion(
+  async inclusion(
     @TheCaller() { scope }: Caller,
-    @Query({ schema: inclusionQuery }) { eventId, size }: z.output<typeof inclusionQuery>,
+    @Query({ schema: inclusionQuery }) { eventId, size: asked }: z.output<typeof inclusionQuery>,
   ) {
-    return this.prove.inclusion(scope, eventId, size);
+    const event = await this.audit.find(this.database.read, scope, eventId);
+    if (!event) throw notFound('event');
+    if (isWithheld(scope, event))
+      throw forbidden('forbidden', {
+        detail: 'This event has a reason that only the provider can read. Its proof would show it.',
+      });
+    const size = await this.sizeOf(asked, event.seq + 1);
+    const actor = canonicalJson(event.actor);
+    const data = canonicalJson(event.data);
+    const { rootHash, text } = await this.checkpoints.at(size);
+    return {
+      eventId,
+      seq: event.seq,
+      size,
+      leaf: leafText({ ...event, actor, data }),
+      leafHash: event.leafHash,
+      hashes: await this.heads(inclusionRanges(event.seq, size)),
+      rootHash,
+      checkpoint: text,
+    };
   }
 
   @Get('proofs/consistency')
@@ -146,7 +166,31 @@ export class CheckpointsController {
   )
   @Requires('read')
   @Answers(200, 'Proof that the log has only grown between two sizes.', consistencySchema)
-  consistency(@Query({ schema: consistencyQuery }) { from, to }: z.output<typeof consistencyQuery>) {
-    return this.prove.consistency(from, to);
+  async consistency(@Query({ schema: consistencyQuery }) { from, to: asked }: z.output<typeof consistencyQuery>) {
+    const to = await this.sizeOf(asked, from);
+    const older = await this.checkpoints.at(from);
+    const newer = await this.checkpoints.at(to);
+    return {
+      from,
+      to,
+      fromRootHash: older.rootHash,
+      toRootHash: newer.rootHash,
+      hashes: await this.heads(consistencyRanges(from, to)),
+      checkpoint: newer.text,
+    };
+  }
+
+  /** @param asked by default the size of the log @throws a problem: 400 for a size that is too small, or larger than the log */
+  private async sizeOf(asked: number | undefined, least: number): Promise<number> {
+    const most = await this.tree.size(this.database.read);
+    const size = asked ?? most;
+    if (size < least || size > most) throw invalid('invalid_size', { most, least });
+    return size;
+  }
+
+  private async heads(ranges: readonly LeafRange[]): Promise<string[]> {
+    const heads: string[] = [];
+    for (const range of ranges) heads.push((await this.tree.head(this.database.read, range)).toBase64());
+    return heads;
   }
 }

@@ -93,14 +93,8 @@ export class ExportAudit {
   }
 
   private chunks(format: ExportFormat, head: SignedHead, shown: Shown): AsyncGenerator<string> {
-    switch (format) {
-      case 'ndjson':
-        return this.ndjson(head, shown);
-      case 'csv':
-        return this.rows(shown, csvEvent, CSV_HEAD);
-      case 'cef':
-        return this.rows(shown, cefEvent, '');
-    }
+    if (format === 'ndjson') return this.ndjson(head, shown);
+    return format === 'csv' ? this.rows(shown, csvEvent, CSV_HEAD) : this.rows(shown, cefEvent, '');
   }
 
   private async *rows(shown: Shown, print: (event: NamedEvent) => string, first: string) {

@@ -69,47 +69,30 @@ export const feedEvent = (event: NamedEvent): Readonly<Record<string, unknown>> 
   };
 };
 
-export const CSV_HEAD = csvRecord([
-  'seq',
-  'id',
-  'at',
-  'kind',
-  'customerId',
-  'actor',
-  'tokenId',
-  'issuer',
-  'subject',
-  'jobId',
-  'requestId',
-  'remoteAddress',
-  'data',
-  'leafHash',
-  'actorName',
-  'customerName',
-]);
+const CSV_COLUMNS: Readonly<Record<string, (event: NamedEvent) => string | null | undefined>> = {
+  seq: ({ seq }) => String(seq),
+  id: ({ id }) => id,
+  at: ({ at }) => iso(instant(Number(at))),
+  kind: ({ kind }) => kind,
+  customerId: (event) => event.customer_id,
+  actor: ({ by }) => by.kind,
+  tokenId: (event) => actorOf(event).tokenId,
+  issuer: (event) => actorOf(event).issuer,
+  subject: (event) => actorOf(event).subject,
+  jobId: (event) => actorOf(event).jobId,
+  requestId: (event) => actorOf(event).requestId,
+  remoteAddress: addressOf,
+  data: ({ data }) => data,
+  leafHash: (event) => event.leaf_hash,
+  actorName: ({ actorName }) => actorName,
+  customerName: ({ customerName }) => customerName,
+};
+
+export const CSV_HEAD = csvRecord(Object.keys(CSV_COLUMNS));
 
 /** An event as a record of CSV. */
-export const csvEvent = (event: NamedEvent): string => {
-  const actor = actorOf(event);
-  return csvRecord([
-    String(event.seq),
-    event.id,
-    iso(instant(Number(event.at))),
-    event.kind,
-    event.customer_id ?? '',
-    actor.kind,
-    actor.tokenId ?? '',
-    actor.issuer ?? '',
-    actor.subject ?? '',
-    actor.jobId ?? '',
-    actor.requestId ?? '',
-    addressOf(event),
-    event.data,
-    event.leaf_hash,
-    event.actorName ?? '',
-    event.customerName ?? '',
-  ]);
-};
+export const csvEvent = (event: NamedEvent): string =>
+  csvRecord(Object.values(CSV_COLUMNS).map((valueOf) => valueOf(event) ?? ''));
 
 const isV4 = (address: string): boolean => /^\d{1,3}(\.\d{1,3}){3}$/.test(address);
 /** `customer.created` reads "Customer created". */
@@ -122,9 +105,6 @@ export const cefEvent = (event: NamedEvent): string => {
   const custom = (at: number, label: string, value: string | null): Record<string, string | null> =>
     value === null ? {} : { [`cs${at}Label`]: label, [`cs${at}`]: value };
   return cefLine({
-    vendor: 'Umpire',
-    product: 'umpire',
-    version: '1',
     signatureId: event.kind,
     name: nameOf(event.kind),
     severity: severityOf(event.kind, actor.kind, dataOf(event)),

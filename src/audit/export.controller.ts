@@ -1,12 +1,12 @@
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { Controller, Get, Logger, Query, Res, Injectable } from '@nestjs/common';
+import { Controller, Get, Logger, Query, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import { z } from 'zod';
-import { AnswersWithFile, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { customerOf, type Scope } from '../kernel/scope.ts';
 import { tooOften } from '../kernel/refusal.ts';
+import { customerOf } from '../kernel/scope.ts';
+import { AnswersWithFile, Operation, Requires, TheCaller } from '../platform/http/decorators.ts';
 import { auditQuery } from './audit.schema.ts';
 import { EXPORT_FORMATS, ExportAudit, type ExportFormat } from './export-audit.ts';
 
@@ -22,36 +22,17 @@ const TYPES: Readonly<Record<ExportFormat, string>> = {
   cef: 'text/plain; charset=utf-8',
 };
 
+/** At once for each customer, and for the MSP, so that slow readers block only their own organisation. */
 const AT_MOST = 4;
 const RETRY_SECONDS = 30;
-
-/** Limits how many exports run at once per customer, and for the MSP, so that slow readers block only their own organisation. */
-@Injectable()
-export class ExportsAtOnce {
-  private readonly running: (string | null)[] = [];
-
-  /** Runs the work. @throws a problem: 429 `too_many_exports` */
-  async run(scope: Scope, work: () => Promise<void>): Promise<void> {
-    const whose = customerOf(scope);
-    if (this.running.filter((other) => other === whose).length >= AT_MOST)
-      throw tooOften('too_many_exports', RETRY_SECONDS, { max: AT_MOST });
-    this.running.push(whose);
-    try {
-      await work();
-    } finally {
-      this.running.splice(this.running.indexOf(whose), 1);
-    }
-  }
-}
 
 @Controller('v1/audit/export')
 export class ExportController {
   private readonly log = new Logger('audit');
+  /** Whose exports are running; null for the MSP. */
+  private readonly running: (string | null)[] = [];
 
-  constructor(
-    private readonly exportAudit: ExportAudit,
-    private readonly atOnce: ExportsAtOnce,
-  ) {}
+  constructor(private readonly exportAudit: ExportAudit) {}
 
   @Get()
   @Operation(
@@ -66,14 +47,18 @@ export class ExportController {
     'text/csv',
     'text/plain',
   )
-  run(
+  async run(
     @TheCaller() caller: Caller,
     @Query({ schema: exportQuery }) query: z.output<typeof exportQuery>,
     @Res() response: Response,
   ) {
     const { format } = query;
     const asked = { ...query, onlyPeople: query.by === 'people' };
-    return this.atOnce.run(caller.scope, async () => {
+    const whose = customerOf(caller.scope);
+    if (this.running.filter((other) => other === whose).length >= AT_MOST)
+      throw tooOften('too_many_exports', RETRY_SECONDS, { max: AT_MOST });
+    this.running.push(whose);
+    try {
       const { size, chunks } = await this.exportAudit.begin(caller.scope, asked);
       response.set({
         'Content-Type': TYPES[format],
@@ -81,7 +66,9 @@ export class ExportController {
         'Cache-Control': 'no-store',
       });
       await this.send(whileAuthorized(caller, chunks, response), response);
-    });
+    } finally {
+      this.running.splice(this.running.indexOf(whose), 1);
+    }
   }
 
   private async send(chunks: AsyncGenerator<string>, response: Response): Promise<void> {

@@ -1,12 +1,11 @@
 import { sha256Bytes } from '../platform/crypto/digest.ts';
+import type { Snapshot } from '../platform/database/snapshot.ts';
+import type { StoredEvent } from './audit.store.ts';
+import { leafOf } from './export-rows.ts';
 import { fromBase64 } from './rules/base64.ts';
 import { LogCheck, type Bad, type LogCheckOptions } from './rules/check-log.ts';
 import { GrowingTree } from './rules/growing-tree.ts';
 import { canonicalJson } from './rules/leaf.ts';
-import type { PlainRow } from '../platform/database/rows.ts';
-import type { Snapshot } from '../platform/database/snapshot.ts';
-import type { StoredEvent } from './audit.store.ts';
-import { leafOf } from './export-rows.ts';
 
 export type DatabaseVerdict =
   | { readonly ok: true; readonly size: number; readonly checkpoints: number }
@@ -61,17 +60,11 @@ interface Tables {
   readonly checkpointCount: number;
 }
 
-const all = async <Row extends PlainRow>(database: Snapshot, sql: string): Promise<Row[]> => {
-  const rows: Row[] = [];
-  for await (const row of database.rows<Row>(sql)) rows.push(row);
-  return rows;
-};
-
 const readTables = async (database: Snapshot): Promise<Tables> => {
-  const [tree] = await all<Readonly<{ size: number }>>(database, 'SELECT size FROM audit_tree');
-  const nodes = await all<NodeRow>(database, 'SELECT tier, position, hash FROM audit_nodes');
+  const [tree] = await Array.fromAsync(database.rows<{ size: number }>('SELECT size FROM audit_tree'));
+  const nodes = await Array.fromAsync(database.rows<NodeRow>('SELECT tier, position, hash FROM audit_nodes'));
   const kept = 'SELECT size, root_hash, text FROM audit_checkpoints ORDER BY size';
-  const checkpoints = await all<CheckpointRow>(database, kept);
+  const checkpoints = await Array.fromAsync(database.rows<CheckpointRow>(kept));
   return {
     size: tree?.size ?? -1,
     nodes: new Map(nodes.map(({ tier, position, hash }) => [`${tier} ${position}`, hash])),
@@ -81,8 +74,8 @@ const readTables = async (database: Snapshot): Promise<Tables> => {
 };
 
 const eventIsBad = (log: LogCheck, row: StoredEvent): Bad | null => {
-  if (!isCanonical(row.actor) || !isCanonical(row.data)) return log.nextIsBad('its row was changed');
-  if (!Number.isSafeInteger(row.at)) return log.nextIsBad('its row was changed');
+  if (!isCanonical(row.actor) || !isCanonical(row.data) || !Number.isSafeInteger(row.at))
+    return log.nextIsBad('its row was changed');
   return log.event(Number(row.seq), leafOf(row), row.leaf_hash);
 };
 

@@ -1,22 +1,14 @@
 import type { AuditEvent, AuditKind } from './event.ts';
 
 /** Which customers an event of the provider concerns: all, or those that use the thing whose id is in this field of its data. */
-export type Audience = 'everybody' | 'withTunnels' | IdField;
-type IdField =
-  | 'arbiterId'
-  | 'jumpHostId'
-  | 'credentialId'
-  | 'hostKeyId'
-  | 'instanceId'
-  | 'certificateId'
-  | 'campaignId';
+export type Audience = keyof typeof CONCERNING;
 
 /**
  * The events without a customer that are part of customers' reports and exports. A customer's own token can read those, so no other
  * kind is (invariant 51): not the provider's receivers, own reports, backups and blocked people, nor the jobs on an arbiter and its
  * redirects, whose options have the addresses of other customers. `withheld.ts` removes the provider's words.
  */
-const CONCERNING: Readonly<Record<Audience, readonly AuditKind[]>> = {
+const CONCERNING = {
   everybody: [
     ...(['token.created', 'token.rotated', 'token.revoked', 'signer.added', 'signer.removed'] as const),
     ...(['routine-scripts.signed', 'access-window.opened', 'access-window.closed'] as const),
@@ -44,10 +36,10 @@ const CONCERNING: Readonly<Record<Audience, readonly AuditKind[]>> = {
     ...(['campaign.started', 'campaign.paused', 'campaign.resumed'] as const),
     ...(['campaign.stopped', 'campaign.aborted', 'campaign.done'] as const),
   ],
-};
+} satisfies Record<string, readonly AuditKind[]>;
 
-const AUDIENCES = new Map(
-  Object.entries(CONCERNING).flatMap(([audience, kinds]) => kinds.map((kind) => [kind, audience as Audience])),
+const AUDIENCES = new Map<AuditKind, Audience>(
+  Object.entries(CONCERNING).flatMap(([audience, kinds]) => kinds.map((kind) => [kind, audience as Audience] as const)),
 );
 
 /** @returns null if the event is only the provider's */

@@ -79,8 +79,7 @@ export class LogCheck {
   /** After the last entry. @returns what is wrong, or null */
   end(): Bad | null {
     const [longer] = this.known;
-    if (!longer) return null;
-    return this.short(longer.size);
+    return longer ? this.short(longer.size) : null;
   }
 
   /** Entries are missing, at the end or anywhere after the last proven checkpoint. */

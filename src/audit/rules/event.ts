@@ -1,10 +1,12 @@
-import { ARBITER_EVENTS } from './arbiter-event.ts';
-import { CERTIFICATE_EVENTS } from './certificate-event.ts';
+import {
+  ARBITER_EVENTS,
+  TUNNEL_EVENTS,
+  CERTIFICATE_EVENTS,
+  LOCK_EVENTS,
+  ROTATION_EVENTS,
+  REPORT_EVENTS,
+} from './event-groups.ts';
 import { events, type EventOf } from './event-of.ts';
-import { LOCK_EVENTS } from './lock-event.ts';
-import { REPORT_EVENTS } from './report-event.ts';
-import { ROTATION_EVENTS } from './rotation-event.ts';
-import { TUNNEL_EVENTS } from './tunnel-event.ts';
 import type { ChangedValues } from './values.ts';
 
 type Token = { tokenId: string; name: string };
@@ -12,6 +14,8 @@ type Token = { tokenId: string; name: string };
 type LastUse = { lastUsedAt?: string };
 type Refused = { code: string; route: string; address: string; tokenId: string | null; name: string | null };
 type Cluster = { clusterId: string; name: string };
+type Node = { clusterId: string; nodeId: string; address: string };
+type Credential = { credentialId: string; name: string; user: string; fingerprint: string };
 type Job = { jobId: string; jobKind: string };
 /** Marks a reason that a customer's token has written: see `withheld.ts`. */
 type Author = { byCustomer?: true };
@@ -61,14 +65,7 @@ const EVENTS = [
   events('agent-token.created', 'agent-token.revoked').with<
     LastUse & { tokenId: string; clusterId: string; nodeId: string }
   >(),
-  events('ssh-credential.created').with<{
-    credentialId: string;
-    name: string;
-    user: string;
-    isShared: boolean;
-    fingerprint: string;
-    generated: boolean;
-  }>(),
+  events('ssh-credential.created').with<Credential & { isShared: boolean; generated: boolean }>(),
   events(
     'ssh-credential.changed',
     'ssh-credential.deleted',
@@ -76,14 +73,7 @@ const EVENTS = [
     'ssh-credential.rotation-cancelled',
     'ssh-credential.key-switched',
     'ssh-credential.rotation-ended',
-  ).with<{
-    credentialId: string;
-    name: string;
-    user: string;
-    isShared?: boolean;
-    fingerprint: string;
-    otherFingerprint: string | null;
-  }>(),
+  ).with<Credential & { isShared?: boolean; otherFingerprint: string | null }>(),
   events('ssh-credential.host-change-begun').with<{
     credentialId: string;
     hostId: string;
@@ -91,15 +81,10 @@ const EVENTS = [
     action: string;
     fingerprint: string;
   }>(),
-  events('node.added', 'node.changed', 'node.deleted').with<{
-    clusterId: string;
-    nodeId: string;
-    address: string;
-    sshPort: number;
-    via?: string;
-    credentialId: string;
-  }>(),
-  events('node.key-removed').with<{ clusterId: string; nodeId: string; address: string }>(),
+  events('node.added', 'node.changed', 'node.deleted').with<
+    Node & { sshPort: number; via?: string; credentialId: string }
+  >(),
+  events('node.key-removed').with<Node>(),
   events('node.access-left').with<{ clusterId: string; address: string; code: string; command: string }>(),
   events('jump-host.registered', 'jump-host.changed', 'jump-host.deleted').with<{
     jumpHostId: string;
@@ -150,7 +135,7 @@ const EVENTS = [
   events('cluster.device-removed', 'cluster.offboarded', 'cluster.device-restored').with<Cluster>(),
   events('cluster.restricted').with<Cluster & { signers: readonly string[]; gate: string }>(),
   events('cluster.restriction-lifted').with<Cluster>(),
-  events('node.leftovers-cleared').with<{ clusterId: string; nodeId: string; address: string }>(),
+  events('node.leftovers-cleared').with<Node>(),
   ...CERTIFICATE_EVENTS,
   events('job.requested').with<Job & { subjectId: string; options: Readonly<Record<string, unknown>> }>(),
   events('job.ended').with<

@@ -8,9 +8,6 @@ export const cefHeader = (text: string): string => visible(text).replace(/[\\|]/
 export const cefValue = (text: string): string => visible(text).replace(/[\\=]/g, (character) => `\\${character}`);
 
 export interface CefEvent {
-  readonly vendor: string;
-  readonly product: string;
-  readonly version: string;
   readonly signatureId: string;
   readonly name: string;
   /** 0 to 10. */
@@ -20,8 +17,8 @@ export interface CefEvent {
 }
 
 /** One line with its line end. */
-export const cefLine = ({ vendor, product, version, signatureId, name, severity, extension }: CefEvent): string => {
-  const header = ['CEF:0', ...[vendor, product, version, signatureId, name].map(cefHeader), severity].join('|');
+export const cefLine = ({ signatureId, name, severity, extension }: CefEvent): string => {
+  const header = `CEF:0|Umpire|umpire|1|${cefHeader(signatureId)}|${cefHeader(name)}|${severity}`;
   const fields = Object.entries(extension).flatMap(([key, value]) =>
     value === null ? [] : [`${key}=${cefValue(value)}`],
   );

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { theJob, THE_SERVICE } from '../../../../src/kernel/actor.ts';
 import { AUDIT_KINDS, type AuditEvent } from '../../../../src/audit/rules/event.ts';
@@ -7,12 +7,8 @@ const RULES = new URL('../../../../src/audit/rules/', import.meta.url);
 const textOf = (file: string): string => readFileSync(new URL(file, RULES), 'utf8');
 const source = textOf('event.ts');
 /** The source of all event declarations. */
-const union = [
-  source.slice(source.indexOf('const EVENTS'), source.indexOf('export type AuditKind')),
-  ...readdirSync(RULES)
-    .filter((file) => file.endsWith('-event.ts'))
-    .map(textOf),
-].join('');
+const union =
+  source.slice(source.indexOf('type Token'), source.indexOf('export type AuditKind')) + textOf('event-groups.ts');
 
 describe('the kinds of audit events', () => {
   it('are listed for filters exactly as declared', () => {

@@ -98,9 +98,6 @@ describe('CEF', () => {
     await fc.assert(
       fc.property(texts, texts, (inHeader, inExtension) => {
         const line = cefLine({
-          vendor: 'Umpire',
-          product: 'umpire',
-          version: '1',
           signatureId: inHeader,
           name: inHeader,
           severity: 3,
