@@ -5,11 +5,11 @@ import { voteNow } from '../diagnosis/stored-vote.ts';
 import { presentCluster } from '../inventory/clusters/clusters.schema.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
-import { NamesStore } from '../names/names.store.ts';
 import { chunksOf } from '../kernel/chunks.ts';
 import { notFound } from '../kernel/refusal.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { Clock } from '../kernel/time.ts';
+import { NamesStore } from '../names/names.store.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { Database } from '../platform/database/database.ts';
 import { AnnouncedStore } from '../reports/fleet/announced.store.ts';
@@ -34,21 +34,14 @@ export class ListClusters {
     const { sort, limit } = query;
     const session = this.database.read;
     const now = this.clock.now();
-    const places = await this.list.places(session, scope, query, {
-      sort,
-      after: placeIn(query),
-      limit: limit + 1,
-      now,
-    });
+    const after = placeIn(query);
+    const places = await this.list.places(session, scope, query, { sort, after, limit: limit + 1, now });
     const last = places.length > limit ? places[limit - 1] : undefined;
-    const isFirstPage = query.cursor === undefined;
+    const ids = places.slice(0, limit).map(({ id }) => id);
     return {
-      items: await this.withIds(
-        scope,
-        places.slice(0, limit).map(({ id }) => id),
-      ),
+      items: await this.withIds(scope, ids),
       nextCursor: last ? cursorAt(last, sort) : null,
-      total: isFirstPage ? Number(places[0]?.total ?? 0) : await this.list.count(session, scope, query, now),
+      total: after === null ? Number(places[0]?.total ?? 0) : await this.list.count(session, scope, query, now),
     };
   }
 

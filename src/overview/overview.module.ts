@@ -18,30 +18,23 @@ import { ExposureModule } from '../reports/exposure/exposure.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { FleetModule } from '../reports/fleet/fleet.module.ts';
 import { ActivityController } from './activity/activity.controller.ts';
-import { ListActivity } from './activity/list-activity.ts';
 import { FleetStatusController } from './attention/fleet-status.controller.ts';
-import { MakeFleetStatus } from './attention/make-fleet-status.ts';
 import { BriefingController } from './briefing/briefing.controller.ts';
 import { BriefingStore } from './briefing/briefing.store.ts';
-import { MakeBriefing } from './briefing/make-briefing.ts';
 import { ChangesStore } from './changes.store.ts';
 import { ClusterListStore } from './cluster-list.store.ts';
 import { CustomerCountsController } from './customer-counts.controller.ts';
 import { DaysController } from './days/days.controller.ts';
 import { DaysStore } from './days/days.store.ts';
-import { FindVoteController } from './find-vote.controller.ts';
+import { ChecksController } from './monitoring/checks.controller.ts';
 import { FollowChanges, ReadThings } from './follow-changes.ts';
 import { HistoryController } from './history/history.controller.ts';
-import { ListHistory } from './history/list-history.ts';
 import { ListClusters } from './list-clusters.ts';
-import { CheckFleet } from './monitoring/check-fleet.ts';
-import { ChecksController } from './monitoring/checks.controller.ts';
 import { OverviewController } from './overview.controller.ts';
 import { SearchStore } from './search.store.ts';
 import { StatusPagesStore } from './status/status-pages.store.ts';
 import { StatusPages } from './status/status-pages.ts';
 import { StatusController } from './status/status.controller.ts';
-import { MakeTimeline } from './timeline/make-timeline.ts';
 import { TimelineController } from './timeline/timeline.controller.ts';
 import { TimelineStore } from './timeline/timeline.store.ts';
 
@@ -68,7 +61,6 @@ import { TimelineStore } from './timeline/timeline.store.ts';
   ],
   controllers: [
     OverviewController,
-    FindVoteController,
     ChecksController,
     DaysController,
     StatusController,
@@ -82,10 +74,7 @@ import { TimelineStore } from './timeline/timeline.store.ts';
   providers: [
     ClusterListStore,
     ListClusters,
-    CheckFleet,
-    ListActivity,
     BriefingStore,
-    MakeBriefing,
     SearchStore,
     DaysStore,
     ChangesStore,
@@ -94,9 +83,6 @@ import { TimelineStore } from './timeline/timeline.store.ts';
     StatusPagesStore,
     StatusPages,
     TimelineStore,
-    MakeTimeline,
-    MakeFleetStatus,
-    ListHistory,
   ],
   exports: [StatusPages],
 })

@@ -1,8 +1,6 @@
 import { z } from 'zod';
-import { diagnosedVoteSchema } from '../diagnosis/diagnosis.schema.ts';
-import { resource, uuid } from '../platform/http/schemas.ts';
-import { checkSchema } from './monitoring/checks.schema.ts';
 import { by } from '../platform/http/filters.ts';
+import { resource, uuid } from '../platform/http/schemas.ts';
 
 const type = z.enum(['cluster', 'customer', 'arbiter']);
 
@@ -34,10 +32,3 @@ const hitSchema = resource('Hit', {
 export type Hit = z.input<typeof hitSchema>;
 
 export const hitsSchema = resource('Hits', { items: z.array(hitSchema) });
-
-export const foundVoteSchema = resource('FoundVote', {
-  clusterId: uuid,
-  customerId: uuid,
-  vote: diagnosedVoteSchema,
-  check: checkSchema,
-});

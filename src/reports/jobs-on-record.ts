@@ -2,14 +2,15 @@ import { Injectable } from '@nestjs/common';
 import { ProofsStore } from '../changes/engine/proofs/proofs.store.ts';
 import { TEST_KINDS } from '../changes/rules/jobs/proof.ts';
 import type { Actor } from '../kernel/actor.ts';
+import { chunksOf } from '../kernel/chunks.ts';
 import { withoutMapping } from '../kernel/ip-address.ts';
-import type { Body } from './rules/document.ts';
-import type { JobInReport } from './rules/kinds/jobs.ts';
-import { proofsLine } from './rules/words/proofs.ts';
 import { MINUTE_MS, plus, type Period } from '../kernel/time.ts';
 import { KnownActors } from './known-actors.ts';
 import type { ReportQuestion } from './report-source.ts';
 import { ReportSourcesStore, type JobHead } from './report-sources.store.ts';
+import type { Body } from './rules/document.ts';
+import type { JobInReport } from './rules/kinds/jobs.ts';
+import { proofsLine } from './rules/words/proofs.ts';
 import { ROWS_PER_QUERY } from './walk-rows.store.ts';
 
 export interface JobOnRecord extends JobInReport {
@@ -71,11 +72,9 @@ export class JobsOnRecord {
     requesters: ReadonlyMap<string, Actor>,
   ): Promise<ReadonlyMap<string, Actor>> {
     const approvers = new Map<string, Actor>();
-    for (let first = 0; first < heads.length; first += ROWS_PER_QUERY) {
+    for (const some of chunksOf(heads, ROWS_PER_QUERY)) {
       await pace.between();
-      const approvalIds = new Map(
-        heads.slice(first, first + ROWS_PER_QUERY).map(({ id }) => [id, requesters.get(id)?.campaignId ?? id]),
-      );
+      const approvalIds = new Map(some.map(({ id }) => [id, requesters.get(id)?.campaignId ?? id]));
       const approved = await this.sources.approvers(session, [...new Set(approvalIds.values())]);
       for (const [jobId, id] of approvalIds) {
         const approver = approved.get(id);

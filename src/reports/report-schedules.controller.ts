@@ -26,7 +26,7 @@ import {
   type ReportScheduleChange,
 } from './report-schedules.schema.ts';
 import type { ReportSchedule } from './report.entity.ts';
-import { ReportReach } from './report-reach.ts';
+import { DeliverReports } from './deliver-reports.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { ReportSchedules } from './report-schedules.ts';
 
@@ -36,7 +36,7 @@ export class ReportSchedulesController {
     private readonly database: Database,
     private readonly store: ReportSchedulesStore,
     private readonly schedules: ReportSchedules,
-    private readonly reach: ReportReach,
+    private readonly deliver: DeliverReports,
   ) {}
 
   @Post()
@@ -98,6 +98,6 @@ export class ReportSchedulesController {
   }
 
   private async present(schedule: ReportSchedule) {
-    return { ...presentReportSchedule(schedule), warning: await this.reach.warningOf(this.database.read, schedule) };
+    return { ...presentReportSchedule(schedule), warning: await this.deliver.warningOf(this.database.read, schedule) };
   }
 }

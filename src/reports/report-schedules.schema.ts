@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { COVERED } from './rules/periods.ts';
-import { FILE_FORMATS, FRAMEWORKS, REPORT_LANGUAGES } from './rules/report-kind.ts';
-import { iso } from '../kernel/time.ts';
+import { valuesAsShown } from '../audit/rules/values.ts';
+import { iso, isoOrNull } from '../kernel/time.ts';
+import { by } from '../platform/http/filters.ts';
 import { findingSchema, label, pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { ReportSchedule } from './report.entity.ts';
 import { reportOptions } from './reports.schema.ts';
-import { valuesAsShown } from '../audit/rules/values.ts';
-import { by } from '../platform/http/filters.ts';
+import { COVERED } from './rules/periods.ts';
+import { FILE_FORMATS, FRAMEWORKS, REPORT_LANGUAGES } from './rules/report-kind.ts';
 
 const fields = {
   covers: z.enum(COVERED).describe('The last complete day, week (from Monday) or month in `timeZone`.'),
@@ -85,7 +85,7 @@ export const reportSchedulePageSchema = pageOf(reportScheduleSchema, {
 export const presentReportSchedule = ({ byWebhook, byMail, nextAt, createdAt, ...schedule }: ReportSchedule) => ({
   ...schedule,
   deliver: [...(byWebhook ? ['webhook' as const] : []), ...(byMail ? ['mail' as const] : [])],
-  nextAt: nextAt === null ? null : iso(nextAt),
+  nextAt: isoOrNull(nextAt),
   createdAt: iso(createdAt),
 });
 

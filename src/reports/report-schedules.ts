@@ -141,7 +141,9 @@ export class ReportSchedules {
   }
 
   private async insert(tx: Transaction, caller: Caller, schedule: ReportSchedule): Promise<ReportSchedule> {
-    await this.requireRoom(tx, caller);
+    const { scope } = caller;
+    if (scope.kind === 'customer' && (await this.schedules.countOf(tx, scope.customerId)) >= MAX_PER_CUSTOMER)
+      throw conflict('too_many_report_schedules', { max: MAX_PER_CUSTOMER });
     await this.schedules.insert(tx, schedule);
     await this.record(tx, caller, 'created', schedule);
     return schedule;
@@ -163,12 +165,6 @@ export class ReportSchedules {
   /** The name that reports give for their provider. */
   async provider(): Promise<string | null> {
     return this.config.reportsIssuer ?? this.schedules.latestProvider(this.database.read);
-  }
-
-  private async requireRoom(session: Session, { scope }: Caller): Promise<void> {
-    if (scope.kind === 'all') return;
-    if ((await this.schedules.countOf(session, scope.customerId)) >= MAX_PER_CUSTOMER)
-      throw conflict('too_many_report_schedules', { max: MAX_PER_CUSTOMER });
   }
 
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {

@@ -11,14 +11,12 @@ import { GuestsModule } from '../guests/guests.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { RebootLocksModule } from '../inventory/reboot-locks/reboot-locks.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
-import { AttachReport, SendReportNotice } from './send-report-notice.ts';
-import { AccessSourcesStore } from './access-sources.store.ts';
-import { QnetdSourcesStore } from './qnetd-sources.store.ts';
+import { DeliverReports } from './deliver-reports.ts';
+import { ProviderSourcesStore } from './provider-sources.store.ts';
 import { JobsOnRecord } from './jobs-on-record.ts';
 import { KnownActors } from './known-actors.ts';
 import { MakeArchive } from './archive/make-archive.ts';
 import { MakeReport } from './make-report.ts';
-import { ReportReach } from './report-reach.ts';
 import { ReportSchedulesController } from './report-schedules.controller.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { ReportSchedules } from './report-schedules.ts';
@@ -51,8 +49,7 @@ import { ExposureModule } from './exposure/exposure.module.ts';
     ProofsStore,
     ReportsStore,
     ReportSourcesStore,
-    AccessSourcesStore,
-    QnetdSourcesStore,
+    ProviderSourcesStore,
     ReportSchedulesStore,
     KnownActors,
     JobsOnRecord,
@@ -60,13 +57,11 @@ import { ExposureModule } from './exposure/exposure.module.ts';
     Sources,
     Reports,
     ReportSchedules,
-    ReportReach,
     MakeReport,
     MakeArchive,
     RunReport,
     WorkReports,
-    SendReportNotice,
-    AttachReport,
+    DeliverReports,
   ],
   exports: [ReportSchedules],
 })

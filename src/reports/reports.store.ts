@@ -114,8 +114,8 @@ export class ReportsStore {
   }
 
   /** @returns false when the row no longer has the expected version */
-  async delete(tx: Transaction, { id, run }: Report, expectedVersion: number): Promise<boolean> {
-    if ((await tx.manager.delete(Report, { id, version: expectedVersion })).affected !== 1) return false;
+  async delete(tx: Transaction, { id, run, version }: Report): Promise<boolean> {
+    if ((await tx.manager.delete(Report, { id, version })).affected !== 1) return false;
     if (run !== null) await this.dropParts(tx, [run]);
     return true;
   }

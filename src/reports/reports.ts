@@ -17,9 +17,8 @@ import type { FinishedReport, Report } from './report.entity.ts';
 import type { NewReport } from './reports.schema.ts';
 import { ReportsStore } from './reports.store.ts';
 import { reportFileName } from './rules/file-name.ts';
-import { periodCalled } from './rules/period-names.ts';
+import { periodCalled, reportPeriod } from './rules/periods.ts';
 import { localPeriod } from './rules/formats.ts';
-import { reportPeriod } from './rules/periods.ts';
 
 /** For one customer, or for the MSP. The limit stops a program that requests reports in a loop. */
 const MAX_UNFINISHED = 50;
@@ -124,7 +123,7 @@ export class Reports implements OnModuleInit {
     await this.database.write(async (tx) => {
       const report = await this.get(scope, id, tx);
       requireMatch(ifMatch, report.version);
-      requireWritten(await this.reports.delete(tx, report, report.version));
+      requireWritten(await this.reports.delete(tx, report));
       await this.audit.record(tx, actor, report.customerId, { kind: 'report.deleted', data: auditedReport(report) });
     });
   }

@@ -11,7 +11,7 @@ import { MakeReport, type MadeReport } from './make-report.ts';
 import type { Report } from './report.entity.ts';
 import { ReportFailure } from './report-source.ts';
 import { ReportsStore } from './reports.store.ts';
-import { SendReportNotice } from './send-report-notice.ts';
+import { DeliverReports } from './deliver-reports.ts';
 
 /** A run that has not extended its lease for this long is dead, and another one takes over. */
 export const LEASE_MS = 2 * MINUTE_MS;
@@ -32,7 +32,7 @@ export class RunReport {
     private readonly make: MakeReport,
     private readonly makeArchive: MakeArchive,
     private readonly checkpoints: AuditCheckpoints,
-    private readonly sendNotice: SendReportNotice,
+    private readonly deliver: DeliverReports,
     private readonly clock: Clock,
   ) {}
 
@@ -83,7 +83,7 @@ export class RunReport {
     };
     const isKept = await this.database.write(async (tx) => {
       const isOurs = await this.reports.end(tx, report, outcome);
-      if (isOurs) await this.sendNotice.run(tx, { ...report, ...outcome }, document);
+      if (isOurs) await this.deliver.send(tx, { ...report, ...outcome }, document);
       else await this.reports.dropParts(tx, [report.run ?? '']);
       return isOurs;
     });
@@ -127,7 +127,7 @@ export class RunReport {
     const outcome = { state: 'failed' as const, finding, endedAt: this.clock.now() };
     await this.database.write(async (tx) => {
       await this.reports.dropParts(tx, [report.run ?? '']);
-      if (await this.reports.end(tx, report, outcome)) await this.sendNotice.run(tx, { ...report, ...outcome });
+      if (await this.reports.end(tx, report, outcome)) await this.deliver.send(tx, { ...report, ...outcome });
     });
   }
 }

@@ -114,11 +114,11 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Reports: {
     'days in a report': count('periods.ts', 'LONGEST_REPORT_DAYS'),
     'a report': `${size('make-report.ts', 'MAX_BYTES')}, ${count('report-document.ts', 'MAX_ROWS')} rows`,
-    'one that is attached to a mail': size('send-report-notice.ts', 'MAX_ATTACHED_BYTES'),
+    'one that is attached to a mail': size('deliver-reports.ts', 'MAX_ATTACHED_BYTES'),
     'outages listed for a cluster': count('report-availability.ts', 'MAX_INTERRUPTIONS'),
-    'outages listed in all': count('listed-interruptions.ts', 'MAX_LISTED_INTERRUPTIONS'),
+    'outages listed in all': count('rules/kinds/availability.ts', 'MAX_LISTED_INTERRUPTIONS'),
     'events listed in all, the most serious first': count('events-table.ts', 'MAX_LISTED_EVENTS'),
-    'records of each kind in the timeline of an incident': count('make-timeline.ts', 'MOST_ROWS'),
+    'records of each kind in the timeline of an incident': count('timeline.controller.ts', 'MOST_ROWS'),
     'report schedules of a customer': count('report-schedules.ts', 'MAX_PER_CUSTOMER'),
   },
   'What is kept': {

@@ -5,7 +5,7 @@ import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { entityRows, plainRows } from '../../platform/database/rows.ts';
-import type { Condition } from '../cluster-conditions.ts';
+import type { Condition } from '../cluster-list.store.ts';
 
 /** How many there are, and the first few. */
 export interface Excerpt<Item> {

@@ -10,7 +10,7 @@ import { randomTokenSecret } from '../../platform/crypto/random.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
 import { hashToken } from '../../platform/crypto/token-hash.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
-import { FindGuestExposure } from '../../reports/exposure/find-guest-exposure.ts';
+import { FindExposure } from '../../reports/exposure/find-exposure.ts';
 import { AnnouncedStore } from '../../reports/fleet/announced.store.ts';
 import { hasTwoVotes } from '../../votes/rules/split-brain.ts';
 import { ClusterListStore } from '../cluster-list.store.ts';
@@ -25,7 +25,7 @@ export class StatusPages {
     private readonly pages: StatusPagesStore,
     private readonly customers: CustomersStore,
     private readonly clusters: ClusterListStore,
-    private readonly guests: FindGuestExposure,
+    private readonly exposure: FindExposure,
     private readonly locks: RebootLocksStore,
     private readonly announced: AnnouncedStore,
     private readonly audit: AuditStore,
@@ -69,7 +69,7 @@ export class StatusPages {
     const lost = [...(await this.clusters.votesOf(session, lostIds)).values()];
     const splitIds = lost.filter(hasTwoVotes).map(({ clusterId }) => clusterId);
     const guests = new Map(
-      (await this.guests.run(onlyCustomer(customer.id))).map((one) => [one.clusterId, one.verdict]),
+      (await this.exposure.guests(onlyCustomer(customer.id))).map((one) => [one.clusterId, one.verdict]),
     );
     const lockedIds = (await this.locks.held(session)).flatMap(({ clusterId, dueAt }) => (at < dueAt ? clusterId : []));
     const announced = await this.announced.clusters(session, onlyCustomer(customer.id), at);

@@ -89,12 +89,7 @@ export class TimelineStore {
         ${customerId === null ? '' : own}
       ORDER BY n.event LIKE 'alert.%', COALESCE(w.customer_id, m.customer_id) IS NOT NULL, d.id LIMIT ?`;
     const about = [`%"incidentId":"${incident.id}"%`, incident.id];
-    return plainRows(session, sql, [
-      from,
-      to,
-      ...about,
-      ...(customerId === null ? [] : [customerId, customerId]),
-      limit,
-    ]);
+    const owner = customerId === null ? [] : [customerId, customerId];
+    return plainRows(session, sql, [from, to, ...about, ...owner, limit]);
   }
 }

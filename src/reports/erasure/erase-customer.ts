@@ -15,8 +15,8 @@ import { ERASURE_RULES, type ErasingRule } from './rules/erasure-rules.ts';
 
 export interface Erased {
   /** Rows that were deleted or overwritten, by table. */
-  readonly rows: Readonly<Record<string, number>>;
-  /** Other runs that were interrupted or ran at the same time. `rows` does not include theirs. */
+  readonly erased: Readonly<Record<string, number>>;
+  /** Other runs that were interrupted or ran at the same time. `erased` does not include theirs. */
   readonly otherRuns: number;
   readonly at: Instant;
 }
@@ -35,14 +35,28 @@ const ERASING = ERASURE_RULES.filter(
 
 /** Erases a customer for good, following `erasure-rules.ts`. */
 @Injectable()
-export class EraseCustomer {
+export class EraseCustomer implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly customers: CustomersStore,
     private readonly erasure: ErasureStore,
     private readonly audit: AuditStore,
+    private readonly restores: RestoresStore,
     private readonly clock: Clock,
   ) {}
+
+  /** Erases the customers that a restore has brought back, before Umpire answers. The comparison names those that are in use again. */
+  async onModuleInit(): Promise<void> {
+    const session = this.database.read;
+    if ((await this.restores.latest(session))?.comparedAt !== null) return;
+    for (const id of await this.restores.erasedCustomerIds(session)) {
+      const name = await this.nameOf(session, id);
+      if (name === null) continue;
+      await this.run({ scope: EVERYTHING, actor: THE_SERVICE }, id, name).catch((thrown: unknown) => {
+        if (!(thrown instanceof Refusal)) throw thrown;
+      });
+    }
+  }
 
   /**
    * Refuses customers with resources in use. The request is in the audit log before anything is erased. The history goes first and the
@@ -77,11 +91,11 @@ export class EraseCustomer {
       await this.audit.record(tx, actor, customerId, { kind: 'customer.erased', data });
       return others;
     });
-    return { rows: erased, otherRuns, at };
+    return { erased, otherRuns, at };
   }
 
   /** A deleted customer can be erased too, because its history still exists. @returns null if there is nothing to erase */
-  async nameOf(session: Session, customerId: string): Promise<string | null> {
+  private async nameOf(session: Session, customerId: string): Promise<string | null> {
     const customer = await this.customers.find(session, EVERYTHING, customerId);
     return customer?.name ?? this.erasure.nameOfDeleted(session, customerId);
   }
@@ -115,7 +129,7 @@ export class EraseCustomer {
   private async requireErasable(session: Session, customerId: string, confirmedName: string): Promise<void> {
     const name = await this.nameOf(session, customerId);
     if (name === null) throw notFound('customer');
-    if (name !== confirmedName) throw notConfirmed();
+    if (name !== confirmedName) throw invalid(error('name_not_confirmed', 'name'));
     await this.requireUnused(session, { customerId, name }, 'not-erasable');
   }
 
@@ -129,37 +143,8 @@ export class EraseCustomer {
   }
 }
 
-const notConfirmed = () => invalid(error('name_not_confirmed', 'name'));
-
-const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers): Finding[] => {
-  const findings = clusters.map((name) => error('cluster_still_there', name));
-  if (instances > 0) {
-    findings.push(error('instance_still_there', customer, { instances }));
-  }
-  if (jobs > 0) {
-    findings.push(error('job_still_there', customer, { jobs }));
-  }
-  return findings;
-};
-
-/** Erases the customers that a restore has brought back, before Umpire answers. The comparison names those that are in use again. */
-@Injectable()
-export class EraseAgain implements OnModuleInit {
-  constructor(
-    private readonly database: Database,
-    private readonly restores: RestoresStore,
-    private readonly erasure: EraseCustomer,
-  ) {}
-
-  async onModuleInit(): Promise<void> {
-    const session = this.database.read;
-    if ((await this.restores.latest(session))?.comparedAt !== null) return;
-    for (const id of await this.restores.erasedCustomerIds(session)) {
-      const name = await this.erasure.nameOf(session, id);
-      if (name === null) continue;
-      await this.erasure.run({ scope: EVERYTHING, actor: THE_SERVICE }, id, name).catch((thrown: unknown) => {
-        if (!(thrown instanceof Refusal)) throw thrown;
-      });
-    }
-  }
-}
+const findingsFor = (customer: string, { clusters, instances, jobs }: Leftovers): Finding[] => [
+  ...clusters.map((name) => error('cluster_still_there', name)),
+  ...(instances > 0 ? [error('instance_still_there', customer, { instances })] : []),
+  ...(jobs > 0 ? [error('job_still_there', customer, { jobs })] : []),
+];

@@ -2,12 +2,12 @@ import { Body, Controller, HttpCode, Post } from '@nestjs/common';
 import { z } from 'zod';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { requireApprovalsWaived } from '../../customers/requires-approval.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import { iso } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Id, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import type { Caller } from '../../kernel/caller.ts';
 import { resource, time, uuid } from '../../platform/http/schemas.ts';
-import { iso } from '../../kernel/time.ts';
-import { EraseCustomer, type Erased } from './erase-customer.ts';
+import { EraseCustomer } from './erase-customer.ts';
 import { ERASURE_RULES } from './rules/erasure-rules.ts';
 
 const erasureRequest = z
@@ -35,14 +35,6 @@ const KEPT = ERASURE_RULES.flatMap((rule) =>
   rule.action === 'keep' ? [{ table: rule.table, because: rule.because }] : [],
 );
 
-const presentErasure = (customerId: string, { rows: erased, otherRuns, at }: Erased) => ({
-  customerId,
-  erasedAt: iso(at),
-  erased,
-  otherRuns,
-  kept: KEPT,
-});
-
 @Controller('v1/customers')
 export class ErasureController {
   constructor(
@@ -67,6 +59,7 @@ export class ErasureController {
   ) {
     const customer = await this.customers.find(this.database.read, caller.scope, id);
     if (customer) requireApprovalsWaived(customer);
-    return presentErasure(id, await this.eraseCustomer.run(caller, id, name));
+    const { erased, otherRuns, at } = await this.eraseCustomer.run(caller, id, name);
+    return { customerId: id, erasedAt: iso(at), erased, otherRuns, kept: KEPT };
   }
 }

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
+import { chunksOf } from '../../kernel/chunks.ts';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
@@ -50,11 +51,9 @@ export class AnnouncedStore {
     );
     const covered = [...windowsOf].flatMap(([id, own]) => (own.length > 0 ? id : []));
     const announced = new Set<string>();
-    for (let from = 0; from < covered.length; from += IDS_PER_QUERY) {
-      const ids = covered.slice(from, from + IDS_PER_QUERY);
+    for (const ids of chunksOf(covered, IDS_PER_QUERY))
       for (const vote of await entityRows(session, VoteStateRow, `WHERE cluster_id IN (${marks(ids)})`, ids))
         if (isVoteAnnounced(vote, windowsOf.get(vote.clusterId) ?? [], now)) announced.add(vote.clusterId);
-    }
     return announced;
   }
 

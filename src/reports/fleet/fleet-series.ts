@@ -15,74 +15,76 @@ export interface Maintenance {
 
 /** The fleet metrics of one scrape. */
 export class FleetSeries {
-  readonly #state = new GaugeFamily(
+  /** In the order in which they are declared. */
+  readonly #families: GaugeFamily[] = [];
+  readonly #state = this.#gauge(
     'umpire_vote_state',
     'Always 1. The labels state and presence describe the vote of the cluster.',
   );
-  readonly #since = new GaugeFamily('umpire_vote_state_since_timestamp_seconds', 'When the cluster entered its state.');
-  readonly #losses = new GaugeFamily(
+  readonly #since = this.#gauge('umpire_vote_state_since_timestamp_seconds', 'When the cluster entered its state.');
+  readonly #losses = this.#gauge(
     'umpire_vote_losses_survived',
     'How many more nodes the cluster can lose, with the vote of its arbiter as it is now and without it.',
   );
-  readonly #protection = new GaugeFamily(
+  readonly #protection = this.#gauge(
     'umpire_guest_protection',
     'Always 1. The label verdict says whether all guests of the Proxmox VE cluster would restart after the loss of a node.',
   );
-  readonly #guests = new GaugeFamily(
+  readonly #guests = this.#gauge(
     'umpire_guests',
     'The guests that are needed, by whether they are protected against the loss of a node.',
   );
-  readonly #roundTrips = new GaugeFamily(
-    'umpire_line_round_trip_seconds',
-    'The mean time from the arbiter to the node and back, over the last hour.',
-  );
-  readonly #retransmitted = new GaugeFamily(
-    'umpire_line_retransmitted_ratio',
-    'The share of its packets that the arbiter had to send to the node again, over the last hour.',
-  );
-  readonly #reconnections = new GaugeFamily(
-    'umpire_line_reconnections',
-    'How often the device of the node reconnected in the last hour, not counting outages and jobs.',
-  );
-  readonly #ages = new GaugeFamily('umpire_view_age_seconds', 'Time since the last report from each source.');
-  readonly #certificates = new GaugeFamily(
+  readonly #ages = this.#gauge('umpire_view_age_seconds', 'Time since the last report from each source.');
+  readonly #certificates = this.#gauge(
     'umpire_certificate_days_left',
     'Days until the first installed certificate expires; negative afterwards.',
   );
-  readonly #overdue = new GaugeFamily(
+  readonly #overdue = this.#gauge(
     'umpire_certificate_overdue_timestamp_seconds',
     'When the renewal of that certificate is overdue: a quarter of its renewal window before it expires, but at most 30 days.',
   );
-  readonly #renewalFailures = new GaugeFamily(
+  readonly #renewalFailures = this.#gauge(
     'umpire_renewal_failures',
     'How often in a row the renewal of the cluster or qnetd was refused or undone. Missing if it was not.',
   );
-  readonly #maintenance = new GaugeFamily(
+  readonly #maintenance = this.#gauge(
     'umpire_maintenance',
     '1 while a maintenance window covers the cluster or qnetd, otherwise missing.',
   );
-  readonly #announced = new GaugeFamily(
+  readonly #announced = this.#gauge(
     'umpire_fault_announced',
     '1 while the cluster or qnetd is not ok, and an open maintenance window had announced that, otherwise missing. A lost quorum needs a window that stops the whole cluster.',
   );
-  readonly #owners = new GaugeFamily('umpire_qnetd_info', 'Always 1. The label customer says whose own qnetd it is.');
-  readonly #arbiters = new GaugeFamily(
-    'umpire_arbiter_state',
-    'Always 1. The label state is the result of the last check of the qnetd.',
+  readonly #owners = this.#gauge('umpire_qnetd_info', 'Always 1. The label customer says whose own qnetd it is.');
+  readonly #roundTrips = this.#gauge(
+    'umpire_line_round_trip_seconds',
+    'The mean time from the arbiter to the node and back, over the last hour.',
   );
-  readonly #clients = new GaugeFamily('umpire_arbiter_clients', 'Clients connected to the qnetd.');
-  readonly #conformance = new GaugeFamily(
+  readonly #retransmitted = this.#gauge(
+    'umpire_line_retransmitted_ratio',
+    'The share of its packets that the arbiter had to send to the node again, over the last hour.',
+  );
+  readonly #reconnections = this.#gauge(
+    'umpire_line_reconnections',
+    'How often the device of the node reconnected in the last hour, not counting outages and jobs.',
+  );
+  readonly #conformance = this.#gauge(
     'umpire_conformance',
     'Always 1. The label state says whether the cluster or arbiter met all rules at the last check, apart from those that are only due.',
   );
-  readonly #checks = new GaugeFamily('umpire_conformance_checks', 'Checks that failed or were not possible.');
-  readonly #due = new GaugeFamily(
+  readonly #checks = this.#gauge('umpire_conformance_checks', 'Checks that failed or were not possible.');
+  readonly #due = this.#gauge(
     'umpire_conformance_checks_due',
     'Checks that wait for files of a newer Umpire to be installed. Missing if there are none.',
   );
-  readonly #jobs = new GaugeFamily('umpire_jobs', 'Jobs that are queued, running or frozen.');
-  readonly #frozen = new GaugeFamily('umpire_service_frozen', '1 during a change freeze, otherwise 0.');
-  readonly #read = new GaugeFamily(
+  readonly #arbiters = this.#gauge(
+    'umpire_arbiter_state',
+    'Always 1. The label state is the result of the last check of the qnetd.',
+  );
+  readonly #clients = this.#gauge('umpire_arbiter_clients', 'Clients connected to the qnetd.');
+  readonly #jobs = this.#gauge('umpire_jobs', 'Jobs that are queued, running or frozen.');
+  readonly #frozen = this.#gauge('umpire_service_frozen', '1 during a change freeze, otherwise 0.');
+  readonly #read = this.#gauge(
     'umpire_fleet_read',
     '0 if the database could not be read for this scrape, otherwise 1.',
   );
@@ -142,32 +144,13 @@ export class FleetSeries {
   }
 
   parts(): readonly Buffer[] {
-    const families = [
-      this.#state,
-      this.#since,
-      this.#losses,
-      this.#protection,
-      this.#guests,
-      this.#ages,
-      this.#certificates,
-      this.#overdue,
-      this.#renewalFailures,
-      this.#maintenance,
-      this.#announced,
-      this.#owners,
-      this.#roundTrips,
-      this.#retransmitted,
-      this.#reconnections,
-      this.#conformance,
-      this.#checks,
-      this.#due,
-      this.#arbiters,
-      this.#clients,
-      this.#jobs,
-      this.#frozen,
-      this.#read,
-    ];
-    return families.flatMap((family) => family.parts());
+    return this.#families.flatMap((family) => family.parts());
+  }
+
+  #gauge(name: string, help: string): GaugeFamily {
+    const family = new GaugeFamily(name, help);
+    this.#families.push(family);
+    return family;
   }
 
   #workOn(labels: string, { isOpen, isAnnounced }: Maintenance, renewalFailures: number): void {

@@ -1,7 +1,7 @@
 import { Controller, Get, Header } from '@nestjs/common';
+import type { Caller } from '../../kernel/caller.ts';
 import { Answers, Operation, Requires, TheCaller } from '../../platform/http/decorators.ts';
-import { type Caller } from '../../kernel/caller.ts';
-import { fleetSummarySchema, presentFleet } from './fleet.schema.ts';
+import { fleetSummarySchema } from './fleet.schema.ts';
 import { SummariseFleet } from './summarise-fleet.ts';
 
 @Controller('v1/fleet')
@@ -17,7 +17,7 @@ export class FleetController {
     'An overview of all clusters: counts, the ten most urgent, arbiters, jobs and alerts.',
     fleetSummarySchema,
   )
-  async summary(@TheCaller() caller: Caller) {
-    return presentFleet(await this.fleet.run(caller));
+  async summary(@TheCaller() { scope }: Caller) {
+    return (await this.fleet.run(scope)).summary;
   }
 }

@@ -13,8 +13,6 @@ import { AnnouncedStore } from './announced.store.ts';
 import { FleetController } from './fleet.controller.ts';
 import { FleetMetrics } from './fleet-metrics.ts';
 import { FleetStore } from './fleet.store.ts';
-import { IncidentMetrics } from './incident-metrics.ts';
-import { OpenIncidents } from './open-incidents.ts';
 import { SeriesStore } from './series.store.ts';
 import { SummariseFleet } from './summarise-fleet.ts';
 import { WorkMetrics } from './work-metrics.ts';
@@ -32,17 +30,7 @@ import { WorkMetrics } from './work-metrics.ts';
     NamesModule,
   ],
   controllers: [FleetController],
-  providers: [
-    AnnouncedStore,
-    FleetStore,
-    SeriesStore,
-    SharedKeysStore,
-    SummariseFleet,
-    OpenIncidents,
-    FleetMetrics,
-    IncidentMetrics,
-    WorkMetrics,
-  ],
-  exports: [AnnouncedStore, OpenIncidents, SummariseFleet],
+  providers: [AnnouncedStore, FleetStore, SeriesStore, SharedKeysStore, SummariseFleet, FleetMetrics, WorkMetrics],
+  exports: [AnnouncedStore, SummariseFleet],
 })
 export class FleetModule {}

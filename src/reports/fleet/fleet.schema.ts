@@ -1,15 +1,9 @@
 import { z } from 'zod';
-import { ALERT_SEVERITIES } from '../../alerts/rules/rule.ts';
 import { notificationsStateSchema } from '../../delivery/silence/silence.schema.ts';
-import { presentCopy, standbyCopySchema } from '../../failover/failover.schema.ts';
-import { warning } from '../../kernel/finding.ts';
-import { MAX_NAMED } from '../../kernel/in-order.ts';
-import { iso, isoOrNull } from '../../kernel/time.ts';
+import { standbyCopySchema } from '../../failover/failover.schema.ts';
 import { findingSchema, resource, time, uuid } from '../../platform/http/schemas.ts';
-import type { BadCluster, InstanceHealth } from './fleet.store.ts';
-import { HEADLINES } from './rules/headline.ts';
-import type { FleetSummary } from './summarise-fleet.ts';
 import { lossesSchema, presence, state } from '../../votes/serve/votes.schema.ts';
+import { HEADLINES } from './rules/headline.ts';
 
 const count = z.int().min(0);
 
@@ -96,109 +90,4 @@ export const fleetSummarySchema = resource('FleetSummary', {
   standbyCopy: standbyCopySchema
     .nullable()
     .describe('null for a customer’s token, and unless Umpire’s own server is an arbiter.'),
-});
-
-/** The total for each key; 0 for a key without items. */
-const totals = <T>(
-  keys: readonly string[],
-  items: readonly T[],
-  countOf: (item: T) => readonly [key: string, count: number],
-): Record<string, number> => {
-  const sums = Object.fromEntries(keys.map((key) => [key, 0]));
-  for (const [key, number] of items.map(countOf)) sums[key] = (sums[key] ?? 0) + number;
-  return sums;
-};
-
-const presentBad = ({ lossesWithArbiter, lossesWithoutArbiter, since, ...cluster }: BadCluster) => ({
-  ...cluster,
-  since: isoOrNull(since),
-  lossesSurvived: { withArbiter: lossesWithArbiter, withoutArbiter: lossesWithoutArbiter },
-});
-
-const conditionOf = ({ row }: InstanceHealth) => row?.state ?? 'unknown';
-
-const presentInstance = (health: InstanceHealth, announced: ReadonlySet<string>) => ({
-  ...health,
-  isAnnounced: announced.has(health.instanceId),
-  state: conditionOf(health),
-  since: isoOrNull(health.row?.since ?? health.readAt),
-  clients: health.row?.clients ?? null,
-  findings: health.row?.findings ?? [],
-});
-
-const outdatedAmong = (instances: readonly InstanceHealth[]) => {
-  const outdated = instances.filter(({ row }) => row?.findings.some(({ code }) => code === 'qnetd_outdated'));
-  return [...Map.groupBy(outdated, ({ arbiterId }) => arbiterId)].map(([arbiterId, own]) => ({
-    arbiterId,
-    instanceIds: own.map(({ instanceId }) => instanceId),
-    finding: warning('qnetd_outdated', own[0]?.arbiter ?? '', { instances: own.map(({ instance }) => instance) }),
-  }));
-};
-
-const presentArbiters = (instances: readonly InstanceHealth[], announced: ReadonlySet<string>) => ({
-  byState: totals(instanceSchema.shape.state.options, instances, (health) => [conditionOf(health), 1]),
-  notOk: instances.filter((health) => conditionOf(health) !== 'ok').map((health) => presentInstance(health, announced)),
-  outdated: outdatedAmong(instances),
-});
-
-/** Nodes that have not been asked yet count only if another one shows that the address has changed. */
-const oldAddressOf = (tunnels: FleetSummary['unmovedTunnels']) => {
-  const addresses = [...new Set(tunnels.flatMap(({ address }) => address ?? []))].toSorted().slice(0, MAX_NAMED);
-  if (addresses.length === 0) return null;
-  const all = [...new Set(tunnels.map(({ customer, name }) => `${customer}/${name}`))].toSorted();
-  const names = all.slice(0, MAX_NAMED);
-  return warning('tunnels_use_old_address', 'Umpire', { addresses, names, more: all.length - names.length });
-};
-
-const sharingOf = (uses: FleetSummary['sharedKeys']) => {
-  const all = [...new Set(uses.map(({ customerName }) => customerName))].toSorted();
-  const names = all.slice(0, MAX_NAMED);
-  return all.length > 0 ? warning('customers_share_key', 'Umpire', { names, more: all.length - names.length }) : null;
-};
-
-export const presentFleet = ({
-  at,
-  needsAttention,
-  headline,
-  announced,
-  inMaintenance,
-  guestsDown,
-  counts,
-  withoutVote,
-  worst,
-  instances,
-  jobs,
-  supportDue,
-  unmovedTunnels,
-  sharedKeys,
-  endOfLife,
-  openAlerts,
-  notifications,
-  standbyCopy,
-}: FleetSummary) => ({
-  at: iso(at),
-  needsAttention,
-  headline,
-  clusters: {
-    onboarded: counts.reduce((sum, { clusters }) => sum + clusters, 0),
-    withoutVote,
-    byState: totals(state.options, counts, (vote) => [vote.state, vote.clusters]),
-    announced: announced.clusters.size,
-    inMaintenance,
-    byPresence: totals(presence.options, counts, (vote) => [vote.presence, vote.clusters]),
-  },
-  worst: worst.map(presentBad),
-  arbiters: instances && presentArbiters(instances, announced.instances),
-  guestsDown: guestsDown.map(({ down, ...ids }) => ({ ...ids, guests: down.map(({ title }) => title) })),
-  jobs: totals(['queued', 'running', 'frozen'], jobs, (open) => [open.state, open.jobs]),
-  supportFiles: {
-    due: supportDue,
-    finding: supportDue > 0 ? warning('support_files_due', 'Umpire', { clusters: supportDue }) : null,
-  },
-  oldTunnelAddress: oldAddressOf(unmovedTunnels),
-  sharedKeys: sharingOf(sharedKeys),
-  endOfLife,
-  alerts: totals(ALERT_SEVERITIES, openAlerts, (open) => open),
-  notifications,
-  standbyCopy: standbyCopy && presentCopy(standbyCopy),
 });

@@ -1,21 +1,20 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { In } from 'typeorm';
-import { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
-import type { Finding } from '../../kernel/finding.ts';
-import type { JobState } from '../../changes/rules/jobs/progress.ts';
-import { limitsOf } from '../../votes/rules/cadence.ts';
-import type { Presence, State } from '../../votes/rules/vote-state.ts';
-import { countsSince } from '../../votes/rules/state-now.ts';
-import { isFresh } from '../../votes/rules/views.ts';
-import { instant, type Instant } from '../../kernel/time.ts';
 import { Job } from '../../changes/engine/records/job.entity.ts';
+import type { JobState } from '../../changes/rules/jobs/progress.ts';
+import { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
+import { customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
+import { instant, isoOrNull, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { endpointText } from '../../platform/config/tunnel-config.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../../platform/database/rows.ts';
-import { customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
-import { InstanceStateRow, VoteStateRow } from '../../votes/store/vote.entity.ts';
+import { limitsOf } from '../../votes/rules/cadence.ts';
+import { countsSince } from '../../votes/rules/state-now.ts';
+import { isFresh } from '../../votes/rules/views.ts';
+import type { Presence, State } from '../../votes/rules/vote-state.ts';
 import { freshUntilOf, lastAtOf } from '../../votes/store/shared-times/shared-time.entity.ts';
+import { InstanceStateRow, VoteStateRow } from '../../votes/store/vote.entity.ts';
 
 export interface VoteCount {
   readonly state: State;
@@ -23,22 +22,9 @@ export interface VoteCount {
   readonly clusters: number;
 }
 
-export interface BadCluster {
-  readonly clusterId: string;
-  readonly name: string;
-  readonly customerId: string;
-  readonly state: State;
-  readonly presence: Presence;
-  /** null before the first check. */
-  readonly since: Instant | null;
-  readonly findings: readonly Finding[];
-  readonly lossesWithArbiter: number | null;
-  readonly lossesWithoutArbiter: number | null;
-}
-
 export interface FleetVotes {
   readonly counts: readonly VoteCount[];
-  readonly worst: readonly BadCluster[];
+  readonly worst: readonly ReturnType<typeof presentWorst>[];
   /** Clusters that were never onboarded, or were off-boarded. `counts` leaves them out. */
   readonly withoutVote: number;
 }
@@ -91,6 +77,7 @@ const worstOf = (neverJudged: '' | `UNION ALL ${string}`): string => `SELECT * F
   ) AS judged
   ORDER BY CASE state_now WHEN 'lost' THEN 0 WHEN 'unknown' THEN 2 ELSE CASE presence WHEN 'absent' THEN 1 ELSE 3 END END, begun, id
   LIMIT ?`;
+type WorstRow = Record<'id' | 'name' | 'customer_id', string> & { state_now: State; presence_now: Presence };
 const WORST_JUDGED = worstOf('');
 const WORST = worstOf(`UNION ALL ${NEVER_JUDGED}`);
 
@@ -136,8 +123,8 @@ export class FleetStore {
     const onboarded = all.get('onboarded') ?? 0;
     const worst =
       onboarded > judged
-        ? await plainRows(session, WORST, [...unhealthy, ...own, limit])
-        : await plainRows(session, WORST_JUDGED, [...unhealthy, limit]);
+        ? await plainRows<WorstRow>(session, WORST, [...unhealthy, ...own, limit])
+        : await plainRows<WorstRow>(session, WORST_JUDGED, [...unhealthy, limit]);
     return {
       counts: [
         ...counts,
@@ -149,9 +136,14 @@ export class FleetStore {
     };
   }
 
-  private async withFindings(session: Session, rows: readonly PlainRow[]): Promise<BadCluster[]> {
+  private async withFindings(session: Session, rows: readonly WorstRow[]): Promise<FleetVotes['worst']> {
     const votes = await session.manager.findBy(VoteStateRow, { clusterId: In(rows.map(({ id }) => id)) });
-    return rows.map((row) => badCluster(row, votes.find(({ clusterId }) => clusterId === row['id']) ?? null));
+    return rows.map((row) =>
+      presentWorst(
+        row,
+        votes.find(({ clusterId }) => clusterId === row.id),
+      ),
+    );
   }
 
   async instances(session: Session, now: Instant): Promise<InstanceHealth[]> {
@@ -200,18 +192,19 @@ const voteCount = (row: PlainRow): VoteCount => ({
   clusters: Number(row['clusters']),
 });
 
-const badCluster = (row: PlainRow, vote: VoteStateRow | null): BadCluster => {
-  const state = row['state_now'] as State;
-  const isOnRecord = vote?.state === state;
+const presentWorst = (row: WorstRow, stored: VoteStateRow | undefined) => {
+  const vote = stored?.state === row.state_now ? stored : undefined;
   return {
-    clusterId: String(row['id']),
-    name: String(row['name']),
-    customerId: String(row['customer_id']),
-    state,
-    presence: row['presence_now'] as Presence,
-    since: isOnRecord ? vote.since : (vote?.freshUntil ?? null),
-    findings: isOnRecord ? vote.findings : [],
-    lossesWithArbiter: isOnRecord ? vote.lossesWithArbiter : null,
-    lossesWithoutArbiter: isOnRecord ? vote.lossesWithoutArbiter : null,
+    clusterId: row.id,
+    name: row.name,
+    customerId: row.customer_id,
+    state: row.state_now,
+    presence: row.presence_now,
+    since: isoOrNull(vote?.since ?? stored?.freshUntil ?? null),
+    findings: vote?.findings ?? [],
+    lossesSurvived: {
+      withArbiter: vote?.lossesWithArbiter ?? null,
+      withoutArbiter: vote?.lossesWithoutArbiter ?? null,
+    },
   };
 };

@@ -1,21 +1,21 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, Not } from 'typeorm';
 import { soonFrom } from '../../alerts/rules/certificate-symptoms.ts';
-import { Customer } from '../../customers/customer.entity.ts';
-import { Renewal } from '../../renewal/renewal.entity.ts';
-import { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { Certificate, CertificateAuthority } from '../../certificates/certificate.entity.ts';
+import { Freeze } from '../../changes/freeze/freeze.entity.ts';
 import { ConformanceRow } from '../../conformance/conformance.store.ts';
 import type { ConformanceState } from '../../conformance/rules/judge.ts';
-import { linesFrom } from '../../votes/store/lines.store.ts';
-import type { Presence, State } from '../../votes/rules/vote-state.ts';
-import { instant, type Instant } from '../../kernel/time.ts';
-import { Freeze } from '../../changes/freeze/freeze.entity.ts';
-import type { Session } from '../../platform/database/database.ts';
-import { plainRows, type PlainRow } from '../../platform/database/rows.ts';
+import { Customer } from '../../customers/customer.entity.ts';
+import { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
-import type { VoteStateRow } from '../../votes/store/vote.entity.ts';
+import { instant, type Instant } from '../../kernel/time.ts';
+import type { Session } from '../../platform/database/database.ts';
+import { plainRows } from '../../platform/database/rows.ts';
+import { Renewal } from '../../renewal/renewal.entity.ts';
+import type { Presence, State } from '../../votes/rules/vote-state.ts';
+import { linesFrom } from '../../votes/store/lines.store.ts';
 import { freshUntilOf, lastAtOf } from '../../votes/store/shared-times/shared-time.entity.ts';
+import type { VoteStateRow } from '../../votes/store/vote.entity.ts';
 
 export interface ClusterFigures {
   readonly clusterId: string;
@@ -63,31 +63,16 @@ export interface QnetdFigures {
   readonly renewalFailures: number;
 }
 
-interface FiguresRow extends PlainRow {
-  readonly id: string;
-  readonly customer_id: string;
-  readonly arbiter_id: string;
-  readonly cluster: string;
-  readonly customer: string;
-  readonly arbiter: string | null;
-  readonly state: State | null;
-  readonly presence: Presence | null;
-  readonly since: Figure;
-  readonly fresh_until: Figure;
-  readonly with_arbiter: Figure;
-  readonly without_arbiter: Figure;
-  readonly lines: string | null;
-  readonly ends: Figure;
-  readonly window_ms: Figure;
-  readonly begins: Figure;
-  readonly failures: Figure;
-  readonly node_read_at: Figure;
-  readonly push_read_at: Figure;
-  readonly conformance: ConformanceState | null;
-  readonly failed: Figure;
-  readonly unseen: Figure;
-  readonly due: Figure;
-}
+type FiguresRow = Readonly<
+  Record<'id' | 'customer_id' | 'arbiter_id' | 'cluster' | 'customer', string> &
+    Record<'arbiter' | 'lines', string | null> &
+    Record<'since' | 'fresh_until' | 'with_arbiter' | 'without_arbiter' | 'node_read_at' | 'push_read_at', Figure> &
+    Record<'begins' | 'ends' | 'window_ms' | 'failures' | 'failed' | 'unseen' | 'due', Figure> & {
+      state: State | null;
+      presence: Presence | null;
+      conformance: ConformanceState | null;
+    }
+>;
 
 /** The newest reading of a cluster. Reads only the newest row of each node. */
 const NODE_READ_AT = `(SELECT MAX(

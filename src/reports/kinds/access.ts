@@ -6,17 +6,22 @@ import { withoutMapping } from '../../kernel/ip-address.ts';
 import { covers } from '../../kernel/scope.ts';
 import { instant, parseInstant, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
-import { AccessSourcesStore } from '../access-sources.store.ts';
-import type { Body } from '../rules/document.ts';
-import { GRANT_EVENTS, Grants, type Grant, type GrantEvent } from '../rules/grants.ts';
-import { accessBody, type GrantInReport, type SessionInReport, type TokenInReport } from '../rules/kinds/access.ts';
-import { byTime } from '../rules/kinds/jobs.ts';
-import { Refusals } from '../rules/kinds/refusals.ts';
-import { sessionsIn } from '../rules/sessions.ts';
 import { around, JobsOnRecord } from '../jobs-on-record.ts';
-import { isPerson, KnownActors, nameOf } from '../known-actors.ts';
+import { isPerson, nameOf, KnownActors } from '../known-actors.ts';
+import { ProviderSourcesStore } from '../provider-sources.store.ts';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
 import { ReportSourcesStore } from '../report-sources.store.ts';
+import type { Body } from '../rules/document.ts';
+import { GRANT_EVENTS, Grants, type Grant, type GrantEvent } from '../rules/grants.ts';
+import {
+  accessBody,
+  sessionsIn,
+  type GrantInReport,
+  type SessionInReport,
+  type TokenInReport,
+} from '../rules/kinds/access.ts';
+import { byTime } from '../rules/kinds/jobs.ts';
+import { Refusals } from '../rules/kinds/refusals.ts';
 
 interface Activity {
   readonly actor: TokenActor;
@@ -32,7 +37,7 @@ export class AccessSource implements ReportSource {
     private readonly jobs: JobsOnRecord,
     private readonly actors: KnownActors,
     private readonly commands: JobsStore,
-    private readonly access: AccessSourcesStore,
+    private readonly access: ProviderSourcesStore,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 

@@ -1,4 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { RebootLocksStore } from '../../inventory/reboot-locks/reboot-locks.store.ts';
+import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
+import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { withoutVoteMs } from '../../votes/rules/availability.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
@@ -9,6 +12,9 @@ import {
   type AvailabilityReport,
   type ClusterWithHistory,
 } from '../../votes/serve/availability/report-availability.ts';
+import { readAll } from '../known-names.ts';
+import type { ReportQuestion, ReportSource } from '../report-source.ts';
+import { ReportSourcesStore } from '../report-sources.store.ts';
 import { PresenceBars } from '../rules/chart-bars.ts';
 import type { Body, Table } from '../rules/document.ts';
 import { MAX_LISTED_EVENTS, type EventInReport } from '../rules/events-table.ts';
@@ -16,21 +22,16 @@ import {
   availabilityOverview,
   availabilityTables,
   sumOf,
+  MAX_LISTED_INTERRUPTIONS,
+  withWorstInterruptions,
   type AvailabilityData,
   type AvailabilityOfCluster,
   type ClusterInReport,
   type InterruptionOfCluster,
 } from '../rules/kinds/availability.ts';
-import { MAX_LISTED_INTERRUPTIONS, withWorstInterruptions } from '../rules/listed-interruptions.ts';
-import type { Stories } from '../rules/stories.ts';
-import { isOnlyUpdate } from '../rules/updates.ts';
+import { isOnlyUpdate, type Stories } from '../rules/stories.ts';
+import type { NamedCluster } from '../rules/tables.ts';
 import { SLACK, Worst } from '../rules/worst.ts';
-import { RebootLocksStore } from '../../inventory/reboot-locks/reboot-locks.store.ts';
-import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
-import { CONFIG, type Config } from '../../platform/config/config.ts';
-import { readAll } from '../known-names.ts';
-import type { ReportQuestion, ReportSource } from '../report-source.ts';
-import { ReportSourcesStore } from '../report-sources.store.ts';
 
 interface Subject extends ClusterWithHistory {
   readonly name: string;
@@ -174,10 +175,7 @@ const interruptionInReport = (interruption: AvailabilityReport['interruptions'][
   return { from, to, presence, lengthMs, maintenanceMs, inMaintenance, causes, eventKinds };
 };
 
-const eventInReport = (
-  event: ClusterEvent,
-  { cluster, customer }: Omit<ClusterInReport, 'deletedAt'>,
-): EventInReport => {
+const eventInReport = (event: ClusterEvent, { cluster, customer }: NamedCluster): EventInReport => {
   const { kind, address, nodeName, cause, from, fromLatest, to, savedByVote, reasons } = event;
   return { cluster, customer, kind, address, nodeName, cause, from, fromLatest, to, savedByVote, reasons };
 };

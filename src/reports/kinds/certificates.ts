@@ -6,7 +6,7 @@ import type { Page } from '../../platform/database/page.ts';
 import type { Body } from '../rules/document.ts';
 import { certificatesBody, type CertificateInReport } from '../rules/kinds/certificates.ts';
 import { parseInstant, plus, type Instant } from '../../kernel/time.ts';
-import { QnetdSourcesStore, type AuthorityOfQnetd } from '../qnetd-sources.store.ts';
+import { ProviderSourcesStore, type AuthorityOfQnetd } from '../provider-sources.store.ts';
 import type { ReportQuestion, ReportSource, Names } from '../report-source.ts';
 
 /** Leaves out replaced and discarded certificates. */
@@ -21,7 +21,7 @@ type Shown = Awaited<ReturnType<ListCertificates['run']>>['items'][number];
 export class CertificatesSource implements ReportSource {
   constructor(
     private readonly certificates: ListCertificates,
-    private readonly qnetds: QnetdSourcesStore,
+    private readonly qnetds: ProviderSourcesStore,
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {

@@ -2,23 +2,22 @@ import { Injectable } from '@nestjs/common';
 import { PredictGuests, type GuestsAnswer } from '../../guests/predict-guests.ts';
 import { titleOf, type Guest } from '../../guests/rules/evidence/evidence.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
-import { FindExposed } from '../exposure/find-exposed.ts';
-import { FindGuestExposure } from '../exposure/find-guest-exposure.ts';
+import { FindExposure } from '../exposure/find-exposure.ts';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
 import type { Body } from '../rules/document.ts';
-import { exposureBody, type ExposedInReport } from '../rules/kinds/exposure.ts';
 import {
+  exposureBody,
   isOnlyGuestsIssue,
+  type ExposedInReport,
   type DownGuests,
   type GuestsInReport,
   type UnprotectedGuest,
-} from '../rules/kinds/guests.ts';
+} from '../rules/kinds/exposure.ts';
 
 @Injectable()
 export class ExposureSource implements ReportSource {
   constructor(
-    private readonly exposed: FindExposed,
-    private readonly guestExposure: FindGuestExposure,
+    private readonly exposure: FindExposure,
     private readonly clusters: ClustersStore,
     private readonly predict: PredictGuests,
   ) {}
@@ -30,7 +29,7 @@ export class ExposureSource implements ReportSource {
   }
 
   async read({ scope, names, pace }: ReportQuestion): Promise<ExposedInReport[]> {
-    const clusters = await this.exposed.run(scope);
+    const clusters = await this.exposure.clusters(scope);
     pace.take(clusters.length);
     return clusters.map(({ customerId, arbiterId, ...verdict }) => ({
       ...verdict,
@@ -42,7 +41,7 @@ export class ExposureSource implements ReportSource {
   }
 
   async readGuests({ scope, names }: ReportQuestion): Promise<GuestsInReport[]> {
-    return (await this.guestExposure.run(scope)).map(({ customerId, ...own }) => ({
+    return (await this.exposure.guests(scope)).map(({ customerId, ...own }) => ({
       ...own,
       cluster: names.cluster(own.clusterId),
       customer: names.customer(customerId),
@@ -52,13 +51,9 @@ export class ExposureSource implements ReportSource {
   async readUnprotected(clusters: readonly GuestsInReport[], question: ReportQuestion): Promise<UnprotectedGuest[]> {
     const rows: UnprotectedGuest[] = [];
     for (const own of clusters)
-      for (const {
-        guest,
-        outcome,
-        reasons: [reason],
-      } of (await this.guestsOf(own, question))?.predictions ?? [])
-        if (reason && !own.notNeeded.includes(guest.id))
-          rows.push({ ...own, ...named(guest), guest: titleOf(guest), outcome, reason: reason.code });
+      for (const { guest, outcome, reasons } of (await this.guestsOf(own, question))?.predictions ?? [])
+        if (reasons[0] && !own.notNeeded.includes(guest.id))
+          rows.push({ ...own, ...named(guest), guest: titleOf(guest), outcome, reason: reasons[0].code });
     question.pace.take(rows.length);
     return rows;
   }

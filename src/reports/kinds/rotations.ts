@@ -5,7 +5,7 @@ import { isWithin, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import type { Body } from '../rules/document.ts';
 import { rotationsBody, ROTATING_KINDS, type IssuedInReport } from '../rules/kinds/rotations.ts';
 import { JobsOnRecord } from '../jobs-on-record.ts';
-import { QnetdSourcesStore, type AuthorityOfQnetd } from '../qnetd-sources.store.ts';
+import { ProviderSourcesStore, type AuthorityOfQnetd } from '../provider-sources.store.ts';
 import type { Names, ReportQuestion, ReportSource } from '../report-source.ts';
 import { ReportSourcesStore } from '../report-sources.store.ts';
 import { authorityInReport } from './certificates.ts';
@@ -15,7 +15,7 @@ export class RotationsSource implements ReportSource {
   constructor(
     private readonly sources: ReportSourcesStore,
     private readonly jobs: JobsOnRecord,
-    private readonly qnetds: QnetdSourcesStore,
+    private readonly qnetds: ProviderSourcesStore,
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
 import type { Body } from '../rules/document.ts';
-import { isOnlyGuestsIssue } from '../rules/kinds/guests.ts';
+import { isOnlyGuestsIssue } from '../rules/kinds/exposure.ts';
 import { MOST_TASKS } from '../rules/kinds/summary-tasks.ts';
 import { ReportSourcesStore } from '../report-sources.store.ts';
 import { summaryBody } from '../rules/kinds/summary.ts';

@@ -3,8 +3,7 @@ import { localPeriod, writtenDays } from '../rules/formats.ts';
 import type { Words } from '../rules/words/words.ts';
 import { drawStrip } from './draw-chart.ts';
 import { CAVEAT, drawBrand, drawFoot, footOf } from './draw-cover.ts';
-import { INK, legible, QUIET_INK, SHADE, TONES } from './palette.ts';
-import type { Sheet } from './sheet.ts';
+import { INK, legible, QUIET_INK, SHADE, TONES, type Sheet } from './sheet.ts';
 import type { Line, TextStyle } from './type-setter.ts';
 
 const TITLE: TextStyle = { face: 'bold', size: 20, color: INK };

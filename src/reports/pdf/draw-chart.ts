@@ -1,8 +1,7 @@
 import type { Chart } from '../rules/document.ts';
 import { writtenDayOfYear, writtenShare } from '../rules/formats.ts';
 import type { ReportLanguage } from '../rules/report-kind.ts';
-import { HAIRLINE, QUIET_INK, SHADE, TONES } from './palette.ts';
-import type { Sheet } from './sheet.ts';
+import { HAIRLINE, QUIET_INK, SHADE, TONES, type Sheet } from './sheet.ts';
 import type { TextStyle } from './type-setter.ts';
 
 const LABEL: TextStyle = { face: 'regular', size: 7.6, color: QUIET_INK };

@@ -1,8 +1,7 @@
 import type { ReportDocument } from '../rules/document.ts';
 import { localPeriod, writtenCell, writtenCount, writtenDay, writtenTime } from '../rules/formats.ts';
 import type { Words } from '../rules/words/words.ts';
-import { INK, legible, QUIET_INK } from './palette.ts';
-import type { Sheet } from './sheet.ts';
+import { INK, legible, QUIET_INK, type Sheet } from './sheet.ts';
 import type { TextStyle } from './type-setter.ts';
 import type { Instant } from '../../kernel/time.ts';
 

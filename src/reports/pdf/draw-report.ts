@@ -7,8 +7,7 @@ import { drawBrief } from './draw-brief.ts';
 import { drawChart } from './draw-chart.ts';
 import { drawCover, periodOf } from './draw-cover.ts';
 import { drawTable } from './draw-table.ts';
-import { INK, QUIET_INK } from './palette.ts';
-import { PAGE, Sheet, UPRIGHT_PAGE } from './sheet.ts';
+import { INK, QUIET_INK, PAGE, Sheet, UPRIGHT_PAGE } from './sheet.ts';
 import { TypeSetter, type TextStyle } from './type-setter.ts';
 
 const NOTE: TextStyle = { face: 'regular', size: 9, color: INK };

@@ -3,8 +3,7 @@ import type { Cell, Column, Row, Table } from '../rules/document.ts';
 import { writtenCell, writtenCount, writtenDuration } from '../rules/formats.ts';
 import type { ReportLanguage } from '../rules/report-kind.ts';
 import type { Words } from '../rules/words/words.ts';
-import { HAIRLINE, INK, QUIET_INK, SHADE } from './palette.ts';
-import type { Sheet } from './sheet.ts';
+import { HAIRLINE, INK, QUIET_INK, SHADE, type Sheet } from './sheet.ts';
 import type { Line, TextStyle } from './type-setter.ts';
 
 /** These fill some hundred pages. Nobody reads more. */

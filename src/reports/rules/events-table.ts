@@ -1,6 +1,6 @@
 import { reasonsOf, type ClusterEvent } from '../../votes/rules/events/event.ts';
 import type { ReportFrame, Table } from './document.ts';
-import { customerField, tableOf } from './tables.ts';
+import { tableOf, clusterFields, type NamedCluster } from './tables.ts';
 import type { Words } from './words/words.ts';
 import type { Worst } from './worst.ts';
 
@@ -9,10 +9,7 @@ export const MAX_LISTED_EVENTS = 20_000;
 
 type Shown = 'kind' | 'address' | 'nodeName' | 'cause' | 'from' | 'fromLatest' | 'to' | 'savedByVote' | 'reasons';
 
-export interface EventInReport extends Pick<ClusterEvent, Shown> {
-  readonly cluster: string;
-  readonly customer: string;
-}
+export type EventInReport = NamedCluster & Pick<ClusterEvent, Shown>;
 
 export const eventsTable = (
   events: Worst<EventInReport>,
@@ -23,8 +20,7 @@ export const eventsTable = (
   const head = { key: 'events', title: says.events, about: says.eventsAbout, empty: says.noEvents };
   const rows = events.items().sort((a, b) => a.from - b.from);
   return tableOf(head, rows, words, (field) => [
-    field('cluster', 'text', ({ cluster }) => cluster),
-    ...customerField(frame, words),
+    ...clusterFields(frame, words),
     field('kind', 'word', ({ kind }) => kind, { names: says.eventKinds, width: 18 }),
     field('node', 'text', ({ nodeName, address }) => nodeName ?? address, { width: 16 }),
     field('cause', 'word', ({ cause }) => cause, { names: says.downCauses, width: 18 }),

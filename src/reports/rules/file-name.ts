@@ -1,5 +1,5 @@
 import type { Period } from '../../kernel/time.ts';
-import { nameOfPeriod } from './period-names.ts';
+import { nameOfPeriod } from './periods.ts';
 import type { FileFormat, OrderedKind } from './report-kind.ts';
 
 const NAME_CHARACTERS = 40;

@@ -91,18 +91,16 @@ export const writtenLength = (ms: number, language: ReportLanguage, unitDisplay:
 };
 
 /** `5 Nov 2026`, `5 nov. 2026`, in UTC. */
-export const writtenDay = (at: Instant, language: ReportLanguage): string => {
-  return `${writtenDayOfYear(at, language)}${NO_BREAK}${utcTime(at).year}`;
-};
+export const writtenDay = (at: Instant, language: ReportLanguage): string =>
+  `${writtenDayOfYear(at, language)}${NO_BREAK}${utcTime(at).year}`;
 
 /** The first and the last day. */
 export const writtenDays = ({ from, to }: Period, language: ReportLanguage): string =>
   `${writtenDay(from, language)} – ${writtenDay(plus(to, -1), language)}`;
 
 /** `5 Nov`, for charts. */
-export const writtenDayOfYear = (at: Instant, language: ReportLanguage): string => {
-  return `${dayOfMonth(at, language)}${NO_BREAK}${CONVENTIONS[language].months[utcTime(at).month - 1] ?? ''}`;
-};
+export const writtenDayOfYear = (at: Instant, language: ReportLanguage): string =>
+  `${dayOfMonth(at, language)}${NO_BREAK}${CONVENTIONS[language].months[utcTime(at).month - 1] ?? ''}`;
 
 /** `5 November`, for sentences. */
 export const writtenLongDay = (at: Instant, language: ReportLanguage): string => {
@@ -145,9 +143,8 @@ export const localPeriod = ({ from, to }: Period, timeZone: string): Period & { 
 const isMidnight = (at: Instant): boolean => at % DAY_MS === 0;
 
 /** `5 Nov 2026 14:05`, in UTC. */
-export const writtenTime = (at: Instant, language: ReportLanguage, { seconds = false } = {}): string => {
-  return `${writtenDay(at, language)} ${writtenClock(at, { seconds })}`;
-};
+export const writtenTime = (at: Instant, language: ReportLanguage, { seconds = false } = {}): string =>
+  `${writtenDay(at, language)} ${writtenClock(at, { seconds })}`;
 
 export const NOTHING = '–';
 

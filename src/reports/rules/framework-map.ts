@@ -16,18 +16,14 @@ export const SOURCES: Readonly<Record<Framework, { readonly name: string; readon
   nis2: { name: 'NIS 2', source: 'Directive (EU) 2022/2555, Article 21(2)' },
 };
 
-const requirement =
-  (framework: Framework, control: string, name: Text) =>
-  (how: Text): Mapping => ({
-    framework,
-    control,
-    name,
-    how,
-  });
+const requirementOf =
+  (framework: Framework) =>
+  (control: string, name: Text) =>
+  (how: Text): Mapping => ({ framework, control, name, how });
 
-const iso = (control: string, name: Text) => requirement('iso27001', control, name);
-const soc = (control: string, name: Text) => requirement('soc2', control, name);
-const nis = (control: string, name: Text) => requirement('nis2', control, name);
+const iso = requirementOf('iso27001');
+const soc = requirementOf('soc2');
+const nis = requirementOf('nis2');
 
 /*
  * ISO 27001 and NIS 2 name their requirements. The criteria of SOC 2 have no names, so they are summarised. Read the original text

@@ -14,7 +14,6 @@ export const REPORT_KINDS = [
 export type ReportKind = (typeof REPORT_KINDS)[number];
 
 export const REPORT_FORMATS = ['json', 'csv', 'pdf'] as const;
-export type ReportFormat = (typeof REPORT_FORMATS)[number];
 
 /** What can be requested: a report, or `audit`, the archive with all of them. Only that has the format `zip`. */
 export const ORDERED_KINDS = [...REPORT_KINDS, 'audit'] as const;

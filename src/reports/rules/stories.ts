@@ -1,20 +1,64 @@
+import { hasLostGuests } from '../../guests/rules/recovery.ts';
+import type { KnownLock } from '../../inventory/reboot-locks/rules/known-lock.ts';
+import { instant, MINUTE_MS, type Period, type Instant } from '../../kernel/time.ts';
 import { reasonsOf, type ClusterEvent, type EventKind } from '../../votes/rules/events/event.ts';
+import { overlap, spanOf } from '../../votes/rules/events/spans.ts';
 import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
-import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
-import type { Tone } from './document.ts';
+import { isAllowedBy } from '../../votes/rules/lock-absence.ts';
 import { barsOf } from './chart-bars.ts';
+import type { Tone } from './document.ts';
 import { inZone, localPeriod } from './formats.ts';
-import { Updates } from './updates.ts';
+import type { NamedCluster } from './tables.ts';
 import { Worst } from './worst.ts';
+
+/** Whether nothing has happened but what these locks had allowed. Another window may excuse more, which then is told as maintenance. */
+export const isOnlyUpdate = (interruption: Interruption, locks: readonly KnownLock[]): boolean => {
+  const { inMaintenance, uncheckedMs, events } = interruption;
+  const own = locks.filter((lock) => overlap(spanOf({ from: lock.createdAt, to: lock.endedAt }), spanOf(interruption)));
+  // A node that has booted asks for the vote some seconds later.
+  const isExpected = (event: ClusterEvent): boolean =>
+    event.kind === 'no_vote'
+      ? reasonsOf([event]).every((reason) => reason === 'device_stopped')
+      : own.some((lock) => isAllowedBy(lock, event)) && !hasLostGuests(event, []);
+  return own.length > 0 && inMaintenance && uncheckedMs === 0 && events.every(isExpected);
+};
+
+interface UpdatedNode extends NamedCluster {
+  readonly clusterId: string;
+  readonly nodeName: string;
+}
+
+/** The servers that were updated in a period. For their owner, that is no interruption. */
+class Updates {
+  /** By their ids. */
+  readonly nodes = new Map<string, UpdatedNode>();
+  /** From the end of the first to the end of the last; null if there was none. */
+  period: Period | null = null;
+  wasNodeAway = false;
+  wasVoteNeeded = false;
+
+  add(
+    { nodeId, nodeName, clusterId }: Pick<KnownLock, 'nodeId' | 'nodeName' | 'clusterId'>,
+    named: NamedCluster,
+    at: number,
+  ): void {
+    this.nodes.set(nodeId, { ...named, clusterId, nodeName });
+    const { from = at, to = at } = this.period ?? {};
+    this.period = { from: instant(Math.min(from, at)), to: instant(Math.max(to, at)) };
+  }
+
+  addAbsence({ events }: Interruption): void {
+    this.wasNodeAway ||= events.some(({ kind }) => kind === 'node_down');
+    this.wasVoteNeeded ||= events.some(({ savedByVote }) => savedByVote);
+  }
+}
 
 /** As many as fit on the page. */
 const MAX_STORIES = 8;
 
 /** An interruption as the summary tells it: all events that overlap, such as those of a power cut, together. */
-export interface Story extends Interruption {
+export interface Story extends Interruption, NamedCluster {
   readonly clusterId: string;
-  readonly cluster: string;
-  readonly customer: string;
 }
 
 const STORY_KINDS = ['split', 'stopped', 'server', 'vote', 'reduced', 'unchecked', 'maintenance'] as const;
@@ -37,7 +81,7 @@ const NO_TOTAL: Total = {
 
 const has = ({ events }: Story, kind: EventKind): boolean => events.some((event) => event.kind === kind);
 
-export const kindOf = (story: Story): StoryKind => {
+const kindOf = (story: Story): StoryKind => {
   if (has(story, 'split_brain')) return 'split';
   if (has(story, 'no_quorum')) return 'stopped';
   if (story.inMaintenance) return 'maintenance';

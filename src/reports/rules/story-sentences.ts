@@ -1,10 +1,11 @@
+import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import { reasonsOf, type ClusterEvent } from '../../votes/rules/events/event.ts';
 import { restartsAfter } from '../../votes/rules/events/guest-recovery.ts';
 import { overlap, spanOf } from '../../votes/rules/events/spans.ts';
-import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import type { BriefRow, ReportFrame } from './document.ts';
 import { inZone, writtenClock, writtenCount, writtenDayOfYear, writtenLength, writtenLongDay } from './formats.ts';
-import { type Stories, type Story, type Total } from './stories.ts';
+import type { Stories, Story, Total } from './stories.ts';
+import type { NamedCluster } from './tables.ts';
 import { wordsIn } from './words/words.ts';
 
 /** These limits keep the summary on one page. */
@@ -26,12 +27,10 @@ export const shortened = (name: string): string => {
 };
 
 /** A report about all customers also says whose cluster it is. */
-export const labelOf = (
-  { cluster, customer }: Pick<Story, 'cluster' | 'customer'>,
-  frame: Pick<ReportFrame, 'customer'>,
-): string => [...(frame.customer === null ? [customer] : []), cluster].map(shortened).join('/');
+export const labelOf = ({ cluster, customer }: NamedCluster, frame: Pick<ReportFrame, 'customer'>): string =>
+  [...(frame.customer === null ? [customer] : []), cluster].map(shortened).join('/');
 
-const about = (story: Pick<Story, 'cluster' | 'customer'>, text: string, telling: Telling): string =>
+const about = (story: NamedCluster, text: string, telling: Telling): string =>
   telling.namesClusters ? wordsIn(telling.language).summary.about(labelOf(story, telling), text) : text;
 
 const nodeOf = ({ nodeName, address }: ClusterEvent): string => shortened(nodeName ?? address ?? '');

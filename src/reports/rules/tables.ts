@@ -55,6 +55,17 @@ export const customerField = (
     ? [fieldsOf<{ readonly customer: string }>(words)('customer', 'text', (one) => one.customer)]
     : [];
 
+export interface NamedCluster {
+  readonly cluster: string;
+  readonly customer: string;
+}
+
+/** The fields with which a table of clusters begins. */
+export const clusterFields = (frame: Pick<ReportFrame, 'customer'>, words: Words): Field<NamedCluster>[] => [
+  fieldsOf<NamedCluster>(words)('cluster', 'text', ({ cluster }) => cluster),
+  ...customerField(frame, words),
+];
+
 /** Defines figures of the summary with these labels. */
 export const figuresOf =
   <K extends string>(labels: Readonly<Record<K, string>>) =>

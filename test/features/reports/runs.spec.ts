@@ -108,7 +108,7 @@ onEachDatabase('a running report', (start) => {
     const keepParts = store.keepParts.bind(store);
     store.keepParts = async (tx, parts) => {
       await keepParts(tx, parts);
-      for (const report of await tx.manager.find(Report)) await store.delete(tx, report, report.version);
+      for (const report of await tx.manager.find(Report)) await store.delete(tx, report);
     };
     const died = Promise.withResolvers<void>();
     store.end = () => {

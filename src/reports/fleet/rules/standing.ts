@@ -1,18 +1,11 @@
-import type { IncidentState, Notified } from '../../../incidents/rules/incident-state.ts';
+import type { IncidentState } from '../../../incidents/rules/incident-state.ts';
 import type { Instant } from '../../../kernel/time.ts';
 
 /** `waiting`: for its grace period, or for the end of maintenance. `cleared`: its cause is gone. Only `reported` needs a person. */
 export type IncidentStanding = 'waiting' | 'reported' | 'muted' | 'cleared';
 
-interface OpenIncident {
-  readonly assessment: IncidentState['assessment'];
-  readonly clearedAt: Instant | null;
-  readonly mutedUntil: Instant | null;
-  readonly notified: Notified | null;
-}
-
 export const standingOf = (
-  { assessment, clearedAt, mutedUntil, notified }: OpenIncident,
+  { assessment, clearedAt, mutedUntil, notified }: IncidentState,
   now: Instant,
 ): IncidentStanding => {
   if (clearedAt !== null && !assessment.remaining) return 'cleared';

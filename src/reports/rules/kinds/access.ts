@@ -1,5 +1,6 @@
+import type { CommandEvidence } from '../../../changes/rules/jobs/evidence.ts';
 import type { SshLogin } from '../../../kernel/ssh-login.ts';
-import type { Instant } from '../../../kernel/time.ts';
+import { instant, type Instant, type Period } from '../../../kernel/time.ts';
 import type { Body, ReportFrame, Table } from '../document.ts';
 import { LISTED_ACCESS, UNLISTED_ACCESS, type Grant, type GrantKind } from '../grants.ts';
 import { figuresOf, sortedByName, tableOf } from '../tables.ts';
@@ -47,7 +48,7 @@ export interface GrantInReport extends Pick<Grant, 'name' | 'to' | 'lastUsedAt'>
   readonly owner: string | null;
 }
 
-export interface AccessData {
+interface AccessData {
   readonly tokens: readonly TokenInReport[];
   readonly grants: readonly GrantInReport[];
   readonly refusals: Refusals;
@@ -157,4 +158,23 @@ const sessionsTable = (sessions: readonly SessionInReport[], words: Words): Tabl
     field('failed', 'count', ({ failed }) => failed),
     field('length', 'duration', ({ lengthMs }) => lengthMs),
   ]);
+};
+
+type SessionOnHost = Omit<SessionInReport, 'kind' | 'about'>;
+
+const sessionOf = (commands: readonly CommandEvidence[]): SessionOnHost[] => {
+  const [first] = commands;
+  if (!first) return [];
+  const begun = Math.min(...commands.map(({ startedAt }) => startedAt));
+  const ended = Math.max(...commands.map(({ startedAt, durationMs }) => startedAt + durationMs));
+  const failed = commands.filter(({ failure, exitCode }) => failure !== null || exitCode !== 0).length;
+  const { host, login } = first;
+  return [{ host, login, at: instant(begun), lengthMs: Math.max(0, ended - begun), commands: commands.length, failed }];
+};
+
+/** The commands of a job in the period, summed up by host and login. */
+export const sessionsIn = (commands: readonly CommandEvidence[], { from, to }: Period): SessionOnHost[] => {
+  const inPeriod = commands.filter(({ startedAt }) => from <= startedAt && startedAt < to);
+  const groups = Map.groupBy(inPeriod, ({ host, login }) => `${host} ${JSON.stringify(login)}`);
+  return [...groups.keys()].toSorted().flatMap((key) => sessionOf(groups.get(key) ?? []));
 };

@@ -6,7 +6,7 @@ import { PRESENCES, noTime, type PresenceBars } from '../chart-bars.ts';
 import type { Body, Chart, Figure, ReportFrame, Table } from '../document.ts';
 import { eventsTable, MAX_LISTED_EVENTS, type EventInReport } from '../events-table.ts';
 import { writtenCount } from '../formats.ts';
-import { customerField, fieldsOf, figuresOf, sortedByName, tableOf, type Field } from '../tables.ts';
+import { figuresOf, sortedByName, tableOf, clusterFields, type NamedCluster } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import type { Worst } from '../worst.ts';
 import { caveatOf, runningFigures, runningTable, type RunningOfCluster } from './running.ts';
@@ -19,9 +19,7 @@ export interface InterruptionOfCluster extends Pick<Interruption, Shown> {
   readonly eventKinds: readonly EventKind[];
 }
 
-export interface ClusterInReport {
-  readonly cluster: string;
-  readonly customer: string;
+export interface ClusterInReport extends NamedCluster {
   readonly deletedAt: Instant | null;
 }
 
@@ -117,9 +115,9 @@ export const availabilityOverview = (
 const summaryOf = (
   clusters: readonly AvailabilityOfCluster[],
   unaccounted: number,
-  { availability: { figures } }: Words,
+  { columns, availability }: Words,
 ): Figure[] => {
-  const figure = figuresOf(figures);
+  const figure = figuresOf({ ...columns, ...availability.figures });
   const times = added(clusters.map((cluster) => cluster.times));
   const { present, outsideMaintenance } = sharesOf(times, added(clusters.map((cluster) => cluster.inMaintenance)));
   const lengths = clusters.flatMap(({ interruptions }) => interruptions.map(({ lengthMs }) => lengthMs));
@@ -158,12 +156,6 @@ const chartOf = (
 
 type Frame = Pick<ReportFrame, 'customer' | 'period'>;
 
-/** The fields with which every table begins. */
-const clusterFields = (frame: Frame, words: Words): Field<Pick<ClusterInReport, 'cluster' | 'customer'>>[] => [
-  fieldsOf<Pick<ClusterInReport, 'cluster'>>(words)('cluster', 'text', ({ cluster }) => cluster),
-  ...customerField(frame, words),
-];
-
 const clustersTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame, words: Words): Table => {
   const { clusters: title, clustersAbout: about, noClusters: empty } = words.availability;
   const shares = ({ times, inMaintenance }: AvailabilityOfCluster) => sharesOf(times, inMaintenance);
@@ -194,20 +186,16 @@ const interruptionsTable = (clusters: readonly AvailabilityOfCluster[], frame: F
   );
   const empty = isAllPresent(clusters) ? says.allPresent : says.noInterruptions;
   const rows = interruptions.sort((a, b) => a.one.from - b.one.from);
-  return tableOf(
-    { key: 'interruptions', title: says.interruptions, about: says.interruptionsAbout, empty },
-    rows,
-    words,
-    (field) => [
-      ...clusterFields(frame, words),
-      field('from', 'time', ({ one }) => one.from),
-      field('to', 'time', ({ one }) => one.to),
-      field('length', 'duration', ({ one }) => one.lengthMs),
-      field('worst', 'word', ({ one }) => one.presence, { names: words.presence }),
-      field('causes', 'text', ({ one }) => causesOf(one), { width: 28 }),
-      field('maintenance', 'word', ({ one }) => maintenanceOf(one), { names: { yes, no, partly } }),
-    ],
-  );
+  const head = { key: 'interruptions', title: says.interruptions, about: says.interruptionsAbout, empty };
+  return tableOf(head, rows, words, (field) => [
+    ...clusterFields(frame, words),
+    field('from', 'time', ({ one }) => one.from),
+    field('to', 'time', ({ one }) => one.to),
+    field('length', 'duration', ({ one }) => one.lengthMs),
+    field('worst', 'word', ({ one }) => one.presence, { names: words.presence }),
+    field('causes', 'text', ({ one }) => causesOf(one), { width: 28 }),
+    field('maintenance', 'word', ({ one }) => maintenanceOf(one), { names: { yes, no, partly } }),
+  ]);
 };
 
 const unaccountedTable = (clusters: readonly ClusterInReport[], frame: Frame, words: Words): Table => {
@@ -226,3 +214,22 @@ const isAllPresent = (clusters: readonly AvailabilityOfCluster[]): boolean => {
 
 const maintenanceOf = ({ inMaintenance, maintenanceMs }: InterruptionOfCluster): string =>
   inMaintenance ? 'yes' : maintenanceMs > 0 ? 'partly' : 'no';
+
+/** A large fleet has more in a year than a report can hold. */
+export const MAX_LISTED_INTERRUPTIONS = 50_000;
+
+/** Lists only the interruptions that stopped a cluster, and then the longest. The counts still include all. */
+export const withWorstInterruptions = (
+  clusters: readonly AvailabilityOfCluster[],
+  most = MAX_LISTED_INTERRUPTIONS,
+): AvailabilityOfCluster[] => {
+  const longestFirst = clusters.flatMap(({ interruptions }) => interruptions).sort((a, b) => b.lengthMs - a.lengthMs);
+  const { stopped = [], others = [] } = Object.groupBy(longestFirst, (one) =>
+    one.eventKinds.includes('no_quorum') ? 'stopped' : 'others',
+  );
+  const listed = new Set([...stopped, ...others].slice(0, most));
+  return clusters.map((cluster) => ({
+    ...cluster,
+    interruptions: cluster.interruptions.filter((one) => listed.has(one)),
+  }));
+};

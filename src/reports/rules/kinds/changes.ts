@@ -54,7 +54,7 @@ export const changesBody = ({ jobs, configuration }: ChangesData, frame: Frame, 
   const figure = figuresOf(figures);
   return {
     summary: [
-      ...jobFigures(jobs, figures),
+      ...jobFigures(jobs, words),
       figure('configuration', configuration.length),
       figure('people', new Set(configuration.flatMap(({ tokenId }) => tokenId ?? [])).size),
     ],

@@ -29,11 +29,8 @@ export const lengthOf = ({ startedAt, endedAt }: JobInReport): number | null =>
   startedAt === null || endedAt === null ? null : Math.max(0, endedAt - startedAt);
 
 /** The last three add up to the first. */
-export const jobFigures = (
-  jobs: readonly JobInReport[],
-  labels: Readonly<Record<'jobs' | 'done' | 'notDone' | 'underWay', string>>,
-): Figure[] => {
-  const figure = figuresOf(labels);
+export const jobFigures = (jobs: readonly JobInReport[], words: Words): Figure[] => {
+  const figure = figuresOf(words.changes.figures);
   const done = jobs.filter(isDone).length;
   const underWay = jobs.filter(isUnderWay).length;
   return [

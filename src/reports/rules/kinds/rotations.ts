@@ -34,7 +34,7 @@ export const rotationsBody = ({ jobs, issued }: RotationsData, frame: Frame, wor
   const longest = jobs.reduce((most, job) => Math.max(most, lengthOf(job) ?? 0), 0);
   return {
     summary: [
-      ...jobFigures(jobs, figures),
+      ...jobFigures(jobs, words),
       figure('revocations', jobs.filter((job) => job.kind === 'revoke' && isDone(job)).length),
       figure('issued', issued.length),
       figure('longest', longest === 0 ? null : longest, 'duration'),

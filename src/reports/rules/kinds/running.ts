@@ -3,14 +3,12 @@ import type { RunningTimes } from '../../../votes/rules/availability.ts';
 import type { Body, Figure, ReportFrame, Table } from '../document.ts';
 import { writtenCount } from '../formats.ts';
 import { labelOf } from '../story-sentences.ts';
-import { customerField, figuresOf, tableOf } from '../tables.ts';
+import { figuresOf, tableOf, clusterFields, type NamedCluster } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 
 /* Whether the clusters ran, as both the availability report and the summary say it. */
 
-export interface RunningOfCluster {
-  readonly cluster: string;
-  readonly customer: string;
+export interface RunningOfCluster extends NamedCluster {
   readonly running: RunningTimes;
   /** How often it lost quorum. */
   readonly stops: number;
@@ -53,8 +51,7 @@ export const runningTable = (
 ): Table => {
   const { running: title, runningAbout: about, noClusters: empty } = words.availability;
   return tableOf({ key: 'running', title, about, empty }, clusters, words, (field) => [
-    field('cluster', 'text', ({ cluster }) => cluster),
-    ...customerField(frame, words),
+    ...clusterFields(frame, words),
     field('ranShare', 'share', ({ running }) => ranShareOf(running)),
     field('stops', 'count', ({ stops }) => stops),
     field('stopped', 'duration', ({ running }) => running.stopped),

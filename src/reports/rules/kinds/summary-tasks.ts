@@ -3,8 +3,13 @@ import type { Fix } from '../../exposure/rules/exposure.ts';
 import { writtenCount } from '../formats.ts';
 import { labelOf, shortened, type Telling } from '../story-sentences.ts';
 import type { Words } from '../words/words.ts';
-import type { ExposedInReport } from './exposure.ts';
-import { isOnlyGuestsIssue, type DownGuests, type GuestsInReport, type UnprotectedGuest } from './guests.ts';
+import {
+  isOnlyGuestsIssue,
+  type ExposedInReport,
+  type DownGuests,
+  type GuestsInReport,
+  type UnprotectedGuest,
+} from './exposure.ts';
 
 /** These limits keep the summary on one page. */
 export const MOST_TASKS = 4;

@@ -16,7 +16,7 @@ import { labelOf, storyRows, writtenRange, type Telling } from '../story-sentenc
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { availabilityOverview, measuredSince, type AvailabilityData } from './availability.ts';
-import { confirmedCountOf, guestFigures, unprotectedCountOf, type GuestsInReport } from './guests.ts';
+import { confirmedCountOf, guestFigures, unprotectedCountOf, type GuestsInReport } from './exposure.ts';
 import { ranShareOf, removedAt, runningOf } from './running.ts';
 import { tasksOf, type Needs } from './summary-tasks.ts';
 
@@ -49,13 +49,14 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
     { title: says.next, lines: tasksOf({ ...data, offboarded: past.offboarded }, stories.splits > 0, telling, words) },
     { title: says.background, lines: backgroundOf(past, frame, words) },
   ];
+  const figure = figuresOf(says.figures);
   const figures = [
     ...summary.filter(({ key }) => FIGURES.includes(key)),
-    figuresOf(says.figures)('interruptions', stories.count),
-    figuresOf(says.figures)('shortBreaks', data.shortBreaks),
-    figuresOf(says.figures)('exposed', exposed.length),
+    figure('interruptions', stories.count),
+    figure('shortBreaks', data.shortBreaks),
+    figure('exposed', exposed.length),
     ...guestFigures(guests, words),
-    figuresOf(says.figures)('guestsDown', down.flatMap((one) => one.guests).length),
+    figure('guestsDown', down.flatMap((one) => one.guests).length),
   ];
   return {
     summary: figures,

@@ -59,13 +59,7 @@ export const DE_AVAILABILITY = {
   },
   figures: {
     clusters: 'Cluster',
-    presentShare: 'Verfügbarkeit',
-    shareOutsideMaintenance: 'Ohne Wartung',
-    interruptions: 'Unterbrechungen',
     present: 'Vorhanden, insgesamt',
-    degraded: 'Eingeschränkt',
-    absent: 'Fehlend',
-    unknown: 'Unbekannt',
     longest: 'Längste Unterbrechung',
     unaccounted: 'Cluster ohne Daten',
     measuredSince: 'Gemessen seit',

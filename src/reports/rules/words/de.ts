@@ -200,10 +200,6 @@ export const DE = {
     noCertificates: 'Es wurden keine ausgestellt.',
     asked: 'auf Anforderung',
     figures: {
-      jobs: 'Aufträge',
-      done: 'Abgeschlossen',
-      notDone: 'Nicht abgeschlossen',
-      underWay: 'In Arbeit',
       revocations: 'Abgeschlossene Widerrufe',
       issued: 'Ausgestellte Zertifikate',
       longest: 'Längster Auftrag',

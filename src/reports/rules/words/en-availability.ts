@@ -55,13 +55,7 @@ export const EN_AVAILABILITY = {
   },
   figures: {
     clusters: 'Clusters',
-    presentShare: 'Availability',
-    shareOutsideMaintenance: 'Without maintenance',
-    interruptions: 'Interruptions',
     present: 'Present, total',
-    degraded: 'Degraded',
-    absent: 'Absent',
-    unknown: 'Unknown',
     longest: 'Longest interruption',
     unaccounted: 'Clusters without data',
     measuredSince: 'Measured since',

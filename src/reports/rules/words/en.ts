@@ -200,10 +200,6 @@ export const EN = {
     noCertificates: 'None were issued.',
     asked: 'on request',
     figures: {
-      jobs: 'Jobs',
-      done: 'Completed',
-      notDone: 'Not completed',
-      underWay: 'In progress',
       revocations: 'Completed revocations',
       issued: 'Certificates issued',
       longest: 'Longest job',

@@ -59,13 +59,7 @@ export const FR_AVAILABILITY = {
   },
   figures: {
     clusters: 'Clusters',
-    presentShare: 'Disponibilité',
-    shareOutsideMaintenance: 'Hors maintenance',
-    interruptions: 'Interruptions',
     present: 'Présent, au total',
-    degraded: 'Dégradé',
-    absent: 'Absent',
-    unknown: 'Inconnu',
     longest: 'Plus longue interruption',
     unaccounted: 'Clusters sans données',
     measuredSince: 'Mesuré depuis le',

@@ -205,10 +205,6 @@ export const FR = {
     noCertificates: 'Aucun n’a été émis.',
     asked: 'sur demande',
     figures: {
-      jobs: 'Tâches',
-      done: 'Réussies',
-      notDone: 'Non abouties',
-      underWay: 'En cours',
       revocations: 'Révocations faites',
       issued: 'Certificats émis',
       longest: 'Plus longue tâche',

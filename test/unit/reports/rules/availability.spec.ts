@@ -4,10 +4,10 @@ import { barsOf, PresenceBars } from '../../../../src/reports/rules/chart-bars.t
 import {
   sharesOf,
   sumOf,
+  withWorstInterruptions,
   type AvailabilityData,
   type AvailabilityOfCluster,
 } from '../../../../src/reports/rules/kinds/availability.ts';
-import { withWorstInterruptions } from '../../../../src/reports/rules/listed-interruptions.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import type { Presence } from '../../../../src/votes/rules/vote-state.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';

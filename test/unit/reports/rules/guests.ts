@@ -1,5 +1,5 @@
 import type { GuestVerdict } from '../../../../src/guests/rules/protection.ts';
-import type { GuestsInReport, UnprotectedGuest } from '../../../../src/reports/rules/kinds/guests.ts';
+import type { GuestsInReport, UnprotectedGuest } from '../../../../src/reports/rules/kinds/exposure.ts';
 
 /** A cluster with a sound vote and five guests, of which two have this verdict. */
 export const guestsOf = (cluster: string, verdict: GuestVerdict): GuestsInReport => {

@@ -1,7 +1,11 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../../../src/kernel/time.ts';
 import type { ReportDocument, ReportFrame } from '../../../../src/reports/rules/document.ts';
-import type { ExposedInReport } from '../../../../src/reports/rules/kinds/exposure.ts';
-import type { DownGuests, GuestsInReport, UnprotectedGuest } from '../../../../src/reports/rules/kinds/guests.ts';
+import type {
+  ExposedInReport,
+  DownGuests,
+  GuestsInReport,
+  UnprotectedGuest,
+} from '../../../../src/reports/rules/kinds/exposure.ts';
 import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
 import { REPORT_LANGUAGES, type ReportLanguage } from '../../../../src/reports/rules/report-kind.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
