@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
-import { preinitMessage, startTlsMessage } from '../../src/corosync/qnetd/probe.ts';
+import { preinitMessage, startTlsMessage } from '../../src/corosync/qnetd/wire.ts';
 import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
 import { initMessage } from '../fixtures/tools/plain-client.ts';

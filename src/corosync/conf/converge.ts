@@ -1,7 +1,6 @@
 import type { NetDevice } from './net-device.ts';
 import { DEFAULT_PORT, type ConfDevice } from './read-device.ts';
-import { replaced, rewrite, without, withValue } from './rewrite.ts';
-import { item, styleOf } from './style.ts';
+import { item, replaced, rewrite, styleOf, without, withValue } from './rewrite.ts';
 import { itemsOf, joinPath, sectionsOf, type CorosyncConf, type Entry, type Section } from './tree.ts';
 
 /** Whether a device has the settings that this service is responsible for. Heuristics, tie breaker and timeouts are the administrator's. */

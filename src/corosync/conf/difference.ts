@@ -17,7 +17,7 @@ export const onlyAllowedDifference = (before: CorosyncConf, after: CorosyncConf)
   const found = linesThatMustStay(added ? replaced(after, added) : after);
   const length = Math.max(kept.length, found.length);
   const at = Array.from({ length }, (_, index) => index).find((index) => kept[index] !== found[index]);
-  return at === undefined ? [] : [forbiddenDifference(at + 1)];
+  return at === undefined ? [] : [error('forbidden_difference', 'corosync.conf', { line: at + 1 })];
 };
 
 const versionIn = (conf: CorosyncConf): Item | undefined =>
@@ -30,5 +30,3 @@ const linesThatMustStay = (conf: CorosyncConf): readonly string[] => {
   });
   return rawLines(rest.entries);
 };
-
-const forbiddenDifference = (line: number): Finding => error('forbidden_difference', 'corosync.conf', { line });

@@ -6,8 +6,7 @@ import { unsignedNumber } from './number.ts';
 import { deviceSection, type NetDevice } from './net-device.ts';
 import { DEFAULT_PORT } from './read-device.ts';
 import { countNodes } from './read-nodes.ts';
-import { replaced, rewrite, without, withValue } from './rewrite.ts';
-import { item, styleOf, type Style } from './style.ts';
+import { item, replaced, rewrite, styleOf, without, withValue, type Style } from './rewrite.ts';
 import { isWithin, itemsOf, sectionsOf, type CorosyncConf, type Entry, type Item, type Section } from './tree.ts';
 
 /**
@@ -73,10 +72,11 @@ export const removeDevice = (conf: CorosyncConf, setAside?: SetAside): Result<Co
   const present = linesToSetAside(cleared);
   const back = keysOf(setAside.lines).filter((key) => keysOf(present.lines).includes(key));
   const lines = setAside.lines.filter(({ raw }) => !back.includes(savedItem(raw)?.key ?? ''));
-  const warnings = back.map(alreadyBack);
+  const warnings = back.map((key) => warning('two_node_already_back', `quorum.${key}`, { key }));
   if (lines.length === 0) return succeed(cleared, warnings);
   if (present.nodeCount !== setAside.nodeCount) {
-    const leftOut = keysOf(lines).map((key) => nodeCountChanged(key, setAside.nodeCount, present.nodeCount));
+    const counts = { before: setAside.nodeCount, now: present.nodeCount };
+    const leftOut = keysOf(lines).map((key) => warning('two_node_left_out', `quorum.${key}`, { ...counts, key }));
     return succeed(cleared, [...warnings, ...leftOut]);
   }
   const restored = putBack(cleared, lines);
@@ -118,10 +118,11 @@ export const withDevicePort = (conf: CorosyncConf, port: number): Result<Corosyn
 export const withConfigVersion = (conf: CorosyncConf, version: number): Result<CorosyncConf> => {
   const line = itemsOf(conf).findLast(({ path, known }) => path === 'totem.config_version' && known === 'totem');
   const present = unsignedNumber(line?.entry.value ?? '') ?? 0n;
-  if (!Number.isSafeInteger(version) || version <= present) return fail(configVersionNotHigher(version));
+  if (!Number.isSafeInteger(version) || version <= present)
+    return fail(error('config_version_not_higher', 'totem.config_version', { version }));
   if (line) return succeed(replaced(conf, line.entry, withValue(line.entry, String(version))));
   const totem = sectionsOf(conf).find(({ path }) => path === 'totem')?.entry;
-  if (!totem) return fail(configVersionMissing());
+  if (!totem) return fail(error('config_version_missing', 'totem.config_version'));
   const entries = [item(VERSION_KEY, String(version), styleOf(totem)), ...totem.entries];
   return succeed(rewrite(conf, (entry) => (entry === totem ? { ...totem, entries } : entry)));
 };
@@ -155,7 +156,7 @@ const linesToSetAside = (conf: CorosyncConf): SetAside => ({
 const putBack = (conf: CorosyncConf, lines: SetAside['lines']): Result<CorosyncConf> => {
   const sections = quorumSections(conf);
   const items = lines.map(({ raw }) => savedItem(raw));
-  if (sections.length === 0 || items.includes(null)) return fail(setAsideNotUsable());
+  if (sections.length === 0 || items.includes(null)) return fail(error('set_aside_not_usable', 'quorum.two_node'));
   return succeed(
     changeQuorumSections(conf, (section, index) =>
       lines.reduce((changed, line, at) => {
@@ -179,12 +180,3 @@ const keysOf = (lines: SetAside['lines']): readonly string[] =>
   SET_ASIDE_KEYS.filter((key) => lines.some(({ raw }) => savedItem(raw)?.key === key));
 
 const deviceNotThere = (): Finding => error('device_not_there', 'quorum.device', { wasExpected: false });
-const alreadyBack = (key: string): Finding => warning('two_node_already_back', `quorum.${key}`, { key });
-const nodeCountChanged = (key: string, before: number, now: number): Finding =>
-  warning('two_node_left_out', `quorum.${key}`, { before, now, key });
-const setAsideNotUsable = (): Finding => error('set_aside_not_usable', 'quorum.two_node');
-const configVersionMissing = (): Finding => error('config_version_missing', 'totem.config_version');
-const configVersionNotHigher = (version: number): Finding =>
-  error('config_version_not_higher', 'totem.config_version', {
-    version,
-  });

@@ -1,4 +1,4 @@
-import type { Fault } from './parse-faults.ts';
+import type { Fault } from './slips.ts';
 
 /**
  * The meaning of a line of corosync.conf. The checks follow the order of coroparse.c:parse_section, which matters: `{`

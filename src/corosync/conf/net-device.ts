@@ -1,7 +1,7 @@
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { HostAddress } from '../../kernel/names.ts';
 import { DEFAULT_PORT } from './read-device.ts';
-import { item, type Style } from './style.ts';
+import { item, type Style } from './rewrite.ts';
 import type { Section } from './tree.ts';
 
 /**

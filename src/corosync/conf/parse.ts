@@ -1,8 +1,7 @@
 import { fail, succeed, type Result } from '../../kernel/finding.ts';
 import { knownSection, checkOf } from './known-keys.ts';
 import { meaningOf } from './line.ts';
-import { explain, explainLine, type Fault } from './parse-faults.ts';
-import { invisibleIn } from './slips.ts';
+import { explain, explainLine, invisibleIn, type Fault } from './slips.ts';
 import { joinPath, type CorosyncConf, type Entry, type Item, type Visit } from './tree.ts';
 
 /*
@@ -89,7 +88,7 @@ const openSection = (open: OpenSection[], around: OpenSection, opening: string, 
   if (open.length > MAX_DEPTH) return 'sections_too_deep';
   const path = joinPath(around.path, name);
   open.push({ name, path, known: knownSection(path, around.known), opening, entries: [] });
-  return faultOfSection(around.known);
+  return WITHOUT_SUBSECTIONS.includes(around.known ?? '') ? 'subsection_not_allowed_here' : null;
 };
 
 const closeSection = (open: OpenSection[], section: OpenSection, closing: string): Fault | null => {
@@ -136,10 +135,6 @@ const NAMING_KEYS = ['logging.logger_subsys.subsys', 'logging.logging_daemon.sub
 /** True when a name has no room in its section's path. So sections are at most 127 deep. */
 const pathIsTooLong = (sectionPath: string, name: string): boolean =>
   sectionPath.length + name.length + 1 >= PATH_LIMIT;
-
-/** @param around the nearest known section around a section @returns why corosync would refuse one there, or null */
-const faultOfSection = (around: string | null): Fault | null =>
-  around !== null && WITHOUT_SUBSECTIONS.includes(around) ? 'subsection_not_allowed_here' : null;
 
 /** @returns why corosync would refuse the item in this position, or null */
 const faultOfItem = ({ entry, path, known }: Omit<Visit<Item>, 'line'>): Fault | null => {

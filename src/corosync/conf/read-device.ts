@@ -46,57 +46,48 @@ type Reader<T> = (text: string) => T | null;
 export const readDevice = (cmap: Cmap): Result<ConfDevice | null> => {
   if (![...cmap.keys()].some((path) => path.startsWith('quorum.device.'))) return succeed(null);
   const model = cmap.get('quorum.device.model')?.text ?? '';
-  const heuristics = readKey(cmap, 'heuristics.mode', 'off', toOnOffOr('sync'), 'on, off or sync');
+  const findings: Finding[] = model === '' ? [error('device_model_missing', 'quorum.device')] : [];
+  const heuristics = keyReader(cmap, findings)('heuristics.mode', 'off', toOnOffOr('sync'), 'on, off or sync');
   const net = model === 'net' ? readNet(cmap) : succeed(null);
-  const findings = [...(model === '' ? [modelMissing()] : []), ...heuristics.findings, ...net.findings];
-  if (!heuristics.ok || !net.ok || model === '') return fail(...findings);
+  if (findings.length > 0 || !net.ok) return fail(...findings, ...net.findings);
   return succeed({
     model,
     votes: numberAt(cmap, 'quorum.device.votes'),
     timeoutMs: numberAt(cmap, 'quorum.device.timeout') ?? DEFAULT_TIMEOUT_MS,
     syncTimeoutMs: numberAt(cmap, 'quorum.device.sync_timeout') ?? DEFAULT_SYNC_TIMEOUT_MS,
-    heuristics: heuristics.value,
+    heuristics,
     net: net.value,
   });
 };
 
 const readNet = (cmap: Cmap): Result<DeviceNet> => {
-  const host = readKey(cmap, 'net.host', null, toText, 'a name or an address');
-  const port = readKey(cmap, 'net.port', DEFAULT_PORT, toNumber(1, 65_535), 'a port, 1 to 65535');
-  const tls = readKey(cmap, 'net.tls', 'on', toOnOffOr('required'), 'on, off or required');
-  const algorithm = readKey(cmap, 'net.algorithm', 'ffsplit', toAlgorithm, 'ffsplit or lms');
-  const tieBreaker = readKey(cmap, 'net.tie_breaker', 'lowest', toTieBreaker, 'lowest, highest or a node id');
-  const connect = readKey(cmap, 'net.connect_timeout', null, toNumber(1_000, 120_000), '1000 to 120000 ms');
-  const ipVersion = readKey(cmap, 'net.force_ip_version', 0, toIpVersion, '0, 4 or 6');
-  const keep = readKey(cmap, 'net.keep_active_partition_tie_breaker', true, toSwitch, 'on or off');
-  if (host.ok && port.ok && tls.ok && algorithm.ok && tieBreaker.ok && connect.ok && ipVersion.ok && keep.ok) {
-    if (host.value === null) return fail(hostMissing());
-    return succeed({
-      host: host.value,
-      port: port.value,
-      tls: tls.value,
-      algorithm: algorithm.value,
-      tieBreaker: tieBreaker.value,
-      connectTimeoutMs: connect.value,
-      forceIpVersion: ipVersion.value,
-      keepActivePartitionTieBreaker: keep.value,
-    });
-  }
-  return fail(...[host, port, tls, algorithm, tieBreaker, connect, ipVersion, keep].flatMap((key) => key.findings));
+  const findings: Finding[] = [];
+  const read = keyReader(cmap, findings);
+  const net: DeviceNet = {
+    host: read('net.host', '', toText, 'a name or an address'),
+    port: read('net.port', DEFAULT_PORT, toNumber(1, 65_535), 'a port, 1 to 65535'),
+    tls: read('net.tls', 'on', toOnOffOr('required'), 'on, off or required'),
+    algorithm: read('net.algorithm', 'ffsplit', toAlgorithm, 'ffsplit or lms'),
+    tieBreaker: read('net.tie_breaker', 'lowest', toTieBreaker, 'lowest, highest or a node id'),
+    connectTimeoutMs: read('net.connect_timeout', null, toNumber(1_000, 120_000), '1000 to 120000 ms'),
+    forceIpVersion: read('net.force_ip_version', 0, toIpVersion, '0, 4 or 6'),
+    keepActivePartitionTieBreaker: read('net.keep_active_partition_tie_breaker', true, toSwitch, 'on or off'),
+  };
+  if (findings.length > 0) return fail(...findings);
+  return net.host === '' ? fail(error('device_host_missing', 'quorum.device.net.host')) : succeed(net);
 };
 
-const readKey = <T, const U>(
-  cmap: Cmap,
-  key: string,
-  ifAbsent: U,
-  reader: Reader<T>,
-  allowed: string,
-): Result<T | U> => {
-  const stored = cmap.get(`quorum.device.${key}`);
-  if (!stored) return succeed(ifAbsent);
-  const value = reader(stored.text);
-  return value === null ? fail(notAllowed(key, allowed, stored.line)) : succeed(value);
-};
+/** Reads keys of the device, and adds to `findings` for each value that is not allowed. */
+const keyReader =
+  (cmap: Cmap, findings: Finding[]) =>
+  <T, const U>(key: string, ifAbsent: U, reader: Reader<T>, allowed: string): T | U => {
+    const path = `quorum.device.${key}`;
+    const stored = cmap.get(path);
+    if (!stored) return ifAbsent;
+    const value = reader(stored.text);
+    if (value === null) findings.push(error('device_value_not_allowed', path, { line: stored.line, allowed }));
+    return value ?? ifAbsent;
+  };
 
 const toText: Reader<string> = (text) => (text === '' ? null : text);
 
@@ -132,8 +123,3 @@ const toIpVersion: Reader<DeviceNet['forceIpVersion']> = (text) => {
   const number = signedNumber(text);
   return IP_VERSIONS.find((version) => number === BigInt(version)) ?? null;
 };
-
-const modelMissing = (): Finding => error('device_model_missing', 'quorum.device');
-const hostMissing = (): Finding => error('device_host_missing', 'quorum.device.net.host');
-const notAllowed = (key: string, allowed: string, line: number): Finding =>
-  error('device_value_not_allowed', `quorum.device.${key}`, { line, allowed });

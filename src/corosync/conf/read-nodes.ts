@@ -32,7 +32,7 @@ type NodeKeys = ReadonlyMap<string, StoredValue>;
  */
 export const readNodes = (cmap: Cmap, running: readonly RunningNode[] = []): Result<readonly ConfNode[]> => {
   const entries = nodeEntries(cmap);
-  if (entries.length === 0) return fail(nodelistMissing());
+  if (entries.length === 0) return fail(error('nodelist_missing', 'nodelist'));
   const read = entries.map((keys, index) => readNode(keys, index, readId(keys, index, cmap, running)));
   const nodes = read.flatMap((node) => (node.ok ? [node.value] : []));
   const findings = [...read.flatMap((node) => node.findings), ...repeatedIds(nodes)];
@@ -63,10 +63,13 @@ const firstLineOf = (keys: NodeKeys): number => Math.min(...[...keys.values()].m
 
 const readNode = (keys: NodeKeys, index: number, id: Result<NodeId>): Result<ConfNode> => {
   const addresses = readAddresses(keys);
-  if (addresses.length === 0) return fail(addressMissing(index, firstLineOf(keys)));
+  if (addresses.length === 0)
+    return fail(error('node_address_missing', nodeName(index), { index, line: firstLineOf(keys) }));
   const wrong = [...keys].filter(([key, { text }]) => /^ring[0-7]_addr$/.test(key) && text && !mayResolve(text));
   if (wrong.length > 0)
-    return fail(...wrong.map(([key, { line }]) => addressNotAllowed(`${nodeName(index)}.${key}`, line)));
+    return fail(
+      ...wrong.map(([key, { line }]) => error('node_address_not_allowed', `${nodeName(index)}.${key}`, { line })),
+    );
   return id.ok
     ? succeed({ nodeId: id.value, name: keys.get('name')?.text ?? null, addresses, quorumVotes: votesOf(keys) })
     : id;
@@ -82,9 +85,10 @@ const readId = (keys: NodeKeys, index: number, cmap: Cmap, running: readonly Run
   const runningId = running.find((node) => node.address === address)?.nodeId ?? null;
   const number = numberAt(keys, 'nodeid') ?? generatedId(address, cmap, runningId);
   const line = keys.get('nodeid')?.line ?? firstLineOf(keys);
-  if (number === null) return fail(idMissing(index, line, runningId));
+  if (number === null)
+    return fail(error('node_id_missing', nodeName(index), { index, line, ...(runningId !== null && { runningId }) }));
   const id = nodeId(number);
-  return id === null ? fail(idNotAllowed(index, line)) : succeed(id);
+  return id === null ? fail(error('node_id_not_allowed', nodeName(index), { index, line })) : succeed(id);
 };
 
 /**
@@ -108,17 +112,7 @@ const readAddresses = (keys: NodeKeys): ConfNode['addresses'] =>
 const repeatedIds = (nodes: readonly ConfNode[]): readonly Finding[] => {
   const ids = nodes.map((node) => node.nodeId);
   const repeated = new Set(ids.filter((id, index) => ids.indexOf(id) !== index));
-  return [...repeated].map(idRepeated);
+  return [...repeated].map((id) => error('node_id_repeated', 'nodelist.node.nodeid', { id }));
 };
-
-const nodelistMissing = (): Finding => error('nodelist_missing', 'nodelist');
-const idMissing = (index: number, line: number, runningId: number | null): Finding =>
-  error('node_id_missing', nodeName(index), { index, line, ...(runningId !== null && { runningId }) });
-const idNotAllowed = (index: number, line: number): Finding =>
-  error('node_id_not_allowed', nodeName(index), { index, line });
-const addressMissing = (index: number, line: number): Finding =>
-  error('node_address_missing', nodeName(index), { index, line });
-const addressNotAllowed = (path: string, line: number): Finding => error('node_address_not_allowed', path, { line });
-const idRepeated = (id: NodeId): Finding => error('node_id_repeated', 'nodelist.node.nodeid', { id });
 
 const nodeName = (index: number): string => `nodelist.node.${index}`;

@@ -1,9 +1,8 @@
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { clusterName, type ClusterName } from '../../kernel/names.ts';
-import { cmapOf, type Cmap } from './cmap.ts';
+import { cmapOf, numberAt, type Cmap } from './cmap.ts';
 import { readDevice, type ConfDevice } from './read-device.ts';
 import { readNodes, type ConfNode, type RunningNode } from './read-nodes.ts';
-import { readQuorumOptions, type QuorumOptions } from './read-quorum.ts';
 import { slipIn } from './slips.ts';
 import type { CorosyncConf } from './tree.ts';
 
@@ -60,24 +59,44 @@ const slipsIn = (cmap: Cmap): readonly Finding[] =>
 
 const readClusterName = (cmap: Cmap): Result<ClusterName> => {
   const stored = cmap.get('totem.cluster_name');
-  if (!stored) return fail(clusterNameMissing());
+  if (!stored) return fail(error('cluster_name_missing', 'totem.cluster_name'));
   const name = clusterName(stored.text);
-  return name.ok ? name : fail(clusterNameNotAllowed(stored.line));
+  return name.ok ? name : fail(error('cluster_name_not_allowed', 'totem.cluster_name', { line: stored.line }));
 };
 
 const readConfigVersion = (cmap: Cmap): Result<number> => {
   const stored = cmap.get('totem.config_version');
   if (!stored) return succeed(0);
-  if (stored.number === null) return fail(configVersionMisplaced(stored.line));
-  return stored.number <= BigInt(Number.MAX_SAFE_INTEGER)
-    ? succeed(Number(stored.number))
-    : fail(configVersionTooHigh(stored.line));
+  const { number, line } = stored;
+  if (number === null) return fail(error('config_version_missing', 'totem.config_version', { line }));
+  if (number > Number.MAX_SAFE_INTEGER) return fail(error('config_version_too_high', 'totem.config_version', { line }));
+  return succeed(Number(number));
 };
 
-const clusterNameMissing = (): Finding => error('cluster_name_missing', 'totem.cluster_name');
-const clusterNameNotAllowed = (line: number): Finding =>
-  error('cluster_name_not_allowed', 'totem.cluster_name', { line });
-const configVersionMisplaced = (line: number): Finding =>
-  error('config_version_missing', 'totem.config_version', { line });
-const configVersionTooHigh = (line: number): Finding =>
-  error('config_version_too_high', 'totem.config_version', { line });
+/** The `quorum` section without the device. A flag is on when its number is not 0, as votequorum.c tests it. */
+export interface QuorumOptions {
+  readonly provider: string | null;
+  readonly twoNode: boolean;
+  /** null when the file does not say: it then follows `twoNode` (votequorum.c: wait_for_all_autoset). */
+  readonly waitForAll: boolean | null;
+  readonly autoTieBreaker: boolean;
+  readonly lastManStanding: boolean;
+  readonly allowDownscale: boolean;
+  readonly expectedVotesTracking: boolean;
+  /** null when not set, or set to 0, which is the same to votequorum. */
+  readonly expectedVotes: number | null;
+}
+
+/** @returns the options in force; parsing has already refused a malformed number, so nothing can be wrong here */
+export const readQuorumOptions = (cmap: Cmap): QuorumOptions => ({
+  provider: cmap.get('quorum.provider')?.text ?? null,
+  twoNode: isOn(cmap, 'two_node'),
+  waitForAll: numberAt(cmap, 'quorum.wait_for_all') === null ? null : isOn(cmap, 'wait_for_all'),
+  autoTieBreaker: isOn(cmap, 'auto_tie_breaker'),
+  lastManStanding: isOn(cmap, 'last_man_standing'),
+  allowDownscale: isOn(cmap, 'allow_downscale'),
+  expectedVotesTracking: isOn(cmap, 'expected_votes_tracking'),
+  expectedVotes: numberAt(cmap, 'quorum.expected_votes') || null,
+});
+
+const isOn = (cmap: Cmap, key: string): boolean => (numberAt(cmap, `quorum.${key}`) ?? 0) !== 0;

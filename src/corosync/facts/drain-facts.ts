@@ -1,4 +1,4 @@
-import { clockIn } from './clock.ts';
+import { clockIn } from './host-facts.ts';
 import { statusOf } from './node-facts.ts';
 import { answer, type Sections } from './sections.ts';
 

@@ -1,5 +1,4 @@
 import type { Instant } from '../../kernel/time.ts';
-import { clockIn } from './clock.ts';
 import { answer, listing, type Sections } from './sections.ts';
 import { signsOf, type Sign } from './signs.ts';
 import { startObstaclesIn, type StartObstacle } from './start-needs.ts';
@@ -50,6 +49,16 @@ export const hostFacts = (
     signs: signsOf(sections, tools),
     startObstacles: startObstaclesIn(sections, 'unitNeeds'),
   };
+};
+
+/**
+ * The time of a host in milliseconds; null if unknown. The seconds are followed by three digits of milliseconds, or else by nanoseconds,
+ * whose leading zeros the `date` of uutils 0.8 may drop.
+ */
+export const clockIn = (sections: Sections): number | null => {
+  const [, seconds, fraction] = /^(\d{10})(\d{1,9})$/.exec(answer(sections, 'clock') ?? '') ?? [];
+  if (seconds === undefined || fraction === undefined) return null;
+  return Number(seconds + (fraction.length === 3 ? fraction : fraction.padStart(9, '0').slice(0, 3)));
 };
 
 /** The host's clock minus this time; null if unknown. */

@@ -11,12 +11,11 @@ import { parseJson } from '../../kernel/json.ts';
 import { deviceWaitIn } from './device-wait.ts';
 import { forcedVotesOf, type ForcedVotes } from './forced-votes.ts';
 import { guestsOf, routerGuestsOf, type Guest } from './guests.ts';
-import { hostFacts, type HostFacts } from './host-facts.ts';
+import { clockIn, hostFacts, type HostFacts } from './host-facts.ts';
 import { isPveClusterStopped } from './pve-cluster.ts';
 import { runningNodesOf, runningSettingsOf } from './running-nodes.ts';
 import { answer, base64Answer, listing, section, type Sections } from './sections.ts';
 import { supportState, type SupportState } from './support-state.ts';
-import { clockIn } from './clock.ts';
 
 /** What the service must know about a node before it changes it. */
 export interface NodeFacts extends HostFacts {

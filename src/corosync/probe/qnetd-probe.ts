@@ -6,8 +6,7 @@ import { error, fail, succeed, type Finding, type Result } from '../../kernel/fi
 import type { HostAddress } from '../../kernel/names.ts';
 import { DIRECT, type Route } from '../../platform/ssh/route.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
-import { parsePreinitReply, preinitMessage, startTlsMessage, type PreinitReply } from '../qnetd/probe.ts';
-import { receiveMessage } from './receive-message.ts';
+import { messageLength, parsePreinitReply, preinitMessage, startTlsMessage, type PreinitReply } from '../qnetd/wire.ts';
 
 export interface ProbeTarget {
   readonly host: HostAddress;
@@ -119,23 +118,45 @@ const timedOut = ({ host, port, route }: ProbeTarget, deadlineMs: number): Findi
 const transportFailure = (thrown: unknown, { host, port }: ProbeTarget): Finding => {
   const cause = codeOf(thrown);
   if (thrown instanceof SshFailure && cause === 'jump_host_failed') return thrown.finding;
-  if (cause === 'ECONNREFUSED' || cause === 'ssh_connection_refused') {
-    return error('qnetd_refused', host, {
-      port,
-    });
-  }
-  if (cause === 'ConnectionClosed' || cause === 'ECONNRESET') {
-    return error('qnetd_closed', host, { port });
-  }
-  return cause.startsWith('ERR_SSL') || cause.startsWith('ERR_TLS')
-    ? error('qnetd_tls_failed', 'qnetd', { reason: 'openssl', detail: cause })
-    : error('qnetd_unreachable', host, {
-        port,
-        cause,
-      });
+  if (cause === 'ECONNREFUSED' || cause === 'ssh_connection_refused') return error('qnetd_refused', host, { port });
+  if (cause === 'ConnectionClosed' || cause === 'ECONNRESET') return error('qnetd_closed', host, { port });
+  if (/^ERR_(SSL|TLS)/.test(cause)) return error('qnetd_tls_failed', 'qnetd', { reason: 'openssl', detail: cause });
+  return error('qnetd_unreachable', host, { port, cause });
 };
 
 const codeOf = (thrown: unknown): string => {
   if (!(thrown instanceof Error)) return 'unknown';
   return 'code' in thrown && typeof thrown.code === 'string' ? thrown.code : thrown.name;
 };
+
+/** The stream ended before a complete message arrived. */
+export class ConnectionClosed extends Error {
+  override readonly name = 'ConnectionClosed';
+}
+
+/**
+ * Waits for one message from qnetd and then pauses the stream, so that other code can read what follows. Before INIT, qnetd only sends answers,
+ * so the parser refuses any bytes after the message.
+ * @returns the message; or `not_qnetd` as soon as the data cannot be the beginning of one
+ * @throws the stream's own error, or ConnectionClosed
+ */
+const receiveMessage = (stream: Duplex): Promise<Result<Uint8Array>> =>
+  new Promise((resolve, reject) => {
+    let received = Buffer.alloc(0);
+    const stopListening = (): void => {
+      stream.pause().off('data', onData).off('end', onEnd).off('close', onEnd).off('error', onError);
+    };
+    const onData = (chunk: Buffer): void => {
+      received = Buffer.concat([received, chunk]);
+      const length = messageLength(received);
+      if (length.ok && (length.value === null || received.length < length.value)) return;
+      stopListening();
+      resolve(length.ok ? succeed(received) : length);
+    };
+    const onError = (cause: Error): void => {
+      stopListening();
+      reject(cause);
+    };
+    const onEnd = (): void => onError(new ConnectionClosed('closed before a complete message arrived'));
+    stream.on('data', onData).on('end', onEnd).on('close', onEnd).on('error', onError);
+  });

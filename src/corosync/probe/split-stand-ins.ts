@@ -3,18 +3,17 @@ import type { Duplex } from 'node:stream';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { error, fail, succeed, type Result } from '../../kernel/finding.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
-import { startTlsMessage } from '../qnetd/probe.ts';
+import { startTlsMessage } from '../qnetd/wire.ts';
 import {
   configurationMessage,
   initMessage,
   membershipMessage,
   nextAnswer,
   voteReceipt,
-  type VotingAnswer,
   type Ring,
+  type VotingAnswer,
 } from '../qnetd/voting.ts';
-import { greet, talkTo, type ProbeTarget } from './qnetd-probe.ts';
-import { ConnectionClosed } from './receive-message.ts';
+import { ConnectionClosed, greet, talkTo, type ProbeTarget } from './qnetd-probe.ts';
 
 /** A cluster that exists only in this process. All certificates are in PEM. */
 export interface StandInCluster {

@@ -5,8 +5,8 @@ const DEFAULT_SECONDS = 5;
 const WITH_VALUE = 'Cdwnp12345tIFSsr';
 
 /** sbd's command line options with their values, in order. */
-const optionsOf = (text: string): readonly (readonly [letter: string, value: string])[] => {
-  const words = text.split(/\s+/).filter(Boolean);
+const optionsOf = (settings: ReadonlyMap<string, string>): readonly (readonly [letter: string, value: string])[] => {
+  const words = (settings.get('SBD_OPTS') ?? '').split(/\s+/).filter(Boolean);
   const options: (readonly [string, string])[] = [];
   for (let at = 0; at < words.length; at += 1) {
     const letters = words[at] ?? '';
@@ -42,14 +42,13 @@ export const secondsOf = (text: string): number => {
 };
 
 export const usesDisk = (settings: ReadonlyMap<string, string>): boolean =>
-  (settings.get('SBD_DEVICE') ?? '').trim() !== '' ||
-  optionsOf(settings.get('SBD_OPTS') ?? '').some(([letter]) => letter === 'd');
+  (settings.get('SBD_DEVICE') ?? '').trim() !== '' || optionsOf(settings).some(([letter]) => letter === 'd');
 
 /** Whether sbd has a disk, and asks the cluster while that is away. `-P` and `-c` can override SBD_PACEMAKER. */
 export const fallsBackOnQuorum = (settings: ReadonlyMap<string, string>): boolean =>
   usesDisk(settings) &&
   (!/^(?:no?|false|off|0)$/i.test(settings.get('SBD_PACEMAKER') ?? '') ||
-    optionsOf(settings.get('SBD_OPTS') ?? '').some(([letter]) => letter === 'P' || letter === 'c'));
+    optionsOf(settings).some(([letter]) => letter === 'P' || letter === 'c'));
 
 /**
  * The watchdog timeout with which sbd follows the cluster's quorum, in seconds.
@@ -58,7 +57,7 @@ export const fallsBackOnQuorum = (settings: ReadonlyMap<string, string>): boolea
  * timeout then comes from the header of the disk, which must match the file
  */
 export const watchdogTimeout = (settings: ReadonlyMap<string, string>): number | null => {
-  const options = optionsOf(settings.get('SBD_OPTS') ?? '');
+  const options = optionsOf(settings);
   if (usesDisk(settings) && !options.some(([letter]) => letter === 'z')) return null;
   const option = options.findLast(([letter]) => letter === '1');
   if (option) return secondsOf(option[1]);

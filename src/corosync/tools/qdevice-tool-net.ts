@@ -1,34 +1,9 @@
 import type { LineReader } from './line-reader.ts';
 import { endpoint, localTime, milliseconds, oneOf, printableText, type Printed } from './printed-values.ts';
-import {
-  algorithm,
-  heuristicsResult,
-  tieBreaker,
-  tlsSupport,
-  type Algorithm,
-  type Heuristics,
-  type TieBreaker,
-} from './qnetd-words.ts';
+import { algorithm, heuristicsResult, tieBreaker, tlsSupport, type Heuristics } from './qnetd-words.ts';
 
 /** The part of `corosync-qdevice-tool -sv` that model net prints. */
-export interface QdeviceNet {
-  readonly clusterName: string;
-  readonly host: string;
-  readonly port: number;
-  readonly forceIpVersion: number | null;
-  readonly connectTimeoutMs: number;
-  readonly heartbeatMs: number;
-  readonly voteTimerIntervalMs: number;
-  readonly tls: 'unsupported' | 'supported' | 'required';
-  readonly algorithm: Algorithm;
-  readonly tieBreaker: TieBreaker;
-  readonly keepActivePartitionTieBreaker:
-    | 'enabled'
-    | 'disabled'
-    | 'unsupported-by-qnetd'
-    | 'hard-coded'
-    | 'unsupported-by-algorithm'
-    | null;
+export interface QdeviceNet extends Readonly<ReturnType<typeof readSettings>> {
   readonly pollTimer: { readonly running: boolean; readonly castVote: boolean };
   readonly state: 'connected' | 'connecting' | 'connect-failed' | 'disconnected';
   readonly heuristicsResult: {
@@ -98,7 +73,7 @@ const readConnection = (lines: LineReader, printedState: QdeviceNet['state']): C
 const readSettings = (lines: LineReader) => ({
   clusterName: lines.field('Cluster name:\t\t', printableText),
   ...lines.field('QNetd host:\t\t', endpoint),
-  forceIpVersion: lines.optionalField('Force IP version:\t', oneOf({ 4: 4, 6: 6 })),
+  forceIpVersion: lines.optionalField('Force IP version:\t', oneOf<number>({ 4: 4, 6: 6 })),
   connectTimeoutMs: lines.field('Connect timeout:\t', milliseconds),
   heartbeatMs: lines.field('HB interval:\t\t', milliseconds),
   voteTimerIntervalMs: lines.field('VQ vote timer interval:\t', milliseconds),

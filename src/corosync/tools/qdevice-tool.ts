@@ -13,8 +13,7 @@ import {
   type Printed,
 } from './printed-values.ts';
 import { readNetStatus, type QdeviceNet } from './qdevice-tool-net.ts';
-import { cannotConnect } from './socket-tool.ts';
-import { strictTool } from './strict-tool.ts';
+import { cannotConnect, strictTool } from './strict-tool.ts';
 import type { RingId, Tool } from './tool.ts';
 
 /** `corosync-qdevice-tool -sv` */

@@ -1,7 +1,6 @@
 import { warning, type Finding } from '../../kernel/finding.ts';
 import { clusterName, type NodeId } from '../../kernel/names.ts';
-import { escaped } from './escaped-text.ts';
-import { refuseWhole, type LineReader } from './line-reader.ts';
+import { escaped, refuseWhole, type LineReader } from './line-reader.ts';
 import {
   claimedNodeId,
   commaSeparated,

@@ -1,7 +1,6 @@
 import { readClusters, type QnetdCluster } from './qnetd-list.ts';
 import { readStatus, type QnetdStatus } from './qnetd-status.ts';
-import { cannotConnect } from './socket-tool.ts';
-import { strictTool, type OutputLimit } from './strict-tool.ts';
+import { cannotConnect, strictTool, type OutputLimit } from './strict-tool.ts';
 import type { Tool } from './tool.ts';
 
 export type { QnetdClient, QnetdCluster } from './qnetd-list.ts';

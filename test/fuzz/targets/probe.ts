@@ -1,4 +1,4 @@
-import { messageLength, parsePreinitReply } from '../../../src/corosync/qnetd/probe.ts';
+import { messageLength, parsePreinitReply } from '../../../src/corosync/qnetd/wire.ts';
 import { readTrial, type Trial } from '../../../src/corosync/qnetd/trial.ts';
 import { nextAnswer } from '../../../src/corosync/qnetd/voting.ts';
 import { mutatedBytes } from '../mutate-bytes.ts';

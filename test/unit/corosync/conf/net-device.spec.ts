@@ -3,7 +3,7 @@ import { cmapOf } from '../../../../src/corosync/conf/cmap.ts';
 import { deviceSection, netDevice, type NetDevice } from '../../../../src/corosync/conf/net-device.ts';
 import { print } from '../../../../src/corosync/conf/print.ts';
 import { readDevice } from '../../../../src/corosync/conf/read-device.ts';
-import type { Style } from '../../../../src/corosync/conf/style.ts';
+import type { Style } from '../../../../src/corosync/conf/rewrite.ts';
 import { hostAddress } from '../../../../src/kernel/names.ts';
 import { ffsplit, lms } from './clusters.ts';
 import { parsed, valueOf } from './real-files.ts';

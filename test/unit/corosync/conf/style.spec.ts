@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { styleOf } from '../../../../src/corosync/conf/style.ts';
+import { styleOf } from '../../../../src/corosync/conf/rewrite.ts';
 import { parsed } from './real-files.ts';
 
 const style = (text: string) => {

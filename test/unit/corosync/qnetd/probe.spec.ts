@@ -5,9 +5,9 @@ import {
   parsePreinitReply,
   preinitMessage,
   startTlsMessage,
-} from '../../../../src/corosync/qnetd/probe.ts';
+  MAX_MESSAGE_BYTES,
+} from '../../../../src/corosync/qnetd/wire.ts';
 import { repeats } from '../../../runner/selection.ts';
-import { MAX_MESSAGE_BYTES } from '../../../../src/corosync/qnetd/wire.ts';
 
 const bytes = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text.replaceAll(' ', ''), 'hex'));
 const hex = (message: Uint8Array): string => Buffer.from(message).toString('hex');

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { escaped, excerpt } from '../../../../src/corosync/tools/escaped-text.ts';
-import { LineReader, refuseWhole, Unreadable } from '../../../../src/corosync/tools/line-reader.ts';
+import { escaped, excerpt, LineReader, refuseWhole, Unreadable } from '../../../../src/corosync/tools/line-reader.ts';
 import { u32 } from '../../../../src/corosync/tools/printed-values.ts';
 
 const faultOf = (act: () => unknown): Pick<Unreadable, 'expected' | 'lineNumber' | 'seen'> => {
