@@ -13,14 +13,13 @@ import { Keyring, seal, unseal } from '../platform/crypto/sealing.ts';
 import { readCertificate } from './rules/certificate-reading.ts';
 import { hasNoKey, caKeyMissing } from './rules/found-authority.ts';
 import { defaultProfile } from './rules/profile.ts';
-import { createCa, orderCa } from './x509/ca.ts';
-import { openIssuer, type Issuer } from './x509/issue.ts';
+import { createCa, openIssuer, orderCa, type Issuer } from './x509/issue.ts';
 import { randomSerialNumber } from './x509/random-serial.ts';
 import type { CertificateAuthority } from './certificate.entity.ts';
 import { CertificatesStore } from './certificates.store.ts';
 import { generateKeys } from './x509/keys.ts';
 import { localSigner, type Signer } from './x509/signer.ts';
-import { KEY_TOKEN, type KeyToken } from './token/key-token.ts';
+import { Pkcs11Token } from './token/pkcs11-token.ts';
 
 interface CaKey {
   /** Where the key is: exactly one of the two is set. */
@@ -37,7 +36,7 @@ export class CaKeys implements OnApplicationBootstrap {
 
   constructor(
     private readonly keyring: Keyring,
-    @Inject(KEY_TOKEN) private readonly token: KeyToken | null,
+    @Inject(Pkcs11Token) private readonly token: Pkcs11Token | null,
   ) {}
 
   /** Logs a token that does not answer at the start, not only when a job needs it. The start does not wait for this. */
@@ -47,7 +46,7 @@ export class CaKeys implements OnApplicationBootstrap {
     });
   }
 
-  /** Creates the P-256 key of a new CA. Fails as `KeyToken.make` does. */
+  /** Creates the P-256 key of a new CA. Fails as `Pkcs11Token.make` does. */
   async make(caId: string): Promise<Result<CaKey>> {
     if (this.token === null) return this.makeSealed(caId);
     const made = await this.token.make(caId);
@@ -67,7 +66,7 @@ export class CaKeys implements OnApplicationBootstrap {
   /**
    * The signer for a CA's key, wherever the key is.
    * @param spki the public key in the CA's certificate
-   * @returns `token_not_configured`, or as `KeyToken.signer`, `unseal` and `localSigner` fail
+   * @returns `token_not_configured`, or as `Pkcs11Token.signer`, `unseal` and `localSigner` fail
    */
   signerOf({ id, subject, sealedPrivateKey, keyUri }: CertificateAuthority, spki: Uint8Array): Result<Signer> {
     if (sealedPrivateKey !== null) {
@@ -183,8 +182,7 @@ export class Authorities {
       ...columns,
       pem: issued.pem,
       sha256: issued.fingerprint,
-      notBefore: issued.validity.notBefore,
-      notAfter: issued.validity.notAfter,
+      ...issued.validity,
       createdAt: now,
       issuingSince: issuing ? now : null,
       retiringAt: null,
@@ -210,7 +208,7 @@ export class Authorities {
     const { id } = authority;
     const opened = this.issuers.get(id);
     if (opened) return opened;
-    const opening = this.open(authority);
+    const opening = Promise.try(() => this.open(authority));
     this.issuers.set(id, opening);
     const forget = () => void (this.issuers.get(id) === opening && this.issuers.delete(id));
     setTimeout(forget, HOUR_MS).unref();
@@ -218,9 +216,9 @@ export class Authorities {
     return opening;
   }
 
-  private async open(authority: CertificateAuthority): Promise<Issuer> {
+  private open(authority: CertificateAuthority): Issuer {
     const der = unwrap(decodePem(authority.pem, ['CERTIFICATE'], authority.subject));
     const { spki } = unwrap(readCertificate(der, authority.subject));
-    return Promise.resolve(unwrap(openIssuer(der, unwrap(this.keys.signerOf(authority, spki)))));
+    return unwrap(openIssuer(der, unwrap(this.keys.signerOf(authority, spki))));
   }
 }

@@ -16,9 +16,7 @@ import { RecordExpiry, WatchCertificates } from './watch-certificates.ts';
 import { RecordSightings } from './record-sightings.ts';
 import { RefusedClients } from './refused-clients.ts';
 import { Revocations } from './revocations.ts';
-import { ScanHost } from './scan-host.ts';
 import { SightingsStore } from './sightings.store.ts';
-import { KEY_TOKEN } from './token/key-token.ts';
 import { Pkcs11Token } from './token/pkcs11-token.ts';
 import { Pkcs11Tool } from './token/pkcs11-tool.ts';
 
@@ -27,7 +25,7 @@ import { Pkcs11Tool } from './token/pkcs11-tool.ts';
   controllers: [CertificatesController],
   providers: [
     {
-      provide: KEY_TOKEN,
+      provide: Pkcs11Token,
       useFactory: ({ pkcs11 }: Config) => pkcs11 && new Pkcs11Token(new Pkcs11Tool(pkcs11)),
       inject: [CONFIG],
     },
@@ -42,7 +40,6 @@ import { Pkcs11Tool } from './token/pkcs11-tool.ts';
     SightingsStore,
     RecordSightings,
     FollowRestoredHosts,
-    ScanHost,
     RecordExpiry,
     WatchCertificates,
     ListCertificates,

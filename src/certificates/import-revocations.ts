@@ -75,7 +75,7 @@ export class ImportRevocations {
       const read = readRevocationList(der, authority.subject);
       if (read.ok && read.value.number === number && issuer.hasSigned(read.value)) return { der, reading: read.value };
     }
-    throw new HostRefusal(notOurs(authority.subject, number));
+    throw new HostRefusal(error('crl_not_ours', authority.subject, { number }));
   }
 
   private async importEntry(
@@ -117,5 +117,3 @@ export class ImportRevocations {
     });
   }
 }
-
-const notOurs = (subject: string, number: number) => error('crl_not_ours', subject, { number });

@@ -19,9 +19,17 @@ import { Authorities, caPem, unwrap, type CaPem } from './authorities.ts';
 import type { Certificate } from './certificate.entity.ts';
 import { lifeEvent } from './life-event.ts';
 import { CertificatesStore } from './certificates.store.ts';
-import { IssuingPolicy } from './issuing-policy.ts';
 import type { Secret } from '../platform/crypto/secret.ts';
 import { generateKeys } from './x509/keys.ts';
+
+/**
+ * How long certificates live. `renewal` implements this, because it comes after this room. Everything else about a certificate is fixed
+ * by its kind (invariant 16).
+ */
+export abstract class IssuingPolicy {
+  /** @param customerId the customer whose cluster the certificate is for; null for an arbiter */
+  abstract profileFor(purpose: 'server' | 'client', customerId: string | null): Promise<Profile>;
+}
 
 /** The certificate that a job orders for the key of one host. */
 export interface HostOrder {

@@ -4,12 +4,10 @@ import { definedOnly, mergedPage, type Page, type PageRequest } from '../platfor
 import { parseInstant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Scope } from '../kernel/scope.ts';
-import type { Certificate } from './certificate.entity.ts';
 import { presentCertificate, presentFound, type CertificateQuery, presentAuthority } from './certificates.schema.ts';
 import { CertificatesStore } from './certificates.store.ts';
 import { customersOfOwnQnetds } from './own-qnetds.store.ts';
 import { RevocationListsStore } from './revocation-lists.store.ts';
-import type { SightedCertificate } from './sighted-certificate.entity.ts';
 import { SightingsStore } from './sightings.store.ts';
 
 const NOTHING = { items: [], next: null };
@@ -61,11 +59,12 @@ export class ListCertificates {
     const { items, next } = await this.certificates.page(this.database.read, scope, filter, request);
     const seen = await this.sightings.ofCertificates(this.database.read, scope, idsOf(items));
     const customers = await customersOfOwnQnetds(this.database.read, items);
-    const named = items.map((item) => ({
-      ...item,
-      customerId: item.customerId ?? customers.get(item.caId)?.id ?? null,
-    }));
-    return { items: named.map((item) => presentCertificate(item, seenOf(item, seen))), next };
+    const presented = items.map((item) => {
+      const customerId = item.customerId ?? customers.get(item.caId)?.id ?? null;
+      const sightings = seen.filter(({ certificateId }) => certificateId === item.id);
+      return presentCertificate({ ...item, customerId }, sightings);
+    });
+    return { items: presented, next };
   }
 
   private async found(scope: Scope, { origin, state, unreplaced, ...criteria }: Criteria, request: PageRequest) {
@@ -77,9 +76,6 @@ export class ListCertificates {
 }
 
 const idsOf = (rows: readonly { id: string }[]): string[] => rows.map(({ id }) => id);
-
-const seenOf = ({ id }: Certificate, seen: readonly SightedCertificate[]): SightedCertificate[] =>
-  seen.filter(({ certificateId }) => certificateId === id);
 
 const instantOf = ({ expiresBefore }: Pick<Criteria, 'expiresBefore'>) =>
   expiresBefore === undefined ? undefined : (parseInstant(expiresBefore) ?? undefined);

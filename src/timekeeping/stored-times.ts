@@ -2,7 +2,7 @@ import { EXPIRES_MS as APPROVAL_MS } from '../access/approvals/request-approval.
 import { LINK_MS, LONGEST_MS as SESSION_MS } from '../access/sessions/sessions.ts';
 import { LEASE_MS as ATTEMPT_LEASE_MS } from '../delivery/claim-deliveries.ts';
 import { LONGEST_PAUSE_MS as DELIVERY_PAUSE_MS } from '../delivery/rules/retry.ts';
-import { AGAIN_MS as SCAN_MS } from '../certificates/scan-host.ts';
+import { AGAIN_MS as SCAN_MS } from '../certificates/watch-certificates.ts';
 import { LEASE_MS as JOB_LEASE_MS } from '../changes/engine/hosts/leases.ts';
 import { EVERY_MS as CONFORMANCE_MS } from '../conformance/rules/judge.ts';
 import { EVERY_MS as GUESTS_MS } from '../guests/rules/next-state.ts';

@@ -4,6 +4,7 @@ export const Tag = {
   integer: 0x02,
   bitString: 0x03,
   octetString: 0x04,
+  null: 0x05,
   oid: 0x06,
   enumerated: 0x0a,
   utf8String: 0x0c,
@@ -78,8 +79,7 @@ export class DerReader {
 
   /** The next value's content as hexadecimal digits. */
   hex(tag: number): string {
-    const start = this.#open(tag);
-    return this.#bytes.subarray(start, this.#at).toHex();
+    return this.content(tag).toHex();
   }
 
   /** An object identifier as dotted text (X.690, 8.19). */
@@ -152,4 +152,11 @@ export class DerReader {
 const firstArcs = (first: number): string => {
   const root = Math.min(Math.floor(first / 40), 2);
   return `${root}.${first - 40 * root}`;
+};
+
+/** Not for secrets: the time that it takes depends on how many bytes are equal. */
+export const sameBytes = (a: Uint8Array, b: Uint8Array): boolean => {
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i += 1) if (a[i] !== b[i]) return false;
+  return true;
 };

@@ -4,7 +4,6 @@ import { DerError, Tag, type DerReader } from './der.ts';
 export const Extension = {
   subjectKeyId: '2.5.29.14',
   keyUsage: '2.5.29.15',
-  subjectAltName: '2.5.29.17',
   basicConstraints: '2.5.29.19',
   authorityKeyId: '2.5.29.35',
   extendedKeyUsage: '2.5.29.37',
@@ -61,13 +60,7 @@ export const readExtensions = (explicit: DerReader | null): ExtensionsReading =>
   };
 };
 
-const understood: ReadonlySet<string> = new Set([
-  Extension.keyUsage,
-  Extension.extendedKeyUsage,
-  Extension.basicConstraints,
-  Extension.subjectKeyId,
-  Extension.authorityKeyId,
-]);
+const understood: ReadonlySet<string> = new Set(Object.values(Extension));
 
 const rawExtensions = (reader: DerReader): Map<string, RawExtension> => {
   const list = reader.inside(Tag.sequence);

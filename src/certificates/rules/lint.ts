@@ -1,6 +1,6 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
-import { sameBytes } from './bytes.ts';
+import { sameBytes } from './der.ts';
 import { COMMON_NAME, type CertificateReading, type NameReading } from './certificate-reading.ts';
 import type { CertificateOrder } from './order.ts';
 import { keyUsages, type Profile, type Validity } from './profile.ts';
@@ -31,10 +31,7 @@ export interface LintCase {
   readonly issuer: ExpectedIssuer;
 }
 
-interface Lint {
-  readonly code: Extract<FindingCode, `lint_${string}`>;
-  readonly holds: (certificate: LintCase) => boolean;
-}
+type Lint = readonly [code: Extract<FindingCode, `lint_${string}`>, holds: boolean];
 
 const isOneCommonName = (name: NameReading, text: string): boolean =>
   name.attributes.length === 1 && name.attributes[0]?.oid === COMMON_NAME && name.attributes[0].text === text;
@@ -44,82 +41,36 @@ const sameList = (a: readonly string[], b: readonly string[]): boolean =>
 
 const sameValidity = (a: Validity, b: Validity): boolean => a.notBefore === b.notBefore && a.notAfter === b.notAfter;
 
-/** What must be true of every certificate before it is handed out. `profile.ts` gives the reasons. */
-const lints: readonly Lint[] = [
-  { code: 'lint_version', holds: ({ reading }) => reading.version === 3 },
-  {
-    code: 'lint_serial',
-    holds: ({ reading, order }) => reading.serial === order.serial,
-  },
-  {
-    code: 'lint_signature_algorithm',
-    holds: ({ reading, issuer }) =>
-      reading.signatureAlgorithm === issuer.signatureAlgorithm &&
-      reading.outerSignatureAlgorithm === issuer.signatureAlgorithm,
-  },
-  {
-    code: 'lint_issuer',
-    holds: ({ reading, issuer }) => sameBytes(reading.issuer.der, issuer.nameDer),
-  },
-  {
-    code: 'lint_subject',
-    holds: ({ reading, witness, order }) =>
-      isOneCommonName(reading.subject, order.commonName) && witness.subject === `CN=${order.commonName}`,
-  },
-  {
-    code: 'lint_validity',
-    holds: ({ reading, witness, order }) =>
-      sameValidity(reading.validity, order.validity) && sameValidity(witness.validity, order.validity),
-  },
-  {
-    code: 'lint_public_key',
-    holds: ({ reading, order }) => sameBytes(reading.spki, order.key.spki),
-  },
-  {
-    code: 'lint_key_usage',
-    holds: ({ reading: { extensions }, order, profile }) =>
-      extensions.keyUsage?.critical === true &&
-      sameList(extensions.keyUsage.usages, keyUsages(profile.kind, order.key.family)),
-  },
-  {
-    code: 'lint_extended_key_usage',
-    holds: ({ reading: { extensions }, profile }) =>
-      profile.extendedKeyUsage === null
-        ? extensions.extendedKeyUsage === null
-        : sameList(extensions.extendedKeyUsage?.purposes ?? [], [profile.extendedKeyUsage]),
-  },
-  {
-    code: 'lint_basic_constraints',
-    holds: ({ reading: { extensions }, profile }) => {
-      const constraints = extensions.basicConstraints;
-      if (profile.kind !== 'ca') return constraints === null;
-      return constraints?.critical === true && constraints.isCa && constraints.pathLength === 0;
-    },
-  },
-  {
-    code: 'lint_subject_key_id',
-    holds: ({ reading, order }) => reading.extensions.subjectKeyId?.keyId === order.key.keyId,
-  },
-  {
-    code: 'lint_authority_key_id',
-    holds: ({ reading: { extensions }, profile, issuer }) =>
-      profile.kind === 'ca'
-        ? extensions.authorityKeyId === null
-        : extensions.authorityKeyId?.keyId === issuer.subjectKeyId,
-  },
-  {
-    // A SAN would override the CN in NSS (CERT_VerifyCertName), and an unknown critical extension is refused.
-    code: 'lint_other_extensions',
-    holds: ({ reading }) => reading.extensions.others.length === 0,
-  },
-];
-
 /**
- * Compares a certificate with its order and its profile.
+ * Compares a certificate with its order and its profile before it is handed out. `profile.ts` gives the reasons.
  * @returns one finding for each difference
  */
-export const lintCertificate = (certificate: LintCase): readonly Finding[] => {
-  const { commonName, serial } = certificate.order;
-  const failed = lints.filter(({ holds }) => !holds(certificate));
-  return failed.map(({ code }) => error(code, commonName, { serial }));
+export const lintCertificate = ({ reading, witness, order, profile, issuer }: LintCase): readonly Finding[] => {
+  const { commonName, serial, validity, key } = order;
+  const { keyUsage, extendedKeyUsage, basicConstraints, subjectKeyId, authorityKeyId, others } = reading.extensions;
+  const isCa = profile.kind === 'ca';
+  const algorithms = [reading.signatureAlgorithm, reading.outerSignatureAlgorithm];
+  const hasItsPurpose =
+    profile.extendedKeyUsage === null
+      ? extendedKeyUsage === null
+      : sameList(extendedKeyUsage?.purposes ?? [], [profile.extendedKeyUsage]);
+  const isCaWithoutSubordinates =
+    basicConstraints?.critical === true && basicConstraints.isCa && basicConstraints.pathLength === 0;
+  const lints: readonly Lint[] = [
+    ['lint_version', reading.version === 3],
+    ['lint_serial', reading.serial === serial],
+    ['lint_signature_algorithm', algorithms.every((algorithm) => algorithm === issuer.signatureAlgorithm)],
+    ['lint_issuer', sameBytes(reading.issuer.der, issuer.nameDer)],
+    ['lint_subject', isOneCommonName(reading.subject, commonName) && witness.subject === `CN=${commonName}`],
+    ['lint_validity', sameValidity(reading.validity, validity) && sameValidity(witness.validity, validity)],
+    ['lint_public_key', sameBytes(reading.spki, key.spki)],
+    ['lint_key_usage', keyUsage?.critical === true && sameList(keyUsage.usages, keyUsages(profile.kind, key.family))],
+    ['lint_extended_key_usage', hasItsPurpose],
+    ['lint_basic_constraints', isCa ? isCaWithoutSubordinates : basicConstraints === null],
+    ['lint_subject_key_id', subjectKeyId?.keyId === key.keyId],
+    ['lint_authority_key_id', isCa ? authorityKeyId === null : authorityKeyId?.keyId === issuer.subjectKeyId],
+    // A SAN would override the CN in NSS (CERT_VerifyCertName), and an unknown critical extension is refused.
+    ['lint_other_extensions', others.length === 0],
+  ];
+  return lints.filter(([, holds]) => !holds).map(([code]) => error(code, commonName, { serial }));
 };

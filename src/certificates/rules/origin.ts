@@ -6,9 +6,8 @@ import { Nickname } from '../../corosync/qnetd/nss.ts';
  * Who issued a certificate: `ours`, this service; `stock`, `corosync-qnetd-certutil`, which makes certificates valid for a hundred years;
  * `foreign`, anybody else.
  */
-export type CertificateOrigin = 'ours' | 'stock' | 'foreign';
-
-export const ORIGINS = ['ours', 'stock', 'foreign'] as const satisfies readonly CertificateOrigin[];
+export const ORIGINS = ['ours', 'stock', 'foreign'] as const;
+export type CertificateOrigin = (typeof ORIGINS)[number];
 
 export type SightedPurpose = 'ca' | 'server' | 'client' | 'unknown';
 

@@ -18,49 +18,25 @@ export interface PresentedRequest {
 /** A request for an RSA-4096 key is about 1.7 kB. The limit applies before parsing, because the parser could be attacked. */
 export const MAX_REQUEST_BYTES = 16 * 1_024;
 
-interface KeyRule {
-  readonly code: keyof typeof REFUSED_KEYS;
-  readonly allows: (key: PublicKeyReading) => boolean;
-}
-
 const CURVES: readonly string[] = ['prime256v1', 'secp384r1'];
 const MIN_EXPONENT = 65_537n;
 const MAX_EXPONENT = 0xffff_ffffn;
 
 /** Rules for public keys, in the order of checking. NSS only supports RSA and ECDSA here; it refuses Ed25519 (NSS 3.87). */
-const keyRules: readonly KeyRule[] = [
-  {
-    code: 'key_kind_refused',
-    allows: (key) => key.kind !== 'other',
-  },
-  {
-    code: 'curve_refused',
-    allows: (key) => key.kind !== 'ec' || CURVES.includes(key.curve),
-  },
-  {
+const brokenRule = (key: PublicKeyReading): keyof typeof REFUSED_KEYS | null => {
+  if (key.kind === 'other') return 'key_kind_refused';
+  if (key.kind === 'ec') {
+    if (!CURVES.includes(key.curve)) return 'curve_refused';
     // RFC 5480, 2.2: the form that every implementation must support, and that NSS writes.
-    code: 'point_compressed',
-    allows: (key) => key.kind !== 'ec' || key.pointIsUncompressed,
-  },
-  {
-    code: 'rsa_key_too_short',
-    allows: (key) => key.kind !== 'rsa' || key.modulusBits >= 2_048,
-  },
-  {
-    code: 'rsa_key_too_long',
-    allows: (key) => key.kind !== 'rsa' || key.modulusBits <= 4_096,
-  },
-  {
-    code: 'rsa_modulus_even',
-    allows: (key) => key.kind !== 'rsa' || key.modulusIsOdd,
-  },
-  {
-    // NIST SP 800-89, 5.3.3: odd and at least 2^16 + 1. More than 32 bits would only make verification slower.
-    code: 'rsa_exponent_refused',
-    allows: (key) =>
-      key.kind !== 'rsa' || (key.exponent % 2n === 1n && key.exponent >= MIN_EXPONENT && key.exponent <= MAX_EXPONENT),
-  },
-];
+    return key.pointIsUncompressed ? null : 'point_compressed';
+  }
+  if (key.modulusBits < 2_048) return 'rsa_key_too_short';
+  if (key.modulusBits > 4_096) return 'rsa_key_too_long';
+  if (!key.modulusIsOdd) return 'rsa_modulus_even';
+  // NIST SP 800-89, 5.3.3: odd and at least 2^16 + 1. More than 32 bits would only make verification slower.
+  const isAllowed = key.exponent % 2n === 1n && key.exponent >= MIN_EXPONENT && key.exponent <= MAX_EXPONENT;
+  return isAllowed ? null : 'rsa_exponent_refused';
+};
 
 /**
  * Decides whether a certificate may be issued for the key of a request.
@@ -78,6 +54,6 @@ export const judgeRequest = (request: PresentedRequest, subject: string): Findin
 
 /** Applies the same rules to a public key without a request, for example one that this service generated or recorded earlier. */
 export const judgePublicKey = (key: PublicKeyReading, subject: string): Finding | null => {
-  const broken = keyRules.find((rule) => !rule.allows(key));
-  return broken === undefined ? null : error(broken.code, subject);
+  const code = brokenRule(key);
+  return code && error(code, subject);
 };

@@ -2,18 +2,26 @@ import { createPublicKey, hash, verify } from 'node:crypto';
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { acceptPublicKey } from '../x509/public-key.ts';
 import { SignerRefusal, type Signer } from '../x509/signer.ts';
-import type { KeyToken, TokenKey } from './key-token.ts';
-import { keyUri, parseKeyUri } from './key-uri.ts';
 import type { Pkcs11Tool } from './pkcs11-tool.ts';
-import { keyMayLeave, otherToken } from './token-findings.ts';
+
+/** A key that was created in a token and never leaves it. */
+export interface TokenKey {
+  /** Its place, from `keyUri`. */
+  readonly uri: string;
+  readonly signer: Signer;
+}
 
 /** The attributes of a key that was created in the token and can never be extracted (PKCS#11 2.40, 4.9). */
 const STAYS_INSIDE = ['always sensitive', 'never extractable', 'local'] as const;
 
-/** A PKCS#11 token: an HSM, a smart card, or SoftHSM. */
-export class Pkcs11Token implements KeyToken {
+/** A PKCS#11 token: an HSM, a smart card, or SoftHSM. It creates keys and signs with them without ever revealing them. */
+export class Pkcs11Token {
   constructor(private readonly tool: Pkcs11Tool) {}
 
+  /**
+   * Creates a P-256 key that can only sign and cannot be extracted.
+   * @param id UUID of the CA that the key is for. The token uses it as the key's id, so that people can find the key there.
+   */
   async make(id: string): Promise<Result<TokenKey>> {
     const keyId = id.replaceAll('-', '');
     const label = `umpire-ca-${id}`;
@@ -31,7 +39,7 @@ export class Pkcs11Token implements KeyToken {
     if (!made.ok) return made;
     const listed = await this.tool.run(['--list-objects', '--type', 'privkey', '--id', keyId]);
     if (!listed.ok) return listed;
-    if (!staysInside(listed.value.toString('utf8'))) return fail(keyMayLeave(this.tool.token));
+    if (!staysInside(listed.value.toString('utf8'))) return fail(error('token_key_extractable', this.tool.token));
     const read = await this.tool.run(['--read-object', '--type', 'pubkey', '--id', keyId]);
     if (!read.ok) return read;
     const accepted = acceptPublicKey(read.value, this.tool.token);
@@ -40,14 +48,16 @@ export class Pkcs11Token implements KeyToken {
     return succeed({ uri, signer: tokenSigner(this.tool, keyId, accepted.value.spki) });
   }
 
+  /** Checks whether the token answers, without using the PIN. @returns null if it does */
   async trouble(): Promise<Finding | null> {
     const listed = await this.tool.runWithoutPin(['--list-mechanisms']);
     return listed.ok ? null : (listed.findings[0] ?? null);
   }
 
+  /** It contacts the token only to sign. @param spki the public key in DER, used to check each signature */
   signer(uri: string, spki: Uint8Array): Result<Signer> {
     const place = parseKeyUri(uri);
-    if (place === null || place.token !== this.tool.token) return fail(otherToken(this.tool.token, uri));
+    if (place === null || place.token !== this.tool.token) return fail(error('token_other', this.tool.token, { uri }));
     return succeed(tokenSigner(this.tool, place.id, spki));
   }
 }
@@ -68,8 +78,37 @@ const tokenSigner = (tool: Pkcs11Tool, keyId: string, publicKeySpki: Uint8Array)
     const signed = await tool.run(command, hash('sha256', tbs, 'buffer'));
     if (!signed.ok) throw new SignerRefusal(signed.findings);
     if (verify('sha256', tbs, publicKey, signed.value)) return signed.value;
-    const wrong = error('token_key_missing', tool.token, { reason: 'other-key' });
-    throw new SignerRefusal([wrong]);
+    throw new SignerRefusal([error('token_key_missing', tool.token, { reason: 'other-key' })]);
   };
   return { publicKeySpki, algorithm: 'ecdsa-sha256', sign };
+};
+
+/** A private key in a PKCS#11 token. */
+export interface KeyPlace {
+  /** CKA_LABEL of the token. */
+  readonly token: string;
+  /** CKA_ID of the key, lower-case hexadecimal. */
+  readonly id: string;
+}
+
+const URI = /^pkcs11:token=(?<token>[^;]{1,96});id=(?<id>(?:%[0-9a-f]{2}){1,64});type=private$/;
+
+/** The place as a URI (RFC 7512) that OpenSSL, GnuTLS and p11tool accept. It contains no PIN. */
+export const keyUri = ({ token, id }: KeyPlace): string =>
+  `pkcs11:token=${encodeURIComponent(token)};id=${id.replace(/../g, '%$&')};type=private`;
+
+/** Parses a URI from `keyUri`; null for anything else. */
+export const parseKeyUri = (uri: string): KeyPlace | null => {
+  const parts = URI.exec(uri)?.groups;
+  if (parts === undefined) return null;
+  const place = { token: decoded(parts['token'] ?? ''), id: (parts['id'] ?? '').replaceAll('%', '') };
+  return keyUri(place) === uri ? place : null;
+};
+
+const decoded = (text: string): string => {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return '';
+  }
 };

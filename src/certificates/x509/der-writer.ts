@@ -1,5 +1,7 @@
 import { Tag } from '../rules/der.ts';
 import { utcTime, type Instant } from '../../kernel/time.ts';
+import { oidBytes } from './asn1.ts';
+import { Extension } from '../rules/extensions.ts';
 
 /**
  * Encodes one DER value: a tag, the length (at most 16,777,215) and the concatenated parts. Every certificate is written with this, so it
@@ -36,6 +38,24 @@ export const derNumber = (value: number): Buffer => {
   const bytes = Buffer.from(digits.length % 2 === 0 ? digits : `0${digits}`, 'hex');
   return der(Tag.integer, ...((bytes[0] ?? 0) >= 0x80 ? [Buffer.of(0)] : []), bytes);
 };
+
+export const derOid = (dotted: string): Buffer => der(Tag.oid, bytesOf(oidBytes(dotted)));
+
+export const DER_TRUE = der(Tag.boolean, Buffer.of(0xff));
+
+/** An Extension of a certificate or a revocation list (RFC 5280, 4.1). */
+export const derExtension = (id: string, value: Uint8Array, { isCritical = false } = {}): Buffer =>
+  der(Tag.sequence, derOid(id), ...(isCritical ? [DER_TRUE] : []), der(Tag.octetString, value));
+
+/** The same for both (RFC 5280, 4.2.1.1 and 5.2.1). @param keyId hexadecimal */
+export const derAuthorityKeyId = (keyId: string): Buffer =>
+  derExtension(Extension.authorityKeyId, der(Tag.sequence, der(0x80, Buffer.from(keyId, 'hex'))));
+
+/** A certificate or a revocation list, from its signed part and the signature (RFC 5280, 4.1.1 and 5.1.1). */
+export const derSigned = (tbs: Uint8Array, algorithm: Uint8Array, signature: Uint8Array): Buffer =>
+  der(Tag.sequence, tbs, algorithm, der(Tag.bitString, NO_UNUSED_BITS, signature));
+
+const NO_UNUSED_BITS = Buffer.of(0);
 
 export const derTime = (at: Instant): Buffer => bytesOf(timeText(at));
 

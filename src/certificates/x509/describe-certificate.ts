@@ -3,6 +3,8 @@ import type { Validity } from '../rules/profile.ts';
 import { instant } from '../../kernel/time.ts';
 import { decodePem } from '../../platform/crypto/pem.ts';
 import { parsePublicKey } from './public-key.ts';
+import { readCertificate } from '../rules/certificate-reading.ts';
+import type { PublicKeyReading } from '../rules/request-rules.ts';
 
 /** The properties of any certificate. Nothing here is verified. */
 export interface CertificateDescription {
@@ -87,4 +89,11 @@ export const isIssuedBy = (der: Uint8Array, ca: Uint8Array | string): boolean =>
   } catch {
     return false;
   }
+};
+
+/** The public key of a certificate; null if either cannot be read. */
+export const keyOfCertificate = (pem: string): PublicKeyReading | null => {
+  const der = decodePem(pem, ['CERTIFICATE'], 'certificate');
+  const certificate = der.ok ? readCertificate(der.value, 'certificate') : der;
+  return certificate.ok ? (parsePublicKey(certificate.value.spki)?.reading ?? null) : null;
 };

@@ -1,19 +1,21 @@
-import { hash, createPublicKey, X509Certificate } from 'node:crypto';
+import { createPublicKey, X509Certificate } from 'node:crypto';
 import { commonNameOf, readCertificate, type CertificateReading } from '../rules/certificate-reading.ts';
-import { sameBytes } from '../rules/bytes.ts';
+import { sameBytes } from '../rules/der.ts';
 import type { RevocationListReading } from '../rules/revocation-list-reading.ts';
 import { lintCertificate, type ExpectedIssuer, type Witness } from '../rules/lint.ts';
 import { judgeOrder, type CertificateOrder } from '../rules/order.ts';
-import type { KeyFamily, Profile, Validity } from '../rules/profile.ts';
+import { validityAt, type KeyFamily, type Profile, type Validity } from '../rules/profile.ts';
 import type { RevocationListOrder } from '../rules/revocation.ts';
 import type { SerialNumber } from '../rules/serial.ts';
 import { error, fail, hasError, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { encodePem } from '../../platform/crypto/pem.ts';
-import { instant } from '../../kernel/time.ts';
+import { instant, type Instant } from '../../kernel/time.ts';
 import { CertificateTemplate } from './certificate-template.ts';
-import { SIGNATURE_OIDS } from './signature-algorithm.ts';
-import { SignerRefusal, type Signer } from './signer.ts';
+import { SIGNATURE_OIDS, SignerRefusal, type Signer } from './signer.ts';
 import { isSigned, signRevocationList, type SignedRevocationList } from './revocation-list.ts';
+import { sha256 } from '../../platform/crypto/digest.ts';
+import { caCommonName } from '../rules/subject.ts';
+import { acceptPublicKey } from './public-key.ts';
 
 export interface IssuedCertificate {
   readonly der: Uint8Array;
@@ -27,14 +29,9 @@ export interface IssuedCertificate {
 /** How OpenSSL reads a certificate; null if it cannot. */
 const witnessOf = (der: Uint8Array): Witness | null => {
   try {
-    const certificate = new X509Certificate(der);
-    return {
-      subject: certificate.subject,
-      validity: {
-        notBefore: instant(certificate.validFromDate.getTime()),
-        notAfter: instant(certificate.validToDate.getTime()),
-      },
-    };
+    const { subject, validFromDate, validToDate } = new X509Certificate(der);
+    const validity = { notBefore: instant(validFromDate.getTime()), notAfter: instant(validToDate.getTime()) };
+    return { subject, validity };
   } catch {
     return null;
   }
@@ -77,10 +74,8 @@ export class Issuer {
     if (profile.kind === 'ca') return fail(error('order_kind_refused', order.commonName, { reason: 'ca-by-ca' }));
     const refusals = judgeOrder(order, profile, this.validity);
     if (hasError(refusals)) return fail(...refusals);
-    const issued = await signAndReread(order, profile, this.#template(profile, order.key.family), {
-      signer: this.#signer,
-      expected: this.#expected,
-    });
+    const template = this.#template(profile, order.key.family);
+    const issued = await signAndReread(order, profile, template, { signer: this.#signer, expected: this.#expected });
     return issued.ok ? this.#withProvenKey(issued.value, order) : issued;
   }
 
@@ -107,14 +102,11 @@ export class Issuer {
   }
 
   #template(profile: Profile, family: KeyFamily): CertificateTemplate {
-    const key = `${profile.kind} ${family}`;
-    const known = this.#templates.get(key);
-    if (known !== undefined) return known;
-    const { nameDer, subjectKeyId } = this.#expected;
-    const name = { der: nameDer, keyId: subjectKeyId };
-    const made = new CertificateTemplate(profile, family, { name, algorithm: this.#signer.algorithm });
-    this.#templates.set(key, made);
-    return made;
+    const name = { der: this.#expected.nameDer, keyId: this.#expected.subjectKeyId };
+    return this.#templates.getOrInsertComputed(
+      `${profile.kind} ${family}`,
+      () => new CertificateTemplate(profile, family, { name, algorithm: this.#signer.algorithm }),
+    );
   }
 }
 
@@ -136,12 +128,33 @@ export const openIssuer = (caDer: Uint8Array, signer: Signer): Result<Issuer> =>
 };
 
 /**
+ * Makes the order for a new CA generation, which must be recorded before `createCa` signs it.
+ * @param profile of kind `ca`
+ * @param now the time of the order
+ */
+export const orderCa = (
+  { instanceId, generation }: { readonly instanceId: string; readonly generation: number },
+  profile: Profile,
+  signer: Signer,
+  at: { readonly now: Instant; readonly serial: SerialNumber },
+): Result<CertificateOrder> => {
+  if (profile.kind !== 'ca') return fail(error('order_kind_refused', 'certificateAuthority', { reason: 'not-a-ca' }));
+  const commonName = caCommonName(instanceId, generation);
+  const validity = validityAt(profile, at.now, null);
+  const key = acceptPublicKey(signer.publicKeySpki, 'certificateAuthority');
+  if (!commonName.ok) return commonName;
+  if (!validity.ok) return validity;
+  if (!key.ok) return key;
+  return succeed({ serial: at.serial, commonName: commonName.value, validity: validity.value, key: key.value });
+};
+
+/**
  * Creates the self-signed certificate of a CA.
  * @param order its key must be the signer's
  * @param profile of kind `ca`
  * @returns as `Issuer.issue`
  */
-export const issueSelfSigned = async (
+export const createCa = async (
   order: CertificateOrder,
   profile: Profile,
   signer: Signer,
@@ -174,13 +187,7 @@ const signAndReread = async (
   const problems = reread(der, order, profile, signing);
   if (problems.length > 0) return fail(...problems);
   const { serial, validity } = order;
-  return succeed({
-    der,
-    pem: encodePem('CERTIFICATE', der),
-    serial,
-    fingerprint: hash('sha256', der, 'hex'),
-    validity,
-  });
+  return succeed({ der, pem: encodePem('CERTIFICATE', der), serial, fingerprint: sha256(der), validity });
 };
 
 const signatureOf = async (tbs: Uint8Array, signer: Signer, order: CertificateOrder): Promise<Result<Uint8Array>> => {

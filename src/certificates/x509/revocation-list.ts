@@ -1,15 +1,12 @@
 import { createPublicKey, hash, verify } from 'node:crypto';
-import { sameBytes } from '../rules/bytes.ts';
-import { Tag } from '../rules/der.ts';
+import { sameBytes, Tag } from '../rules/der.ts';
 import { ListExtension, readRevocationList, type RevocationListReading } from '../rules/revocation-list-reading.ts';
 import { judgeList, REVOCATION_REASONS, type RevocationListOrder, type RevokedEntry } from '../rules/revocation.ts';
 import type { Validity } from '../rules/profile.ts';
 import { error, fail, hasError, succeed, type Finding, type Result } from '../../kernel/finding.ts';
-import { encode, oid } from './asn1.ts';
-import { der, derNumber, derTime } from './der-writer.ts';
+import { der, derAuthorityKeyId, derExtension, derNumber, derSigned, derTime } from './der-writer.ts';
 import { encodePem } from '../../platform/crypto/pem.ts';
-import { algorithmIdentifier, SIGNATURE_OIDS } from './signature-algorithm.ts';
-import type { Signer } from './signer.ts';
+import { algorithmIdentifier, SIGNATURE_OIDS, type Signer } from './signer.ts';
 
 export interface ListIssuer {
   /** The subject in the CA's certificate. */
@@ -42,7 +39,7 @@ export const signRevocationList = async (
   const tbs = tbsOf(order, issuer, algorithm);
   const signature = await issuer.signer.sign(tbs).catch(() => null);
   if (signature === null) return fail(failed(order, 'The signer failed.'));
-  const list = der(Tag.sequence, tbs, algorithm, der(Tag.bitString, Buffer.of(0), signature));
+  const list = derSigned(tbs, algorithm, signature);
   const read = readRevocationList(list, 'revocationList');
   if (!read.ok) return read;
   const problem = differenceOf(read.value, order, issuer);
@@ -55,25 +52,21 @@ const VERSION_2 = derNumber(1);
 /** `[0] EXPLICIT Extensions` */
 const EXTENSIONS = 0xa0;
 
+/** None of the extensions is critical (RFC 5280, 5.2.1, 5.2.3, 5.3.1). */
 const tbsOf = (order: RevocationListOrder, { nameDer, keyId }: ListIssuer, algorithm: Buffer): Buffer => {
   const head = [VERSION_2, algorithm, nameDer, derTime(order.thisUpdate), derTime(order.nextUpdate)];
   const entries = order.entries.length === 0 ? [] : [der(Tag.sequence, ...order.entries.map(entryDer))];
-  const authority = extension(ListExtension.authorityKeyId, der(Tag.sequence, der(0x80, Buffer.from(keyId, 'hex'))));
-  const number = extension(ListExtension.number, derNumber(order.number));
-  return der(Tag.sequence, ...head, ...entries, der(EXTENSIONS, der(Tag.sequence, authority, number)));
+  const number = derExtension(ListExtension.number, derNumber(order.number));
+  return der(Tag.sequence, ...head, ...entries, der(EXTENSIONS, der(Tag.sequence, derAuthorityKeyId(keyId), number)));
 };
 
 const entryDer = ({ serial, revokedAt, reason }: RevokedEntry): Buffer => {
   const code = REVOCATION_REASONS[reason];
   const parts = [der(Tag.integer, Buffer.from(serial, 'hex')), derTime(revokedAt)];
   if (code !== null)
-    parts.push(der(Tag.sequence, extension(ListExtension.reason, der(Tag.enumerated, Buffer.of(code)))));
+    parts.push(der(Tag.sequence, derExtension(ListExtension.reason, der(Tag.enumerated, Buffer.of(code)))));
   return der(Tag.sequence, ...parts);
 };
-
-/** None of the extensions is critical (RFC 5280, 5.2.1, 5.2.3, 5.3.1). */
-const extension = (id: string, value: Buffer): Buffer =>
-  der(Tag.sequence, encode(oid(id)), der(Tag.octetString, value));
 
 /** How the list differs from its order, or null. */
 const differenceOf = (
@@ -87,11 +80,8 @@ const differenceOf = (
   if (!sameBytes(made.issuer.der, nameDer) || made.authorityKeyId !== keyId) return 'It names the wrong CA.';
   if (made.number !== order.number) return 'Its number is wrong.';
   if (made.thisUpdate !== order.thisUpdate || made.nextUpdate !== order.nextUpdate) return 'Its times are wrong.';
-  if (
-    made.entries.length !== order.entries.length ||
-    !made.entries.every((entry, at) => isSame(entry, order.entries[at]))
-  )
-    return 'Its entries are wrong.';
+  const hasOrderedEntries = made.entries.every((entry, at) => isSame(entry, order.entries[at]));
+  if (made.entries.length !== order.entries.length || !hasOrderedEntries) return 'Its entries are wrong.';
   return isSigned(made, signer) ? null : 'It is not signed with the key of the CA.';
 };
 
@@ -101,10 +91,7 @@ const isSame = (made: RevocationListReading['entries'][number], ordered: Revoked
   made.reasonCode === REVOCATION_REASONS[ordered.reason];
 
 /** Whether the list is signed with this signer's key. */
-export const isSigned = (
-  { tbs, signature }: RevocationListReading,
-  { publicKeySpki, algorithm }: Pick<Signer, 'publicKeySpki' | 'algorithm'>,
-): boolean => {
+export const isSigned = ({ tbs, signature }: RevocationListReading, { publicKeySpki, algorithm }: Signer): boolean => {
   const key = createPublicKey({ key: Buffer.from(publicKeySpki), format: 'der', type: 'spki' });
   return verify(algorithm === 'ecdsa-sha384' ? 'sha384' : 'sha256', tbs, key, signature);
 };

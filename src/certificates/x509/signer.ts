@@ -3,8 +3,21 @@ import { promisify } from 'node:util';
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import { acceptPublicKey } from './public-key.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
+import { der, derOid } from './der-writer.ts';
+import { Tag } from '../rules/der.ts';
 
 export type SignatureAlgorithm = 'rsa-sha256' | 'ecdsa-sha256' | 'ecdsa-sha384';
+
+/** Object identifiers of RFC 4055, 5 and RFC 5758, 3.2. */
+export const SIGNATURE_OIDS: Readonly<Record<SignatureAlgorithm, string>> = {
+  'rsa-sha256': '1.2.840.113549.1.1.11',
+  'ecdsa-sha256': '1.2.840.10045.4.3.2',
+  'ecdsa-sha384': '1.2.840.10045.4.3.3',
+};
+
+/** The AlgorithmIdentifier in DER. RSA has NULL parameters (RFC 4055, 5), ECDSA has none (RFC 5758, 3.2). */
+export const algorithmIdentifier = (algorithm: SignatureAlgorithm): Buffer =>
+  der(Tag.sequence, derOid(SIGNATURE_OIDS[algorithm]), ...(algorithm === 'rsa-sha256' ? [der(Tag.null)] : []));
 
 /** Signs with a CA's private key, which is in this process or in a token (`token/pkcs11-token.ts`). */
 export interface Signer {
@@ -19,11 +32,8 @@ export interface Signer {
 }
 
 export class SignerRefusal extends Error {
-  readonly findings: readonly Finding[];
-
-  constructor(findings: readonly Finding[]) {
+  constructor(readonly findings: readonly Finding[]) {
     super(findings[0]?.code ?? 'signer_failed');
-    this.findings = findings;
   }
 }
 

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sameBytes } from '../../../../src/certificates/rules/bytes.ts';
-import { DerError, DerReader, Tag } from '../../../../src/certificates/rules/der.ts';
+import { DerError, DerReader, sameBytes, Tag } from '../../../../src/certificates/rules/der.ts';
 import { repeats } from '../../../runner/selection.ts';
 
 const reader = (text: string): DerReader => new DerReader(Uint8Array.from(Buffer.from(text, 'hex')));

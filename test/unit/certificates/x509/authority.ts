@@ -9,8 +9,13 @@ import { clientCommonName, SERVER_COMMON_NAME } from '../../../../src/certificat
 import type { Result } from '../../../../src/kernel/finding.ts';
 import { clusterName } from '../../../../src/kernel/names.ts';
 import { instant, type Instant } from '../../../../src/kernel/time.ts';
-import { createCa, orderCa } from '../../../../src/certificates/x509/ca.ts';
-import { openIssuer, type IssuedCertificate, type Issuer } from '../../../../src/certificates/x509/issue.ts';
+import {
+  createCa,
+  openIssuer,
+  orderCa,
+  type IssuedCertificate,
+  type Issuer,
+} from '../../../../src/certificates/x509/issue.ts';
 import { generateKeys, type KeyKind } from '../../../../src/certificates/x509/keys.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';

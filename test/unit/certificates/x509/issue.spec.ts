@@ -5,8 +5,7 @@ import type { CertificateOrder } from '../../../../src/certificates/rules/order.
 import { defaultProfile } from '../../../../src/certificates/rules/profile.ts';
 import { caCommonName, SERVER_COMMON_NAME } from '../../../../src/certificates/rules/subject.ts';
 import { DAY_MS, instant, plus } from '../../../../src/kernel/time.ts';
-import { createCa, orderCa } from '../../../../src/certificates/x509/ca.ts';
-import { openIssuer, type IssuedCertificate } from '../../../../src/certificates/x509/issue.ts';
+import { createCa, openIssuer, orderCa, type IssuedCertificate } from '../../../../src/certificates/x509/issue.ts';
 import { generateKeys, type KeyKind, type KeyPair } from '../../../../src/certificates/x509/keys.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';

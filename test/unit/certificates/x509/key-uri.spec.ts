@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keyUri, parseKeyUri } from '../../../../src/certificates/token/key-uri.ts';
+import { keyUri, parseKeyUri } from '../../../../src/certificates/token/pkcs11-token.ts';
 
 describe('The URI of a key in a token', () => {
   it('follows RFC 7512 and contains no PIN', () => {

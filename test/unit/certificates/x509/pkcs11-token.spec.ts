@@ -5,14 +5,12 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { defaultProfile } from '../../../../src/certificates/rules/profile.ts';
 import type { Result } from '../../../../src/kernel/finding.ts';
 import { instant } from '../../../../src/kernel/time.ts';
-import { createCa, orderCa } from '../../../../src/certificates/x509/ca.ts';
-import { openIssuer } from '../../../../src/certificates/x509/issue.ts';
+import { createCa, openIssuer, orderCa } from '../../../../src/certificates/x509/issue.ts';
 import { generateKeys } from '../../../../src/certificates/x509/keys.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';
 import { SignerRefusal, type Signer } from '../../../../src/certificates/x509/signer.ts';
-import { parseKeyUri } from '../../../../src/certificates/token/key-uri.ts';
-import { Pkcs11Token } from '../../../../src/certificates/token/pkcs11-token.ts';
+import { parseKeyUri, Pkcs11Token } from '../../../../src/certificates/token/pkcs11-token.ts';
 import { Pkcs11Tool } from '../../../../src/certificates/token/pkcs11-tool.ts';
 import { directoryForEachTest } from '../../../runner/set-up.ts';
 import { must, orderFor } from './authority.ts';

@@ -1,6 +1,0 @@
-/** Not for secrets: the time that it takes depends on how many bytes are equal. */
-export const sameBytes = (a: Uint8Array, b: Uint8Array): boolean => {
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i += 1) if (a[i] !== b[i]) return false;
-  return true;
-};
