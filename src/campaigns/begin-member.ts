@@ -20,7 +20,7 @@ import { withRetry } from './rules/failover.ts';
 import { AbandonJob } from '../changes/engine/run/abandon-job.ts';
 
 /** These refusals are temporary, so the target is postponed. */
-const TEMPORARY = ['change_in_progress', 'lock_held', 'lock_at_qnetd', 'service_frozen'];
+export const TEMPORARY_REFUSALS = ['change_in_progress', 'lock_held', 'lock_at_qnetd', 'service_frozen'];
 export const POSTPONED_MS = MINUTE_MS;
 /** Clusters may be waiting for their vote. */
 const POSTPONED_URGENT_MS = 2 * SECOND_MS;
@@ -150,7 +150,7 @@ const afterRefusal = (member: CampaignMember, refusal: Refusal, now: Instant, is
   // `DecideMove` lets it wait for the signature.
   if (isGenerallyMissing(finding)) return { ...member, state: 'waiting', begunAt: null, finding };
   const isBehindFrozenJob = member.clusterId !== null && finding.params['reason'] === 'frozen';
-  if (TEMPORARY.includes(refusal.code))
+  if (TEMPORARY_REFUSALS.includes(refusal.code))
     return {
       ...member,
       state: 'waiting',

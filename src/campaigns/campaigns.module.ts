@@ -7,7 +7,7 @@ import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { PermitsModule } from '../inventory/permits/permits.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
-import { AdvanceRollover, DriveCampaigns, RecordOutcomes } from './drive-campaigns.ts';
+import { AdvanceRollover, DriveCampaigns } from './drive-campaigns.ts';
 import { RequestCampaign } from './request-campaign.ts';
 import { BeginMember } from './begin-member.ts';
 import { CampaignsController } from './campaigns.controller.ts';
@@ -16,7 +16,7 @@ import { ChangeCampaign } from './change-campaign.ts';
 import { DecideMove } from './decide-move.ts';
 import { FlightsStore } from './flights.store.ts';
 import { RolloversStore } from './rollovers.store.ts';
-import { StartCampaign, StartRollover } from './start-campaign.ts';
+import { StartCampaign } from './start-campaign.ts';
 import { PlanMove } from './plan-move.ts';
 
 @Module({
@@ -37,12 +37,10 @@ import { PlanMove } from './plan-move.ts';
     RequestCampaign,
     ChangeCampaign,
     RolloversStore,
-    StartRollover,
     AdvanceRollover,
     FlightsStore,
     DecideMove,
     BeginMember,
-    RecordOutcomes,
     DriveCampaigns,
     PlanMove,
   ],

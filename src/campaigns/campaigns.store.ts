@@ -6,10 +6,9 @@ import type { NewClusterCampaign } from './campaigns.schema.ts';
 import { NOT_BEGUN } from './members.ts';
 import type { MemberState } from './rules/campaign.ts';
 import type { VoteChange } from './rules/losses.ts';
-import type { Presence } from '../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { entityRows, insertRows, marks, plainRows, updateRow, type PlainRow } from '../platform/database/rows.ts';
+import { entityRows, insertRows, marks, plainRows, updateRow } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, EVERYTHING, type Scope } from '../kernel/scope.ts';
 import { Campaign, CampaignMember } from './campaign.entity.ts';
 import { withItem } from '../platform/database/like.ts';
@@ -28,15 +27,8 @@ type CampaignChange = Partial<Pick<Campaign, 'state' | 'stoppedBecause' | 'losse
 /** Which clusters a campaign changes: those that match every given condition. */
 type Selector = NewClusterCampaign['selector'];
 
-interface ChangeRow extends PlainRow {
-  readonly cluster_id: string;
-  readonly name: string;
-  readonly arbiter_id: string;
-  readonly customer_id: string;
-  /** PostgreSQL gives a 64-bit number as text. */
-  readonly at: number | string;
-  readonly presence: string;
-}
+/** PostgreSQL gives a 64-bit number as text. */
+type ChangeRow = Omit<VoteChange, 'at' | 'isForeign'> & { readonly customerId: string; readonly at: number | string };
 
 @Injectable()
 export class CampaignsStore {
@@ -136,17 +128,15 @@ export class CampaignsStore {
     since: Instant,
   ): Promise<VoteChange[]> {
     if (arbiterIds.length === 0) return [];
-    const sql = `SELECT t.cluster_id, c.name, c.arbiter_id, c.customer_id, t.at, t.presence
+    const sql = `SELECT t.cluster_id AS "clusterId", c.name AS "clusterName", c.arbiter_id AS "arbiterId", c.customer_id AS "customerId",
+      t.at, t.presence
       FROM clusters c JOIN vote_transitions t ON t.cluster_id = c.id
       WHERE c.arbiter_id IN (${marks(arbiterIds)}) AND t.at >= ? AND t.corrected_at IS NULL ORDER BY t.at`;
     const rows = await plainRows<ChangeRow>(session, sql, [...arbiterIds, since]);
-    return rows.map(({ cluster_id, name, arbiter_id, customer_id, at, presence }) => ({
-      clusterId: cluster_id,
-      clusterName: name,
-      arbiterId: arbiter_id,
+    return rows.map(({ customerId, at, ...change }) => ({
+      ...change,
       at: instant(Number(at)),
-      presence: presence as Presence,
-      isForeign: whose !== null && whose !== customer_id,
+      isForeign: whose !== null && whose !== customerId,
     }));
   }
 

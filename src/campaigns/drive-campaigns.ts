@@ -102,62 +102,6 @@ interface UnderWay {
   readonly all: readonly CampaignMember[];
 }
 
-/** Records which members of a campaign have ended, and how. */
-@Injectable()
-export class RecordOutcomes {
-  constructor(
-    private readonly database: Database,
-    private readonly campaigns: CampaignsStore,
-    private readonly jobs: JobsStore,
-    private readonly begin: BeginMember,
-    private readonly clock: Clock,
-  ) {}
-
-  /** @returns all members, updated */
-  async run(campaign: Campaign): Promise<readonly CampaignMember[]> {
-    // First, because a request that ends meanwhile changes its member.
-    const planning = this.begin.planning();
-    const members = await this.campaigns.members(this.database.read, campaign.id);
-    const mayHaveEnded = ({ id, state }: CampaignMember): boolean => state === 'under-way' && !planning.has(id);
-    return Promise.all(
-      members.map((member) => (mayHaveEnded(member) ? this.update(campaign, member) : Promise.resolve(member))),
-    );
-  }
-
-  private async update(campaign: Campaign, member: CampaignMember): Promise<CampaignMember> {
-    const job = await this.jobs.find(this.database.read, EVERYTHING, member.jobId ?? '');
-    if (!job) return this.isBeingPlanned(member) ? member : this.recover(campaign, member);
-    const state = outcomeOf(job);
-    if (state === null) return this.withFinding(member, job.state === 'frozen' ? job.finding : null);
-    const now = this.clock.now();
-    const ended = { ...member, state, finding: state === 'failed' ? reasonOf(job) : null, endedAt: job.endedAt ?? now };
-    // A job that is frozen or was cancelled is left to a person.
-    const after = campaign.kind === 'rebuild' && job.state === 'undone' ? withRetry(ended, now) : ended;
-    await this.database.write((tx) => this.campaigns.move(tx, 'under-way', after));
-    return after;
-  }
-
-  /** Shows what the job of a member waits for. */
-  private async withFinding(member: CampaignMember, finding: Finding | null): Promise<CampaignMember> {
-    if (finding?.message === member.finding?.message) return member;
-    await this.database.write((tx) => this.campaigns.move(tx, 'under-way', { ...member, finding }));
-    return { ...member, finding };
-  }
-
-  /** Whether another process may be planning the job. A second request beside it would be refused because of the first. */
-  private isBeingPlanned({ begunAt }: CampaignMember): boolean {
-    return this.database.isShared && this.clock.now() < plus(begunAt ?? instant(0), PLANNED_WITHIN_MS);
-  }
-
-  /** A process recorded the member's turn, and died before it requested the job. */
-  private async recover(campaign: Campaign, member: CampaignMember): Promise<CampaignMember> {
-    if (campaign.state === 'running') return this.begin.requestJob(campaign, member);
-    const waiting = { ...member, state: 'waiting' as const, begunAt: null };
-    await this.database.write((tx) => this.campaigns.move(tx, 'under-way', waiting));
-    return waiting;
-  }
-}
-
 const outcomeOf = ({ state, finding }: Job): MemberState | null => {
   if (state === 'done') return 'done';
   const waitsForPermit = state === 'frozen' && awaitedPermit(finding) !== null;
@@ -178,13 +122,13 @@ export class DriveCampaigns implements OnApplicationBootstrap {
   constructor(
     private readonly database: Database,
     private readonly campaigns: CampaignsStore,
-    private readonly outcomes: RecordOutcomes,
     private readonly decide: DecideMove,
     private readonly beginMember: BeginMember,
     private readonly rollovers: RolloversStore,
     private readonly advance: AdvanceRollover,
     private readonly ends: JobEnds,
     private readonly audit: AuditStore,
+    private readonly jobs: JobsStore,
     private readonly clock: Clock,
     loops: Loops,
   ) {
@@ -207,7 +151,7 @@ export class DriveCampaigns implements OnApplicationBootstrap {
 
   private async drive(campaign: Campaign): Promise<void> {
     const rollover = await this.rollovers.find(this.database.read, campaign.id);
-    const all = await this.outcomes.run(campaign);
+    const all = await this.recordOutcomes(campaign);
     const members = rollover ? all.filter(({ phase }) => phase === rollover.phase) : all;
     const next = await this.decide.run(campaign, members);
     if (next.kind === 'begin') {
@@ -234,5 +178,48 @@ export class DriveCampaigns implements OnApplicationBootstrap {
       const data = { campaignId: campaign.id, campaignKind: campaign.kind };
       await this.audit.record(tx, THE_SERVICE, campaign.customerId, { kind: 'campaign.done', data });
     });
+  }
+
+  /** Records which members have ended, and how. @returns all members, updated */
+  private async recordOutcomes(campaign: Campaign): Promise<readonly CampaignMember[]> {
+    // First, because a request that ends meanwhile changes its member.
+    const planning = this.beginMember.planning();
+    const members = await this.campaigns.members(this.database.read, campaign.id);
+    const mayHaveEnded = ({ id, state }: CampaignMember): boolean => state === 'under-way' && !planning.has(id);
+    return Promise.all(
+      members.map((member) => (mayHaveEnded(member) ? this.recordOutcome(campaign, member) : Promise.resolve(member))),
+    );
+  }
+
+  private async recordOutcome(campaign: Campaign, member: CampaignMember): Promise<CampaignMember> {
+    const job = await this.jobs.find(this.database.read, EVERYTHING, member.jobId ?? '');
+    if (!job) return this.isBeingPlanned(member) ? member : this.recover(campaign, member);
+    const state = outcomeOf(job);
+    if (state === null) {
+      // Shows what the job waits for.
+      const finding = job.state === 'frozen' ? job.finding : null;
+      return finding?.message === member.finding?.message ? member : this.store({ ...member, finding });
+    }
+    const now = this.clock.now();
+    const ended = { ...member, state, finding: state === 'failed' ? reasonOf(job) : null, endedAt: job.endedAt ?? now };
+    // A job that is frozen or was cancelled is left to a person.
+    return this.store(campaign.kind === 'rebuild' && job.state === 'undone' ? withRetry(ended, now) : ended);
+  }
+
+  /** Whether another process may be planning the job. A second request beside it would be refused because of the first. */
+  private isBeingPlanned({ begunAt }: CampaignMember): boolean {
+    return this.database.isShared && this.clock.now() < plus(begunAt ?? instant(0), PLANNED_WITHIN_MS);
+  }
+
+  /** A process recorded the member's turn, and died before it requested the job. */
+  private async recover(campaign: Campaign, member: CampaignMember): Promise<CampaignMember> {
+    if (campaign.state === 'running') return this.beginMember.requestJob(campaign, member);
+    return this.store({ ...member, state: 'waiting', begunAt: null });
+  }
+
+  /** Stores a change of a member that is under way. */
+  private async store(member: CampaignMember): Promise<CampaignMember> {
+    await this.database.write((tx) => this.campaigns.move(tx, 'under-way', member));
+    return member;
   }
 }

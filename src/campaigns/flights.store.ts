@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { In } from 'typeorm';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { CampaignPace } from './rules/campaign.ts';
-import { hasRoom, type InFlight } from './rules/in-flight.ts';
+import { hasRoom, type InFlight } from './rules/pace.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
 import type { JobKindName } from '../changes/engine/records/job-requests.schema.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';

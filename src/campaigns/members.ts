@@ -1,6 +1,6 @@
 import type { MemberPhase } from './rules/campaign.ts';
 import type { PhaseTarget } from './rules/rollover.ts';
-import { intoWaves } from './rules/waves.ts';
+import { intoWaves } from './rules/pace.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Campaign, CampaignMember } from './campaign.entity.ts';
@@ -17,6 +17,12 @@ export const NOT_BEGUN = {
 } as const;
 
 export type MemberTarget = PhaseTarget & Partial<Pick<CampaignMember, 'options'>>;
+
+export const clusterTarget = ({ id, customerId, arbiterId }: Cluster): MemberTarget => ({
+  clusterId: id,
+  customerId,
+  arbiterId,
+});
 
 /** The targets of each phase, in the order of the phases. */
 export type Phases = readonly (readonly [MemberPhase, readonly MemberTarget[]])[];

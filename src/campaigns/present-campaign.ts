@@ -3,11 +3,11 @@ import { withIsoTimes } from '../kernel/iso-times.ts';
 import { MINUTE_MS } from '../kernel/time.ts';
 import type { Campaign, CampaignMember, Rollover } from './campaign.entity.ts';
 import type { Turn } from './members.ts';
-import { outlineOfWaves } from './outline-of-waves.ts';
 import { ROLLOVER_PHASES, type MemberPhase } from './rules/campaign.ts';
 import { leftToDo } from './rules/left-to-do.ts';
 import { progressOf } from './rules/progress.ts';
 import { waitsForPermit } from './rules/window.ts';
+import { sha256 } from '../platform/crypto/digest.ts';
 
 export const presentListed = ({ lossesSince: _, askedBy: __, ...campaign }: Campaign, skipped = 0) => ({
   ...withIsoTimes(campaign, 'createdAt', 'endedAt'),
@@ -57,3 +57,14 @@ export const presentWaves = (turns: readonly Turn[], findings: readonly Finding[
   ...(findings.length > 0 && { findings }),
   outline: outlineOfWaves(turns),
 });
+
+const MOST_NAMED = 8;
+
+/** One line for each wave. A wave may have a thousand clusters, so a digest identifies them. */
+export const outlineOfWaves = (turns: readonly Turn[]): string[] =>
+  [...Map.groupBy(turns, ({ wave }) => wave).values()].map((wave, at) => {
+    const names = wave.slice(0, MOST_NAMED).map(({ target }) => target.name);
+    const more = wave.length > MOST_NAMED ? ` and ${wave.length - MOST_NAMED} more` : '';
+    const digest = sha256(wave.map(({ target }) => target.id).join()).slice(0, 16);
+    return `wave ${at + 1} with ${names.join(', ')}${more} (${digest})`;
+  });

@@ -17,11 +17,10 @@ import type { Campaign } from './campaign.entity.ts';
 import { newCampaign, type NewCampaign } from './campaigns.schema.ts';
 import { CampaignsStore } from './campaigns.store.ts';
 import type { Turn } from './members.ts';
-import { outlineOfWaves } from './outline-of-waves.ts';
+import { outlineOfWaves, presentWaves } from './present-campaign.ts';
 import { PlanMove } from './plan-move.ts';
-import { presentWaves } from './present-campaign.ts';
 import { minutesForMoving } from './rules/window.ts';
-import { StartCampaign, StartRollover } from './start-campaign.ts';
+import { StartCampaign } from './start-campaign.ts';
 
 export type Asked =
   | { readonly kind: 'waves'; readonly turns: readonly Turn[]; readonly findings: readonly Finding[] }
@@ -37,7 +36,6 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
     private readonly database: Database,
     private readonly campaigns: CampaignsStore,
     private readonly startCampaign: StartCampaign,
-    private readonly startRollover: StartRollover,
     private readonly moves: PlanMove,
     private readonly approvals: RequestApproval,
     private readonly works: ApprovableChanges,
@@ -49,10 +47,10 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
     this.works.add(this);
   }
 
-  /** @throws what `StartCampaign` and `StartRollover` throw */
+  /** @throws what `StartCampaign` throws */
   async run(caller: Caller, asked: NewCampaign): Promise<Asked> {
     if (asked.dryRun) {
-      const turns = await this.turnsOf(caller, asked);
+      const turns = await this.startCampaign.waves(caller, asked);
       const findings = [...(await this.warningsOf(asked, turns)), ...(await this.missingPermits(asked, turns))];
       return { kind: 'waves', turns, findings: [...findings, ...(await this.likelySkips(asked, turns))] };
     }
@@ -60,7 +58,7 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
     if (before) return { kind: 'approval', approval: before };
     const begun = await this.begunBefore(caller);
     if (begun) return { kind: 'campaign', campaign: begun };
-    const turns = await this.turnsOf(caller, asked);
+    const turns = await this.startCampaign.waves(caller, asked);
     if (asked.confirmed) requireConfirmed(outlineOfWaves(turns), asked.confirmed, asked.kind);
     const isNeeded = await this.approvals.isNeeded(
       asked.kind,
@@ -69,7 +67,7 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
     if (!isNeeded) {
       const missing = await this.missingPermits(asked, turns);
       if (hasError(missing)) throw refused(missing);
-      return { kind: 'campaign', campaign: await this.start(caller, asked) };
+      return { kind: 'campaign', campaign: await this.startCampaign.run(caller, asked) };
     }
     const approval = await this.approvals.ask(caller, {
       id: this.approvals.idFor(caller),
@@ -86,11 +84,11 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
   /** @throws what `run` throws, or 409 `plan_changed` */
   async begin(caller: Caller, request: Readonly<Record<string, unknown>>, digest: string): Promise<void> {
     const asked = newCampaign.parse(request);
-    const turns = await this.turnsOf(caller, asked);
+    const turns = await this.startCampaign.waves(caller, asked);
     if (digestOf(asked, turns) !== digest) throw conflict('plan_changed');
     // Listed one by one, so that the selector cannot match other clusters in the meantime.
     const clusterIds = turns.map(({ target }) => target.id);
-    await this.start(caller, asked.kind === 'ca-rollover' ? asked : { ...asked, selector: { clusterIds } });
+    await this.startCampaign.run(caller, asked.kind === 'ca-rollover' ? asked : { ...asked, selector: { clusterIds } });
   }
 
   async isBegun(caller: Caller): Promise<boolean> {
@@ -99,12 +97,6 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
 
   private begunBefore(caller: Caller): Promise<Campaign | null> {
     return findFromEarlierAttempt(caller, (scope, id) => this.campaigns.find(this.database.read, scope, id));
-  }
-
-  private turnsOf(caller: Caller, asked: NewCampaign): Promise<readonly Turn[]> {
-    return asked.kind === 'ca-rollover'
-      ? this.startRollover.waves(caller, asked)
-      : this.startCampaign.waves(caller, asked);
   }
 
   private async warningsOf(asked: NewCampaign, turns: readonly Turn[]): Promise<Finding[]> {
@@ -131,10 +123,6 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
     }
     const unsigned = await this.permits.signature(clusters);
     return unsigned ? [unsigned] : [];
-  }
-
-  private start(caller: Caller, asked: NewCampaign): Promise<Campaign> {
-    return asked.kind === 'ca-rollover' ? this.startRollover.run(caller, asked) : this.startCampaign.run(caller, asked);
   }
 }
 

@@ -14,16 +14,16 @@ import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { Authorities } from '../certificates/authorities.ts';
 import type { CertificateAuthority } from '../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
-import { intoWaves } from './rules/waves.ts';
+import { intoWaves } from './rules/pace.ts';
 import type { Campaign, CampaignMember, Rollover } from './campaign.entity.ts';
 import { DriveCampaigns } from './drive-campaigns.ts';
-import type { NewClusterCampaign, NewRollover } from './campaigns.schema.ts';
+import type { NewCampaign, NewRollover } from './campaigns.schema.ts';
 import { CampaignsStore } from './campaigns.store.ts';
-import { membersOf, type Phases, type Turn } from './members.ts';
+import { clusterTarget, membersOf, type Phases, type Turn } from './members.ts';
 import { PlanMove } from './plan-move.ts';
 import { RolloversStore } from './rollovers.store.ts';
 
-export const newCampaignOf = (
+const newCampaignOf = (
   { newResourceId, scope, actor }: Caller,
   { kind, reason, pace, options }: Pick<Campaign, 'kind' | 'reason' | 'pace' | 'options'>,
   now: Instant,
@@ -46,7 +46,7 @@ export const newCampaignOf = (
   };
 };
 
-export const startedEvent = ({ id, kind, reason }: Campaign, clusters: number): AuditEvent => ({
+const startedEvent = ({ id, kind, reason }: Campaign, clusters: number): AuditEvent => ({
   kind: 'campaign.started',
   data: { campaignId: id, campaignKind: kind, reason, clusters },
 });
@@ -59,6 +59,10 @@ export class StartCampaign {
     private readonly moves: PlanMove,
     private readonly audit: AuditStore,
     private readonly driver: DriveCampaigns,
+    private readonly rollovers: RolloversStore,
+    private readonly arbiters: ArbitersStore,
+    private readonly certificates: CertificatesStore,
+    private readonly authorities: Authorities,
     private readonly clock: Clock,
   ) {}
 
@@ -66,21 +70,19 @@ export class StartCampaign {
    * Which clusters would be changed, in which wave.
    * @throws a problem: 404 for a cluster that does not exist or is not onboarded, 409 `nothing_selected`
    */
-  async waves(caller: Caller, asked: NewClusterCampaign): Promise<readonly Turn[]> {
+  async waves(caller: Caller, asked: NewCampaign): Promise<readonly Turn[]> {
     return intoWaves(await this.targets(this.database.read, caller, asked), asked.pace);
   }
 
   /** Stores the campaign; `DriveCampaigns` begins it. @throws as `waves` does */
-  run(caller: Caller, asked: NewClusterCampaign): Promise<Campaign> {
+  run(caller: Caller, asked: NewCampaign): Promise<Campaign> {
+    if (asked.kind === 'ca-rollover') return this.startRollover(caller, asked);
     return this.database.write(async (tx) => {
       const clusters = await this.targets(tx, caller, asked);
-      const targets = clusters.map(({ id: clusterId, customerId, arbiterId }) => ({
-        clusterId,
-        customerId,
-        arbiterId,
-      }));
       const phases =
-        asked.kind === 'move' ? await this.moves.phases(tx, asked, clusters) : ([[asked.kind, targets]] as const);
+        asked.kind === 'move'
+          ? await this.moves.phases(tx, asked, clusters)
+          : ([[asked.kind, clusters.map(clusterTarget)]] as const);
       return this.insert(tx, caller, asked, phases);
     });
   }
@@ -102,13 +104,16 @@ export class StartCampaign {
     return campaign;
   }
 
-  private async targets(session: Session, { scope }: Caller, asked: NewClusterCampaign): Promise<readonly Cluster[]> {
+  private async targets(session: Session, caller: Caller, asked: NewCampaign): Promise<readonly Cluster[]> {
+    if (asked.kind === 'ca-rollover') return this.rolloverTargets(session, caller, asked);
+    const { scope } = caller;
     if (asked.kind === 'move') await this.moves.requirePossible(session, scope, asked);
     const { selector } = asked;
     requireProviderForTags(scope, selector.tag);
     const found = await this.campaigns.selected(session, scope, selector);
     const { clusterIds } = selector;
-    if (clusterIds === undefined) return requireSome(found);
+    if (clusterIds === undefined && found.length === 0) throw conflict('nothing_selected');
+    if (clusterIds === undefined) return found;
     const byId = new Map(found.map((cluster) => [cluster.id, cluster]));
     // In the order of the request, because the first ones are the canaries.
     return [...new Set(clusterIds)].map((id) => {
@@ -117,45 +122,20 @@ export class StartCampaign {
       return cluster;
     });
   }
-}
 
-const requireSome = (clusters: readonly Cluster[]): readonly Cluster[] => {
-  if (clusters.length === 0) throw conflict('nothing_selected');
-  return clusters;
-};
-
-const FIRST = 'trust';
-
-/** Starts the rollover of an arbiter's CA. After an aborted one, it uses the generation that already exists. */
-@Injectable()
-export class StartRollover {
-  constructor(
-    private readonly database: Database,
-    private readonly campaigns: CampaignsStore,
-    private readonly rollovers: RolloversStore,
-    private readonly arbiters: ArbitersStore,
-    private readonly certificates: CertificatesStore,
-    private readonly authorities: Authorities,
-    private readonly audit: AuditStore,
-    private readonly driver: DriveCampaigns,
-    private readonly clock: Clock,
-  ) {}
-
-  /** Which clusters are changed in which wave; the same in each phase that changes clusters. @throws as `run` does */
-  async waves(caller: Caller, asked: NewRollover): Promise<readonly Turn[]> {
-    const session = this.database.read;
-    const { instance } = await this.require(session, caller, asked);
+  /** The same in each phase that changes clusters. */
+  private async rolloverTargets(session: Session, caller: Caller, asked: NewRollover): Promise<readonly Cluster[]> {
+    const { instance } = await this.rolloverOf(session, caller, asked);
     const clusters = await this.campaigns.selected(session, EVERYTHING, { arbiterId: asked.arbiterId });
-    const served = clusters.filter(({ instanceId }) => instanceId === instance.id);
-    return intoWaves(served, asked.pace);
+    return clusters.filter(({ instanceId }) => instanceId === instance.id);
   }
 
   /**
-   * Creates the next generation of the CA and stores the campaign; `DriveCampaigns` begins it.
+   * Creates the next generation of the CA and stores the campaign. After an aborted rollover, it uses the generation that already exists.
    * @throws a problem: 404, 409 `arbiter_not_prepared`, 409 `rollover_under_way`, or what `Authorities.next` throws
    */
-  async run(caller: Caller, asked: NewRollover): Promise<Campaign> {
-    const { instance, from } = await this.require(this.database.read, caller, asked);
+  private async startRollover(caller: Caller, asked: NewRollover): Promise<Campaign> {
+    const { instance, from } = await this.rolloverOf(this.database.read, caller, asked);
     const to = await this.authorities.next(from, caller.actor);
     const now = this.clock.now();
     const campaign = newCampaignOf(caller, asked, now);
@@ -165,7 +145,7 @@ export class StartRollover {
       arbiterId: asked.arbiterId,
       fromCaId: from.id,
       toCaId: to.id,
-      phase: FIRST,
+      phase: 'trust',
       phaseSince: now,
       overSince: null,
       restMs: asked.restMinutes * MINUTE_MS,
@@ -175,8 +155,8 @@ export class StartRollover {
     await this.database.write(async (tx) => {
       // On PostgreSQL, where writers run in parallel, a second start waits here and then finds the first.
       await this.arbiters.findForUse(tx, instance.id);
-      await this.require(tx, caller, asked);
-      const members = membersOf(campaign, FIRST, await this.rollovers.targets(tx, rollover, FIRST), []);
+      await this.rolloverOf(tx, caller, asked);
+      const members = membersOf(campaign, 'trust', await this.rollovers.targets(tx, rollover, 'trust'), []);
       await this.campaigns.insert(tx, campaign, members);
       await this.rollovers.insert(tx, rollover);
       await this.audit.record(tx, caller.actor, null, startedEvent(campaign, members.length - 1));
@@ -185,7 +165,7 @@ export class StartRollover {
     return campaign;
   }
 
-  private async require(
+  private async rolloverOf(
     session: Session,
     { scope }: Caller,
     { arbiterId, customerId }: NewRollover,

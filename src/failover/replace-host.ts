@@ -11,7 +11,7 @@ import { findFromEarlierAttempt, theServiceAsCaller, type Caller } from '../kern
 import { conflict, notFound, refused } from '../kernel/refusal.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { CampaignsStore } from '../campaigns/campaigns.store.ts';
-import type { Phases } from '../campaigns/members.ts';
+import { clusterTarget, type Phases } from '../campaigns/members.ts';
 import { instanceTarget } from '../campaigns/plan-move.ts';
 import { REBUILD_PACE } from '../campaigns/rules/campaign.ts';
 import { StartCampaign } from '../campaigns/start-campaign.ts';
@@ -21,7 +21,41 @@ import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rul
 import { leadsToStandby } from './rules/succession.ts';
 import { CheckVoteAddress } from '../inventory/arbiters/check-vote-address.ts';
 import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
-import { RecordSuccession } from './record-succession.ts';
+import { AuditStore } from '../audit/audit.store.ts';
+import { ServerCertificates } from '../changes/steps/former-hosts/server-certificates.ts';
+import { RecordReplacement } from '../inventory/arbiters/record-replacement.ts';
+import type { HostReplacement } from '../inventory/arbiters/rules/former-host.ts';
+import { ArbiterTestsStore } from './arbiter-tests.store.ts';
+
+/** Records what the old host of an arbiter leaves behind, and forgets what was only true of that host. */
+@Injectable()
+export class RecordSuccession {
+  constructor(
+    private readonly replacement: RecordReplacement,
+    private readonly servers: ServerCertificates,
+    private readonly tests: ArbiterTestsStore,
+    private readonly audit: AuditStore,
+  ) {}
+
+  /** @param replacement null if the machine stays the same */
+  async run(
+    tx: Transaction,
+    { actor }: Caller,
+    { arbiter: { id: arbiterId, name, address, credentialId }, instances }: Service,
+    replacement: HostReplacement | null,
+    oldHostIsOff = false,
+  ): Promise<void> {
+    // The old host may have died after an earlier request, which wanted to stop it.
+    if (oldHostIsOff) await this.replacement.confirmOff(tx, arbiterId);
+    if (replacement) {
+      await this.replacement.run(tx, arbiterId, replacement);
+      for (const instance of instances) await this.servers.discardUnconfirmed(tx, instance);
+      const data = { arbiterId, name, address, credentialId };
+      if (replacement.old.stopAt) await this.audit.record(tx, actor, null, { kind: 'arbiter.stop-ordered', data });
+    }
+    await this.tests.forget(tx, instances);
+  }
+}
 
 /** The host that takes over, and what else changes in the records. */
 interface Successor {
@@ -178,9 +212,6 @@ const phasesOf = ({ arbiter, instances, clusters }: Service, next: Arbiter, { ol
   const options = oldHostIsOff ? { oldHostIsOff } : null;
   return [
     ['instances', instances.map((instance) => instanceTarget(instance))],
-    [
-      'clusters',
-      moved.map(({ id: clusterId, customerId, arbiterId }) => ({ clusterId, customerId, arbiterId, options })),
-    ],
+    ['clusters', moved.map((cluster) => ({ ...clusterTarget(cluster), options }))],
   ];
 };

@@ -2,11 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { RolloversStore } from '../campaigns/rollovers.store.ts';
 import type { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import { SERVER_COMMON_NAME } from '../certificates/rules/subject.ts';
-import { keyOfCertificate } from '../certificates/x509/certificate-key.ts';
+import { keyOfCertificate } from '../certificates/x509/describe-certificate.ts';
 import { warning, type Finding } from '../kernel/finding.ts';
 import { rankOf } from './rules/choose.ts';
 import { afterFailure, judgeRenewal, type Due, type Remembered, type Resting } from './rules/progress.ts';
-import { needOfTarget, type TargetNeed } from './rules/target.ts';
+import { needOfTarget, type CaState, type OnRecord, type RenewalInput, type TargetNeed } from './rules/reasons.ts';
 import { Clock, DAY_MS, MINUTE_MS, plus, type Instant } from '../kernel/time.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { PLANNED_WITHIN_MS } from '../changes/engine/plan/request-job.ts';
@@ -22,7 +22,6 @@ import type { Renewal } from './renewal.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';
 import { RotationSchedules } from './rotation-schedules.ts';
 import type { Hours } from './rules/begin.ts';
-import type { CaState, OnRecord, RenewalInput } from './rules/reasons.ts';
 
 /** Only the process that ran a job reports its end. If that process died, this check finds out. */
 export const JOB_CHECK_MS = 5 * MINUTE_MS;
@@ -158,10 +157,8 @@ export class EvaluateRenewal {
 const isUnderWay = ({ askedAt }: Renewal, job: Job | null, now: Instant): boolean =>
   job === null ? now < plus(askedAt ?? now, PLANNED_WITHIN_MS) : ['queued', 'running', 'frozen'].includes(job.state);
 
-const afterJob = (row: Renewal, job: Job | null, now: Instant): Remembered => {
-  if (job === null) return row;
-  return afterFailure(row, job.finding ?? leftDue(row, job), row.windowMs, now);
-};
+const afterJob = (row: Renewal, job: Job | null, now: Instant): Remembered =>
+  job === null ? row : afterFailure(row, job.finding ?? leftDue(row, job), row.windowMs, now);
 
 const leftDue = ({ reason }: Renewal, { id: jobId, state, kind }: Job): Finding =>
   warning('rotation_left_it_due', kind, { jobId, state, reason: reason ?? '' });

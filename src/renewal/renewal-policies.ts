@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
-import { IssuingPolicy } from '../certificates/issuing-policy.ts';
+import { IssuingPolicy } from '../certificates/issue-certificate.ts';
 import type { Profile } from '../certificates/rules/profile.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { ownerFor, type Caller } from '../kernel/caller.ts';

@@ -19,7 +19,7 @@ import { RotationSchedulesController } from './rotation-schedules.controller.ts'
 import { RotationSchedules } from './rotation-schedules.ts';
 import { RotationSchedulesStore } from './rotation-schedules.store.ts';
 import { WatchRenewals } from './watch-renewals.ts';
-import { IssuingPolicy } from '../certificates/issuing-policy.ts';
+import { IssuingPolicy } from '../certificates/issue-certificate.ts';
 import { RenewalPolicies } from './renewal-policies.ts';
 import { RenewalPoliciesController } from './renewal-policies.controller.ts';
 import { RenewalPoliciesStore } from './renewal-policies.store.ts';

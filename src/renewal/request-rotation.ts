@@ -22,9 +22,9 @@ import { EvaluateRenewal, JOB_CHECK_MS } from './evaluate-renewal.ts';
 import type { Renewal } from './renewal.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';
 import { chooseNow, Flights } from './rules/choose.ts';
+import { TEMPORARY_REFUSALS } from '../campaigns/begin-member.ts';
 
-/** These refusals say nothing about the target itself: they are retried soon, and do not count as failures. */
-const TEMPORARY: readonly string[] = ['change_in_progress', 'lock_held', 'lock_at_qnetd', 'service_frozen'];
+/** A temporary refusal says nothing about the target itself: it is retried soon, and does not count as a failure. */
 const RETRY_MS = 2 * MINUTE_MS;
 const UNSIGNED_RETRY_MS = 10 * MINUTE_MS;
 
@@ -135,7 +135,7 @@ export class RequestRotation implements OnModuleInit {
   private async refused(row: Renewal, finding: Finding): Promise<void> {
     const now = this.clock.now();
     const soon = plus(now, RETRY_MS);
-    const isTemporary = TEMPORARY.includes(finding.code);
+    const isTemporary = TEMPORARY_REFUSALS.includes(finding.code);
     const kept = isTemporary ? row : afterFailure(row, finding, row.windowMs, now);
     const heldUntil = isTemporary ? soon : kept.heldUntil;
     const due: Renewal = {

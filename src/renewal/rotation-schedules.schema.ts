@@ -2,13 +2,14 @@ import { z } from 'zod';
 import { ONE_SUBJECT } from '../platform/invalid-field.ts';
 import { subjects, countSubjects, shownReason, bySubject } from '../inventory/maintenance/maintenance.schema.ts';
 import { nextOpening } from '../kernel/schedule.ts';
-import { iso, type Instant } from '../kernel/time.ts';
+import type { Instant } from '../kernel/time.ts';
 import { readSchedule } from '../platform/clock/cron.ts';
 import { pageOf, pageQuery, resource, time, uuid } from '../platform/http/schemas.ts';
 import type { RotationSchedule } from './rotation-schedules.store.ts';
 import { reasonFor } from '../kernel/own-words.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { valuesAsShown } from '../audit/rules/values.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
 
 const fields = {
   cron: z
@@ -60,12 +61,7 @@ export const presentSchedule = (scope: Scope, schedule: RotationSchedule, now: I
   const read = readSchedule(schedule);
   const { durationMinutes } = schedule;
   const nextAt = read.ok ? nextOpening([{ recurrence: read.value, durationMinutes }], now) : null;
-  return {
-    ...schedule,
-    reason: reasonFor(scope, schedule),
-    nextAt: nextAt === null ? null : iso(nextAt),
-    createdAt: iso(schedule.createdAt),
-  };
+  return withIsoTimes({ ...schedule, reason: reasonFor(scope, schedule), nextAt }, 'nextAt', 'createdAt');
 };
 
 export const scheduleValues = valuesAsShown(scheduleSchema, (schedule: RotationSchedule) => schedule, ['reason']);

@@ -73,12 +73,7 @@ export class RotationSchedules {
 
   private async insert(tx: Transaction, caller: Caller, schedule: RotationSchedule): Promise<RotationSchedule> {
     await this.schedules.insert(tx, schedule);
-    const event = {
-      kind: 'rotation-schedule.created',
-      data: auditData(schedule),
-      values: scheduleValues(null, schedule),
-    } as const;
-    await this.audit.record(tx, caller.actor, schedule.customerId, event);
+    await this.record(tx, caller, 'created', schedule);
     await this.renewals.recheckSchedule(tx, schedule, schedule.createdAt);
     return schedule;
   }
@@ -90,14 +85,21 @@ export class RotationSchedules {
       if (!schedule) throw notFound('rotation schedule');
       requireMatch(ifMatch, schedule.version);
       requireWritten(await this.schedules.delete(tx, schedule));
-      const event = {
-        kind: 'rotation-schedule.deleted',
-        data: auditData(schedule),
-        values: scheduleValues(schedule, null),
-      } as const;
-      await this.audit.record(tx, caller.actor, schedule.customerId, event);
+      await this.record(tx, caller, 'deleted', schedule);
       await this.renewals.recheckSchedule(tx, schedule, this.clock.now());
     });
+  }
+
+  private record(
+    tx: Transaction,
+    { actor }: Caller,
+    what: 'created' | 'deleted',
+    schedule: RotationSchedule,
+  ): Promise<void> {
+    const { id: scheduleId, customerId, clusterId, arbiterId, cron, timeZone, durationMinutes } = schedule;
+    const data = { scheduleId, clusterId, arbiterId, cron, timeZone, durationMinutes };
+    const values = what === 'created' ? scheduleValues(null, schedule) : scheduleValues(schedule, null);
+    return this.audit.record(tx, actor, customerId, { kind: `rotation-schedule.${what}`, data, values });
   }
 
   /** Schedules and maintenance windows together. A cluster's own and its customer's windows can allow a renewal, but not its arbiter's. */
@@ -133,9 +135,4 @@ export class RotationSchedules {
 const openHours = (schedule: RotationSchedule): OpenHours[] => {
   const read = readSchedule(schedule);
   return read.ok ? [{ recurrence: read.value, durationMinutes: schedule.durationMinutes }] : [];
-};
-
-const auditData = (schedule: RotationSchedule) => {
-  const { id: scheduleId, clusterId, arbiterId, cron, timeZone, durationMinutes } = schedule;
-  return { scheduleId, clusterId, arbiterId, cron, timeZone, durationMinutes };
 };

@@ -1,7 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import { plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { isOver, type MemberFacts } from './campaign.ts';
-import { withRoom } from './in-flight.ts';
+import { withRoom } from './pace.ts';
 import type { CampaignAction, Situation } from './next-move.ts';
 
 /* A rebuild or a promotion. A waiting cluster has no vote, so a failure must hold up only the clusters that it concerns. */

@@ -1,7 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { isOver, type CampaignState, type MemberFacts, type CampaignPace } from './campaign.ts';
-import { withRoom, type InFlight } from './in-flight.ts';
+import { withRoom, type InFlight } from './pace.ts';
 
 /** What to do with a campaign now. */
 export type CampaignAction =
@@ -43,20 +43,15 @@ export const nextMove = (situation: Situation): CampaignAction => {
  * The members of the current wave that can begin now. Until one change has succeeded, no more run at once than there are canaries: if
  * all canaries were refused, nothing has been tested yet. A change of an arbiter is no test for clusters.
  */
-const inTurn = (situation: Situation): readonly MemberFacts[] => {
-  const { members, pace } = situation;
+const inTurn = ({ members, pace, inFlight, now }: Situation): readonly MemberFacts[] => {
   const wave = Math.min(...members.filter((member) => !isOver(member)).map((member) => member.wave));
   const isOfClusters = members.some((member) => member.wave === wave && member.clusterId !== null);
   const isProven = members.some(({ state, clusterId }) => state === 'done' && (clusterId !== null || !isOfClusters));
   const tried = members.filter(({ state }) => state === 'under-way').length;
-  return beside(situation, wave).slice(0, isProven ? Infinity : Math.max(0, pace.canaries - tried));
-};
-
-const beside = ({ members, pace, inFlight, now }: Situation, wave: number): readonly MemberFacts[] => {
   const ready = members.filter(
     (member) => member.wave === wave && member.state === 'waiting' && (member.notBefore ?? now) <= now,
   );
-  return withRoom(ready, pace, inFlight);
+  return withRoom(ready, pace, inFlight).slice(0, isProven ? Infinity : Math.max(0, pace.canaries - tried));
 };
 
 const failedWithoutReason = ({ clusterId, arbiterId }: MemberFacts): Finding =>

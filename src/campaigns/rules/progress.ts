@@ -1,4 +1,3 @@
-import type { Instant } from '../../kernel/time.ts';
 import { isOver, MEMBER_STATES, type MemberFacts, type MemberState, type CampaignPace } from './campaign.ts';
 
 export interface CampaignProgress {
@@ -13,7 +12,7 @@ export interface CampaignProgress {
 export const progressOf = (members: readonly MemberFacts[], pace: CampaignPace): CampaignProgress => {
   const left = members.filter((member) => !isOver(member));
   const count = (state: MemberState): number => members.filter((member) => member.state === state).length;
-  const usualMs = median(members.flatMap(({ state, begunAt, endedAt }) => tookMs(state, begunAt, endedAt)));
+  const usualMs = median(members.flatMap(tookMs));
   return {
     members: Object.fromEntries(MEMBER_STATES.map((state) => [state, count(state)])) as CampaignProgress['members'],
     waves: Math.max(-1, ...members.map(({ wave }) => wave)) + 1,
@@ -22,7 +21,7 @@ export const progressOf = (members: readonly MemberFacts[], pace: CampaignPace):
   };
 };
 
-const tookMs = (state: MemberState, begunAt: Instant | null, endedAt: Instant | null): number[] =>
+const tookMs = ({ state, begunAt, endedAt }: MemberFacts): number[] =>
   state === 'done' && begunAt !== null && endedAt !== null ? [endedAt - begunAt] : [];
 
 const median = (values: readonly number[]): number | null =>

@@ -46,7 +46,8 @@ export const nextPhaseMove = (situation: PhaseSituation): PhaseMove => {
   const open = openMove(situation);
   if (open) return open;
   if (overSince === null) return { kind: 'over' };
-  if (now < plus(overSince, restMs)) return { kind: 'wait', waitsFor: [resting(phase, plus(overSince, restMs))] };
+  const until = plus(overSince, restMs);
+  if (now < until) return { kind: 'wait', waitsFor: [info('rollover_rests', phase, { until: iso(until) })] };
   const next = ROLLOVER_PHASES[ROLLOVER_PHASES.indexOf(phase) + 1];
   return next === undefined ? { kind: 'complete' } : { kind: 'next', phase: next };
 };
@@ -62,22 +63,13 @@ const openMove = ({ phase, members, unreached, olderJobs, clients, now }: PhaseS
   const again = left.filter(({ state, endedAt }) => state !== 'refused' || plus(endedAt ?? now, AGAIN_AFTER_MS) <= now);
   if (again.length > 0) return { kind: 'again', members: again };
   if (left.length > 0) return { kind: 'wait', waitsFor: left.map((member) => member.finding ?? notReached(member)) };
-  if (olderJobs.length > 0) return { kind: 'wait', waitsFor: olderJobs.map(older) };
+  if (olderJobs.length > 0)
+    return { kind: 'wait', waitsFor: olderJobs.map((jobId) => info('older_job_under_way', jobId, { jobId })) };
   return null;
 };
-
-const resting = (phase: RolloverPhase, until: Instant): Finding =>
-  info('rollover_rests', phase, {
-    until: iso(until),
-  });
 
 const awaitsRenewal = ({ clusterId, arbiterId }: PhaseTarget): Finding =>
   info('awaits_renewal', clusterId ?? arbiterId);
 
 const notReached = ({ clusterId, arbiterId }: MemberFacts): Finding =>
   info('phase_not_reached', clusterId ?? arbiterId);
-
-const older = (jobId: string): Finding =>
-  info('older_job_under_way', jobId, {
-    jobId,
-  });

@@ -1,6 +1,7 @@
-import type { InFlight } from '../../campaigns/rules/in-flight.ts';
+import type { InFlight } from '../../campaigns/rules/pace.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { isUrgent, type RenewalReason } from './reasons.ts';
+import type { CampaignPace } from '../../campaigns/rules/campaign.ts';
 
 /** A target whose rotation may be requested now. */
 export interface Candidate {
@@ -20,10 +21,7 @@ export const rankOf = (kind: Candidate['kind'], reason: RenewalReason): number =
   isUrgent(reason) ? 0 : kind === 'instance' ? 1 : 2;
 
 /** How many rotations can be under way at once. */
-export interface FlightLimits {
-  readonly perArbiter: number;
-  readonly perCustomer: number;
-}
+export type FlightLimits = Pick<CampaignPace, 'perArbiter' | 'perCustomer'>;
 
 export interface FlightState {
   readonly inFlight: readonly InFlight[];

@@ -55,24 +55,16 @@ export const renewalPolicy = (kind: RenewedKind, settings: RenewalSettings): Res
   const { validityMinutes, renewBeforeMinutes } = settings;
   const profile = certificateProfile({ kind, validityMinutes });
   if (!profile.ok) return profile;
-  const bounds = windowBounds(validityMinutes);
-  if (renewBeforeMinutes !== null && renewBeforeMinutes > bounds.max)
-    return fail(badWindow('renewal_window_too_long', kind, settings));
-  if (renewBeforeMinutes !== null && !(Number.isInteger(renewBeforeMinutes) && renewBeforeMinutes >= bounds.min))
-    return fail(badWindow('renewal_window_too_short', kind, settings));
+  if (renewBeforeMinutes !== null) {
+    const { min, max } = windowBounds(validityMinutes);
+    const subject = `${kind}.renewBeforeMinutes`;
+    const params = { validityMinutes, renewBeforeMinutes, min, max };
+    if (renewBeforeMinutes > max) return fail(error('renewal_window_too_long', subject, params));
+    if (!Number.isInteger(renewBeforeMinutes) || renewBeforeMinutes < min)
+      return fail(error('renewal_window_too_short', subject, params));
+  }
   const renewBeforeMs = (renewBeforeMinutes ?? validityMinutes * USUAL_PART) * MINUTE_MS;
   return succeed({ kind, profile: profile.value, renewBeforeMs: Math.round(renewBeforeMs) } as RenewalPolicy);
-};
-
-const badWindow = (code: `renewal_window_too_${'long' | 'short'}`, kind: RenewedKind, settings: RenewalSettings) => {
-  const { validityMinutes, renewBeforeMinutes } = settings;
-  const { min, max } = windowBounds(validityMinutes);
-  return error(code, `${kind}.renewBeforeMinutes`, {
-    validityMinutes,
-    renewBeforeMinutes: renewBeforeMinutes ?? 0,
-    min,
-    max,
-  });
 };
 
 /** The policy if nobody configured another one. */

@@ -1,8 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { DAY_MS, instant, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import { mayBegin, type Hours, type Permission } from './begin.ts';
-import type { RenewalReason, RenewalNeed } from './reasons.ts';
-import type { TargetNeed } from './target.ts';
+import type { RenewalNeed, RenewalReason, TargetNeed } from './reasons.ts';
 
 /** What is remembered about a target from one evaluation to the next. */
 export interface Remembered {

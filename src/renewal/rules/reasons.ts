@@ -1,17 +1,11 @@
 import { isInFuture } from '../../kernel/clock-change.ts';
 import { judgePublicKey, type PublicKeyReading } from '../../certificates/rules/request-rules.ts';
-import { DAY_MS, iso, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import { renewalDueAt, spreadFrom, type Dated } from './due.ts';
-import { lifeOf, type RenewalPolicy, type RenewedKind } from './policy.ts';
+import { instant, iso, plus, SECOND_MS, type Instant, DAY_MS } from '../../kernel/time.ts';
+import { lastCallAt, renewalDueAt, spreadFrom, type Dated } from './due.ts';
+import { lifeOf, windowFor, type RenewalPolicy, type RenewedKind } from './policy.ts';
 
 /** Why a certificate has to be replaced. */
-export type RenewalReason =
-  | 'revoked'
-  | 'latent_expiry'
-  | 'ca_retiring'
-  | 'key_too_weak'
-  | 'profile_changed'
-  | 'renewal_due';
+export type RenewalReason = (typeof RULES)[number]['reason'];
 
 /** A certificate in use, as recorded. */
 export interface OnRecord extends Dated {
@@ -51,12 +45,6 @@ export interface RenewalNeed {
   readonly since: Instant;
   readonly dueAt: Instant;
   readonly message: string;
-}
-
-interface Rule {
-  readonly reason: RenewalReason;
-  /** What applies now, or will apply as time passes; null if it never will. */
-  readonly finds: (input: RenewalInput) => Omit<RenewalNeed, 'reason'> | null;
 }
 
 const revoked = ({ certificate: { revokedAt, host } }: RenewalInput) =>
@@ -118,15 +106,15 @@ const renewalDue = ({ certificate, policy, ca }: RenewalInput) => {
   return { since: dueAt, dueAt, message };
 };
 
-/** In order of priority: the first reason that is due applies. */
-const RULES: readonly Rule[] = [
+/** In order of priority: the first reason that is due applies. Each finds what applies now or as time passes; null if it never will. */
+const RULES = [
   { reason: 'revoked', finds: revoked }, //               it must no longer be used
   { reason: 'latent_expiry', finds: latentExpiry }, //    the vote is lost at the next reconnect
   { reason: 'ca_retiring', finds: caRetiring }, //        it will be refused once its CA is distrusted
   { reason: 'key_too_weak', finds: keyTooWeak }, //       somebody could compute its private key
   { reason: 'profile_changed', finds: profileChanged }, // it no longer matches policy and inventory
   { reason: 'renewal_due', finds: renewalDue }, //        two thirds of its validity are over
-];
+] as const;
 
 /** In order of priority. */
 export const RENEWAL_REASONS: readonly RenewalReason[] = RULES.map(({ reason }) => reason);
@@ -162,3 +150,45 @@ export const nextDue = (input: RenewalInput, now: Instant): RenewalNeed | null =
   needsOf(input, now)
     .filter(({ dueAt }) => dueAt > now)
     .toSorted((a, b) => a.dueAt - b.dueAt)[0] ?? null;
+
+/** What a target needs. All nodes of a cluster are rotated together, and so is the qnetd of an arbiter. */
+export interface TargetNeed {
+  /** The most important reason among its certificates; null if none needs replacing. */
+  readonly need: RenewalNeed | null;
+  /** The next reason that will apply as time passes, or null. */
+  readonly next: RenewalNeed | null;
+  /** Serials of the certificates that are due. */
+  readonly serials: readonly string[];
+  /** When the first of its certificates expires. */
+  readonly endsAt: Instant;
+  /** After this, it no longer waits for a schedule. */
+  readonly lastCallAt: Instant;
+  /** The shortest renewal window among its certificates, in milliseconds. */
+  readonly windowMs: number;
+}
+
+const earliest = (moments: readonly Instant[]): Instant => instant(Math.min(...moments));
+const weightOf = ({ reason }: RenewalNeed): number => RENEWAL_REASONS.indexOf(reason);
+
+/**
+ * Evaluates the certificates of one target together.
+ * @param inputs one for each certificate in use
+ * @returns null without inputs
+ */
+export const needOfTarget = (inputs: readonly RenewalInput[], now: Instant): TargetNeed | null => {
+  if (inputs.length === 0) return null;
+  const due = inputs.flatMap((input) => {
+    const need = whyRenew(input, now);
+    return need ? [{ need, serial: input.certificate.serial }] : [];
+  });
+  const [heaviest] = due.toSorted((a, b) => weightOf(a.need) - weightOf(b.need) || a.need.dueAt - b.need.dueAt);
+  const nexts = inputs.flatMap((input) => nextDue(input, now) ?? []);
+  return {
+    need: heaviest?.need ?? null,
+    next: nexts.toSorted((a, b) => a.dueAt - b.dueAt)[0] ?? null,
+    serials: due.map(({ serial }) => serial).toSorted(),
+    endsAt: earliest(inputs.map(({ certificate }) => certificate.notAfter)),
+    lastCallAt: earliest(inputs.map(({ policy, certificate }) => lastCallAt(policy, certificate))),
+    windowMs: Math.min(...inputs.map(({ policy, certificate }) => windowFor(policy, certificate))),
+  };
+};

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { USUAL_PACE, type MemberFacts, type CampaignPace } from '../../../../src/campaigns/rules/campaign.ts';
-import { intoWaves } from '../../../../src/campaigns/rules/waves.ts';
-import type { InFlight } from '../../../../src/campaigns/rules/in-flight.ts';
+import { intoWaves, type InFlight } from '../../../../src/campaigns/rules/pace.ts';
 import { instant, type Instant } from '../../../../src/kernel/time.ts';
 
 export const NOON = instant(Date.parse('2026-11-22T12:00:00.000Z'));

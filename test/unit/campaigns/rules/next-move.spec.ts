@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { USUAL_PACE, type MemberFacts, type CampaignPace } from '../../../../src/campaigns/rules/campaign.ts';
-import type { InFlight } from '../../../../src/campaigns/rules/in-flight.ts';
+import type { InFlight } from '../../../../src/campaigns/rules/pace.ts';
 import { nextMove, type CampaignAction } from '../../../../src/campaigns/rules/next-move.ts';
 import { anyError } from '../../any-finding.ts';
 import { anyFleet, anyPace, inFlightOf, later, member, NOON } from './members.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { USUAL_PACE } from '../../../../src/campaigns/rules/campaign.ts';
-import { intoWaves, waveSizes } from '../../../../src/campaigns/rules/waves.ts';
+import { intoWaves, waveSizes } from '../../../../src/campaigns/rules/pace.ts';
 import { anyPace } from './members.ts';
 
 describe('the waves of a campaign', () => {

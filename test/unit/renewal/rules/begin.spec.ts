@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { pauseAfter } from '../../../../src/renewal/rules/progress.ts';
 import { mayBegin, type Hours } from '../../../../src/renewal/rules/begin.ts';
-import type { InFlight } from '../../../../src/campaigns/rules/in-flight.ts';
+import type { InFlight } from '../../../../src/campaigns/rules/pace.ts';
 import { chooseNow, Flights, rankOf, type Candidate } from '../../../../src/renewal/rules/choose.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { NOW } from './worlds.ts';

@@ -7,7 +7,7 @@ import {
   NOTHING_REMEMBERED,
   type Remembered,
 } from '../../../../src/renewal/rules/progress.ts';
-import { needOfTarget } from '../../../../src/renewal/rules/target.ts';
+import { needOfTarget } from '../../../../src/renewal/rules/reasons.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { anyWarning } from '../../any-finding.ts';
 import { inputOf, issuedNow, NOW, policyOf } from './worlds.ts';

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   isUrgent,
+  needOfTarget,
   nextDue,
   RENEWAL_REASONS,
   whyRenew,
@@ -9,7 +10,6 @@ import {
   type OnRecord,
   type RenewalInput,
 } from '../../../../src/renewal/rules/reasons.ts';
-import { needOfTarget } from '../../../../src/renewal/rules/target.ts';
 import { DAY_MS, HOUR_MS, plus, SECOND_MS } from '../../../../src/kernel/time.ts';
 import { IN_USE, inputOf, issuedNow, moments, NOW, policies, policyOf, serials } from './worlds.ts';
 
