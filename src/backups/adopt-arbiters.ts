@@ -7,8 +7,7 @@ import type { Finding } from '../kernel/finding.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { AdoptFirewall } from './adopt-firewall.ts';
 import { AdoptInstances } from './adopt-instances.ts';
-import { AdoptPromotion } from './adopt-promotion.ts';
-import { AdoptRebuild } from './adopt-rebuild.ts';
+import { AdoptHostChange } from './adopt-host-change.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
 import { notCompared } from './rules/differences.ts';
 import type { SeenArbiter, SeenCluster, SeenInstance, SurveyedHost } from './survey-hosts.ts';
@@ -33,8 +32,7 @@ export class AdoptArbiters {
     private readonly arbiters: ArbitersStore,
     private readonly hosts: ReadHosts,
     private readonly instances: AdoptInstances,
-    private readonly promotion: AdoptPromotion,
-    private readonly rebuild: AdoptRebuild,
+    private readonly hostChange: AdoptHostChange,
     private readonly firewalls: AdoptFirewall,
     private readonly revocations: AdoptRevocations,
   ) {}
@@ -48,23 +46,23 @@ export class AdoptArbiters {
     const { host: before, read: readBefore } = recorded;
     // The promotion is judged by the records as they were restored, but stored last: until then the old host may have been given another
     // certificate, which nodes have to refuse.
-    const promotion = standby && (await this.promotion.find(recorded, standby, clusters, stop));
+    const promotion = standby && (await this.hostChange.findPromotion(recorded, standby, clusters, stop));
     if (readBefore.ok) {
-      await adopt(before.name, (tx) => this.rebuild.recordTakeOver(tx, before, readBefore.value));
+      await adopt(before.name, (tx) => this.hostChange.recordTakeOver(tx, before, readBefore.value));
       await this.adoptInstances(before, readBefore.value, comparison);
     }
-    const promoted = promotion && (await this.promotion.store(before, promotion));
+    const promoted = promotion && (await this.hostChange.storePromotion(before, promotion));
     if (promoted) report(promoted.finding);
     const { host, read } = promoted ? promoted.arbiter : recorded;
     if (promoted && read.ok) await this.adoptInstances(host, read.value, comparison);
     const other = promoted ? recorded : standby;
-    const lost = await this.rebuild.adviseIfLost({ host, read }, other, clusters);
+    const lost = await this.hostChange.adviseIfLost({ host, read }, other, clusters);
     if (lost) {
       report(lost);
       // Its clusters are compared now, because the rebuild or the promotion starts from their records.
       return 'unread';
     }
-    const advice = await this.rebuild.advise({ host, read }, other?.host, clusters);
+    const advice = await this.hostChange.advise({ host, read }, other?.host, clusters);
     if (advice) {
       report(advice);
       return 'unconfirmed';

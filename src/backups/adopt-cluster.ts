@@ -20,7 +20,7 @@ import { StoreStates } from '../votes/evaluate/store-states.ts';
 import { deviceFor } from '../votes/rules/arithmetic.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import { adopted, adoptedDetail, differs, leftBehind } from './rules/differences.ts';
-import { configuredQnetd, keysOf, namedQnetds, namesInstance, qnetdFor } from './rules/named-qnetds.ts';
+import { configuredQnetd, keysOf, namedQnetds, namesInstance, qnetdFor } from './rules/serving-host.ts';
 import type { SeenCluster, SeenNode } from './survey-hosts.ts';
 import { valuesOf } from '../audit/rules/values.ts';
 

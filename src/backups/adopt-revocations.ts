@@ -64,14 +64,9 @@ export class AdoptRevocations {
     await this.database.write(async (tx) => {
       for (const refused of seen.certificates.filter(({ trust }) => trust === TrustFlags.blockedCertificate)) {
         const found = await this.certificates.one(tx, instance.id, refused, place);
-        if (found?.isChanged)
-          findings.push(
-            adoptedDetail(
-              'certificates',
-              subject,
-              `It refuses certificate ${found.certificate.serial} (${found.certificate.subject}).`,
-            ),
-          );
+        if (!found?.isChanged) continue;
+        const { serial, subject: owner } = found.certificate;
+        findings.push(adoptedDetail('certificates', subject, `It refuses certificate ${serial} (${owner}).`));
       }
     });
     return findings;

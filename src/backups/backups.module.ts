@@ -18,8 +18,7 @@ import { AdoptCertificates } from './adopt-certificates.ts';
 import { AdoptCluster } from './adopt-cluster.ts';
 import { AdoptFirewall } from './adopt-firewall.ts';
 import { AdoptInstances } from './adopt-instances.ts';
-import { AdoptPromotion } from './adopt-promotion.ts';
-import { AdoptRebuild } from './adopt-rebuild.ts';
+import { AdoptHostChange } from './adopt-host-change.ts';
 import { AdoptRestriction } from './adopt-restriction.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
 import { ApplyLaterAccess } from './apply-later-access.ts';
@@ -69,8 +68,7 @@ import { SuspensionsStore } from './suspensions.store.ts';
     AdoptRestriction,
     AdoptRevocations,
     AdoptArbiters,
-    AdoptPromotion,
-    AdoptRebuild,
+    AdoptHostChange,
 
     AdoptFirewall,
 

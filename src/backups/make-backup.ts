@@ -13,9 +13,8 @@ import { snapshotOfFile } from '../platform/database/snapshot.ts';
 import { changeIfThere, copyFileTo, openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { formatBytes, reserveOf, spaceAt } from '../platform/files/disk-space.ts';
 import { giveToService } from '../platform/files/give-to-service.ts';
-import { createDraftFolder, removeDeadDrafts } from './drafts.ts';
+import { createDraftFolder, removeDeadDrafts, backupName, backupsIn } from './stored-backups.ts';
 import { MARK_AS_BACKUP } from './restores.store.ts';
-import { backupName, backupsIn } from './stored-backups.ts';
 
 export type DatabasePlace = Pick<Config, 'dataDirectory' | 'databaseUrl' | 'kekFile'> &
   Partial<Pick<Config, 'backups'>>;

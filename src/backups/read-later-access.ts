@@ -43,8 +43,9 @@ const accessIn = async (snapshot: Snapshot): Promise<LaterAccess> => {
   const read = <Row>(from: string): Promise<Row[]> =>
     Array.fromAsync(snapshot.rows(`SELECT * FROM ${from}`), (row) => asEntity(row) as Row);
   const restores = await read<{ noticedAt: number | null; laterAccess?: LaterAccess | null }>('restores');
-  const revoked = await read<{ id: string }>('revoked_tokens');
-  const erased = await read<{ customerId: string }>(`audit_events WHERE kind = 'customer.erased'`);
+  const revoked = (await read<{ id: string }>('revoked_tokens')).map(({ id }) => id);
+  const erasures = await read<{ customerId: string }>(`audit_events WHERE kind = 'customer.erased'`);
+  const erased = erasures.map(({ customerId }) => customerId);
   // An earlier restore may have brought a backup that lacked the token or the customer.
   const withEarlier = (list: 'revokedIds' | 'erasedIds', ids: readonly string[]): string[] => [
     ...new Set([...ids, ...restores.flatMap(({ laterAccess }) => laterAccess?.[list] ?? [])]),
@@ -58,17 +59,7 @@ const accessIn = async (snapshot: Snapshot): Promise<LaterAccess> => {
     blocked: await read<LaterAccess['blocked'][number]>('refused_subjects'),
     statusPages: await read<LaterAccess['statusPages'][number]>('status_pages'),
   };
-  return {
-    ...state,
-    revokedIds: withEarlier(
-      'revokedIds',
-      revoked.map(({ id }) => id),
-    ),
-    erasedIds: withEarlier(
-      'erasedIds',
-      erased.map(({ customerId }) => customerId),
-    ),
-  };
+  return { ...state, revokedIds: withEarlier('revokedIds', revoked), erasedIds: withEarlier('erasedIds', erased) };
 };
 
 const JSON_COLUMNS = ['scopes', 'lineage', 'later_access'];

@@ -22,7 +22,7 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { packageFile } from '../platform/files/package-file.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
-import { removeDeadDrafts } from './drafts.ts';
+import { removeDeadDrafts, backupsIn } from './stored-backups.ts';
 import { makeBackup } from './make-backup.ts';
 import { ownBackups, type FoundBackup } from './rules/ownership.ts';
 import {
@@ -38,7 +38,6 @@ import {
   type BackupStatus,
   type StoredBackup,
 } from './rules/schedule.ts';
-import { backupsIn } from './stored-backups.ts';
 
 type BackupSettings = NonNullable<Config['backups']>;
 

@@ -7,13 +7,12 @@ import { plus, SECOND_MS, type Instant } from '../kernel/time.ts';
 import { openDatabase } from '../platform/database/open-database.ts';
 import { copyToPostgres } from '../platform/database/postgres-copies.ts';
 import { checkBackup, type BackupToCheck } from './check-backup.ts';
-import { createDraftFolder, removeDeadDrafts } from './drafts.ts';
+import { createDraftFolder, removeDeadDrafts, backupName } from './stored-backups.ts';
 import { flush, writeBackup, type DatabasePlace } from './make-backup.ts';
 import { takeOverTunnelKeys, type RestoreContext } from './newer-tunnel-keys.ts';
 import { noteLaterAccess, type Previous } from './read-later-access.ts';
 import { sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { requireStopped } from './stopped-service.ts';
-import { backupName } from './stored-backups.ts';
 
 type Restoring = BackupToCheck & RestoreContext & Previous;
 

@@ -11,7 +11,7 @@ import { findingSchema, resource, time, uuid, withNames } from '../platform/http
 import { NoticeRestore } from './notice-restore.ts';
 import { RESTORE_CAUSES, RestoresStore, type Restore } from './restores.store.ts';
 import { RestoredAccess } from './restored-access.ts';
-import { summarize } from './rules/summary.ts';
+import { summarize } from './rules/differences.ts';
 
 const restoreSchema = resource('Restore', {
   id: uuid,

@@ -28,7 +28,7 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { sideBySide } from '../platform/side-by-side.ts';
 import { nodeNotCompared } from './rules/differences.ts';
-import { qnetdAt } from './rules/named-qnetds.ts';
+import { qnetdAt } from './rules/serving-host.ts';
 
 const AT_ONCE = { arbiters: 8, clusters: 24 };
 /** A node gives up a call to a dead server after 20 s, and calls again within 10 s (`enrol.sh`). This allows for two such calls. */

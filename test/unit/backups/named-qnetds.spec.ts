@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keysOf, namesInstance, qnetdAt, qnetdFor } from '../../../src/backups/rules/named-qnetds.ts';
+import { keysOf, namesInstance, qnetdAt, qnetdFor } from '../../../src/backups/rules/serving-host.ts';
 
 const redirect = { port: 443, sources: ['203.0.113.7'], isEnding: false };
 const instance = { customerId: 'acme', port: 5410, redirect };

@@ -8,8 +8,8 @@ import {
   lostHost,
   nodeNotCompared,
   notCompared,
+  summarize,
 } from '../../../src/backups/rules/differences.ts';
-import { summarize } from '../../../src/backups/rules/summary.ts';
 import { caKeyMissing } from '../../../src/certificates/rules/found-authority.ts';
 import type { HostAddress } from '../../../src/kernel/names.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
