@@ -61,7 +61,6 @@ export class DiagnosisStore {
     return rowsWhere(session, InstanceStateRow, { arbiterId, state: ['degraded', 'unreachable'] });
   }
 
-  /** @returns null if the job is not frozen */
   job(session: Session, id: string): Promise<Pick<Job, 'kind' | 'state' | 'finding'> | null> {
     return session.manager.findOne(Job, {
       select: { id: true, kind: true, state: true, finding: true },

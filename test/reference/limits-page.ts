@@ -41,7 +41,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'a certificate request': size('request-rules.ts', 'MAX_REQUEST_BYTES'),
     'a maintenance window': time('maintenance/rules/window.ts', 'LONGEST_WINDOW_MS'),
     'address ranges that you add to a firewall': count('port/ranges.ts', 'MAX_NAMED'),
-    'nodes that try a handshake in the test of an arbiter': count('nodes-to-try.ts', 'MAX_NODES'),
+    'nodes that try a handshake in the test of an arbiter': count('prove-qnetd.ts', 'MAX_NODES'),
     'an access window': time('kernel/permit.ts', 'LONGEST_WINDOW_MS'),
     'an invitation command that is reusable': time('enrolment.ts', 'MAX_INVITATION_MS'),
     'a lost vote that does not stop a campaign': time('losses.ts', 'LASTING_MS'),
@@ -60,7 +60,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Fleet files': {
     'a file': `${count('read-yaml.ts', 'MAX_MIB')} MiB`,
     'as JSON in a request': `${size('http/body.ts', 'MAX_FLEET_BYTES')}; with a customer’s token ${size('http/body.ts', 'MAX_BODY_BYTES')}`,
-    'the time in which one request begins changes': `${count('apply-fleet.ts', 'MAX_WORK_SECONDS')} s`,
+    'the time in which one request begins changes': `${count('fleet-files.ts', 'MAX_WORK_SECONDS')} s`,
     'what its aliases repeat': `${count('read-yaml.ts', 'MAX_REPEATED_MIB')} MiB`,
   },
   Requests: {
@@ -94,7 +94,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'what such a caller gets': `${formatTime(ADMISSION_LIMITS.deadlineMs)}, ${ADMISSION_LIMITS.bytes / 1024} KiB, ${count('listener/listener.ts', 'MAX_ATTEMPTS')} attempts`,
   },
   Messages: {
-    'a receiver counts as refusing after': `a rejection, two failures, or ${time('silence/rules/refusal.ts', 'LONGEST_WAIT_MS')} in which it was only busy`,
+    'a receiver counts as refusing after': `a rejection, two failures, or ${time('silence.ts', 'LONGEST_WAIT_MS')} in which it was only busy`,
     'the answer of a webhook': time('webhook-sender.ts', 'TIMEOUT_MS'),
     'the answer of a mail server': time('mailer.ts', 'TIMEOUT_MS'),
     'pauses between attempts; the last one repeats': PAUSES_MS.map(formatTime).join(', '),
@@ -103,8 +103,8 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     ...Object.fromEntries(
       Object.entries(FORMATS).flatMap(([name, { rate }]) => (rate ? [[`messages to ${name}`, paceOf(rate)]] : [])),
     ),
-    'mails through Microsoft 365': paceOf(constant('mail-server.ts', 'MICROSOFT_365_RATE')),
-    'connections to the mail server': count('mail-server.ts', 'CONNECTIONS'),
+    'mails through Microsoft 365': paceOf(constant('mail-limits.ts', 'MICROSOFT_365_RATE')),
+    'connections to the mail server': count('mail-limits.ts', 'CONNECTIONS'),
     'webhooks of a customer': count('delivery/webhooks.ts', 'MAX_PER_CUSTOMER'),
     'mail recipients of a customer': count('mail-limits.ts', 'MAX_RECIPIENTS'),
     ...Object.fromEntries(
@@ -128,12 +128,12 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'changes of a vote in a day': count('record-history.ts', 'DAILY_TRANSITIONS'),
     'the shortest state that is still kept beyond that limit': time('record-history.ts', 'LASTING_MS'),
     'events of one kind for a cluster in a day': count('cluster-events.store.ts', 'DAILY_EVENTS'),
-    'messages and their deliveries': time('prune-notices.ts', 'KEPT_MS'),
+    'messages and their deliveries': time('deliver-notices.ts', 'KEPT_MS'),
     'the record of an onboarding; its cluster and jobs stay': time('onboardings/onboardings.ts', 'RETENTION_MS'),
     'a tunnel that no node uses': time('enrolment.ts', 'UNUSED_MS'),
     'where a certificate was seen, after it has gone': time('record-sightings.ts', 'LISTED_MS'),
-    'a closed ticket, for reopening': time('reopening.ts', 'REOPENS_WITHIN_MS'),
-    'days until the transcript of a job is compressed': count('archive-jobs.ts', 'ARCHIVE_AFTER_DAYS'),
+    'a closed ticket, for reopening': time('notice.ts', 'REOPENS_WITHIN_MS'),
+    'days until the transcript of a job is compressed': count('sweep-jobs.ts', 'ARCHIVE_AFTER_DAYS'),
   },
 };
 

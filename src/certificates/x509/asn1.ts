@@ -17,8 +17,23 @@ const fromDer = forge.asn1.fromDer as unknown as (bytes: string, options: Decode
 /** Deeper than any certificate request, but no danger to the stack. */
 const MAX_DEPTH = 24;
 
-/** The content of an OBJECT IDENTIFIER. node-forge represents bytes as strings with one character per byte. */
-export const oidBytes = (dotted: string): string => forge.asn1.oidToDer(dotted).getBytes();
+const universal = (type: forge.asn1.Type, isConstructed: boolean, value: string | Asn1[]): Asn1 =>
+  forge.asn1.create(Class.UNIVERSAL, type, isConstructed, value);
+
+/* Functions that create values. node-forge represents bytes as strings with one character per byte. */
+export const sequence = (...items: Asn1[]): Asn1 => universal(Type.SEQUENCE, true, items);
+export const oid = (dotted: string): Asn1 => universal(Type.OID, false, forge.asn1.oidToDer(dotted).getBytes());
+export const boolean = (value: boolean): Asn1 => universal(Type.BOOLEAN, false, value ? '\xff' : '\x00');
+export const octetString = (content: Uint8Array): Asn1 => universal(Type.OCTETSTRING, false, binary(content));
+/** A whole number from 0 to 127. */
+export const smallInteger = (value: number): Asn1 =>
+  universal(Type.INTEGER, false, forge.asn1.integerToDer(value).getBytes());
+/** BIT STRING. Unused bits are at the end of the last byte. */
+export const bitString = (content: Uint8Array, unusedBits = 0): Asn1 =>
+  universal(Type.BITSTRING, false, String.fromCharCode(unusedBits) + binary(content));
+/** `[number] IMPLICIT OCTET STRING` */
+export const tagged = (number: number, content: Uint8Array): Asn1 =>
+  forge.asn1.create(Class.CONTEXT_SPECIFIC, number, false, binary(content));
 
 /** Writes a value in DER. */
 export const encode = (value: Asn1): Buffer => Buffer.from(forge.asn1.toDer(value).getBytes(), 'latin1');
@@ -50,7 +65,7 @@ export const oidOf = (value: Asn1 | undefined): string | null => {
   if (!isUniversal(value, Type.OID) || typeof value.value !== 'string' || value.value === '') return null;
   try {
     const dotted = forge.asn1.derToOid(value.value);
-    return oidBytes(dotted) === value.value ? dotted : null;
+    return forge.asn1.oidToDer(dotted).getBytes() === value.value ? dotted : null;
   } catch {
     return null;
   }

@@ -3,18 +3,8 @@ import { COMMON_NAME } from '../rules/certificate-reading.ts';
 import { Tag } from '../rules/der.ts';
 import { Extension, KEY_USAGE_BITS } from '../rules/extensions.ts';
 import type { CertificateOrder } from '../rules/order.ts';
-import {
-  bytesOf,
-  der,
-  DER_TRUE,
-  derAuthorityKeyId,
-  derExtension,
-  derNumber,
-  derOid,
-  derSigned,
-  shortText,
-  timeText,
-} from './der-writer.ts';
+import { bitString, boolean, encode, octetString, oid, sequence, smallInteger, tagged, type Asn1 } from './asn1.ts';
+import { bytesOf, der, derSigned, shortText, timeText } from './der-writer.ts';
 import { algorithmIdentifier, type SignatureAlgorithm } from './signer.ts';
 
 /** The properties of the signing CA that a template needs. */
@@ -37,9 +27,11 @@ export class CertificateTemplate {
   constructor(profile: Profile, family: KeyFamily, issuer: TemplateIssuer) {
     this.#issuerName = issuer.name?.der ?? null;
     this.#algorithm = algorithmIdentifier(issuer.algorithm);
-    const keyId = derExtension(Extension.subjectKeyId, der(Tag.octetString, Buffer.alloc(KEY_ID_BYTES)));
-    const extensions = der(Tag.sequence, ...fixedExtensions(profile, family, issuer), keyId);
-    this.#extensions = der(EXTENSIONS, extensions).subarray(0, -KEY_ID_BYTES);
+    const extensions = sequence(
+      ...fixedExtensions(profile, family, issuer),
+      extension(Extension.subjectKeyId, false, octetString(Buffer.alloc(KEY_ID_BYTES))),
+    );
+    this.#extensions = der(EXTENSIONS, encode(extensions)).subarray(0, -KEY_ID_BYTES);
   }
 
   /** The part to sign (RFC 5280, 4.1.2). */
@@ -83,31 +75,33 @@ const nameDer = (commonName: string): Buffer =>
   );
 
 /** OBJECT IDENTIFIER 2.5.4.3, one character a byte. */
-const COMMON_NAME_OID = derOid(COMMON_NAME).toString('latin1');
+const COMMON_NAME_OID = encode(oid(COMMON_NAME)).toString('latin1');
 
 const validityDer = ({ notBefore, notAfter }: Validity): Buffer =>
   bytesOf(shortText(Tag.sequence, timeText(notBefore) + timeText(notAfter)));
 
-const CRITICAL = { isCritical: true };
+const extension = (id: string, isCritical: boolean, value: Asn1): Asn1 =>
+  isCritical
+    ? sequence(oid(id), boolean(true), octetString(encode(value)))
+    : sequence(oid(id), octetString(encode(value)));
 
-const fixedExtensions = (
-  { kind, extendedKeyUsage }: Profile,
-  family: KeyFamily,
-  { name }: TemplateIssuer,
-): Buffer[] => [
-  ...(kind === 'ca' ? [derExtension(Extension.basicConstraints, CA_WITHOUT_SUBORDINATES, CRITICAL)] : []),
-  derExtension(Extension.keyUsage, keyUsageBits(kind, family), CRITICAL),
-  ...(extendedKeyUsage ? [derExtension(Extension.extendedKeyUsage, der(Tag.sequence, derOid(extendedKeyUsage)))] : []),
-  ...(name ? [derAuthorityKeyId(name.keyId)] : []),
+const fixedExtensions = (profile: Profile, family: KeyFamily, issuer: TemplateIssuer): readonly Asn1[] => [
+  ...(profile.kind === 'ca' ? [CA_WITHOUT_SUBORDINATES] : []),
+  extension(Extension.keyUsage, true, keyUsageBits(profile.kind, family)),
+  ...(profile.extendedKeyUsage === null
+    ? []
+    : [extension(Extension.extendedKeyUsage, false, sequence(oid(profile.extendedKeyUsage)))]),
+  ...(issuer.name === null
+    ? []
+    : [extension(Extension.authorityKeyId, false, sequence(tagged(0, Buffer.from(issuer.name.keyId, 'hex'))))]),
 ];
 
 /** CA:TRUE, pathlen 0 */
-const CA_WITHOUT_SUBORDINATES = der(Tag.sequence, DER_TRUE, derNumber(0));
+const CA_WITHOUT_SUBORDINATES = extension(Extension.basicConstraints, true, sequence(boolean(true), smallInteger(0)));
 
 /** A named bit list ends with its last set bit (X.690, 11.2.2). The bits used here fit into one byte. */
-const keyUsageBits = (kind: CertificateKind, family: KeyFamily): Buffer => {
+const keyUsageBits = (kind: CertificateKind, family: KeyFamily): Asn1 => {
   const positions = keyUsages(kind, family).map((usage) => KEY_USAGE_BITS.indexOf(usage));
   const byte = positions.reduce((bits, position) => bits | (0x80 >> position), 0);
-  const unusedBits = 7 - Math.max(...positions);
-  return der(Tag.bitString, Buffer.of(unusedBits, byte));
+  return bitString(Buffer.of(byte), 7 - Math.max(...positions));
 };

@@ -1,7 +1,6 @@
 import { Tag } from '../rules/der.ts';
 import { utcTime, type Instant } from '../../kernel/time.ts';
-import { oidBytes } from './asn1.ts';
-import { Extension } from '../rules/extensions.ts';
+import { encode, oid } from './asn1.ts';
 
 /**
  * Encodes one DER value: a tag, the length (at most 16,777,215) and the concatenated parts. Every certificate is written with this, so it
@@ -39,17 +38,7 @@ export const derNumber = (value: number): Buffer => {
   return der(Tag.integer, ...((bytes[0] ?? 0) >= 0x80 ? [Buffer.of(0)] : []), bytes);
 };
 
-export const derOid = (dotted: string): Buffer => der(Tag.oid, bytesOf(oidBytes(dotted)));
-
-export const DER_TRUE = der(Tag.boolean, Buffer.of(0xff));
-
-/** An Extension of a certificate or a revocation list (RFC 5280, 4.1). */
-export const derExtension = (id: string, value: Uint8Array, { isCritical = false } = {}): Buffer =>
-  der(Tag.sequence, derOid(id), ...(isCritical ? [DER_TRUE] : []), der(Tag.octetString, value));
-
-/** The same for both (RFC 5280, 4.2.1.1 and 5.2.1). @param keyId hexadecimal */
-export const derAuthorityKeyId = (keyId: string): Buffer =>
-  derExtension(Extension.authorityKeyId, der(Tag.sequence, der(0x80, Buffer.from(keyId, 'hex'))));
+export const derOid = (dotted: string): Buffer => encode(oid(dotted));
 
 /** A certificate or a revocation list, from its signed part and the signature (RFC 5280, 4.1.1 and 5.1.1). */
 export const derSigned = (tbs: Uint8Array, algorithm: Uint8Array, signature: Uint8Array): Buffer =>

@@ -4,7 +4,7 @@ import { ListExtension, readRevocationList, type RevocationListReading } from '.
 import { judgeList, REVOCATION_REASONS, type RevocationListOrder, type RevokedEntry } from '../rules/revocation.ts';
 import type { Validity } from '../rules/profile.ts';
 import { error, fail, hasError, succeed, type Finding, type Result } from '../../kernel/finding.ts';
-import { der, derAuthorityKeyId, derExtension, derNumber, derSigned, derTime } from './der-writer.ts';
+import { der, derNumber, derOid, derSigned, derTime } from './der-writer.ts';
 import { encodePem } from '../../platform/crypto/pem.ts';
 import { algorithmIdentifier, SIGNATURE_OIDS, type Signer } from './signer.ts';
 
@@ -53,18 +53,21 @@ const VERSION_2 = derNumber(1);
 const EXTENSIONS = 0xa0;
 
 /** None of the extensions is critical (RFC 5280, 5.2.1, 5.2.3, 5.3.1). */
+const extension = (id: string, value: Buffer): Buffer => der(Tag.sequence, derOid(id), der(Tag.octetString, value));
+
 const tbsOf = (order: RevocationListOrder, { nameDer, keyId }: ListIssuer, algorithm: Buffer): Buffer => {
   const head = [VERSION_2, algorithm, nameDer, derTime(order.thisUpdate), derTime(order.nextUpdate)];
   const entries = order.entries.length === 0 ? [] : [der(Tag.sequence, ...order.entries.map(entryDer))];
-  const number = derExtension(ListExtension.number, derNumber(order.number));
-  return der(Tag.sequence, ...head, ...entries, der(EXTENSIONS, der(Tag.sequence, derAuthorityKeyId(keyId), number)));
+  const authority = extension(ListExtension.authorityKeyId, der(Tag.sequence, der(0x80, Buffer.from(keyId, 'hex'))));
+  const number = extension(ListExtension.number, derNumber(order.number));
+  return der(Tag.sequence, ...head, ...entries, der(EXTENSIONS, der(Tag.sequence, authority, number)));
 };
 
 const entryDer = ({ serial, revokedAt, reason }: RevokedEntry): Buffer => {
   const code = REVOCATION_REASONS[reason];
   const parts = [der(Tag.integer, Buffer.from(serial, 'hex')), derTime(revokedAt)];
   if (code !== null)
-    parts.push(der(Tag.sequence, derExtension(ListExtension.reason, der(Tag.enumerated, Buffer.of(code)))));
+    parts.push(der(Tag.sequence, extension(ListExtension.reason, der(Tag.enumerated, Buffer.of(code)))));
   return der(Tag.sequence, ...parts);
 };
 

@@ -17,7 +17,7 @@ export const deviceStateOf = ({ facts: { device, units } }: SeenNode): 'voting' 
 /** A condition for each online node. */
 export const nodeObstacle = ({ address, facts }: SeenNode): Finding | null =>
   // An undo has to start the device again and see its vote, so a device whose tool does not answer has to be fixed first. The gates cover
-  // one that is down or hangs (device-gates.ts).
+  // one that is down or hangs (gates.ts).
   facts.device.kind === 'unknown' && !signOf(facts.signs, 'hung', 'qdevice')
     ? { ...facts.device.finding, subject: address }
     : null;
