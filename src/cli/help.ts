@@ -91,6 +91,7 @@ const OTHERS = [
   'locks',
   'login',
   'offboard',
+  'renewals',
   'report',
   'rule',
   'set',

@@ -12,8 +12,8 @@ import { counted } from '../terminal/text.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
 import { AdmitNodes, type Discovered } from './admit-nodes.ts';
 import { jumpLoginOf, RecordedAccess } from './recorded-access.ts';
-import { nameKey, NewRecords, Records } from './records.ts';
-import { isRecorded, Survey, type Surveyed, type Wanted } from './survey.ts';
+import { nameKey, NewRecords, Records, type Wanted } from './records.ts';
+import { isRecorded, Survey, type Surveyed } from './survey.ts';
 
 interface Enrolled {
   readonly clusters: readonly Cluster[];

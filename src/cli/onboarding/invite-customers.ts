@@ -6,8 +6,7 @@ import type { Session } from '../session.ts';
 import { csvText, table } from '../terminal/terminal.ts';
 import { counted, oneLine } from '../terminal/text.ts';
 import { reusableRequest, type ReuseFlags } from './invitations.ts';
-import { nameKey, NewRecords, Records, referencesOf } from './records.ts';
-import type { Wanted } from './survey.ts';
+import { nameKey, NewRecords, Records, referencesOf, type Wanted } from './records.ts';
 
 /** A customer with many rows needs more than the usual number of hosts. */
 const HOSTS_PER_ROW = 4;

@@ -6,7 +6,24 @@ import { configuredLoginIn, hostFields, hostLabel, loginIn, placeOf, type HostLo
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
-import type { Wanted } from './survey.ts';
+
+/** A cluster as a person describes it: on the command line, or in a row of a spreadsheet. */
+export interface Wanted {
+  /** Where it was said, for messages: "line 7". */
+  readonly where: string;
+  readonly customer: string;
+  readonly reference?: { readonly system: string; readonly id: string };
+  readonly arbiter?: string;
+  readonly credential?: string;
+  /** The name or the address of the jump host that leads to the nodes. */
+  readonly via?: string;
+  readonly name?: string;
+  /** At least one of its nodes, unless they are to connect through a tunnel. */
+  readonly nodes: readonly HostLogin[];
+  readonly hostKeys?: readonly string[];
+  /** Who gets the customer's monthly summary. */
+  readonly summaryTo?: readonly string[];
+}
 
 export { nameKey };
 

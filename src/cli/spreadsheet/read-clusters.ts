@@ -1,7 +1,6 @@
 import { statSync } from 'node:fs';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { Stop, wrongUsage } from '../exit.ts';
-import type { Wanted } from '../onboarding/survey.ts';
 import { readInput } from '../read-input.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { oneLine } from '../terminal/text.ts';
@@ -10,6 +9,7 @@ import { requireSmallFile } from './file-kinds.ts';
 import { readSheet, type SheetFlags } from './read-sheet.ts';
 import { wantedClusters } from './wanted-clusters.ts';
 import type { Defaults } from './wanted-in-row.ts';
+import type { Wanted } from '../onboarding/records.ts';
 
 const MAX_MIB = 400;
 /** Of processor time, so that a busy machine refuses no more than an idle one. */

@@ -1,7 +1,6 @@
 import { Stop, wrongUsage } from '../exit.ts';
 import { hostLabel } from '../hosts/login.ts';
-import { nameKey } from '../onboarding/records.ts';
-import type { Wanted } from '../onboarding/survey.ts';
+import { nameKey, type Wanted } from '../onboarding/records.ts';
 import { requireClearColumns, type SheetColumn } from './columns.ts';
 import { requireMeant, requireNoFrame, whyLeftOut } from './left-out.ts';
 import type { Sheet } from './read-sheet.ts';

@@ -8,7 +8,7 @@ import { requireMatch } from '../../kernel/expected-version.ts';
 import { error } from '../../kernel/finding.ts';
 import { conflict, invalid, notFound, unauthenticated } from '../../kernel/refusal.ts';
 import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
-import { Clock, iso, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { Clock, iso, plus, SECOND_MS } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { randomNonceText, randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Secret } from '../../platform/crypto/secret.ts';
@@ -18,30 +18,13 @@ import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { ArbitersStore } from '../arbiters/arbiters.store.ts';
 import { idOfScript, pastedLine } from './enrolment-texts.ts';
 import { InvitationsStore, type LinesToRevoke } from './invitations.store.ts';
-import { INVITATION_MS, isReusable, countUnused, stateOfInvitation, type InvitationState } from './rules/enrolment.ts';
+import { INVITATION_MS, isReusable, countUnused, stateOfInvitation } from './rules/enrolment.ts';
 import { SetupScripts } from './setup-scripts.ts';
 import type { InvitationLine } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
-import { Tunnels, type TunnelWithState } from './tunnels.ts';
-import type { NewInvitation } from './tunnels.schema.ts';
+import { Tunnels } from './tunnels.ts';
+import type { Invitation, NewInvitation } from './tunnels.schema.ts';
 import { RevocationHooks } from '../../access/revocation-hooks.ts';
-
-export interface Invitation {
-  readonly id: string;
-  readonly customerId: string;
-  /** Who has made it. */
-  readonly tokenId: string | null;
-  readonly state: InvitationState;
-  readonly suspended: boolean;
-  readonly reusable: boolean;
-  /** For how many hosts it was made. */
-  readonly nodes: number;
-  readonly unusedLines: number;
-  readonly expiresAt: Instant;
-  readonly version: number;
-  /** Of the nodes that have enrolled, oldest first. */
-  readonly tunnels: readonly TunnelWithState[];
-}
 
 export type RevocationReason =
   | 'requested'

@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
-import { DAY_MS, SECOND_MS } from '../../kernel/time.ts';
+import { DAY_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { canDelete, label, pageOf, pageQuery, resource, time, uuid } from '../../platform/http/schemas.ts';
-import type { Invitation } from './invitations.ts';
-import { MAX_INVITATION_MS, INVITATION_STATES } from './rules/enrolment.ts';
+import { MAX_INVITATION_MS, INVITATION_STATES, type InvitationState } from './rules/enrolment.ts';
 import type { TunnelWithState } from './tunnels.ts';
 import { by } from '../../platform/http/filters.ts';
 
@@ -117,6 +116,23 @@ export const presentTunnel = (tunnel: TunnelWithState) => ({
   waits: Boolean(tunnel.waitsUntil),
   suspended: Boolean(tunnel.isSuspended),
 });
+
+export interface Invitation {
+  readonly id: string;
+  readonly customerId: string;
+  /** Who has made it. */
+  readonly tokenId: string | null;
+  readonly state: InvitationState;
+  readonly suspended: boolean;
+  readonly reusable: boolean;
+  /** For how many hosts it was made. */
+  readonly nodes: number;
+  readonly unusedLines: number;
+  readonly expiresAt: Instant;
+  readonly version: number;
+  /** Of the nodes that have enrolled, oldest first. */
+  readonly tunnels: readonly TunnelWithState[];
+}
 
 export const presentInvitation = ({ tunnels, ...rest }: Invitation) => ({
   ...withIsoTimes(rest, 'expiresAt'),

@@ -9,10 +9,16 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import { Database } from '../../platform/database/database.ts';
 import { NewestViews } from '../store/newest-views.ts';
 import { plainAddress } from '../rules/addresses.ts';
-import { clustersIn, type FirewalledNode, type Inventory } from '../rules/views.ts';
+import { clustersIn, type ClusterViews, type FirewalledNode, type Inventory } from '../rules/views.ts';
 import { firewallCommand, translatedAddresses, type PortFirewall } from '../rules/firewall/port-firewall.ts';
-import type { Evaluation } from './evaluate-votes.ts';
+import type { VoteState } from '../rules/vote-state.ts';
 import { clientAddresses, hasSuspects } from '../rules/client-addresses.ts';
+
+interface Evaluated {
+  readonly cluster: ClusterWithNodes;
+  readonly vote: VoteState;
+  readonly views: ClusterViews;
+}
 
 /** Keeps what is known about the firewall of a port and the nodes behind it. */
 @Injectable()
@@ -64,7 +70,7 @@ export class PortFirewalls {
    * Remembers the address from which each node's device last connected. Behind an address translation only qnetd's list shows it, and only
    * while the node is connected. A firewall that is set up later needs it.
    */
-  async recordClientAddresses(evaluations: readonly Evaluation[]): Promise<void> {
+  async recordClientAddresses(evaluations: readonly Evaluated[]): Promise<void> {
     const changed: { id: string; wayIn: string }[] = [];
     for (const evaluation of evaluations) {
       const addresses = clientAddresses(evaluation.views, evaluation.vote, await this.permittedFor(evaluation));
@@ -76,7 +82,7 @@ export class PortFirewalls {
     if (changed.length > 0) await this.database.write((tx) => this.clusters.recordClientAddresses(tx, changed));
   }
 
-  private async permittedFor({ vote, cluster }: Evaluation): Promise<readonly string[]> {
+  private async permittedFor({ vote, cluster }: Evaluated): Promise<readonly string[]> {
     if (!hasSuspects(vote)) return [];
     return (await this.arbiters.findInstance(this.database.read, cluster.instanceId))?.admit ?? [];
   }

@@ -7,7 +7,6 @@ import type { VoteFinding } from './vote-finding.ts';
 import type { Repair } from '../../kernel/findings/votes.ts';
 import { quoted } from '../../kernel/shell-word.ts';
 import type { Inventory } from './views.ts';
-import type { VoteState } from './vote-state.ts';
 
 /** States what is true of a healthy cluster. Returns null if this was SEEN to be true, or if the rule does not apply. */
 export type ClusterRule = (evidence: Evidence) => VoteFinding | null;
@@ -70,5 +69,5 @@ export const repairOf = ({ clusterName, path = clusterName, hasJob }: Inventory)
   hasJob: Boolean(hasJob),
 });
 
-export const hasRepairCommand = ({ findings }: VoteState): boolean =>
+export const hasRepairCommand = ({ findings }: { readonly findings: readonly VoteFinding[] }): boolean =>
   findings.some(({ params }) => 'repairCommand' in params);

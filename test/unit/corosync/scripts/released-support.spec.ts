@@ -58,18 +58,19 @@ const stateOf = async (host: Sandbox): Promise<string> =>
 
 /** What the check of the files counts as, when this version's script reads them. */
 const outcomeOn = async (host: Sandbox, acceptedFiles?: string): Promise<string[]> => {
-  return ofNode(nodeSeen({ support: output(await stateOf(host)) }))
+  return ofNode({ ...nodeSeen({ support: output(await stateOf(host)) }), supportDigest: SUPPORT_DIGEST })
     .filter(({ code }) => code === 'support_files_current')
     .map((check) => outcomeOf({ ...check, ...dueAfter(check, { acceptedFiles }) }));
 };
 
 describe('the support files of a release', () => {
-  it.each(RELEASES)('%s are only due, until somebody changes them', async (_, commit) => {
+  it.each(RELEASES)('%s are current or only due, until somebody changes them', async (_, commit) => {
     const released = supportOf(commit);
     using host = nodeWith(released.SUPPORT_FILES);
+    const outcome = released.SUPPORT_DIGEST === SUPPORT_DIGEST ? 'met' : 'due';
     // That release has not checked the node, has checked it before it installed the files, or afterwards.
     for (const accepted of [undefined, 'none', released.SUPPORT_DIGEST])
-      expect(await outcomeOn(host, accepted), accepted).toEqual(['due']);
+      expect(await outcomeOn(host, accepted), accepted).toEqual([outcome]);
     host.write('/usr/local/sbin/umpire-alone', 'edited\n');
     for (const accepted of [undefined, released.SUPPORT_DIGEST])
       expect(await outcomeOn(host, accepted), accepted).toEqual(['failed']);
