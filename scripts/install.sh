@@ -135,7 +135,7 @@ service_hardening() {
   mount_settings ProtectSystem=strict ProtectHome=yes "ReadWritePaths=-$DATA -$BACKUPS"
 }
 
-# It names the reader of the settings by this release, because the one that a rollback returns to may have none.
+# It names the reader of the settings by this release, because the one that a rollback returns to may have none, and an older Node.
 write_unit() {
   # Node stores the compiled code by its path, so that of another release would never be used again.
   rm -rf "$CACHE"
@@ -160,7 +160,7 @@ CacheDirectory=${CACHE##*/}
 CacheDirectoryMode=0700
 ExecCondition=+/bin/sh -c '[ ! -e $ASK_STANDBY/ask ] || sh $ASK_STANDBY/ask'
 ExecCondition=+/bin/sh -c '$OWN_ADDRESS_CHECK'
-ExecStart=$BASE/current/node $release/dist/src/with-settings.js service $SETTINGS $BASE/current/node $BASE/current/dist/src/main.js
+ExecStart=$release/node $release/dist/src/with-settings.js service $SETTINGS $BASE/current/node $BASE/current/dist/src/main.js
 Restart=on-failure
 RestartSec=5
 RestartPreventExitStatus=78

@@ -26,7 +26,7 @@ describe.skipIf(labObstacle() !== null)('A server with the package of 1.2.0, and
     });
   let printed: string;
 
-  it('has a restricted cluster behind a tunnel, an ordinary one, two receivers, and a local scraper', async () => {
+  it('has a restricted cluster behind a tunnel, an ordinary one, a shared key, and a local scraper', async () => {
     const { address } = server.host;
     const file = await copyDebianPackageTo(server.host, releasedPackage('1.2.0'));
     expect(await run(`apt-get install --yes ${file}`)).toContain('Umpire 1.2.0 is running');
@@ -34,6 +34,10 @@ describe.skipIf(labObstacle() !== null)('A server with the package of 1.2.0, and
     await server.addClustersAndReceivers();
     await run("ssh-keygen -q -t ed25519 -N '' -C anna -f /root/anna");
     await umpire(`restrict dental-pve ${SIGNED}`);
+    const firstOf = async (list: string) => JSON.parse(await umpire(`api GET ${list}`)).items[0];
+    const [{ credentialId }, { id }] = [await firstOf('arbiters'), await firstOf('customers')];
+    const jumpHost = `name=router address=192.0.2.1 hostKeyFingerprint=SHA256:${'A'.repeat(43)}`;
+    await umpire(`api POST jump-hosts ${jumpHost} customerId=${id} credentialId=${credentialId}`);
     await deleteLoginAccount(second());
     await installOnSecond(releasedPackage('1.2.0'));
     await server.host.writeFile('/root/keys', printedKeysOf([second()]));
