@@ -78,7 +78,7 @@ describe('the files of the dashboard', () => {
     const all = JSON.parse(readFileSync(join(PROJECT, `web/words/${language}.json`), 'utf8')) as object;
     expect({ ...first, ...rare }).toEqual(all);
     expect(Object.keys(first).filter((english) => english in rare)).toEqual([]);
-    expect(Object.keys(first)).toEqual(expect.arrayContaining(['Sign out', 'Close the access window']));
+    expect(Object.keys(first)).toEqual(expect.arrayContaining(['Sign out', 'Close it']));
     expect(Object.keys(rare)).toContain('Keys of the tunnel server');
   });
 });

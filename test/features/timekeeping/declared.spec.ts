@@ -65,6 +65,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'renewal/watch-renewals.ts': COMPARED,
   'reports/run-report.ts': STORED,
   'reports/work-reports.ts': QUEUE,
+  'standby/ask-standby.ts': INTERVAL,
   'standby/update-copy.ts': STORED,
   'timekeeping/watch-clock.ts': COMPARED,
   'votes/evaluate/evaluate-instances.ts': COMPARED,

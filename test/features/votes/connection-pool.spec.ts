@@ -83,9 +83,9 @@ describe('pooled connections', () => {
   });
 });
 
-it('each of the five loops that keep connections has its own, and the shutdown closes them', async () => {
+it('each of the six loops that keep connections has its own, and the shutdown closes them', async () => {
   const closeAll = vi.spyOn(KeptConnections.prototype, 'closeAll');
   onTestFinished(() => closeAll.mockRestore());
   await (await startApp()).close();
-  expect(new Set(closeAll.mock.contexts).size).toBe(5);
+  expect(new Set(closeAll.mock.contexts).size).toBe(6);
 });

@@ -90,6 +90,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   ),
   ...same(note, 'text', 'checkpoint'),
   field: 'sshPort',
+  ...same({ en: 'SSH port', de: 'SSH-Port', fr: 'Port SSH' }, 'AuditEvent.label', 'Activity.label'),
   ...same('22 → 2222', 'AuditEvent.text', 'Activity.text'),
   damage: null,
   ...same(['step write-config on pve-1'], 'Plan.outline'),
