@@ -58,21 +58,23 @@ export const placeIn = (fields: unknown, outer: AdviceSubject): AdviceSubject =>
   return { clusterId: idOf('clusterId'), arbiterId: idOf('arbiterId'), jobId: idOf('jobId', isJob ? 'id' : 'jobId') };
 };
 
+/** @param requestedId an approval names its cluster only in its request. That names the nodes of its steps, but it offers no further job */
 export const partsOf = (
   value: unknown,
   outer: AdviceSubject,
   found: PartsOfAnswer = { advice: [], steps: [] },
+  requestedId: string | null = null,
 ): PartsOfAnswer => {
-  if (Array.isArray(value)) for (const item of value) partsOf(item, outer, found);
+  if (Array.isArray(value)) for (const item of value) partsOf(item, outer, found, requestedId);
   if (!isFields(value)) return found;
   if (isAdvice(value)) {
     found.advice.push({ advice: value, ...placeIn(value.params, outer) });
     return found;
   }
-  if (isStep(value)) found.steps.push({ step: value, clusterId: outer.clusterId });
-  // An approval names its cluster only in its request.
-  const place = placeIn(value, placeIn(value['request'], outer));
-  for (const inner of Object.values(value)) partsOf(inner, place, found);
+  if (isStep(value)) found.steps.push({ step: value, clusterId: outer.clusterId ?? requestedId });
+  const place = placeIn(value, outer);
+  const requested = placeIn(value['request'], { ...outer, clusterId: requestedId });
+  for (const inner of Object.values(value)) partsOf(inner, place, found, requested.clusterId);
   return found;
 };
 
