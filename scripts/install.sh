@@ -135,7 +135,8 @@ service_hardening() {
   mount_settings ProtectSystem=strict ProtectHome=yes "ReadWritePaths=-$DATA -$BACKUPS"
 }
 
-# It names the reader of the settings by this release, because the one that a rollback returns to may have none, and an older Node.
+# The unit reads the settings with this release's reader and Node. The release that a rollback returns to may have no reader, or a Node
+# that is too old for this one.
 write_unit() {
   # Node stores the compiled code by its path, so that of another release would never be used again.
   rm -rf "$CACHE"
@@ -233,7 +234,7 @@ back_up() {
 
 upgrade() {
   older=$(readlink "$BASE/current")
-  # Only the running version knows that.
+  # Only the running version knows whether its metrics were read.
   if has_local_scraper; then was_scraped=yes; fi
   systemctl stop umpire
   back_up "$older" || { start || :; fail 'The backup failed, so nothing was upgraded.'; }

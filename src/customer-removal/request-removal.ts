@@ -130,7 +130,7 @@ export class RequestRemoval {
 const subjectOf = ({ kind, clusterId, arbiterId, options }: NewJob): string =>
   JSON.stringify([kind, clusterId ?? arbiterId, options['customerId']]);
 
-/** @param awaiting approvals that were requested before, so that nobody is asked twice */
+/** @param awaiting the approvals that already wait, which are not requested again */
 const workOf = (
   customerId: string,
   { clusters, arbiters }: RemovalPlan,

@@ -27,7 +27,7 @@ export const isBy = (note: WrittenNote, actor: Actor): boolean =>
 const isOfSide = ({ byCustomer }: WrittenNote, scope: Scope): boolean => byCustomer === (scope.kind === 'customer');
 
 /**
- * Removes one note of the caller's side, whoever wrote it. Its time names it, so a newer one is never hit.
+ * Removes one note of the caller's side, whoever wrote it. A note is identified by its time, so a newer note is never removed by mistake.
  * @returns null if there is none; otherwise those that remain, and the text of that side's latest
  */
 export const withoutNote = ({ notes }: Noted, at: Instant | null, scope: Scope) => {

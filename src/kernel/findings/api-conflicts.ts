@@ -50,7 +50,7 @@ export const API_CONFLICTS = {
     },
     refusal: () => 'The plan has changed since approval was requested.',
     remedy:
-      'Nothing was started. Whoever wants the job must review a new plan, and confirm it or request approval again.',
+      'Nothing was started. Make a new plan and confirm it. If the job needs approval, it has to be requested again.',
   },
   ...sharing(
     {
