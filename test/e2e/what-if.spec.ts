@@ -43,12 +43,14 @@ describeWorld('A prediction and the failure that follows it (invariant 35)', OPT
     await leaving.run('systemctl poweroff --no-block');
     expect.soft(await whatIf()).toMatchObject({ exitCode: 1, out: expect.stringContaining('counted as down: duo-1') });
     await umpire('verify', 'duo', '--detach');
-    const waits = await Promise.all(
-      ['ok', 'done'].map((goal) => umpire('wait', 'duo', '--for', goal, '--timeout', '5s')),
-    );
-    expect
-      .soft(waits)
-      .toMatchObject([{ exitCode: 3, err: expect.stringContaining('duo-1 is shutting down') }, { exitCode: 3 }]);
+    const waitInVain = async (goal: string): Promise<string> => {
+      const { exitCode, err } = await umpire('wait', 'duo', '--for', goal, '--timeout', '5s');
+      expect.soft(exitCode, err).toBe(3);
+      return err;
+    };
+    // On a busy machine, the time can run out before the first answer.
+    await expect.poll(() => waitInVain('ok')).toContain('duo-1 is shutting down');
+    await expect.poll(() => waitInVain('done')).toContain('The verify job is');
     expect(await umpire('vote', 'duo')).toMatchObject({ exitCode: 0 });
     // Without Proxmox VE, a shutdown ends sshd and its sessions at once.
     await leaving.run('systemctl kill -s KILL ssh');

@@ -187,7 +187,7 @@ const waitFor = async (
   name: string,
   flags: { for: keyof typeof CONDITIONS; timeout: number },
 ): Promise<ExitCode> => {
-  let said = '';
+  let said = 'Umpire has not answered yet.';
   const poll = async (): Promise<ExitCode> => {
     const look = await CONDITIONS[flags.for](session, name);
     for (;;) {

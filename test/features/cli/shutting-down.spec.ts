@@ -12,6 +12,12 @@ describe('a node whose vote is fine', () => {
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
     return await user.run(command, app.clusterId, ...words);
   };
+  /** On a busy machine, the time can run out before the first answer. So tests poll this. */
+  const waitInVain = async (): Promise<string> => {
+    const { exitCode, err } = await run('wait', '--timeout', '2s');
+    expect.soft(exitCode, err).toBe(3);
+    return err;
+  };
   const vote = async (path: string) => (await app.admin.get(`/v1/clusters/${app.clusterId}/${path}`).expect(200)).body;
   /** After the last reading, as with a reboot that somebody has just begun. */
   const systemdSays = (state: string): void => {
@@ -32,20 +38,16 @@ describe('a node whose vote is fine', () => {
 
   it.each(['stopping', 'starting'])('does not end the wait while it is %s', async (state) => {
     systemdSays(state);
-    expect(await run('wait', '--timeout', '3s')).toMatchObject({
-      exitCode: 3,
-      err: expect.stringContaining(`pve-1 is shutting down or still starting, according to systemd (${state})`),
-    });
+    await expect
+      .poll(waitInVain)
+      .toContain(`pve-1 is shutting down or still starting, according to systemd (${state})`);
     expect(await vote('vote')).toMatchObject({ state: 'ok', notReady: [{ code: 'host_going_down' }] });
   });
 
   it('does not end the wait in HA’s maintenance mode, but its vote can be verified', async () => {
     app.hosts.printed.set(addressOf(2), { haPause: told('maintenance pve-1\n') });
     app.clock.advance(100);
-    expect(await run('wait', '--timeout', '3s')).toMatchObject({
-      exitCode: 3,
-      err: expect.stringContaining('pve-1 is in maintenance mode'),
-    });
+    await expect.poll(waitInVain).toContain('pve-1 is in maintenance mode');
     expect(await run('verify')).toMatchObject({ exitCode: 0 });
   });
 
