@@ -61,12 +61,14 @@ describe('the length of the documents', () => {
     expect(wordsIn(WRITTEN_MANUAL.map(textOf).join('\n'))).toBeLessThan(28_000);
   });
 
-  it('is at most 600 words for each release after 1.1.0, which begins with what a person must do', () => {
+  it('is at most 600 words for a release after 1.1.0, or 1,800 for a major one, and begins with what a person must do', () => {
     const [newer = ''] = textOf('CHANGELOG.md').split(/^## 1\.1\.0$/m);
     const releases = newer.split(/^## /m).slice(1);
     expect(releases).not.toEqual([]);
     for (const release of releases) {
-      expect(wordsIn(release)).toBeLessThanOrEqual(600);
+      // A major release needs a step for each break.
+      const isMajor = /^\d+\.0\.0\n/.test(release);
+      expect(wordsIn(release)).toBeLessThanOrEqual(isMajor ? 1_800 : 600);
       expect(release).toMatch(/^.+\n\n### (Before|After) you upgrade\n/);
     }
   });
