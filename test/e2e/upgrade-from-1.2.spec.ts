@@ -59,7 +59,7 @@ describe.skipIf(labObstacle() !== null)('A server with the package of 1.2.0, and
   it('has printed what is left to do for this installation, and nothing else', () => {
     for (const step of ['UMPIRE_METRICS_ALLOW', 'umpire keys separate', 'umpire restrict --sign', 'umpire conformance'])
       expect(printed).toContain(step);
-    expect(printed).not.toMatch(/single sign-on|Microsoft|Teams|--whole-cluster/);
+    expect(printed).not.toMatch(/single sign-on|Microsoft|Teams|--whole-cluster|could not check/);
   });
 
   it('goes back in the same way', async () => {
