@@ -126,8 +126,11 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'the readings of a node in a day; its agent has a limit of its own': size('reading-budgets.ts', 'DAILY_BYTES'),
     'readings that are kept beyond that limit, the newest first': count('reading-budgets.ts', 'NEWEST_ROWS'),
     'changes of a vote in a day': count('record-history.ts', 'DAILY_TRANSITIONS'),
-    'the shortest state that is still kept beyond that limit': time('record-history.ts', 'LASTING_MS'),
     'events of one kind for a cluster in a day': count('cluster-events.store.ts', 'DAILY_EVENTS'),
+    'the shortest state or event that is still kept beyond these two limits': time(
+      'cluster-events.store.ts',
+      'LASTING_MS',
+    ),
     'messages and their deliveries': time('deliver-notices.ts', 'KEPT_MS'),
     'the record of an onboarding; its cluster and jobs stay': time('onboardings/onboardings.ts', 'RETENTION_MS'),
     'a tunnel that no node uses': time('enrolment.ts', 'UNUSED_MS'),

@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { warning, type Finding } from '../../kernel/finding.ts';
-import { DAY_MS, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
+import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import type { Transaction } from '../../platform/database/database.ts';
+import { LASTING_MS } from '../store/events/cluster-events.store.ts';
 import { HistoryStore } from '../store/history.store.ts';
 import { correctedHistory, type Corrections } from '../rules/events/corrected-history.ts';
 import type { VoteTransition } from '../store/vote.entity.ts';
@@ -11,8 +12,6 @@ export type NewTransition = Omit<VoteTransition, 'id'>;
 
 /** For each cluster. An outage takes about four. */
 const DAILY_TRANSITIONS = 200;
-/** Beyond that number, a state stays in the history only if it has lasted this long. */
-const LASTING_MS = 10 * MINUTE_MS;
 /** Larger findings lose their parameters, and the end of their messages. */
 const MAX_FINDINGS_CHARACTERS = 16 * 1024;
 const SHORT_MESSAGE_CHARACTERS = 200;

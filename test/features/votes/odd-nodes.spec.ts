@@ -6,7 +6,7 @@ import { Transcriber } from '../../../src/changes/engine/records/transcriber.ts'
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { RecordEvents } from '../../../src/votes/evaluate/record-events.ts';
-import { ofCluster } from '../../../src/votes/rules/events/event.ts';
+import { ofCluster, type Condition } from '../../../src/votes/rules/events/event.ts';
 import { ClusterEventRow } from '../../../src/votes/store/events/cluster-event.entity.ts';
 import type { NewReading } from '../../../src/votes/store/source.ts';
 import { Reading, VoteTransition } from '../../../src/votes/store/vote.entity.ts';
@@ -122,6 +122,26 @@ onEachDatabase('a node that prints too much, or keeps changing', (start) => {
     );
     expect([outages.length, Math.max(...outages.map(({ from }) => from))]).toEqual([101, app.clock.now()]);
     expect(stops).toHaveLength(1);
+  });
+
+  it('keeps a long outage on record, although a hundred brief ones came before it, and another after it', async () => {
+    const { clusterId: id, customerId } = (await state()) ?? expect.fail();
+    const events = app.umpire.app.get(RecordEvents, { strict: false });
+    const cluster = { id, customerId };
+    const lengths = [...Array.from({ length: 100 }, () => SECOND_MS), 10 * MINUTE_MS, 9 * MINUTE_MS, SECOND_MS];
+    await app.database.write(async (tx) => {
+      const checkAfter = (ms: number, conditions: Condition[]): Promise<unknown> => {
+        app.clock.advance(ms);
+        return events.run(tx, [{ cluster, nodeCount: 2, at: app.clock.now(), conditions }], app.clock.now());
+      };
+      for (const length of lengths) {
+        await checkAfter(SECOND_MS, [ofCluster('no_quorum')]);
+        await checkAfter(length, []);
+      }
+    });
+    const stops = (await rows(ClusterEventRow)).filter(({ kind }) => kind === 'no_quorum');
+    const kept = stops.toSorted((a, b) => a.from - b.from).map(({ from, to }) => (to ?? Infinity) - from);
+    expect(kept.slice(100)).toEqual([10 * MINUTE_MS, SECOND_MS]);
   });
 
   it('cannot fill the transcript of a job, which keeps the digests and the output of other hosts', async () => {

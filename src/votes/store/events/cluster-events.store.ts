@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In, LessThan, Raw } from 'typeorm';
 import { narrowed, ownedBy, type Scope } from '../../../kernel/scope.ts';
-import { DAY_MS, type Instant, type Period } from '../../../kernel/time.ts';
+import { DAY_MS, MINUTE_MS, type Instant, type Period } from '../../../kernel/time.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
 import { eachRow } from '../../../platform/database/each-row.ts';
@@ -28,9 +28,11 @@ export interface Revision {
   readonly after: readonly EventDraft[];
 }
 
-/** Of the events of one kind that a cluster has ended in a day, the first ones and the last one stay. */
+/** A state or an event that has lasted this long is kept, however many others the day has had. */
+export const LASTING_MS = 10 * MINUTE_MS;
+/** Of the briefer events of one kind that a cluster has ended in a day, the first ones and the last one stay. */
 const DAILY_EVENTS = 100;
-const MAKE_ROOM = `DELETE FROM cluster_events WHERE id IN (SELECT id FROM cluster_events
+const MAKE_ROOM = `DELETE FROM cluster_events WHERE to_at - from_at < ${LASTING_MS} AND id IN (SELECT id FROM cluster_events
   WHERE cluster_id = ? AND to_at > ? AND kind = ? AND id <> ? ORDER BY from_at LIMIT 100000 OFFSET ${DAILY_EVENTS})`;
 
 const EVENTS: List<ClusterEvent> = { table: ClusterEventRow, begin: 'from', end: 'to' };
