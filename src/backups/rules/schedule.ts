@@ -62,6 +62,7 @@ export const DECISIONS_TO_BACK_UP: readonly AuditEvent['kind'][] = [
   'jump-host.deleted',
   'instance.deleted',
   'arbiter.deleted',
+  'status-page.shared',
   'status-page.withdrawn',
   'webhook.changed',
   'webhook.secret-rotated',

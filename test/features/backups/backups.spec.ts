@@ -144,6 +144,15 @@ onEachDatabase('A backup', (start) => {
       expect(await filesAfter(5 * MINUTE_MS)).toEqual([...first, expect.stringMatching(/Z-extra\.sqlite$/)]);
     });
 
+    it('follows the new links of a status page, because a restore would make the replaced ones work again', async () => {
+      app = await start({ config: config() });
+      const path = `/v1/customers/${await app.customer('ACME')}/status-page`;
+      await app.admin.post(path).expect(201);
+      const first = await filesAfter(HOUR_MS);
+      await app.admin.post(path).expect(201);
+      expect(await filesAfter(5 * MINUTE_MS)).toEqual([...first, expect.stringMatching(/Z-extra\.sqlite$/)]);
+    });
+
     it('follows each of 300 maintenance windows of an evening within five minutes, and no more often', async () => {
       app = await start({ config: config() });
       await filesAfter(0);
