@@ -137,7 +137,7 @@ const WITHOUT_ADVICE =
   rollover_rests awaits_renewal phase_not_reached vote_not_watched vote_flapping vote_watched_no_more restart_keeps_quorum
   quorum_lost_already refusal_cannot_be_tried certificate_not_revocable sbd_timeout_raised sbd_timeout_restored
   sbd_timeout_kept split_brain_suspected device_in_hand_over ha_disarmed_meanwhile ha_stays_armed ha_already_disarmed already_revoked address_taken
-  guest_will_stop drain_left_to_owner no_peer_down
+  sbd_survives_no_loss guest_will_stop drain_left_to_owner no_peer_down
   devices_restart_too stock_qnetd_stops older_job_under_way restriction_unchanged site_address_changed client_unconfirmed`);
 
 /** These are about the service, its own keys or the form of a request, and not about hosts, clusters or votes. */

@@ -84,6 +84,12 @@ export const WATCHDOGS = {
     remedy:
       'With `two_node`, sbd must run on both nodes. Start Pacemaker on the other one. If its timeout is too short for that, first run `umpire reconcile --adjust-sbd`.',
   },
+  sbd_survives_no_loss: {
+    message: () =>
+      'Without the device, this cluster survives no loss, although two_node keeps its quorum: when either node fails, sbd resets the other.',
+    remedy: 'With `two_node`, an sbd without a disk needs both nodes. Only a third vote lets one outlive the other.',
+    see: ['how-to/watchdogs.md#diskless-sbd'],
+  },
   sbd_settings_changed: fromScript(
     'Someone changed `/etc/default/sbd` or a fencing timeout during the job, and their edit stays. Request the job again. If it is frozen, revert the edit and retry.',
   ),

@@ -91,8 +91,9 @@ export const watchdogsWithoutDevice = (
   const lowered = lowerSbd(change.cluster, nodes, isComplete);
   const stages = lowered.change ? sbdStages(lowered.change, 'lower') : [];
   const ha = aroundHa(change);
+  const ofTwoNode = restoresTwoNode ? twoNodeFindings(change.cluster, nodes, isComplete) : [];
   return {
-    findings: [...(restoresTwoNode ? twoNodeFindings(nodes, isComplete) : []), ...lowered.findings, ...ha.findings],
+    findings: [...ofTwoNode, ...lowered.findings, ...ha.findings],
     before: [restoresTwoNode ? refreshSbd(nodes) : [], ...ha.before],
     after: ha.after,
     last: stages.map((steps) => steps.map((step) => ({ ...step, lasting: true }))),

@@ -113,7 +113,12 @@ describe('removing the device', () => {
   });
 
   it('leaves timeouts alone that it did not raise', () => {
-    expect(removing(sbd(LONG), sbd(LONG))).toMatchObject({ last: [], findings: [] });
+    expect(watchdogsWithoutDevice(changeOf(sbd(LONG), sbd(LONG)), false)).toMatchObject({ last: [], findings: [] });
+  });
+
+  it('warns that with two_node, the loss of either node makes sbd reset the other', () => {
+    const warning = { code: 'sbd_survives_no_loss', severity: 'warning' };
+    expect(removing(sbd(LONG), sbd(LONG))).toMatchObject({ last: [], findings: [warning] });
   });
 
   it.each([

@@ -100,8 +100,9 @@ export const lowerSbd = (
 };
 
 /** With two_node, sbd resets its node unless the other node's sbd runs too (sbd-cluster.c). */
-export const twoNodeFindings = (nodes: readonly SbdNode[], isComplete: boolean): Finding[] => {
+export const twoNodeFindings = (cluster: string, nodes: readonly SbdNode[], isComplete: boolean): Finding[] => {
   const guarded = nodes.find(({ isActive }) => isActive);
-  if (!guarded || (isComplete && nodes.every(({ isActive }) => isActive))) return [];
-  return [error('sbd_needs_both_nodes', guarded.address)];
+  if (!guarded) return [];
+  const runsOnBoth = isComplete && nodes.every(({ isActive }) => isActive);
+  return [runsOnBoth ? warning('sbd_survives_no_loss', cluster) : error('sbd_needs_both_nodes', guarded.address)];
 };
