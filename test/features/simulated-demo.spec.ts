@@ -67,6 +67,10 @@ it('says first that its hosts are simulated, and how to get real ones', async ()
   await look('overview');
 });
 
+it('prints no warning of Node', () => {
+  expect(printed).not.toMatch(/\(node:\d+\)/);
+});
+
 it('onboards the cluster that waits', async () => {
   await visitor.click('Onboard Oakfield Vets');
   await visitor.sees('survives no loss');

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { createZipArchive, ZipEntry } from 'node:zlib';
 import { Injectable } from '@nestjs/common';
 import { AuditCheckpoints } from '../../audit/checkpoints.ts';
 import { ExportAudit } from '../../audit/export-audit.ts';
@@ -15,6 +14,7 @@ import { Pace } from '../report-source.ts';
 import { csvOfTable } from '../rules/csv.ts';
 import { REPORT_KINDS } from '../rules/report-kind.ts';
 import { archivePage, type ReportInArchive } from '../rules/archive-page.ts';
+import { createZipArchive, ZipEntry } from './node-zip.ts';
 
 /** The build copies it to the same place beside `src`. */
 const VERIFIER = new URL('../../../docs/verify-audit.py', import.meta.url);
