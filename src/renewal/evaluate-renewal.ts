@@ -182,7 +182,7 @@ const rowOf = (row: Renewal, target: TargetNeed | null, judged: Due | Resting, n
  * A user who revokes a certificate because its key leaked, or because its node should not have one, does not want the service to issue
  * another to that node. Only the reason `superseded` asks for a replacement.
  */
-const isWithdrawn = ({ state, revocationReason }: Certificate): boolean =>
+export const isWithdrawn = ({ state, revocationReason }: Certificate): boolean =>
   state === 'revoked' && revocationReason !== 'superseded';
 
 const recordOf = (certificate: Certificate, host: string): OnRecord | null => {

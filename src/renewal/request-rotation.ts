@@ -18,7 +18,7 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import { CertificatesInUseStore, ROTATE } from './certificates-in-use.store.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { FlightsStore } from '../campaigns/flights.store.ts';
-import { EvaluateRenewal, JOB_CHECK_MS } from './evaluate-renewal.ts';
+import { EvaluateRenewal, isWithdrawn, JOB_CHECK_MS } from './evaluate-renewal.ts';
 import type { Renewal } from './renewal.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';
 import { chooseNow, Flights } from './rules/choose.ts';
@@ -75,6 +75,8 @@ export class RequestRotation implements OnModuleInit {
   async run(row: Renewal): Promise<void> {
     const evaluated = await this.evaluate.run(row);
     if (evaluated?.judged?.state !== 'due' || evaluated.judged.readyAt > this.clock.now()) return;
+    const revoked = await this.revokedNode(row);
+    if (revoked) return this.refused(evaluated.row, revoked);
     const unsigned = await this.missingSignature(row);
     if (unsigned) return this.waitForSignature(evaluated.row, unsigned);
     const claimed = await this.claim(evaluated.row, evaluated.judged);
@@ -84,6 +86,15 @@ export class RequestRotation implements OnModuleInit {
     } catch (thrown) {
       await this.refused(claimed.row, this.findingOf(thrown));
     }
+  }
+
+  /** A rotation gives every node a new certificate, so it would undo a revocation. Only a person may ask for that. */
+  private async revokedNode(row: Renewal): Promise<Finding | null> {
+    const session = this.database.read;
+    const withdrawn = (await this.inUse.of(session, row)).filter(isWithdrawn);
+    const cluster = await this.clusters.find(session, EVERYTHING, row.id);
+    const node = cluster?.nodes.find(({ id }) => withdrawn.some(({ nodeId }) => nodeId === id));
+    return node ? error('node_stays_revoked', node.name ?? node.address) : null;
   }
 
   /** The nodes of all its clusters are read before a qnetd restarts. */

@@ -8,21 +8,22 @@ import { epoch, type ShownRenewal } from './renewal-app.ts';
 let app: JobsApp;
 afterEach(() => app.close());
 
+const pass = async () => {
+  const watch = app.umpire.app.get(WatchRenewals, { strict: false });
+  await watch.pass();
+  await watch.pass();
+};
+const renewal = async () => (await app.admin.get(`/v1/renewals/${app.clusterId}`).expect(200)).body as ShownRenewal;
+const certificates = async (state: string) =>
+  (
+    (await app.admin.get(`/v1/certificates?clusterId=${app.clusterId}&state=${state}`).expect(200)).body as {
+      items: { id: string; serial: string }[];
+    }
+  ).items;
+
 it('a cluster’s certificates are replaced automatically when due, with new keys and serials, and are then no longer due (invariant 17)', async () => {
   app = await startJobsApp({ app: { loops: ['watch-renewals'] } });
   expect((await app.ended(await app.onboard())).state).toBe('done');
-  const watch = app.umpire.app.get(WatchRenewals, { strict: false });
-  const pass = async () => {
-    await watch.pass();
-    await watch.pass();
-  };
-  const renewal = async () => (await app.admin.get(`/v1/renewals/${app.clusterId}`).expect(200)).body as ShownRenewal;
-  const certificates = async (state: string) =>
-    (
-      (await app.admin.get(`/v1/certificates?clusterId=${app.clusterId}&state=${state}`).expect(200)).body as {
-        items: { serial: string }[];
-      }
-    ).items;
   await pass();
   const before = await certificates('installed');
   app.clock.advance(epoch((await renewal()).dueAt) - app.clock.now() + MINUTE_MS);
@@ -39,4 +40,29 @@ it('a cluster’s certificates are replaced automatically when due, with new key
   expect(rests).toMatchObject({ failures: 0, serials: [] });
   await pass();
   expect(await app.database.read.manager.count(Job, { where: { kind: 'rotate' } })).toBe(1);
+});
+
+it('a cluster with a revoked node is renewed again once a person has rotated it', async () => {
+  app = await startJobsApp({ app: { loops: ['watch-renewals'] } });
+  await app.ended(await app.onboard());
+  const [first] = await certificates('installed');
+  const revocation = await app.admin.post(`/v1/certificates/${first?.id}/revoke`).send({}).expect(202);
+  expect(await app.ended(revocation.body.id)).toMatchObject({ state: 'done' });
+  const untilDue = async () => {
+    await pass();
+    app.clock.advance(epoch((await renewal()).dueAt) - app.clock.now() + MINUTE_MS);
+    await pass();
+  };
+  await untilDue();
+  expect(await renewal()).toMatchObject({ state: 'due', finding: { code: 'node_stays_revoked' } });
+  expect(await certificates('installed')).toHaveLength(1);
+
+  expect(await app.ended(await app.rotate())).toMatchObject({ state: 'done' });
+  await eventually(
+    () => pass().then(renewal),
+    ({ state }) => state === 'resting',
+  );
+  await untilDue();
+  const [, automatic] = await app.database.read.manager.find(Job, { where: { kind: 'rotate' }, order: { id: 'ASC' } });
+  expect(await app.ended(automatic?.id ?? '')).toMatchObject({ state: 'done' });
 });
