@@ -58,6 +58,10 @@ export class Webhooks {
     return this.secrets.withUrl(webhook);
   }
 
+  hasCredential(webhook: WebhookWithUrl, credential: string): boolean {
+    return this.secrets.withCredential(webhook).credential === credential;
+  }
+
   async page({ scope }: Caller, filter: ListFilter, request: PageRequest): Promise<Page<WebhookWithUrl>> {
     const page = await this.webhooks.page(this.database.read, scope, filter, request);
     return mapPage(page, (webhook) => this.secrets.withUrl(webhook));

@@ -36,12 +36,11 @@ const compareWebhook = (fleet: Comparison, wanted: FleetEntry<'webhooks'>): void
     const textOf = (some: typeof options | typeof present.options) =>
       some &&
       JSON.stringify({ template: some.template, header: some.header, group: some.group, requester: some.requester });
-    // Comparing the credential would let an administrator guess it, so only a missing one is noticed.
-    const hasCredential = credential === undefined ? undefined : true;
+    const isOtherCredential = credential !== undefined && !use.webhooks.hasCredential(present, credential);
     const href = url && (URL.parse(url)?.href ?? url);
-    const given = { url: href, events, state, format, monthlyTest, hasCredential, options: textOf(options) };
-    const now = { ...present, hasCredential: present.sealedCredential !== null, options: textOf(present.options) };
-    return fleet.change(what, differences(given, now), {
+    const given = { url: href, events, state, format, monthlyTest, options: textOf(options) };
+    const differing = differences(given, { ...present, options: textOf(present.options) });
+    return fleet.change(what, isOtherCredential ? [...differing, 'credential'] : differing, {
       needs: 'admin',
       schema: webhookChange,
       body: () => ({ ...settings, url, state }),

@@ -155,6 +155,14 @@ onEachDatabase('a fleet file sent to the API', (start) => {
     expect([body.detail, await exported(app.admin)]).toEqual([expect.stringContaining(message), before]);
   });
 
+  it('stores a webhook’s new credential although nothing else has changed, and shows neither', async () => {
+    const pager = { name: 'pager', url: 'http://127.0.0.1:9999/pager', format: 'pagerduty', enabled: false };
+    const withKey = (credential: string) => ({ webhooks: [{ ...pager, credential }] });
+    expect(await outline(withKey('a'.repeat(32)))).toEqual(['+ webhook pager']);
+    expect(await outline(withKey('b'.repeat(32)))).toEqual(['~ webhook pager: credential']);
+    expect([await outline(withKey('b'.repeat(32))), await outline({ webhooks: [pager] })]).toEqual([[], []]);
+  });
+
   it('makes no change that was not confirmed', async () => {
     const file = { customers: [{ name: 'Dental', refs: ['psa:2'] }, { name: 'Florist' }] };
     const { outline: confirmed } = await apply(app.admin, file, { dryRun: true });
