@@ -32,7 +32,7 @@ export class Manual {
 
   /** Saves the Debian package in the reader's home, under the name that the manual uses. */
   async copyDebianPackage(server = this.server): Promise<void> {
-    await server.run(['cp', await copyDebianPackageTo(server), `/home/${READER}/umpire_1.1.0_amd64.deb`]);
+    await server.run(['cp', await copyDebianPackageTo(server), `/home/${READER}/umpire_PREVIOUS_amd64.deb`]);
   }
 
   /** The same person on another server. */
