@@ -42,7 +42,7 @@ it('a cluster’s certificates are replaced automatically when due, with new key
   expect(await app.database.read.manager.count(Job, { where: { kind: 'rotate' } })).toBe(1);
 });
 
-it('a cluster with a revoked node is renewed again once a person has rotated it', async () => {
+it('a cluster with a revoked node is not renewed until a person has rotated it', async () => {
   app = await startJobsApp({ app: { loops: ['watch-renewals'] } });
   await app.ended(await app.onboard());
   const [first] = await certificates('installed');
@@ -57,7 +57,9 @@ it('a cluster with a revoked node is renewed again once a person has rotated it'
   expect(await renewal()).toMatchObject({ state: 'due', finding: { code: 'node_stays_revoked' } });
   expect(await certificates('installed')).toHaveLength(1);
 
-  expect(await app.ended(await app.rotate())).toMatchObject({ state: 'done' });
+  // The fake refuses every certificate while its list has one.
+  app.hosts.cluster.revocations = null;
+  expect(await app.ended(await app.rotate())).toMatchObject({ state: 'done', finding: null });
   await eventually(
     () => pass().then(renewal),
     ({ state }) => state === 'resting',

@@ -162,16 +162,6 @@ onEachDatabase('automatic renewal', (start) => {
     },
   );
 
-  it('leaves such a node without a certificate when that of its peer is due, and says why', async () => {
-    const [stolen] = await app.certificates();
-    const revocation = { state: 'revoked', revokedAt: app.clock.now(), revocationReason: 'keyCompromise' } as const;
-    await app.database.write((tx) => tx.manager.update(Certificate, { id: stolen?.id }, revocation));
-    await untilDue();
-    await app.pass();
-    expect(await asked()).toBe(0);
-    expect(await app.renewal()).toMatchObject({ state: 'due', failures: 1, finding: { code: 'node_stays_revoked' } });
-  });
-
   it('waits during a freeze, and continues afterwards (invariant 29)', async () => {
     await untilDue();
     await app.admin.post('/v1/freeze').send({ reason: 'A bad day' }).expect(200);
