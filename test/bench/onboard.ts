@@ -1,5 +1,6 @@
 import type { Client, JobView } from '../e2e/client.ts';
 import { Inventory } from '../e2e/inventory.ts';
+import { withDistance } from '../lab/bad-line.ts';
 import type { Lab } from '../lab/lab.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import { eachOf } from '../lab/waiting.ts';
@@ -10,8 +11,9 @@ import { MeasuredService } from './harness/measured-service.ts';
  * Onboarding against the stock flow over multiplexed ssh, on the same hosts in the same run: one two-node cluster, some rounds of each,
  * and then many clusters. Umpire's time runs from the request until the job is done, with every check and the confirmation of the vote.
  * The stock flow's runs from its first connection until every node has the vote, which it does not confirm at qnetd.
+ * Both log in anew, and have the same round trip to each host and between nodes and arbiter. The nodes of a cluster have none between them.
  */
-const { rounds, clusters } = optionsOf({ rounds: 5, clusters: 10 });
+const { rounds, clusters, roundTrips } = optionsOf({ rounds: 5, clusters: 10, roundTrips: [0, 30] });
 const MANY = Array.from({ length: clusters }, (_, index) => `m${index + 1}`);
 /** As an administrator's shell script would. */
 const STOCK_AT_ONCE = 4;
@@ -51,25 +53,28 @@ const ourFlow: Flow = async (lab, names) => {
   return await timed(() => Promise.all(ids.map((id) => onboard(client, id))));
 };
 
-const medianMs = async (lab: Lab, flow: Flow, names: readonly string[], count: number): Promise<number> => {
-  const times: number[] = [];
-  while (times.length < count) {
-    // An arbiter that still knows a cluster makes it wait for its heartbeat to time out.
-    for (const name of [...names, 'arbiter']) await lab.reset(name);
-    times.push(await flow(lab, names));
-  }
-  return median(times);
+const measure = async (lab: Lab, flow: Flow, names: readonly string[], roundTripMs: number): Promise<number> => {
+  // An arbiter that still knows a cluster makes it wait for its heartbeat to time out.
+  for (const name of [...names, 'arbiter']) await lab.reset(name);
+  const nodes = names.flatMap((name) => lab.cluster(name).nodes);
+  return withDistance(lab, nodes, roundTripMs, () => flow(lab, names));
 };
 
-const compare = async (lab: Lab, names: readonly string[], count: number): Promise<void> => {
-  const stock = await medianMs(lab, stockFlow, names, count);
-  const ours = await medianMs(lab, ourFlow, names, count);
+/** The flows take turns, so that other work on the machine slows both. */
+const compare = async (lab: Lab, names: readonly string[], count: number, roundTripMs: number): Promise<void> => {
+  const stockMs: number[] = [];
+  const ourMs: number[] = [];
+  while (ourMs.length < count) {
+    stockMs.push(await measure(lab, stockFlow, names, roundTripMs));
+    ourMs.push(await measure(lab, ourFlow, names, roundTripMs));
+  }
+  const [stock, ours] = [median(stockMs), median(ourMs)];
   const seconds = { stock: secondsOf(stock), ours: secondsOf(ours) };
-  record({ clusters: names.length, seconds, timesAsFast: shown(stock / ours) });
+  record({ clusters: names.length, roundTripMs, seconds, timesAsFast: shown(stock / ours) });
 };
 
 await inLab({ clusters: ['one', ...MANY], arbiter: 'stock' }, async (lab) => {
-  await compare(lab, ['one'], rounds);
+  for (const roundTripMs of roundTrips) await compare(lab, ['one'], rounds, roundTripMs);
   await lab.reset('one');
-  await compare(lab, MANY, 1);
+  for (const roundTripMs of roundTrips) await compare(lab, MANY, 1, roundTripMs);
 });

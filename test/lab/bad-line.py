@@ -1,7 +1,7 @@
-"""Carries the IP packets between one host and some others across the lab's switch, late, and loses some of them.
+"""Carries the IP packets between pairs of hosts across the lab's switch, late, and loses some of them.
 
 It does what netem does, which many kernels lack. A packet socket sees a frame before the bridge does, so it works while the switch
-drops these packets. Arguments: the delay in seconds, the share that is lost, and PORT=ADDRESS for the one host and then for each other.
+drops these packets. Arguments: the delay in seconds, the share that is lost, and PORT=ADDRESS,PORT=ADDRESS for each pair.
 Both figures apply to each direction. Prints one line when it is ready, and ends with its standard input.
 """
 
@@ -36,10 +36,15 @@ def receive(port):
     return None
 
 
-def main(delay, loss, hosts):
-    ports = {socket.inet_aton(address): open_port(name) for name, address in hosts}
-    one, *others = ports
-    pairs = {pair for other in others for pair in ((one, other), (other, one))}
+def parse_end(text):
+    name, address = text.split("=")
+    return socket.inet_aton(address), name
+
+
+def main(delay, loss, lines):
+    names = dict(end for line in lines for end in line)
+    ports = {address: open_port(name) for address, name in names.items()}
+    pairs = {pair for (one, _), (other, _) in lines for pair in ((one, other), (other, one))}
     under_way = collections.deque()
     print("ready", flush=True)
     while True:
@@ -56,4 +61,4 @@ def main(delay, loss, hosts):
                 ports[frame[DESTINATION]].send(frame)
 
 
-main(float(sys.argv[1]), float(sys.argv[2]), [host.split("=") for host in sys.argv[3:]])
+main(float(sys.argv[1]), float(sys.argv[2]), [[*map(parse_end, line.split(","))] for line in sys.argv[3:]])
