@@ -7,6 +7,18 @@ const decorators = { decorator: { legacy: true, emitDecoratorMetadata: true } };
 /** The default of one second is too short on a busy machine. This is still shorter than the lease of a delivery. */
 const patient = { poll: { timeout: 50_000 } };
 const plugins = fromBuild();
+/**
+ * A worker loads the whole service, and each test leaves much garbage. With more room, V8 collects it less often, and does not drop code
+ * that the next file needs again. The cores are busy anyway, so more threads only add work. Vitest does not pass `--execArgv` from the
+ * command line on to projects.
+ */
+const execArgv = [
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=512',
+  '--no-flush-bytecode',
+  '--single-threaded-gc',
+];
 
 /** `unit` and `features` need Redis and PostgreSQL from Debian; `lab` and `e2e` need root and the lab's hosts. */
 export default defineConfig({
@@ -23,6 +35,7 @@ export default defineConfig({
           globalSetup: 'test/runner/scratch.ts',
           // Importing everything again for each file would take a third of the time.
           isolate: false,
+          execArgv,
           expect: patient,
           // Only meant to end tests that hang. Speed is measured in test/bench.
           testTimeout: 240_000,
@@ -39,6 +52,7 @@ export default defineConfig({
           name: 'features',
           setupFiles: 'test/runner/each-file.ts',
           isolate: false,
+          execArgv,
           expect: patient,
           server: { deps: { external: [BUILT_FILES] } },
           include: PROJECT_FILES.features,
