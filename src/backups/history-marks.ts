@@ -93,9 +93,7 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
   private async visitAll(until: AbortSignal, mark: string | null, which: Which): Promise<void> {
     const isDue = ({ id }: Arbiter): boolean =>
       this.marks.get(id) !== mark && (this.notBefore.get(id) ?? 0) <= performance.now();
-    const serving = new Set(
-      (await this.arbiters.preparedInstances(this.database.read)).map(({ arbiterId }) => arbiterId),
-    );
+    const serving = await this.arbiters.servingIds(this.database.read);
     const arbiters = (await this.arbiters.all(this.database.read)).filter(
       ({ id, standbyFor }) =>
         serving.has(standbyFor ?? id) && (which === 'all' || this.watchers.owns(standbyFor ?? id)),

@@ -138,6 +138,12 @@ export class ArbitersStore {
     return (await plainRows<{ id: string }>(session, sql, [instanceId])).map(({ id }) => id);
   }
 
+  /** The arbiters with an instance that serves clusters. */
+  async servingIds(session: Session): Promise<ReadonlySet<string>> {
+    const sql = `SELECT id FROM arbiters a WHERE EXISTS (SELECT 1 FROM qnetd_instances WHERE arbiter_id = a.id AND state = 'prepared')`;
+    return new Set((await plainRows<{ id: string }>(session, sql, [])).map(({ id }) => id));
+  }
+
   /** All instances that serve clusters, on all arbiters. */
   preparedInstances(session: Session): Promise<QnetdInstance[]> {
     return session.manager.find(QnetdInstance, { where: { state: 'prepared' }, order: { id: 'ASC' } });

@@ -17,6 +17,7 @@ import { VotesStore } from '../store/votes.store.ts';
 
 const LOOK_AT_ARBITER = 'look-at-arbiter';
 const LOOK_AT_NODES = 'look-at-nodes';
+const LOOK_AT_QNETD = 'look-at-qnetd';
 const SCHEDULE = 'schedule-checks';
 
 /**
@@ -25,6 +26,8 @@ const SCHEDULE = 'schedule-checks';
  */
 const ARBITERS_AT_ONCE = 200;
 const NODES_AT_ONCE = 500;
+/** These share the login of the regular readings, and sshd allows it ten sessions. */
+const QNETDS_AT_ONCE = 4;
 
 /** A host that could not be reached this many times in a row is skipped every other time. */
 const MAX_FAILURES = 2;
@@ -116,6 +119,7 @@ export class WatchVotes implements OnModuleInit {
       concurrency: NODES_AT_ONCE,
       process: (id, context) => this.readNodes(id, context),
     });
+    this.queue.register({ name: LOOK_AT_QNETD, concurrency: QNETDS_AT_ONCE, process: (id) => this.readQnetd(id) });
     this.queue.register({ name: SCHEDULE, concurrency: 1, process: () => this.schedule().then(() => 'done') });
     this.watchers.listen((arbiterIds) => void this.takeOver(arbiterIds));
   }
@@ -124,8 +128,7 @@ export class WatchVotes implements OnModuleInit {
   async schedule(): Promise<void> {
     await Promise.all([this.sessions.closeIdle(), this.firewalls.closeIdle(), this.watchers.refresh()]);
     await this.registered.schedule();
-    const instances = await this.arbiters.preparedInstances(this.database.read);
-    const serving = new Set(instances.map(({ arbiterId }) => arbiterId));
+    const serving = await this.arbiters.servingIds(this.database.read);
     for (const { id } of await this.arbiters.all(this.database.read)) {
       if (!this.watchers.owns(id)) continue;
       if (serving.has(id)) await this.loops.schedule(LOOK_AT_ARBITER, this.queue, id);
@@ -146,13 +149,13 @@ export class WatchVotes implements OnModuleInit {
     await this.queue.wake(SCHEDULE, 'all');
   }
 
-  /** Reads one cluster soon, both its arbiter and its nodes. */
+  /** Reads one cluster soon, both its nodes and its qnetd. The arbiter may have hundreds of others. */
   async soon(clusterId: string): Promise<void> {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
     if (cluster?.state !== 'onboarded') return;
     await this.loops.followUp('read-after-job', this.sessions.signal, async () => {
       await this.nodesNow(clusterId);
-      await this.arbiterNow(cluster.arbiterId);
+      await this.watchers.request({ arbiterId: cluster.arbiterId, name: LOOK_AT_QNETD, subjectId: cluster.instanceId });
     });
   }
 
@@ -178,6 +181,15 @@ export class WatchVotes implements OnModuleInit {
     // The views of the nodes should be as recent as the change that the arbiter shows.
     for (const clusterId of unsettled) await this.nodesNow(clusterId);
     await this.lines.runIfDue(arbiter, prepared, unsettled.length > 0);
+    return 'done';
+  }
+
+  private async readQnetd(instanceId: string): Promise<WorkOutcome> {
+    const instance = await this.arbiters.findInstance(this.database.read, instanceId);
+    const arbiter = instance && (await this.arbiters.find(this.database.read, EVERYTHING, instance.arbiterId));
+    if (!arbiter || instance.state !== 'prepared' || !this.watchers.owns(arbiter.id)) return 'done';
+    for (const clusterId of await this.votes.ofInstances([instance], this.sessions.to(arbiter)))
+      await this.nodesNow(clusterId);
     return 'done';
   }
 
