@@ -51,6 +51,13 @@ export class EvaluateVotes {
   ) {}
 
   async run(cluster: ClusterWithNodes): Promise<Evaluation> {
+    const { views, sources } = await this.gather(cluster);
+    const vote = await this.stateOf(cluster, views);
+    return { cluster, vote, views, at: views.at, sources, freshUntil: freshUntil(views) };
+  }
+
+  /** What an evaluation is based on. Predictions need no more than that. */
+  async gather(cluster: ClusterWithNodes): Promise<Pick<Evaluation, 'views' | 'sources'>> {
     const { instance, nodes } = sourcesOf(cluster);
     const ofArbiter = await this.views.of(instance);
     const ofNodes: { source: NodeSource; view: NewestView<NodeViewContent> }[] = [];
@@ -79,7 +86,7 @@ export class EvaluateVotes {
     const sources = [{ source: instance, view: ofArbiter }, ...ofNodes]
       .filter(({ source, view }) => view && this.isFresh(source, view.lastAt, at))
       .map(({ source }) => source);
-    return { cluster, vote: await this.stateOf(cluster, views), views, at, sources, freshUntil: freshUntil(views) };
+    return { views, sources };
   }
 
   /** The systemd unit of a qnetd that has to be started. Votes are evaluated often, so the instance is loaded only if it does not run. */
@@ -122,7 +129,7 @@ export class EvaluateVotes {
 
   /** The evidence about a cluster that is not onboarded. Older views than its record may show a device that was removed since. */
   async asFound(cluster: ClusterWithNodes): Promise<ClusterViews> {
-    const { views } = await this.run({ ...cluster, instanceId: stockSource(cluster.arbiterId).instanceId });
+    const { views } = await this.gather({ ...cluster, instanceId: stockSource(cluster.arbiterId).instanceId });
     return withForeignDevice({ ...views, nodes: views.nodes.filter(({ at }) => at >= cluster.updatedAt) });
   }
 

@@ -79,7 +79,7 @@ export class WatchFirewalls implements OnModuleInit {
   private async findCutOff(cluster: ClusterWithNodes): Promise<CutOff | null> {
     const instance = await this.arbiters.findInstance(this.database.read, cluster.instanceId);
     if (!instance?.firewalled) return null;
-    const evidence = evidenceIn(withoutPushes((await this.evaluate.run(cluster)).views));
+    const evidence = evidenceIn(withoutPushes((await this.evaluate.gather(cluster)).views));
     const nodes = evidence.nodes.filter((node) => isCutOff(evidence, node));
     return nodes.length > 0 ? { instance, nodes } : null;
   }

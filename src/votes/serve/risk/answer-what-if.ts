@@ -23,7 +23,7 @@ export class AnswerWhatIf {
     const failure = failureIn(cluster, query);
     if (query.refresh === 'true') await this.refresh.run(cluster);
     const views =
-      cluster.state === 'onboarded' ? (await this.evaluate.run(cluster)).views : await this.watch.onRequest(cluster);
+      cluster.state === 'onboarded' ? (await this.evaluate.gather(cluster)).views : await this.watch.onRequest(cluster);
     const result = answerWhatIf(views, query.from, failure);
     if (result.ok) return result.value;
     throw invalid(result.findings);

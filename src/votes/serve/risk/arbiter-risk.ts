@@ -1,10 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import type { QnetdClient } from '../../../corosync/tools/qnetd-tool.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
-import type { RebootLock } from '../../../inventory/reboot-locks/reboot-lock.entity.ts';
 import { RebootLocksStore } from '../../../inventory/reboot-locks/reboot-locks.store.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../../../kernel/caller.ts';
 import { warning, type Finding } from '../../../kernel/finding.ts';
 import { notFound } from '../../../kernel/refusal.ts';
@@ -34,7 +33,8 @@ import { instanceSource } from '../../store/source.ts';
 interface VisibleArbiter {
   readonly arbiter: Arbiter;
   readonly instances: readonly QnetdInstance[];
-  readonly clusters: readonly ClusterWithVote[];
+  /** By the id of their instance. */
+  readonly clusters: ReadonlyMap<string, readonly ClusterWithVote[]>;
   /** The caller may see everything on this arbiter. */
   readonly isWhole: boolean;
 }
@@ -105,17 +105,17 @@ export class ArbiterRisk {
   async clients(caller: Caller, arbiterId: string): Promise<ListedClients> {
     const { instances, clusters, isWhole } = await this.find(caller, arbiterId);
     const views = await Promise.all(instances.map((instance) => this.viewOf(instance)));
-    const clients = views.flatMap((view) => rowsOf(view, clusters));
+    const clients = views.flatMap((view) => rowsOf(view, clusters.get(view.instance.id) ?? []));
     return { views, isWhole, clients: clients.filter(({ cluster }) => isWhole || cluster !== null) };
   }
 
   /** Which clusters would lose quorum if the arbiter's qnetd stopped now. */
   async restartImpact(caller: Caller, arbiterId: string): Promise<ArbiterImpact> {
     const arbiter = await this.find(caller, arbiterId);
-    const locks = new Map((await this.locks.held(this.database.read)).map((lock) => [lock.clusterId, lock]));
+    const impacts = await this.impactsOn([...arbiter.clusters.values()].flat().filter(isWatched));
     const instances: InstanceImpact[] = [];
     for (const instance of arbiter.instances)
-      instances.push(await this.impactOfInstance(arbiter, await this.viewOf(instance), locks));
+      instances.push(await this.impactOfInstance(arbiter, await this.viewOf(instance), impacts));
     const safe = instances.every((instance) => instance.safe);
     const clusters = instances.flatMap((instance) => instance.clusters);
     return { arbiterId, at: this.clock.now(), safe, verdict: restartVerdict(safe, clusters), instances };
@@ -124,12 +124,12 @@ export class ArbiterRisk {
   private async find({ scope }: Caller, arbiterId: string): Promise<VisibleArbiter> {
     const session = this.database.read;
     const arbiter = await this.arbiters.find(session, EVERYTHING, arbiterId);
-    const clusters = arbiter ? await this.risk.servedBy(session, scope, arbiterId) : [];
+    const served = arbiter ? await this.risk.servedBy(session, scope, arbiterId) : [];
     const isWhole = scope.kind === 'all';
-    if (!arbiter || (!isWhole && clusters.length === 0)) throw notFound('arbiter');
-    const serving = new Set(clusters.map(({ instanceId }) => instanceId));
+    if (!arbiter || (!isWhole && served.length === 0)) throw notFound('arbiter');
+    const clusters = Map.groupBy(served, ({ instanceId }) => instanceId);
     const instances = await this.arbiters.instancesOf(session, EVERYTHING, arbiterId);
-    return { arbiter, clusters, isWhole, instances: instances.filter(({ id }) => isWhole || serving.has(id)) };
+    return { arbiter, clusters, isWhole, instances: instances.filter(({ id }) => isWhole || clusters.has(id)) };
   }
 
   private async viewOf(instance: QnetdInstance): Promise<InstanceView> {
@@ -142,35 +142,41 @@ export class ArbiterRisk {
   private async impactOfInstance(
     { arbiter, clusters, isWhole }: VisibleArbiter,
     seen: InstanceView,
-    locks: ReadonlyMap<string, RebootLock>,
+    known: ReadonlyMap<string, RestartImpact>,
   ): Promise<InstanceImpact> {
     await this.yielder.yieldIfDue();
     const { instance } = seen;
-    const own = clusters.filter(({ instanceId }) => instanceId === instance.id);
+    const own = clusters.get(instance.id) ?? [];
     const impacts = unwatchedOn(seen, own).filter(({ clusterId }) => isWhole || clusterId !== null);
-    for (const cluster of own.filter(isWatched)) {
-      const { id: clusterId, customerId, name } = cluster;
-      const lock = locks.get(clusterId);
-      const impact = lock ? whileLocked(lock) : await this.impactOn(cluster);
-      impacts.push({ clusterId, customerId, name, ...impact });
-    }
+    for (const { id: clusterId, customerId, name } of own.filter(isWatched))
+      impacts.push({ clusterId, customerId, name, ...(known.get(clusterId) ?? unknownImpact(name)) });
     const isListKnown = seen.isFresh && seen.view?.reading.kind === 'known';
     const findings = isWhole && instance.state === 'prepared' && !isListKnown ? [listUnknown(arbiter.name)] : [];
     return { instance, clusters: impacts, findings, safe: isSafe(impacts) && findings.length === 0 };
   }
 
+  /** @returns by the id of the cluster */
+  private async impactsOn(watched: readonly ClusterWithVote[]): Promise<ReadonlyMap<string, RestartImpact>> {
+    const session = this.database.read;
+    const votes = new Map(watched.map(({ id, vote }) => [id, vote]));
+    const locks = new Map((await this.locks.held(session)).map((lock) => [lock.clusterId, lock]));
+    const impacts = new Map<string, RestartImpact>();
+    for (const cluster of await this.clusters.findAll(session, EVERYTHING, [...votes.keys()])) {
+      const lock = locks.get(cluster.id);
+      impacts.set(cluster.id, lock ? whileLocked(lock) : await this.impactOn(cluster, votes.get(cluster.id) ?? null));
+    }
+    return impacts;
+  }
+
   /** The stored state does not show a shutdown, so a healthy cluster needs its newest views too. */
-  private async impactOn({ id, name, vote }: ClusterWithVote): Promise<RestartImpact> {
+  private async impactOn(cluster: ClusterWithNodes, vote: ClusterWithVote['vote']): Promise<RestartImpact> {
     await this.yielder.yieldIfDue();
-    const cluster = await this.clusters.find(this.database.read, EVERYTHING, id);
-    if (!cluster) return unknownImpact(name);
-    const { views } = await this.evaluate.run(cluster);
+    const { views } = await this.evaluate.gather(cluster);
     return stateNow(vote, this.clock.now()) === 'ok' ? whileOk(views) : restartImpactFrom(views);
   }
 }
 
-const rowsOf = ({ instance, view }: InstanceView, clusters: readonly ClusterWithVote[]): ClientRow[] => {
-  const own = clusters.filter(({ instanceId }) => instanceId === instance.id);
+const rowsOf = ({ instance, view }: InstanceView, own: readonly ClusterWithVote[]): ClientRow[] => {
   const byName = new Map(own.map((cluster) => [cluster.name, cluster]));
   return clustersIn(view?.reading).flatMap(({ name: clusterName, clients }) => {
     const cluster = byName.get(clusterName) ?? null;
