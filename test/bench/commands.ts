@@ -5,8 +5,8 @@ import { optionsOf, record, secondsOf, shown } from './harness/bench.ts';
 import { processorMsIn, processorMsOf, type MeasuredService } from './harness/measured-service.ts';
 
 /*
- * What the commands for tools, monitoring and auditors cost, in the command and in the service. The history is that of `footprint`,
- * whose `--sample` it takes. No host is read, so every vote is unknown, which is the most work for `status` and `check`.
+ * What the commands for tools and monitoring cost, in the command and in the service. The history is that of `footprint`, whose
+ * `--sample` it takes. No host is read, so every vote is unknown, which is the most work for `status` and `check`.
  */
 const options = optionsOf({ clusters: [30, 3_000], years: 1, sample: '' });
 const MOST_SECONDS = 3;
@@ -24,12 +24,7 @@ const COMMANDS = [
   ['renewals', 'set', ...CUSTOMER, '--hours', 'Saturdays 02:30'],
   ['check'],
   ['check', '--checkmk'],
-  ['restart-safe', 'arbiter-0'],
-  ['locks'],
-  ['audit', '--since', '1d'],
-  ['report', 'audit', ...CUSTOMER],
   ['api', 'GET', 'fleet/check'],
-  ['api', 'GET', 'fleet/status'],
   ['api', 'GET', 'jobs', 'from=2020-01-01T00:00:00Z', 'to=2020-01-02T00:00:00Z'],
   ['api', 'POST', 'customers', 'name=customer 1'],
   ['remove', ...CUSTOMER, '--plan'],
