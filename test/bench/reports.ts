@@ -13,7 +13,7 @@ import { figureOf, MB, processorMsOf, type MeasuredService } from './harness/mea
 const options = optionsOf({
   clusters: [300, 3_000],
   years: 1,
-  kinds: 'certificates,rotations,availability,access,changes,conformance',
+  kinds: 'certificates,rotations,availability,access,changes,conformance,audit',
   sample: '',
 });
 const MOST_MB = 150;
@@ -41,7 +41,6 @@ const measure = async (service: MeasuredService, about: object, work: () => Prom
 
 const makeReport = async ({ client }: MeasuredService, request: object): Promise<number> => {
   const { id } = await client.post<{ id: string }>('/v1/reports', {
-    format: 'pdf',
     from: daysAgo(365),
     to: daysAgo(0),
     ...request,
