@@ -58,8 +58,7 @@ export const Table = <Item extends object>({
   );
 };
 
-interface ListProps<Item>
-  extends TableProps<Item>, Pick<Following<Item>, 'isUnlogged' | 'changesRarely' | 'whenStale'> {
+interface ListProps<Item> extends TableProps<Item>, Pick<Following<Item>, 'isUnlogged' | 'whenStale'> {
   readonly read: ReadPage<Item>;
   /** What `read` depends on. */
   readonly keys?: readonly unknown[];
@@ -73,7 +72,6 @@ export const List = <Item extends object>({
   keys = [],
   step = 50,
   isUnlogged,
-  changesRarely,
   whenStale,
   below,
   ...table
@@ -82,7 +80,6 @@ export const List = <Item extends object>({
   const question = JSON.stringify([keys, count]);
   const { value: page, error } = useLive(async () => ({ ...(await firstOf(count, read)), question }), [question], {
     isUnlogged,
-    changesRarely,
     whenStale: whenStale && ((old) => ({ ...old, items: old.items.map(whenStale) })),
   });
   if (!page) return <Waiting error={error} />;

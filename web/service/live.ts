@@ -13,8 +13,6 @@ export interface Following<Value> {
   readonly clusterId?: string;
   /** It can change without an entry in the audit log, so the stream does not tell of each change. */
   readonly isUnlogged?: boolean;
-  /** It hardly ever changes and is costly to read, so only time and the user's own actions repeat the reading. */
-  readonly changesRarely?: boolean;
   /** What to show in place of a value that is too old. Whatever can say "ok" needs this. */
   readonly whenStale?: (value: Value) => Value;
 }
@@ -37,7 +35,7 @@ const useReading = <Value>(
   read: Read<Value>,
   keys: readonly unknown[],
   isFollowed: boolean,
-  { clusterId, isUnlogged = false, changesRarely = false, whenStale }: Following<Value> = {},
+  { clusterId, isUnlogged = false, whenStale }: Following<Value> = {},
 ): Live<Value> => {
   const [answer, setAnswer] = useState<{ value?: Value; error?: unknown }>({});
   const [, redraw] = useState(false);
@@ -99,7 +97,7 @@ const useReading = <Value>(
       onPulse(askIfDue),
       onChange((change) => {
         if (change === 'own') isUrgent = true;
-        else if (!changesRarely && concerns(change, clusterId)) quietMs = Math.min(quietMs, msSince(askedAt));
+        else if (concerns(change, clusterId)) quietMs = Math.min(quietMs, msSince(askedAt));
         askIfDue();
       }),
     ];

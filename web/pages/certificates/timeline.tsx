@@ -17,7 +17,7 @@ const MOST_ROWS = 20;
 
 /** For each arbiter, the time until its first CA expires. */
 export const Authorities = () => {
-  const { value } = useLive(() => firstOf(Infinity, umpire.authorities.list), [], { changesRarely: true });
+  const { value } = useLive(() => firstOf(Infinity, umpire.authorities.list), []);
   const inUse = value?.items.filter(({ distrustedAt }) => distrustedAt === null) ?? [];
   const now = serviceNow();
   const lanes = [...Map.groupBy(inUse, ({ arbiterName }) => arbiterName ?? '')].map(([name, own]) => {
@@ -37,7 +37,6 @@ export const Authorities = () => {
         <summary>{t('Details')}</summary>
         <List
           read={umpire.authorities.list}
-          changesRarely
           columns={[
             [t('Subject'), ({ subject }) => subject],
             [t('Expires'), ({ notAfter }) => <When at={notAfter} as={day} />],
