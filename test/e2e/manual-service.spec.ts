@@ -162,7 +162,7 @@ describeManual('manual-service', 'server', (manual) => {
 
   it('upgrades and uninstalls, and the vote stays', async () => {
     const { lab, reader, server } = manual;
-    await buildLaterPackage(server, '/run/umpire-lab/umpire.deb', `/home/${READER}/umpire_1.2.0_amd64.deb`, '99.0.0');
+    await buildLaterPackage(server, '/run/umpire-lab/umpire.deb', `/home/${READER}/umpire_2.0.0_amd64.deb`, '99.0.0');
     expect(await reader.follows('install', 'sudo apt install')).toContain('Upgraded from');
     expect(await reader.follows('install', 'sudo umpire install --rollback')).toContain('is running again');
     await reader.follows('install', 'sudo apt install --allow-downgrades');

@@ -161,7 +161,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   validityMinutes: 129_600,
   renewBeforeMinutes: 43_200,
   'JumpHost.name': 'bastion',
-  'Health.version': '1.2.0',
+  'Health.version': '2.0.0',
   'MailRecipient.address': 'noc@msp.example',
   ...same('pve-1', 'Tunnel.hostname', 'OutdatedTunnel.hostname', 'UnmovedTunnel.hostname'),
   'TunnelAddress.address': 'umpire.msp.example:443',
