@@ -129,7 +129,7 @@ describe('the behaviour of a release', () => {
     { events: ['alert.opened vote_lost:cluster:a error'] },
     { eventFields: [] },
   ])('is broken by %j', (change) => {
-    expect(withoutCorrections('v1.2.0', behaviourDifferences(was, { ...was, ...change }))).toHaveLength(1);
+    expect(withoutCorrections('v2.0.0', behaviourDifferences(was, { ...was, ...change }))).toHaveLength(1);
   });
 
   it('is kept with a new last column, and more events', () => {
@@ -146,9 +146,11 @@ it('the correction of the advice for a stopped device excuses no other action th
   expect(withoutCorrections('v1.0.0', [corrected, lostHost('a'), lostHost('b')])).toEqual([lostHost('b')]);
 });
 
-it('a correction excuses no later release', () => {
-  const lines = ['GET /v1/sealing: body.keys[a].sealed was 11 and is 15'];
-  expect([withoutCorrections('v0.1.0', lines), withoutCorrections('v1.2.0', lines)]).toEqual([[], lines]);
+it.each([
+  ['v0.1.0', 'v1.2.0', 'GET /v1/sealing: body.keys[a].sealed was 11 and is 15'],
+  ['v1.2.0', 'v2.0.0', 'GET /readyz: body.checked had 2 entries and has 3'],
+])('a correction of %s does not excuse %s', (earlier, later, line) => {
+  expect([withoutCorrections(earlier, [line]), withoutCorrections(later, [line])]).toEqual([[], [line]]);
 });
 
 it('a new cause is reported until somebody has said that it splits none', () => {
@@ -157,5 +159,6 @@ it('a new cause is reported until somebody has said that it splits none', () => 
     components: { schemas: { Diagnosis: fields({ cause: { ...text, enum: causes } }) } },
   });
   const today = withCauses('node_down', 'node_shut_down', 'umpire_backup_failing');
-  expect(unexplainedCauses(withCauses('node_down'), today)).toEqual(['node_shut_down']);
+  const explained = { umpire_backup_failing: 'No incident.' };
+  expect(unexplainedCauses(withCauses('node_down'), today, explained)).toEqual(['node_shut_down']);
 });

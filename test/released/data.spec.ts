@@ -17,8 +17,26 @@ import { recordingOf, RELEASES, unpackData } from './release.ts';
 // A developer's machine may forbid network namespaces. In CI the tests then fail.
 const isSkipped = !canRunOffline() && !process.env['CI'];
 
-const webhooksIn = (answers: Answers): Webhook[] =>
-  (answers['/v1/webhooks?limit=500']!.body as { items: Webhook[] }).items;
+/** Releases before 2.0.0 answered with the whole URL. Later ones cut it, and give the digest of the whole. */
+type RecordedWebhook = Pick<Webhook, 'url' | 'format'> & Partial<Pick<Webhook, 'urlDigest'>>;
+
+/** Longer than any recorded one. */
+const MAX_URL_LENGTH = 200;
+
+const webhooksIn = (answers: Answers): RecordedWebhook[] =>
+  (answers['/v1/webhooks?limit=500']!.body as { items: RecordedWebhook[] }).items;
+
+const digestOf = ({ url, urlDigest }: RecordedWebhook): string => urlDigest ?? sha256(url);
+
+/** Nothing marks the end of a value in the file, so this tries each length wherever the known part of the URL stands. */
+const hasWholeUrl = (file: string, webhook: RecordedWebhook): boolean => {
+  const known = new RegExp(RegExp.escape(webhook.url.replace(/…$/, '')), 'g');
+  const lengths = Array.from({ length: MAX_URL_LENGTH }, (_, at) => at + 1);
+  const digest = digestOf(webhook);
+  return file
+    .matchAll(known)
+    .some(({ index }) => lengths.some((length) => sha256(file.slice(index, index + length)) === digest));
+};
 
 describe.skipIf(isSkipped)('a program that reads data written by', () => {
   let build: Build;
@@ -41,17 +59,17 @@ describe.skipIf(isSkipped)('a program that reads data written by', () => {
       // One after another, so that the time limit of a question does not include waiting for the others.
       const today: Record<string, Answer> = {};
       for (const path of Object.keys(answers)) today[path] = await service.ask(path);
-      const whole = webhooksIn(answers).map(({ url }) => sha256(url));
-      expect(webhooksIn(today).map(({ urlDigest }) => urlDigest)).toEqual(whole);
-      return withoutCorrections(release, answerDifferences(withoutExportChanges(answers), withoutExportChanges(today)));
+      expect(webhooksIn(today).map(({ urlDigest }) => urlDigest)).toEqual(webhooksIn(answers).map(digestOf));
+      const [was, is] = [withoutExportChanges(release, answers), withoutExportChanges(release, today)];
+      return withoutCorrections(release, answerDifferences(was, is));
     };
 
     it('gets the same answers from SQLite, which then has no URL of a webhook in clear', async () => {
       expect(await differences(), 'programs that ask this get another answer').toEqual([]);
       const items = webhooksIn(recordingOf(release).answers);
-      const file = readFileSync(join(dataDirectory, 'umpire.sqlite'));
+      const file = readFileSync(join(dataDirectory, 'umpire.sqlite'), 'utf8');
       // The links to Zammad's tickets begin with its URL, which is no secret.
-      expect(items.filter(({ url, format }) => format !== 'zammad' && file.includes(url))).toEqual([]);
+      expect(items.filter((one) => one.format !== 'zammad' && hasWholeUrl(file, one))).toEqual([]);
     });
 
     it('gets each report as it was signed', async () => {
