@@ -46,6 +46,8 @@ const umpire = await createApp(
 );
 // `umpire what-if` has the nodes read first, but the recorded ones do not exist.
 if (RefreshNodes) umpire.app.get(RefreshNodes).run = () => Promise.resolve();
+// Otherwise it misses a worker after a while, and its answers would depend on the speed of the machine.
+if (Loops && eventsFile === undefined) umpire.app.get(Loops).elapsedMs = () => 0;
 await umpire.app.listen(socket);
 
 const ROUND = ['expire-views', 'evaluate-alerts', 'update-incidents', 'deliver-notices'] as const;
