@@ -20,8 +20,9 @@ const recordToday = async (
   if ((await buildWhenStale()) !== 0) process.exit(1);
   const count = await record(release, join(PROJECT, MAIN), dataDirectory);
   // The command's source has syntax that Node cannot run without a compiler.
-  const { module } = await runnerImport<typeof import('./interfaces.ts')>(join(import.meta.dirname, 'interfaces.ts'));
-  saveCommandFiles(release, await module.interfacesToday(), backup, fleetFile);
+  const file = join(import.meta.dirname, 'todays-interfaces.ts');
+  const { module } = await runnerImport<typeof import('./todays-interfaces.ts')>(file);
+  saveCommandFiles(release, module.INTERFACES, backup, fleetFile);
   process.stdout.write(`Recorded ${count} answers in test/released/${release}.\n`);
 };
 
