@@ -100,7 +100,8 @@ describe('the wiring of production', () => {
     await app.ended(await app.onboard());
     const wake = vi.spyOn(app.umpire.app.get(LocalQueue), 'wake');
     await expect.poll(() => wake).toHaveBeenCalledWith('look-at-nodes', app.clusterId);
-    await expect.poll(() => wake).toHaveBeenCalledWith('look-at-arbiter', app.arbiterId);
+    const { instanceId } = (await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(200)).body;
+    await expect.poll(() => wake).toHaveBeenCalledWith('look-at-qnetd', instanceId);
     expect((await schedulesOf(app)).toSorted()).toEqual([
       'look-at-arbiter',
       'look-at-nodes',
