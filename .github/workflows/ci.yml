@@ -41,7 +41,7 @@ jobs:
           name: test-results
           path: test-results
 
-  simulation:
+  simulation-and-mutations:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container: node:26-bookworm
@@ -52,5 +52,5 @@ jobs:
       - name: Give the files to root, or git refuses them
         run: chown -R root:root . "$HOME"
       - run: npm ci --no-audit --no-fund
-      - name: Play the stored plans and a hundred seeds
-        run: npm run test:all -- --load 100 simulation
+      - name: Play the stored plans and a hundred seeds, and try the stored mutations
+        run: npm run test:all -- --load 100 simulation mutations/quick

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Components, JsonSchema } from '../../../src/platform/http/openapi/json-schema.ts';
 import { freePort } from '../../machine/free-port.ts';

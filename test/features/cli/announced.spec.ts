@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { Reading } from '../../../src/votes/store/vote.entity.ts';

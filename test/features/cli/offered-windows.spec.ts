@@ -1,4 +1,7 @@
-/** @module-tag script */
+/**
+ * @module-tag script
+ * @module-tag thorough
+ */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';

@@ -1,5 +1,6 @@
 /**
  * @module-tag sshd
+ * @module-tag thorough
  */
 import { once } from 'node:events';
 import { copyFileSync, mkdtempDisposableSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
