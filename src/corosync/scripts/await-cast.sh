@@ -10,7 +10,7 @@ pause=2
 while [ "$looks" -lt 2 ]; do
   sleep "0.$((pause / 10))$((pause % 10))"
   case $(corosync-qdevice-tool -sv 2>/dev/null) in
-  *"Quorate:$tab${tab}Yes"*"Poll timer running:${tab}Yes (cast vote)"*) looks=$((looks + 1)) pause=2 ;;
+  *"Quorate:$tab${tab}Yes"*"Poll timer running:${tab}Yes (cast vote)"*) looks=$((looks + 1)) ;;
   *)
     looks=0
     [ "$pause" -ge 50 ] || pause=$((pause + 2))

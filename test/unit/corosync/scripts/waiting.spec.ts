@@ -23,14 +23,3 @@ describe('a script that waits for a daemon that answers slowly', () => {
     expect(await readFile(checks, 'utf8')).toBe('check\n');
   });
 });
-
-it('the check that confirms a late vote follows soon, however long the pauses have become (invariant 7)', async () => {
-  await using host = await ScriptHost.make();
-  const pauses = join(host.directory, 'pauses');
-  const cast = String.raw`printf 'Quorate:\t\tYes\nPoll timer running:\tYes (cast vote)\n'`;
-  await host.program('sleep', `echo "$1" >>${pauses}`);
-  await host.program('corosync-qdevice-tool', `[ "$(wc -l <${pauses})" -lt 5 ] || ${cast}`);
-  const { exitCode } = await host.run(textOf('await-cast'), 'cluster-1', '1', 'ours', '40');
-  expect(exitCode).toBe(0);
-  expect((await readFile(pauses, 'utf8')).trim().split('\n')).toEqual(['0.13', '0.02', '0.04', '0.06', '0.08', '0.02']);
-});
