@@ -133,25 +133,24 @@ describe('no command prints a stored secret (invariant 51)', () => {
     expect(empty).toEqual([]);
   });
 
-  const leakingLines = async (flag: string): Promise<string[]> => {
-    const leaking: string[] = [];
+  /** One test for each line, because together they can take minutes. */
+  const withFlag = (flag: string) => (): void => {
     let printed = '';
-    for (const line of LINES) {
+
+    it.each(LINES)('umpire %s', async (line) => {
       // Before the command, because one that creates a secret may show it once.
       const sealed = [...(await sealedIn(app)).values()].flat().map(telltaleOf);
       const flagged = await user.run(`umpire ${line} ${flag}`);
       const { out, err } = flagged.err.includes('has no --json') ? await user.run(`umpire ${line}`) : flagged;
       printed += out;
-      expect(out + err, line).not.toMatch(/error: (unknown|required|missing|too many)/);
-      if ([...secrets, ...sealed].some((secret) => (out + err).includes(secret))) leaking.push(line);
-    }
-    expect(printed).toContain('chat');
-    return leaking;
+      expect(out + err).not.toMatch(/error: (unknown|required|missing|too many)/);
+      expect([...secrets, ...sealed].some((secret) => (out + err).includes(secret))).toBe(false);
+    });
+
+    it('and they have printed the records', () => expect(printed).toContain('chat'));
   };
 
-  it('as JSON', async () => expect(await leakingLines('--json')).toEqual([]));
-
-  it('as text', { tags: 'thorough' }, async () => expect(await leakingLines('')).toEqual([]));
-
-  it('as CSV', { tags: 'thorough' }, async () => expect(await leakingLines('--csv')).toEqual([]));
+  describe('as JSON', withFlag('--json'));
+  describe('as text', { tags: 'thorough' }, withFlag(''));
+  describe('as CSV', { tags: 'thorough' }, withFlag('--csv'));
 });
